@@ -10,10 +10,12 @@ public interface AuditLog {
   AuditLog NONE =
       new AuditLog() {
         @Override
-        public void authenticated(Connection connection, String mechanism, Principal principal) {}
+        public void authenticated(
+            BrokerConnection connection, String mechanism, Principal principal) {}
 
         @Override
-        public void rejected(Connection connection, String mechanism, String user, String reason) {}
+        public void rejected(
+            BrokerConnection connection, String mechanism, String user, String reason) {}
 
         @Override
         public void denied(RequestContext context, Operation operation, Resource resource) {}
@@ -23,14 +25,14 @@ public interface AuditLog {
             RequestContext context, String call, Resource resource, String detail, String result) {}
       };
 
-  void authenticated(Connection connection, String mechanism, Principal principal);
+  void authenticated(BrokerConnection connection, String mechanism, Principal principal);
 
   /**
    * Records a failed authentication.
    *
    * @param user the name that the client claimed; empty if there is none
    */
-  void rejected(Connection connection, String mechanism, String user, String reason);
+  void rejected(BrokerConnection connection, String mechanism, String user, String reason);
 
   void denied(RequestContext context, Operation operation, Resource resource);
 

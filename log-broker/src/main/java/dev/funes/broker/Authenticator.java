@@ -37,11 +37,11 @@ public interface Authenticator {
    *
    * @throws BrokerException if the certificate is no longer trusted, or names nobody
    */
-  Optional<Principal> certificate(Connection connection, SSLSession session);
+  Optional<Principal> certificate(BrokerConnection connection, SSLSession session);
 
   /** An unknown user and a wrong password fail in the same way. */
   CompletableFuture<Principal> password(
-      Connection connection, String mechanism, String user, String password);
+      BrokerConnection connection, String mechanism, String user, String password);
 
   /**
    * Verifies a signed token (JWT).
@@ -49,9 +49,9 @@ public interface Authenticator {
    * @param user the name that the token must hold; empty for any
    */
   CompletableFuture<Principal> token(
-      Connection connection, String mechanism, String user, String token);
+      BrokerConnection connection, String mechanism, String user, String token);
 
-  CompletableFuture<ScramLogin> scram(Connection connection, ScramMechanism mechanism);
+  CompletableFuture<ScramLogin> scram(BrokerConnection connection, ScramMechanism mechanism);
 
   /**
    * Verifies a request that was signed with an access key.
@@ -59,7 +59,7 @@ public interface Authenticator {
    * @param isSignedWith tests the signature against a secret, quickly and on any thread
    */
   CompletableFuture<Principal> signature(
-      Connection connection, String mechanism, String keyId, Predicate<String> isSignedWith);
+      BrokerConnection connection, String mechanism, String keyId, Predicate<String> isSignedWith);
 
   /** True if the credential has expired, or its password, user or key is gone. */
   boolean isRevoked(Principal principal);

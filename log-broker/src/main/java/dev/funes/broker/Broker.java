@@ -8,8 +8,8 @@ import java.util.Optional;
  * The operations of one node, for every protocol.
  *
  * <p>Operations are thread-safe and never block. An operation rejects a request by throwing a
- * {@link BrokerException} or by failing its future; {@link Errors#from} handles both. A request
- * that belongs to another node is forwarded there, at most once.
+ * {@link BrokerException} or by failing its future; {@link BrokerErrors#from} handles both. A
+ * request that belongs to another node is forwarded there, at most once.
  */
 public interface Broker {
   /**
@@ -18,7 +18,7 @@ public interface Broker {
    * @param listener the name of the listener that accepted it
    * @param host the remote address; empty if there is none
    */
-  Connection connect(String listener, String host);
+  BrokerConnection connect(String listener, String host);
 
   LogApi log();
 

@@ -3,7 +3,8 @@ package dev.funes.broker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a request failed. {@link Errors} creates these, and each listener maps them to its protocol.
+ * Why a request failed. {@link BrokerErrors} creates these, and each listener maps them to its
+ * protocol.
  *
  * @param field the request field or setting at fault; empty if none
  * @param limit the limit that was exceeded, or the end offset in an offset conflict; otherwise 0

@@ -62,8 +62,8 @@ public record FetchResult(
   }
 
   /**
-   * Complete batches in a segment file, which is open until the {@link Poll} is closed. Only a poll
-   * returns this. If the segment is deleted meanwhile, the file may end before the batches do.
+   * Complete batches in a segment file, which is open until the {@link FetchPoll} is closed. Only a
+   * poll returns this. If the segment is deleted meanwhile, the file may end before the batches do.
    */
   public record FileBatches(FileChannel file, long position, int sizeBytes, int recordCount)
       implements Content {}

@@ -1,8 +1,8 @@
 package dev.funes.broker;
 
 import dev.funes.broker.coordinator.GroupSnapshot;
-import dev.funes.broker.coordinator.Heartbeat;
 import dev.funes.broker.coordinator.HeartbeatResult;
+import dev.funes.broker.coordinator.PollingHeartbeat;
 import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.DeleteGroupRequest;
 import dev.funes.proto.v1.DeleteGroupResponse;
@@ -29,7 +29,7 @@ public interface GroupApi {
    * group.
    */
   CompletableFuture<HeartbeatResult> heartbeat(
-      RequestContext context, String group, Heartbeat heartbeat);
+      RequestContext context, String group, PollingHeartbeat heartbeat);
 
   /** Returns the members and their assignments. Fails unless this node coordinates the group. */
   CompletableFuture<GroupSnapshot> snapshot(RequestContext context, String group);

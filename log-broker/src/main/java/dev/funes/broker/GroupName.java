@@ -47,7 +47,7 @@ public final class GroupName {
   public static void require(String field, String name) {
     String problem = problem(field, name);
     if (problem != null) {
-      throw new BrokerException(Errors.invalid(field, problem));
+      throw new BrokerException(BrokerErrors.invalid(field, problem));
     }
   }
 

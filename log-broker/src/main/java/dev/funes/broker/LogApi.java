@@ -12,7 +12,7 @@ public interface LogApi {
   FetchSession openFetch(RequestContext context, FetchSpec spec, FetchSink sink);
 
   /** Starts a poll, which is never forwarded. The caller closes it. */
-  Poll poll(RequestContext context, PollSpec spec);
+  FetchPoll poll(RequestContext context, PollSpec spec);
 
   /** Looks up offsets on the partition leaders. Returns one result per query, in order. */
   CompletableFuture<List<OffsetResult>> listOffsets(

@@ -1,6 +1,6 @@
 package dev.funes.broker;
 
-import dev.funes.broker.coordinator.Assigned;
+import dev.funes.broker.coordinator.FullAssignment;
 import dev.funes.proto.v1.JoinGroup;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +20,7 @@ public interface MemberSession {
     void joined(String memberId, int heartbeatMillis);
 
     /** Reports all partitions of the member, whenever they change. */
-    void assigned(Assigned assigned);
+    void assigned(FullAssignment assigned);
 
     void heartbeat(long generation);
 
@@ -44,7 +44,7 @@ public interface MemberSession {
   void heartbeat();
 
   /** Gives up revoked partitions, after earlier commits. */
-  void release(Set<Assigned.Revoked> partitions);
+  void release(Set<FullAssignment.Revoked> partitions);
 
   void commit(long correlationId, long generation, List<OffsetCommit> offsets);
 

@@ -35,7 +35,7 @@ public interface OffsetApi {
    * NOT_OWNER. The request is never forwarded.
    */
   CompletableFuture<Map<NamedPartition, BrokerError>> commitEach(
-      RequestContext context, String group, Committer committer, List<OffsetCommit> offsets);
+      RequestContext context, String group, OffsetCommitter committer, List<OffsetCommit> offsets);
 
   /** Adds all of the offsets or none to a transaction. */
   CompletableFuture<StageOffsetsResponse> stage(
@@ -46,14 +46,14 @@ public interface OffsetApi {
    * id is accepted even if the group has members. The whole request fails with NOT_OWNER if a
    * member has lost a partition or is in another generation. NOT_LEADER always refers to the group.
    *
-   * @param adds see {@link Enlister}
+   * @param adds see {@link TransactionEnlister}
    */
   CompletableFuture<Map<NamedPartition, BrokerError>> stageEach(
       RequestContext context,
       TransactionalProducer producer,
       boolean adds,
       String group,
-      Committer committer,
+      OffsetCommitter committer,
       List<OffsetCommit> offsets);
 
   /**

@@ -46,12 +46,13 @@ public record OffsetCommit(
    */
   public @Nullable BrokerError problem(String prefix) {
     if (offset < 0) {
-      return Errors.invalid(prefix + "offset", prefix + "offset must be 0 or more, was " + offset);
+      return BrokerErrors.invalid(
+          prefix + "offset", prefix + "offset must be 0 or more, was " + offset);
     }
     int bytes = metadata.getBytes(StandardCharsets.UTF_8).length;
     return bytes <= METADATA_BYTES_MAX
         ? null
-        : Errors.invalid(
+        : BrokerErrors.invalid(
             prefix + "metadata",
             "%smetadata must have at most %d bytes, has %d"
                 .formatted(prefix, METADATA_BYTES_MAX, bytes));

@@ -90,13 +90,13 @@ public interface PeerClient extends AutoCloseable {
   /** Makes a call that changes nothing, so it is safe to retry if the node does not respond. */
   default <R extends Message> CompletableFuture<R> read(
       NodeId node, Message request, Class<R> response) {
-    return call(node, request, response, CALL_MILLIS_MAX, Errors::unavailable);
+    return call(node, request, response, CALL_MILLIS_MAX, BrokerErrors::unavailable);
   }
 
   /** Makes a call whose outcome is unknown if the node does not respond. */
   default <R extends Message> CompletableFuture<R> write(
       NodeId node, Message request, Class<R> response) {
-    return call(node, request, response, CALL_MILLIS_MAX, Errors::unknownOutcome);
+    return call(node, request, response, CALL_MILLIS_MAX, BrokerErrors::unknownOutcome);
   }
 
   @Override

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * What a {@link Poll} reads.
+ * What a {@link FetchPoll} reads.
  *
  * @param partitions in order of priority: earlier ones use up {@code bytesMax} first
  * @param bytesMin the poll waits until this much is available
@@ -41,7 +41,7 @@ public record PollSpec(
   public PollSpec {
     if (partitions.size() > PARTITIONS_MAX) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "partitions", "partitions must have at most " + PARTITIONS_MAX + " entries"));
     }
     partitions = List.copyOf(partitions);

@@ -1,6 +1,6 @@
 package dev.funes.broker;
 
-import dev.funes.broker.quota.Throttle;
+import dev.funes.broker.quota.ConnectionThrottle;
 import dev.funes.security.Principal;
 
 /**
@@ -11,10 +11,10 @@ import dev.funes.security.Principal;
  * @param fromNode true if another node sent the request, and has therefore authorized it
  */
 public record RequestContext(
-    Principal principal, Connection connection, boolean forwarded, boolean fromNode) {
+    Principal principal, BrokerConnection connection, boolean forwarded, boolean fromNode) {
 
   /** A request that a client sent to this node. */
-  public static RequestContext ofClient(Principal principal, Connection connection) {
+  public static RequestContext ofClient(Principal principal, BrokerConnection connection) {
     return new RequestContext(principal, connection, false, false);
   }
 
@@ -24,13 +24,13 @@ public record RequestContext(
   }
 
   /** The quota for appends. Only the node that the client is connected to counts them. */
-  public Throttle produceThrottle() {
-    return fromNode ? Throttle.NONE : connection.quota().produceThrottle(principal);
+  public ConnectionThrottle produceThrottle() {
+    return fromNode ? ConnectionThrottle.NONE : connection.quota().produceThrottle(principal);
   }
 
   /** The quota for fetches. Only the node that the client is connected to counts them. */
-  public Throttle fetchThrottle() {
-    return fromNode ? Throttle.NONE : connection.quota().fetchThrottle(principal);
+  public ConnectionThrottle fetchThrottle() {
+    return fromNode ? ConnectionThrottle.NONE : connection.quota().fetchThrottle(principal);
   }
 
   /** Sends requests to other nodes on behalf of the principal. */

@@ -116,9 +116,9 @@ public final class Retry {
 
   /** Returns null for a failure that is a fault of the node, or that the broker does not know. */
   private static @Nullable BrokerError errorOf(Throwable failure) {
-    Throwable cause = Errors.unwrap(failure);
+    Throwable cause = BrokerErrors.unwrap(failure);
     return cause instanceof BrokerException || cause instanceof StateClosedException
-        ? Errors.from(cause)
+        ? BrokerErrors.from(cause)
         : null;
   }
 
@@ -183,7 +183,7 @@ public final class Retry {
       return failedFuture(
           error != null && error.code() == ErrorCode.NOT_LEADER
               ? new BrokerException(
-                  Errors.unavailable("a Raft group that the request needs has no leader"))
+                  BrokerErrors.unavailable("a Raft group that the request needs has no leader"))
               : failure);
     }
   }

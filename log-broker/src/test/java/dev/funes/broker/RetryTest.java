@@ -66,7 +66,7 @@ final class RetryTest {
     return () -> {
       int attempt = attempts.getAndIncrement();
       if (attempt < codes.length) {
-        throw new BrokerException(Errors.of(codes[attempt], codes[attempt].name()));
+        throw new BrokerException(BrokerErrors.of(codes[attempt], codes[attempt].name()));
       }
       return CompletableFuture.completedFuture(null);
     };
@@ -74,7 +74,7 @@ final class RetryTest {
 
   private static ErrorCode outcome(CompletableFuture<?> result) {
     return result
-        .handle((_, failure) -> failure == null ? null : Errors.from(failure).code())
+        .handle((_, failure) -> failure == null ? null : BrokerErrors.from(failure).code())
         .join();
   }
 }

@@ -30,7 +30,7 @@ public final class Funes {
     StandardStreams streams = StandardStreams.ofProcess();
     if (args.length == 1 && args[0].equals("--version")) {
       // Building the command line would take longer than the rest of this run.
-      streams.out().write((Version.line() + "\n").getBytes(StandardCharsets.UTF_8));
+      streams.out().write((CliVersion.line() + "\n").getBytes(StandardCharsets.UTF_8));
       return ExitCode.OK;
     }
     if (!FunesCommandLine.isNode(args)) {

@@ -1,6 +1,6 @@
 package dev.funes.cli;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.Invocation;
 import java.io.InputStream;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
     name = "funes",
     description = "Run and administer Funes, a replicated, partitioned commit log.",
     synopsisSubcommandLabel = "COMMAND",
-    versionProvider = Version.class,
+    versionProvider = CliVersion.class,
     footer = {
       "%nData goes to standard output. Errors and messages go to standard error.",
       "Completion for bash and zsh: source <(funes generate-completion)",
@@ -40,7 +40,7 @@ final class FunesCommand implements Callable<Integer>, Invocation {
 
   @Mixin
   @SuppressWarnings("UnusedVariable") // the subcommand's Connection reads these options
-  private Connection connection;
+  private ConnectionOptions connection;
 
   @Option(
       names = {"-h", "--help"},

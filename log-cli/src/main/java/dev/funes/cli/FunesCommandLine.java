@@ -7,9 +7,9 @@ import dev.funes.cli.backup.BackupCommand;
 import dev.funes.cli.backup.RestoreCommand;
 import dev.funes.cli.backup.TierCommand;
 import dev.funes.cli.cluster.ClusterCommand;
-import dev.funes.cli.console.Arguments;
+import dev.funes.cli.console.ArgumentRules;
+import dev.funes.cli.console.ConnectionSetting;
 import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Setting;
 import dev.funes.cli.console.StandardStreams;
 import dev.funes.cli.consume.ConsumeCommand;
 import dev.funes.cli.diagnose.DoctorCommand;
@@ -74,10 +74,10 @@ public final class FunesCommandLine {
         .setUnmatchedOptionsAllowedAsOptionParameters(true)
         .setUsageHelpAutoWidth(true)
         .setExecutionStrategy(FunesCommandLine::execute)
-        .setParameterExceptionHandler(Errors::misused)
-        .setExecutionExceptionHandler(new Errors(root)::failed)
+        .setParameterExceptionHandler(ErrorPrinter::misused)
+        .setExecutionExceptionHandler(new ErrorPrinter(root)::failed)
         .setOut(new PrintWriter(new OutputStreamWriter(streams.out(), StandardCharsets.UTF_8)));
-    Arguments.configure(commandLine);
+    ArgumentRules.configure(commandLine);
     streams.checkOutputOf(commandLine);
     documentExitCodes(commandLine);
     return commandLine;
@@ -114,7 +114,7 @@ public final class FunesCommandLine {
       return;
     }
     for (String option :
-        Stream.concat(Setting.options().stream(), Stream.of("--profile")).toList()) {
+        Stream.concat(ConnectionSetting.options().stream(), Stream.of("--profile")).toList()) {
       if (root.hasMatchedOption(option)) {
         throw new ParameterException(
             command.commandLine(),

@@ -1,6 +1,6 @@
 package dev.funes.cli;
 
-import dev.funes.cli.console.Subcommands;
+import dev.funes.cli.console.CommandGroup;
 import dev.funes.cli.console.Suggestions;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -47,7 +47,7 @@ final class UsageMessages {
     }
     return command.subcommands().isEmpty()
         ? "unexpected argument '" + word + "'"
-        : "unknown command '" + word + "'" + suggest(word, Subcommands.names(command));
+        : "unknown command '" + word + "'" + suggest(word, CommandGroup.names(command));
   }
 
   private static String suggest(String word, List<String> known) {

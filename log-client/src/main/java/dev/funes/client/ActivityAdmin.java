@@ -14,10 +14,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class ActivityAdmin {
   private final UnaryCalls calls;
-  private final Connections connections;
+  private final NodeConnections connections;
   private final AtomicBoolean used = new AtomicBoolean();
 
-  ActivityAdmin(UnaryCalls calls, Connections connections) {
+  ActivityAdmin(UnaryCalls calls, NodeConnections connections) {
     this.connections = connections;
     this.calls = calls;
   }

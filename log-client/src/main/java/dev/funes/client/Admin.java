@@ -19,7 +19,7 @@ import java.util.SortedMap;
  * cluster then moves data in the background, and {@link #describeCluster} reports the progress.
  */
 public final class Admin implements AutoCloseable {
-  private final Connections connections;
+  private final NodeConnections connections;
   private final TopicCalls topics;
   private final PositionCalls positions;
   private final OffsetCalls offsets;
@@ -35,7 +35,7 @@ public final class Admin implements AutoCloseable {
   private final SchemaAdmin schemas;
   private final boolean ownsConnections;
 
-  private Admin(Connections connections, ClientConfig config, boolean ownsConnections) {
+  private Admin(NodeConnections connections, ClientConfig config, boolean ownsConnections) {
     this.connections = connections;
     UnaryCalls calls = new UnaryCalls(connections, config.requestTimeout());
     this.topics = new TopicCalls(calls);
@@ -61,11 +61,11 @@ public final class Admin implements AutoCloseable {
 
   /** Like {@link #open(ClientConfig)}, and reports what the client is waiting for. */
   public static Admin open(ClientConfig config, WaitListener waits) {
-    return new Admin(new Connections(config.servers(), System::nanoTime, waits), config, true);
+    return new Admin(new NodeConnections(config.servers(), System::nanoTime, waits), config, true);
   }
 
   /** An admin over the connections of a producer or consumer, which closes them. */
-  static Admin over(Connections connections, ClientConfig config) {
+  static Admin over(NodeConnections connections, ClientConfig config) {
     return new Admin(connections, config, false);
   }
 
@@ -433,7 +433,7 @@ public final class Admin implements AutoCloseable {
    */
   public ResetResult resetOffsets(
       String group, Collection<ResetTopic> topics, ResetTo to, boolean dryRun) {
-    return offsets.reset(OffsetMessages.reset(group, topics, to, dryRun));
+    return offsets.reset(OffsetConversions.reset(group, topics, to, dryRun));
   }
 
   /**

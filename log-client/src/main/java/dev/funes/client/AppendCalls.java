@@ -26,8 +26,8 @@ final class AppendCalls {
   private static final int RENUMBERINGS_MAX = 3;
 
   private final ClientConfig config;
-  private final Connections connections;
-  private final TopicRoutes routes;
+  private final NodeConnections connections;
+  private final TopicMetadataCache routes;
   private final Supplier<ProducerIdentity> allocateIdentity;
   private final AtomicLong throttleNotices = new AtomicLong();
   private @Nullable ProducerIdentity shared; // guarded by this
@@ -37,8 +37,8 @@ final class AppendCalls {
    */
   AppendCalls(
       ClientConfig config,
-      Connections connections,
-      TopicRoutes routes,
+      NodeConnections connections,
+      TopicMetadataCache routes,
       Supplier<ProducerIdentity> allocateIdentity) {
     this.config = config;
     this.connections = connections;
@@ -56,7 +56,7 @@ final class AppendCalls {
     long started = System.nanoTime();
     int renumberings = 0;
     for (int failures = 1; ; failures++) {
-      Failure failure;
+      CallFailure failure;
       try {
         ProduceResponse response = send(append, sequence);
         if (response.hasAppended()) {
@@ -65,15 +65,15 @@ final class AppendCalls {
         }
         failure =
             response.hasError()
-                ? Failure.of(response.getError())
-                : Failure.lost("the node sent a response without a result");
+                ? CallFailure.of(response.getError())
+                : CallFailure.lost("the node sent a response without a result");
       } catch (StatusRuntimeException e) {
         failure = broken(e);
       } catch (FunesException e) { // No producer id: nothing was sent.
-        if (!Failure.isTransient(e.code())) {
+        if (!CallFailure.isTransient(e.code())) {
           throw append.maybeWritten ? unknown(append, e.getMessage(), e) : e;
         }
-        failure = Failure.unsent(e);
+        failure = CallFailure.unsent(e);
       }
       append.lastFailure = failure;
       append.maybeWritten |= failure.isAmbiguous();
@@ -119,7 +119,7 @@ final class AppendCalls {
       learn(append.partition, address, response);
       return response;
     } catch (StatusRuntimeException e) {
-      if (!Failure.of(e).fromNode()) {
+      if (!CallFailure.of(e).fromNode()) {
         connections.failed(address);
         // Another one knows who leads now; this one may be away for long.
         routes.learn(append.partition, null);
@@ -138,7 +138,7 @@ final class AppendCalls {
     } else if (response.hasAppended()) {
       routes.learn(partition, asked);
     } else if (response.hasError()) {
-      switch (Failure.of(response.getError()).code()) {
+      switch (CallFailure.of(response.getError()).code()) {
         case NOT_LEADER, UNAVAILABLE, UNKNOWN_OUTCOME -> {
           routes.learn(partition, null);
           connections.passOver(asked); // It may be cut off from the node that leads.
@@ -158,15 +158,15 @@ final class AppendCalls {
     return identity;
   }
 
-  private static Failure broken(StatusRuntimeException thrown) {
-    Failure failure = Failure.of(thrown);
+  private static CallFailure broken(StatusRuntimeException thrown) {
+    CallFailure failure = CallFailure.of(thrown);
     // A stream that has ended without an answer looks like a fault of ours.
     return !failure.fromNode() && failure.code() == ErrorCode.INTERNAL
-        ? Failure.lost(failure.message())
+        ? CallFailure.lost(failure.message())
         : failure;
   }
 
-  private static boolean mayRenumber(AtomicAppend append, Failure failure) {
+  private static boolean mayRenumber(AtomicAppend append, CallFailure failure) {
     return switch (failure.code()) {
       case UNKNOWN_PRODUCER -> true; // Had it been written, the producer would be known.
       case OUT_OF_ORDER_SEQUENCE -> !append.maybeWritten;
@@ -174,7 +174,7 @@ final class AppendCalls {
     };
   }
 
-  private static boolean isRetriable(Failure failure, long started) {
+  private static boolean isRetriable(CallFailure failure, long started) {
     return switch (failure.code()) {
       case UNKNOWN_TOPIC, UNKNOWN_PARTITION ->
           elapsedMillis(started) < UNKNOWN_TOPIC_GRACE.toMillis();
@@ -183,7 +183,7 @@ final class AppendCalls {
   }
 
   private static FunesException finalFailure(
-      AtomicAppend append, AppendSequence sequence, Failure failure) {
+      AtomicAppend append, AppendSequence sequence, CallFailure failure) {
     // The end of a log only grows: once it is beyond what was expected, no late copy can be
     // written.
     if (failure.code() == ErrorCode.OFFSET_CONFLICT
@@ -196,7 +196,7 @@ final class AppendCalls {
         : failure.exception();
   }
 
-  private FunesException timeout(AtomicAppend append, AppendSequence sequence, Failure last) {
+  private FunesException timeout(AtomicAppend append, AppendSequence sequence, CallFailure last) {
     sequence.abandon();
     return new FunesException(
         append.maybeWritten ? ErrorCode.UNKNOWN_OUTCOME : last.code(),

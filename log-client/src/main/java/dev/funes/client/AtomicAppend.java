@@ -32,7 +32,7 @@ final class AtomicAppend {
   boolean maybeWritten;
 
   /** Why it has to be sent again. Others may read it. */
-  volatile @Nullable Failure lastFailure;
+  volatile @Nullable CallFailure lastFailure;
 
   private AtomicAppend(
       TopicPartition partition,

@@ -134,9 +134,9 @@ final class AtomicAppends {
   }
 
   /** What some append that has to be sent again has met; null when there is none. */
-  @Nullable Failure lastFailure() {
+  @Nullable CallFailure lastFailure() {
     for (AtomicAppend append : open) {
-      Failure failure = append.lastFailure;
+      CallFailure failure = append.lastFailure;
       if (failure != null) {
         return failure;
       }

@@ -14,7 +14,7 @@ final class CallWait implements AutoCloseable {
   // The last error that a node returned, which is more specific than the channel state.
   private volatile @Nullable String reason;
 
-  CallWait(Connections connections, WaitListener listener) {
+  CallWait(NodeConnections connections, WaitListener listener) {
     this.polling = WaitReporter.poll(connections, listener, this::describe);
   }
 
@@ -22,7 +22,7 @@ final class CallWait implements AutoCloseable {
     attempt = new Attempt(address, channel);
   }
 
-  void failed(ServerAddress address, Failure failure) {
+  void failed(ServerAddress address, CallFailure failure) {
     reason = failure.fromNode() ? WaitReporter.describe(address, failure) : null;
   }
 

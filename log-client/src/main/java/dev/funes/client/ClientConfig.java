@@ -53,7 +53,9 @@ public record ClientConfig(
    * @throws IllegalArgumentException if a value is out of range; the message names the setting
    */
   public ClientConfig {
-    servers = new Servers(servers, Servers.securityOf(servers), Servers.isolationOf(servers));
+    servers =
+        new BootstrapServers(
+            servers, BootstrapServers.securityOf(servers), BootstrapServers.isolationOf(servers));
     if (servers.isEmpty()) {
       throw new IllegalArgumentException("servers: at least one address is required");
     }
@@ -83,7 +85,7 @@ public record ClientConfig(
   public Builder toBuilder() {
     Builder builder = new Builder();
     builder.servers = servers;
-    builder.security = Servers.securityOf(servers);
+    builder.security = BootstrapServers.securityOf(servers);
     builder.isolation = isolation();
     builder.requestTimeout = requestTimeout;
     builder.deliveryTimeout = deliveryTimeout;
@@ -103,12 +105,12 @@ public record ClientConfig(
 
   /** Returns whether clients connect with TLS. */
   public boolean usesTls() {
-    return Servers.securityOf(servers).tls();
+    return BootstrapServers.securityOf(servers).tls();
   }
 
   /** Returns which records of transactions consumers get. */
   public Isolation isolation() {
-    return Servers.isolationOf(servers);
+    return BootstrapServers.isolationOf(servers);
   }
 
   /** Compares all settings, including the TLS settings and credentials. */
@@ -125,7 +127,7 @@ public record ClientConfig(
   private List<Object> values() {
     return List.of(
         servers,
-        Servers.securityOf(servers),
+        BootstrapServers.securityOf(servers),
         isolation(),
         requestTimeout,
         deliveryTimeout,
@@ -237,7 +239,7 @@ public record ClientConfig(
      * @throws IllegalArgumentException if a value is empty, or the user name contains a colon
      */
     public Builder password(String user, String password) {
-      security = security.with(new Credentials.Password(user, password));
+      security = security.with(new AuthorizationHeader.Password(user, password));
       return this;
     }
 
@@ -250,7 +252,7 @@ public record ClientConfig(
      * Streams then move to the new token without an error.
      */
     public Builder token(Supplier<String> supplier) {
-      security = security.with(new Credentials.Token(supplier));
+      security = security.with(new AuthorizationHeader.Token(supplier));
       return this;
     }
 
@@ -392,7 +394,7 @@ public record ClientConfig(
      */
     public ClientConfig build() {
       return new ClientConfig(
-          new Servers(servers, security, isolation),
+          new BootstrapServers(servers, security, isolation),
           requestTimeout,
           deliveryTimeout,
           maxBlock,

@@ -13,7 +13,7 @@ record ClientSecurity(
     boolean tls,
     @Nullable Path ca,
     @Nullable CertificateFiles identity,
-    @Nullable Credentials credentials) {
+    @Nullable AuthorizationHeader credentials) {
   static final ClientSecurity PLAINTEXT = new ClientSecurity(false, null, null, null);
 
   record CertificateFiles(Path certificate, Path key) {}
@@ -26,7 +26,7 @@ record ClientSecurity(
     return new ClientSecurity(true, ca, files, credentials);
   }
 
-  ClientSecurity with(Credentials explicit) {
+  ClientSecurity with(AuthorizationHeader explicit) {
     return new ClientSecurity(true, ca, identity, explicit);
   }
 }

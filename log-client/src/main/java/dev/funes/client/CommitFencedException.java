@@ -10,7 +10,7 @@ package dev.funes.client;
 public final class CommitFencedException extends FunesException {
   private static final long serialVersionUID = 1L;
 
-  CommitFencedException(Failure failure) {
+  CommitFencedException(CallFailure failure) {
     super(failure.code(), failure.message(), failure.field(), failure.limit(), failure.cause());
   }
 

@@ -27,24 +27,24 @@ public final class Consumer implements AutoCloseable {
 
   private final ClientConfig config;
   private final GroupOptions options;
-  private final Connections connections;
+  private final NodeConnections connections;
   private final Admin admin;
-  private final GroupOffsets offsets;
+  private final StandaloneGroupOffsets offsets;
   private final ReadPositions positions;
   private final Fetcher fetcher;
-  private final Polls polls;
-  private @Nullable Membership membership;
+  private final PollLoop polls;
+  private @Nullable ConsumerMembership membership;
 
   private Consumer(
       ClientConfig config, @Nullable String group, GroupOptions options, WaitListener waits) {
     this.config = config;
     this.options = options;
-    this.connections = new Connections(config.servers(), System::nanoTime, waits);
+    this.connections = new NodeConnections(config.servers(), System::nanoTime, waits);
     this.admin = Admin.over(connections, config);
     this.positions = new ReadPositions(admin, group);
-    this.offsets = new GroupOffsets(admin, positions, group);
+    this.offsets = new StandaloneGroupOffsets(admin, positions, group);
     this.fetcher = new Fetcher(config, connections, positions, admin);
-    this.polls = new Polls(fetcher, positions, waits);
+    this.polls = new PollLoop(fetcher, positions, waits);
   }
 
   /**
@@ -98,8 +98,10 @@ public final class Consumer implements AutoCloseable {
       throw new IllegalStateException(
           "cannot subscribe() while partitions are assigned manually with assign()");
     }
-    MemberSession session = new MemberSession(connections, config, options, join, fetcher::wake);
-    membership = new Membership(this, session, config, options, listener, positions, fetcher);
+    CoordinatorStream session =
+        new CoordinatorStream(connections, config, options, join, fetcher::wake);
+    membership =
+        new ConsumerMembership(this, session, config, options, listener, positions, fetcher);
     fetcher.waitForTopics(true);
     session.start();
   }
@@ -357,9 +359,10 @@ public final class Consumer implements AutoCloseable {
   }
 
   /**
-   * Returns only records that match an expression from now on; docs/guide/replay.md describes the syntax.
-   * The nodes evaluate the filter. Positions, and therefore commits, advance past records that do
-   * not match. An invalid expression makes the next {@link #poll} fail with INVALID_ARGUMENT.
+   * Returns only records that match an expression from now on; docs/guide/replay.md describes the
+   * syntax. The nodes evaluate the filter. Positions, and therefore commits, advance past records
+   * that do not match. An invalid expression makes the next {@link #poll} fail with
+   * INVALID_ARGUMENT.
    *
    * @param expression the filter, or an empty string to remove it
    */
@@ -453,11 +456,11 @@ public final class Consumer implements AutoCloseable {
     }
   }
 
-  GroupOffsets offsets() {
+  StandaloneGroupOffsets offsets() {
     return offsets;
   }
 
-  /** See {@link GroupOffsets#forTransaction}. */
+  /** See {@link StandaloneGroupOffsets#forTransaction}. */
   ConsumerOffsets offsetsForTransaction(@Nullable Map<TopicPartition, Long> nextOffsets) {
     if (membership != null && options.delivery() != Delivery.MANUAL) {
       throw new IllegalStateException(

@@ -13,17 +13,17 @@ final class CoordinatorRoute {
   private static final long PAUSE_MILLIS_MAX = 500;
   private static final int REDIRECTS_MAX = 3; // in a row, then there is a pause between them
 
-  private final Connections connections;
+  private final NodeConnections connections;
   private final Duration giveUp;
   private @Nullable ServerAddress coordinator;
   private @Nullable NodeAddress named; // the coordinator according to the last redirect
   private @Nullable NodeAddress unreachable;
-  private @Nullable Failure lastFailure;
+  private @Nullable CallFailure lastFailure;
   private int failures; // in a row
   private int redirects;
   private long failingSinceNanos;
 
-  CoordinatorRoute(Connections connections, Duration giveUp) {
+  CoordinatorRoute(NodeConnections connections, Duration giveUp) {
     this.connections = connections;
     this.giveUp = giveUp;
   }
@@ -58,7 +58,7 @@ final class CoordinatorRoute {
   }
 
   /** Returns how long to wait before the next node is asked, in milliseconds. */
-  long failed(ServerAddress address, Failure failure) {
+  long failed(ServerAddress address, CallFailure failure) {
     if (lastFailure == null) {
       failingSinceNanos = System.nanoTime();
     }
@@ -97,7 +97,7 @@ final class CoordinatorRoute {
 
   /** The error for a coordinator that was not found within this time, with the last cause. */
   FunesException notFound(String group, Duration waited) {
-    Failure cause = lastFailure == null ? Failure.lost("no response") : lastFailure;
+    CallFailure cause = lastFailure == null ? CallFailure.lost("no response") : lastFailure;
     return new FunesException(
         cause.code(),
         "no coordinator of consumer group %s could be reached within %d ms: %s"

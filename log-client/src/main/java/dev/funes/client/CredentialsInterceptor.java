@@ -26,11 +26,11 @@ final class CredentialsInterceptor implements ClientInterceptor {
   /** A stream that stayed open for this long had a valid token at first, even if it was idle. */
   private static final long ACCEPTED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final Credentials credentials;
+  private final AuthorizationHeader credentials;
   private String lastRejected = "";
   private int rejectedInARow;
 
-  CredentialsInterceptor(Credentials credentials) {
+  CredentialsInterceptor(AuthorizationHeader credentials) {
     this.credentials = credentials;
   }
 

@@ -46,7 +46,7 @@ final class FetchBackoff {
    * @throws FunesException if one of them has been failing for longer than the delivery timeout
    */
   void failed(
-      Collection<TopicPartition> partitions, ServerAddress address, Failure failure, long now) {
+      Collection<TopicPartition> partitions, ServerAddress address, CallFailure failure, long now) {
     Retry retry = oldest(partitions);
     if (retry == null) {
       retry = new Retry(now);

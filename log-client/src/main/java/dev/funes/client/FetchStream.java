@@ -34,7 +34,7 @@ final class FetchStream {
     /** All partitions have been read to their end. */
     void completed(FetchStream stream);
 
-    void failed(FetchStream stream, Failure failure);
+    void failed(FetchStream stream, CallFailure failure);
   }
 
   final ServerAddress address;
@@ -124,7 +124,7 @@ final class FetchStream {
 
     @Override
     public void onError(Throwable failure) {
-      events.failed(stream, Failure.of(failure));
+      events.failed(stream, CallFailure.of(failure));
     }
 
     @Override

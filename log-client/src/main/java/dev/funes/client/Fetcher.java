@@ -34,13 +34,13 @@ final class Fetcher implements FetchStream.Events {
 
     record Completed(FetchStream stream) implements Event {}
 
-    record Failed(FetchStream stream, Failure failure) implements Event {}
+    record Failed(FetchStream stream, CallFailure failure) implements Event {}
 
     record Woken() implements Event {}
   }
 
   private final ClientConfig config;
-  private final Connections connections;
+  private final NodeConnections connections;
   private final ReadPositions positions;
   private final Admin admin;
   private final LinkedBlockingDeque<Event> events = new LinkedBlockingDeque<>();
@@ -51,14 +51,15 @@ final class Fetcher implements FetchStream.Events {
   private boolean mayMissStreams = true;
   private boolean waitsForTopics;
 
-  Fetcher(ClientConfig config, Connections connections, ReadPositions positions, Admin admin) {
+  Fetcher(ClientConfig config, NodeConnections connections, ReadPositions positions, Admin admin) {
     this.config = config;
     this.connections = connections;
     this.positions = positions;
     this.admin = admin;
     this.backoff = new FetchBackoff(config, connections.waitListener());
     TopicLookup lookup = TopicLookup.over(connections, config);
-    this.routes = new ReadRoutes(new TopicRoutes(lookup, config.requestTimeout()), connections);
+    this.routes =
+        new ReadRoutes(new TopicMetadataCache(lookup, config.requestTimeout()), connections);
   }
 
   /** Nothing that is under way is wanted any more. */
@@ -210,12 +211,12 @@ final class Fetcher implements FetchStream.Events {
             streams.remove(from).stream().filter(positions::isUnread).toList();
         mayMissStreams = true;
         if (!unread.isEmpty()) {
-          Failure failure = Failure.lost(from.address + " closed the stream");
+          CallFailure failure = CallFailure.lost(from.address + " closed the stream");
           backoff.failed(unread, from.address, failure, System.nanoTime());
         }
         yield List.of();
       }
-      case Event.Failed(FetchStream from, Failure failure) when streams.isOpen(from) -> {
+      case Event.Failed(FetchStream from, CallFailure failure) when streams.isOpen(from) -> {
         lost(from, failure);
         yield List.of();
       }
@@ -263,7 +264,7 @@ final class Fetcher implements FetchStream.Events {
       }
       case OUT_OF_RANGE -> outOfRange(from, position, response);
       case TOPIC_RECREATED -> topicRecreated(from, position);
-      case ERROR -> partitionFailed(from, partition, Failure.of(response.getError()));
+      case ERROR -> partitionFailed(from, partition, CallFailure.of(response.getError()));
       // Bounded reading only; whether it is the end that we want shows when the stream completes.
       case END_REACHED -> {
         backoff.reset(partition);
@@ -313,7 +314,7 @@ final class Fetcher implements FetchStream.Events {
     backoff.failed(
         List.of(partition),
         from.address,
-        new Failure(ErrorCode.CORRUPT_BATCH, message, e.field(), 0, true, false, 0, null, e),
+        new CallFailure(ErrorCode.CORRUPT_BATCH, message, e.field(), 0, true, false, 0, null, e),
         System.nanoTime());
   }
 
@@ -328,7 +329,7 @@ final class Fetcher implements FetchStream.Events {
       ListedOffset listed =
           admin.listOffsets(Map.of(partition, new LogPosition.End())).get(partition);
       if (listed != null && requested <= listed.offset()) {
-        Failure failure = Failure.lost("a replica of " + partition + " is behind");
+        CallFailure failure = CallFailure.lost("a replica of " + partition + " is behind");
         backoff.failed(List.of(partition), from.address, failure, System.nanoTime());
         return;
       }
@@ -346,7 +347,8 @@ final class Fetcher implements FetchStream.Events {
     routes.invalidate(List.of(partition));
     if (waitsForTopics) {
       // The coordinator takes the partition away and assigns those of the new topic.
-      Failure failure = Failure.lost("topic " + partition.topic() + " was deleted and re-created");
+      CallFailure failure =
+          CallFailure.lost("topic " + partition.topic() + " was deleted and re-created");
       backoff.failed(List.of(partition), from.address, failure, System.nanoTime());
       return;
     }
@@ -362,7 +364,7 @@ final class Fetcher implements FetchStream.Events {
     mayMissStreams = true;
   }
 
-  private void partitionFailed(FetchStream from, TopicPartition partition, Failure failure) {
+  private void partitionFailed(FetchStream from, TopicPartition partition, CallFailure failure) {
     long now = System.nanoTime();
     routes.invalidate(List.of(partition));
     leave(partition);
@@ -379,7 +381,7 @@ final class Fetcher implements FetchStream.Events {
     backoff.failed(List.of(partition), from.address, failure, now);
   }
 
-  private void lost(FetchStream from, Failure failure) {
+  private void lost(FetchStream from, CallFailure failure) {
     long now = System.nanoTime();
     List<TopicPartition> unread =
         streams.remove(from).stream().filter(positions::isUnread).toList();
@@ -411,7 +413,7 @@ final class Fetcher implements FetchStream.Events {
   }
 
   @Override
-  public void failed(FetchStream from, Failure failure) {
+  public void failed(FetchStream from, CallFailure failure) {
     events.add(new Event.Failed(from, failure));
   }
 }

@@ -24,7 +24,7 @@ final class GroupCommits {
   /** With the positions as they were: a partition that was given anew has another. */
   private record InFlightCommit(CompletableFuture<Void> done, Map<ReadPosition, Long> offsets) {}
 
-  private final MemberSession session;
+  private final CoordinatorStream session;
   private final ReadPositions positions;
   private final Delivery delivery;
   private final long intervalNanos;
@@ -41,7 +41,10 @@ final class GroupCommits {
    * @param onResponse called on any thread when a commit completes
    */
   GroupCommits(
-      MemberSession session, ReadPositions positions, GroupOptions options, Runnable onResponse) {
+      CoordinatorStream session,
+      ReadPositions positions,
+      GroupOptions options,
+      Runnable onResponse) {
     this.session = session;
     this.positions = positions;
     this.delivery = options.delivery();

@@ -78,7 +78,7 @@ final class MemberCommits {
       }
       return;
     }
-    Failure failure = Failure.of(response.getError());
+    CallFailure failure = CallFailure.of(response.getError());
     if (failure.isTransient()) {
       long pauseMillis = Math.max(PAUSE_MILLIS_MIN, failure.retryAfterMillis());
       var unused =
@@ -89,7 +89,7 @@ final class MemberCommits {
     fail(response.getCorrelationId(), exception(failure));
   }
 
-  private static FunesException exception(Failure failure) {
+  private static FunesException exception(CallFailure failure) {
     return switch (failure.code()) {
       case NOT_OWNER, UNKNOWN_MEMBER, MEMBER_KICKED, MEMBER_REPLACED ->
           new CommitFencedException(failure);
@@ -123,7 +123,7 @@ final class MemberCommits {
   }
 
   /** The member is none any more. */
-  void failAll(Failure failure) {
+  void failAll(CallFailure failure) {
     List<Pending> all;
     synchronized (this) {
       all = List.copyOf(pending.values());

@@ -17,7 +17,7 @@ final class MemberStream {
     void responded(MemberStream stream, MemberResponse response);
 
     /** Nothing more comes; a null failure: the node has ended it in order. */
-    void ended(MemberStream stream, @Nullable Failure failure);
+    void ended(MemberStream stream, @Nullable CallFailure failure);
   }
 
   final ServerAddress address;
@@ -64,7 +64,7 @@ final class MemberStream {
 
     @Override
     public void onError(Throwable failure) {
-      events.ended(stream, Failure.of(failure));
+      events.ended(stream, CallFailure.of(failure));
     }
 
     @Override

@@ -26,7 +26,7 @@ final class OffsetCalls {
   }
 
   List<CommittedOffset> committed(String group, Collection<String> topics) {
-    return committed(OffsetMessages.fetch(group, topics).build());
+    return committed(OffsetConversions.fetch(group, topics).build());
   }
 
   /**
@@ -38,7 +38,7 @@ final class OffsetCalls {
     FetchOffsetsResponse response =
         calls.callUntil(
             OffsetServiceGrpc.getFetchOffsetsMethod(),
-            OffsetMessages.fetch(group, topics).build(),
+            OffsetConversions.fetch(group, topics).build(),
             fetched ->
                 fetched.getPendingList().stream()
                     .map(each -> new TopicPartition(each.getTopic(), each.getPartition()))
@@ -48,14 +48,14 @@ final class OffsetCalls {
     return response.getOffsetsList().stream().map(FromProto::committed).toList();
   }
 
-  private static Failure pending(String group, TopicPartition partition) {
+  private static CallFailure pending(String group, TopicPartition partition) {
     String message =
         "an open transaction holds the offset of group %s in %s".formatted(group, partition);
-    return new Failure(ErrorCode.UNAVAILABLE, message, "", 0, true, false, 0, null, null);
+    return new CallFailure(ErrorCode.UNAVAILABLE, message, "", 0, true, false, 0, null, null);
   }
 
   List<CommittedOffset> committedAt(String group, OffsetsAt at, Collection<String> topics) {
-    return committed(OffsetMessages.fetchAt(group, at, topics));
+    return committed(OffsetConversions.fetchAt(group, at, topics));
   }
 
   private List<CommittedOffset> committed(dev.funes.proto.v1.FetchOffsetsRequest request) {
@@ -88,7 +88,8 @@ final class OffsetCalls {
                 .setResetsOnly(resetsOnly)
                 .build());
     return new OffsetHistoryPage(
-        response.getEntriesList().stream().map(OffsetMessages::entry).toList(), response.getMore());
+        response.getEntriesList().stream().map(OffsetConversions::entry).toList(),
+        response.getMore());
   }
 
   OffsetBookmark putBookmark(String group, String name, boolean replace) {
@@ -102,7 +103,7 @@ final class OffsetCalls {
                 .build(),
             true);
     if (result.value() != null) {
-      return OffsetMessages.bookmark(result.value().getBookmark());
+      return OffsetConversions.bookmark(result.value().getBookmark());
     }
     if (result.failedWith(ErrorCode.BOOKMARK_EXISTS) && result.maybeRepeated()) {
       // Most likely put by an earlier try of ours, whose answer was lost.
@@ -122,7 +123,7 @@ final class OffsetCalls {
             ListBookmarksRequest.newBuilder().setGroup(group).build())
         .getBookmarksList()
         .stream()
-        .map(OffsetMessages::bookmark)
+        .map(OffsetConversions::bookmark)
         .toList();
   }
 
@@ -148,6 +149,6 @@ final class OffsetCalls {
     if (result.value() == null) {
       throw result.exception();
     }
-    return OffsetMessages.reset(result.value());
+    return OffsetConversions.reset(result.value());
   }
 }

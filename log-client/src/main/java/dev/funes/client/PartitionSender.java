@@ -33,7 +33,7 @@ final class PartitionSender {
   private static final int RENUMBERINGS_MAX = 3;
   private static final int THROTTLED_FAILURES_MAX = 3;
 
-  final Lane lane;
+  final PendingBatches lane;
 
   // For the queues that it may be in.
   boolean queued;
@@ -62,7 +62,9 @@ final class PartitionSender {
   private @Nullable Long throttledNanos;
 
   PartitionSender(
-      Lane lane, ClientConfig config, BiConsumer<ProducerBatch, @Nullable FunesException> settle) {
+      PendingBatches lane,
+      ClientConfig config,
+      BiConsumer<ProducerBatch, @Nullable FunesException> settle) {
     this.lane = lane;
     this.inFlightMax = config.inFlightPerPartition();
     this.deliveryTimeout = config.deliveryTimeout();
@@ -184,7 +186,7 @@ final class PartitionSender {
     }
   }
 
-  void failed(ProducerBatch batch, Failure failure, long nowNanos) {
+  void failed(ProducerBatch batch, CallFailure failure, long nowNanos) {
     land(batch);
     batch.lastFailure = failure;
     batch.maybeWritten |= failure.isAmbiguous();
@@ -209,7 +211,7 @@ final class PartitionSender {
     }
   }
 
-  private boolean isRetriable(ProducerBatch batch, Failure failure, long nowNanos) {
+  private boolean isRetriable(ProducerBatch batch, CallFailure failure, long nowNanos) {
     return switch (failure.code()) {
       case OUT_OF_ORDER_SEQUENCE, UNKNOWN_PRODUCER -> batch.behindGap || !isFirst(batch);
       case UNKNOWN_TOPIC, UNKNOWN_PARTITION -> {
@@ -223,7 +225,7 @@ final class PartitionSender {
     };
   }
 
-  private static boolean mayRenumber(ProducerBatch batch, Failure failure) {
+  private static boolean mayRenumber(ProducerBatch batch, CallFailure failure) {
     return batch.renumberings < RENUMBERINGS_MAX
         && (batch.identity == null || !batch.identity.isTransactional())
         && switch (failure.code()) {
@@ -363,7 +365,7 @@ final class PartitionSender {
   }
 
   FunesException timeout(ProducerBatch batch) {
-    Failure last = batch.lastFailure;
+    CallFailure last = batch.lastFailure;
     ErrorCode code =
         last == null
             ? ErrorCode.TIMEOUT

@@ -161,7 +161,7 @@ final class PipelineLoop implements RebalanceListener {
         return;
       } catch (FunesException e) {
         boolean temporary =
-            e.getCause() instanceof FunesException cause && Failure.isTransient(cause.code());
+            e.getCause() instanceof FunesException cause && CallFailure.isTransient(cause.code());
         if (!ending.isResolvable() || !temporary || !pause(failures)) {
           throw e;
         }

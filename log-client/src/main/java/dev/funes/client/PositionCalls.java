@@ -114,7 +114,7 @@ final class PositionCalls {
     List<dev.funes.proto.v1.ListedOffset> results = untilSettled(request.build());
     for (dev.funes.proto.v1.ListedOffset listed : results) {
       if (listed.getOutcomeCase() == OutcomeCase.ERROR) {
-        throw Failure.of(listed.getError()).exception();
+        throw CallFailure.of(listed.getError()).exception();
       }
     }
     return results;
@@ -128,8 +128,8 @@ final class PositionCalls {
             response ->
                 response.getOffsetsList().stream()
                     .filter(listed -> listed.getOutcomeCase() == OutcomeCase.ERROR)
-                    .map(listed -> Failure.of(listed.getError()))
-                    .filter(Failure::isTransient)
+                    .map(listed -> CallFailure.of(listed.getError()))
+                    .filter(CallFailure::isTransient)
                     .findFirst())
         .getOffsetsList();
   }

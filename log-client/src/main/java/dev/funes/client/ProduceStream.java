@@ -40,7 +40,7 @@ final class ProduceStream {
     void responded(ProduceStream stream, ProduceResponse response);
 
     /** Nothing more comes. */
-    void ended(ProduceStream stream, Failure failure);
+    void ended(ProduceStream stream, CallFailure failure);
 
     /** There is room again. */
     void ready();
@@ -216,12 +216,12 @@ final class ProduceStream {
 
     @Override
     public void onError(Throwable failure) {
-      events.ended(ProduceStream.this, Failure.of(failure));
+      events.ended(ProduceStream.this, CallFailure.of(failure));
     }
 
     @Override
     public void onCompleted() {
-      events.ended(ProduceStream.this, Failure.lost("the node closed the stream"));
+      events.ended(ProduceStream.this, CallFailure.lost("the node closed the stream"));
     }
   }
 }

@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
  * batches go on. Only the sender's thread uses it.
  */
 final class ProduceStreams {
-  private final Connections connections;
-  private final TopicRoutes routes;
+  private final NodeConnections connections;
+  private final TopicMetadataCache routes;
   private final Function<ServerAddress, Channel> channels;
   private final ProduceStream.Events events;
   private final Map<ServerAddress, ProduceStream> streams = new HashMap<>();
 
   ProduceStreams(
-      Connections connections,
-      TopicRoutes routes,
+      NodeConnections connections,
+      TopicMetadataCache routes,
       Function<ServerAddress, Channel> channels,
       ProduceStream.Events events) {
     this.connections = connections;
@@ -102,7 +102,10 @@ final class ProduceStreams {
 
   /** A batch was refused: maybe it should go elsewhere. */
   void rejected(
-      PartitionSender partition, ProduceStream stream, ProduceResponse response, Failure failure) {
+      PartitionSender partition,
+      ProduceStream stream,
+      ProduceResponse response,
+      CallFailure failure) {
     NodeAddress leader =
         response.hasLeader() ? FromProto.nodeAddress(response.getLeader()) : failure.leader();
     switch (failure.code()) {

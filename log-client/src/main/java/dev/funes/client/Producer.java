@@ -44,19 +44,20 @@ public final class Producer implements AutoCloseable {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   private final ClientConfig config;
-  private final Connections connections;
+  private final NodeConnections connections;
   private final UnaryCalls calls;
-  private final TopicRoutes routes;
-  private final Sender sender;
+  private final TopicMetadataCache routes;
+  private final BatchSender sender;
   private final AtomicAppends appends;
 
-  private Producer(ClientConfig config, Connections connections) {
+  private Producer(ClientConfig config, NodeConnections connections) {
     this.config = config;
     this.connections = connections;
     this.calls = new UnaryCalls(connections, config.requestTimeout());
-    this.routes = new TopicRoutes(TopicLookup.over(connections, config), config.deliveryTimeout());
+    this.routes =
+        new TopicMetadataCache(TopicLookup.over(connections, config), config.deliveryTimeout());
     this.sender =
-        new Sender(
+        new BatchSender(
             config,
             connections,
             routes,
@@ -77,13 +78,13 @@ public final class Producer implements AutoCloseable {
   /** Like {@link #open(ClientConfig)}, and reports what the producer is waiting for. */
   public static Producer open(ClientConfig config, WaitListener waits) {
     Producer producer =
-        new Producer(config, new Connections(config.servers(), System::nanoTime, waits));
+        new Producer(config, new NodeConnections(config.servers(), System::nanoTime, waits));
     producer.sender.start();
     var unused = WaitReporter.poll(producer.connections, waits, producer::awaited);
     return producer;
   }
 
-  Sender sender() {
+  BatchSender sender() {
     return sender;
   }
 
@@ -132,7 +133,7 @@ public final class Producer implements AutoCloseable {
   public void send(ProducerRecord record, SendCallback callback) {
     try {
       long recordBytes = checkedSize(record);
-      TopicRoutes.Route route = route(record.topic(), record.partition());
+      TopicMetadataCache.Route route = route(record.topic(), record.partition());
       TopicPartition partition =
           new TopicPartition(record.topic(), partition(record, recordBytes, route));
       boolean sealedBatch =
@@ -212,10 +213,10 @@ public final class Producer implements AutoCloseable {
   }
 
   /** Looks the topic up again if it lacks the partition, which may have just been added. */
-  private TopicRoutes.Route route(String topic, @Nullable Integer partition) {
+  private TopicMetadataCache.Route route(String topic, @Nullable Integer partition) {
     // While the producer's own thread waits, nothing is sent.
     Duration most = sender.isOwnThread() ? config.requestTimeout() : config.deliveryTimeout();
-    TopicRoutes.Route route = routes.topic(topic, most);
+    TopicMetadataCache.Route route = routes.topic(topic, most);
     return partition == null || partition < route.partitionCount()
         ? route
         : routes.refresh(topic, most);
@@ -235,7 +236,7 @@ public final class Producer implements AutoCloseable {
     return bytes;
   }
 
-  private static int partition(ProducerRecord record, long bytes, TopicRoutes.Route route) {
+  private static int partition(ProducerRecord record, long bytes, TopicMetadataCache.Route route) {
     Integer named = record.partition();
     if (named == null) {
       byte[] key = record.key();
@@ -247,7 +248,7 @@ public final class Producer implements AutoCloseable {
     return named;
   }
 
-  private static void requirePartition(TopicPartition partition, TopicRoutes.Route route) {
+  private static void requirePartition(TopicPartition partition, TopicMetadataCache.Route route) {
     if (partition.partition() >= route.partitionCount()) {
       throw new FunesException(
           ErrorCode.UNKNOWN_PARTITION,
@@ -268,7 +269,7 @@ public final class Producer implements AutoCloseable {
   public Optional<FunesException> trouble() {
     FunesException trouble = sender.trouble();
     return trouble == null
-        ? Optional.ofNullable(appends.lastFailure()).map(Failure::exception)
+        ? Optional.ofNullable(appends.lastFailure()).map(CallFailure::exception)
         : Optional.of(trouble);
   }
 

@@ -53,7 +53,7 @@ final class ProducerBatch {
   int renumberings;
 
   /** Why it has to be sent again. Others may read it. */
-  volatile @Nullable Failure lastFailure;
+  volatile @Nullable CallFailure lastFailure;
 
   private @Nullable ByteBuffer bytes;
 

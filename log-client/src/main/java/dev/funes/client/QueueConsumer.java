@@ -42,10 +42,10 @@ public final class QueueConsumer implements AutoCloseable {
   private final AtomicBoolean grantScheduled = new AtomicBoolean();
   private final ClientConfig config;
   private final String queue;
-  private final Connections connections;
+  private final NodeConnections connections;
   private final UnaryCalls calls;
-  private final Settler settler;
-  private final Leases leases;
+  private final SettlementBatcher settler;
+  private final HeldLeases leases;
   private final QueueStream stream;
 
   private QueueConsumer(
@@ -59,10 +59,10 @@ public final class QueueConsumer implements AutoCloseable {
             .setExclusive(options.exclusive());
     this.config = config;
     this.queue = queue;
-    this.connections = new Connections(config.servers(), System::nanoTime, waits);
+    this.connections = new NodeConnections(config.servers(), System::nanoTime, waits);
     this.calls = new UnaryCalls(connections, config.requestTimeout());
-    this.settler = new Settler(connections, loop, queue, config);
-    this.leases = new Leases(options, System::nanoTime, settler::submit, this::grantSoon);
+    this.settler = new SettlementBatcher(connections, loop, queue, config);
+    this.leases = new HeldLeases(options, System::nanoTime, settler::submit, this::grantSoon);
     this.stream = new QueueStream(connections, loop, leases, config, open);
   }
 

@@ -22,14 +22,18 @@ public final class QueueRecord {
 
   private static final int REASON_BYTES_MAX = 1_024;
 
-  private final Leases leases;
-  private final Leases.Lease lease;
+  private final HeldLeases leases;
+  private final HeldLeases.Lease lease;
   private final String topic;
   private final LogRecord record;
   private final int deliveryCount;
 
   QueueRecord(
-      Leases leases, Leases.Lease lease, String topic, LogRecord record, int deliveryCount) {
+      HeldLeases leases,
+      HeldLeases.Lease lease,
+      String topic,
+      LogRecord record,
+      int deliveryCount) {
     this.leases = leases;
     this.lease = lease;
     this.topic = topic;
@@ -130,7 +134,7 @@ public final class QueueRecord {
     return leases.extend(lease, QueueOptions.checkedLease(duration).toMillis());
   }
 
-  Leases.Lease lease() {
+  HeldLeases.Lease lease() {
     return lease;
   }
 

@@ -15,17 +15,18 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a Consume stream open to any node, and grants it credit for the capacity of {@link Leases}.
- * A new stream resumes the same holder, so that its leases stay valid. Runs on the consumer's loop.
+ * Keeps a Consume stream open to any node, and grants it credit for the capacity of {@link
+ * HeldLeases}. A new stream resumes the same holder, so that its leases stay valid. Runs on the
+ * consumer's loop.
  */
 final class QueueStream {
   private static final long OPEN_MILLIS_MAX = 10_000;
   private static final long PAUSE_MILLIS_MIN = 20;
   private static final long PAUSE_MILLIS_MAX = 500;
 
-  private final Connections connections;
+  private final NodeConnections connections;
   private final QueueLoop loop;
-  private final Leases leases;
+  private final HeldLeases leases;
   private final ClientConfig config;
   // Accumulates the queue's id, the attempt and the received lease ids.
   private final OpenConsumer.Builder open;
@@ -40,9 +41,9 @@ final class QueueStream {
   private volatile @Nullable String awaited;
 
   QueueStream(
-      Connections connections,
+      NodeConnections connections,
       QueueLoop loop,
-      Leases leases,
+      HeldLeases leases,
       ClientConfig config,
       OpenConsumer.Builder open) {
     this.connections = connections;
@@ -95,7 +96,7 @@ final class QueueStream {
     loop.schedule(
         () -> {
           if (!attempt.isOpen) {
-            failed(attempt, Failure.lost("no response in time"));
+            failed(attempt, CallFailure.lost("no response in time"));
           }
         },
         OPEN_MILLIS_MAX);
@@ -191,11 +192,11 @@ final class QueueStream {
     if (leaving && attempt.equals(current)) {
       stop();
     } else {
-      failed(attempt, Failure.lost("the node ended the stream"));
+      failed(attempt, CallFailure.lost("the node ended the stream"));
     }
   }
 
-  private void failed(Attempt attempt, Failure failure) {
+  private void failed(Attempt attempt, CallFailure failure) {
     if (!attempt.equals(current)) {
       return;
     }
@@ -262,7 +263,7 @@ final class QueueStream {
 
                 @Override
                 public void onError(Throwable failure) {
-                  loop.execute(() -> failed(Attempt.this, Failure.of(failure)));
+                  loop.execute(() -> failed(Attempt.this, CallFailure.of(failure)));
                 }
 
                 @Override

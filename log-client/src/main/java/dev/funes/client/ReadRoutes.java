@@ -23,15 +23,15 @@ final class ReadRoutes {
   // An election takes a few seconds.
   private static final long REFRESH_SOON_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  private final TopicRoutes routes;
-  private final Connections connections;
+  private final TopicMetadataCache routes;
+  private final NodeConnections connections;
   // Avoided until the next look, however long the consumer takes to open its next stream.
   private final Set<ServerAddress> unreachable = new HashSet<>();
   private long refreshedAtNanos = System.nanoTime();
   private long refreshAtNanos = refreshedAtNanos + REFRESH_NANOS;
   private @Nullable ServerAddress fallbackNode; // Where what has no known leader is read.
 
-  ReadRoutes(TopicRoutes routes, Connections connections) {
+  ReadRoutes(TopicMetadataCache routes, NodeConnections connections) {
     this.routes = routes;
     this.connections = connections;
   }

@@ -51,10 +51,10 @@ final class RecordBuffer {
   private final Runnable wakeSender;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition capacityAvailable = lock.newCondition();
-  private final Map<TopicPartition, Lane> lanes = new HashMap<>();
+  private final Map<TopicPartition, PendingBatches> lanes = new HashMap<>();
   private final ArrayDeque<RecordBatchBuilder> spareBuilders = new ArrayDeque<>();
   private final Set<ProducerBatch> unsettled = new LinkedHashSet<>();
-  private List<Lane> signalled = new ArrayList<>();
+  private List<PendingBatches> signalled = new ArrayList<>();
   private int grownBatchBytes;
   private long freeBytes;
   private boolean closed;
@@ -108,7 +108,7 @@ final class RecordBuffer {
     try {
       long reserved = Math.min(config.bufferBytes(), recordBytes + RECORD_OVERHEAD_BYTES);
       reserve(reserved, blockMillisMax);
-      Lane lane = lanes.computeIfAbsent(partition, Lane::new);
+      PendingBatches lane = lanes.computeIfAbsent(partition, PendingBatches::new);
       ProducerBatch before = lane.open;
       if (before == null
           || isLarge(recordBytes)
@@ -143,7 +143,7 @@ final class RecordBuffer {
    * one. But it ends as soon as another record like the last one would not fit: that would begin a
    * batch, and stay alone in it when records without a key move on.
    */
-  private int sealedAtBytes(Lane lane, long recordBytes) {
+  private int sealedAtBytes(PendingBatches lane, long recordBytes) {
     long next = recordBytes + RecordSize.LENGTH_BYTES_MAX + RecordSize.DELTA_BYTES_MAX;
     return Math.clamp(
         grownBatchBytes - next, 0, lane.sealed.isEmpty() ? fullBytes() : grownBatchBytes);
@@ -214,7 +214,7 @@ final class RecordBuffer {
     freeBytes -= bytes;
   }
 
-  private ProducerBatch open(Lane lane, long recordBytes) {
+  private ProducerBatch open(PendingBatches lane, long recordBytes) {
     long needed = RecordBatch.HEADER_BYTES + RecordSize.LENGTH_BYTES_MAX + recordBytes;
     RecordBatchBuilder builder =
         needed > grownBatchBytes
@@ -229,7 +229,7 @@ final class RecordBuffer {
     return batch;
   }
 
-  private void signal(Lane lane) {
+  private void signal(PendingBatches lane) {
     if (!lane.signalled) {
       lane.signalled = true;
       signalled.add(lane);
@@ -237,13 +237,13 @@ final class RecordBuffer {
   }
 
   /** The lanes in which a batch was begun, filled or hurried since the last call. */
-  List<Lane> signalledLanes() {
+  List<PendingBatches> signalledLanes() {
     lock.lock();
     try {
       if (signalled.isEmpty()) {
         return List.of();
       }
-      List<Lane> taken = signalled;
+      List<PendingBatches> taken = signalled;
       signalled = new ArrayList<>();
       taken.forEach(lane -> lane.signalled = false);
       return taken;
@@ -253,7 +253,7 @@ final class RecordBuffer {
   }
 
   /** The next batch of a lane that is full, hurried, or has lingered; null when there is none. */
-  @Nullable ProducerBatch takeReady(Lane lane, InFlightState inFlight, long nowNanos) {
+  @Nullable ProducerBatch takeReady(PendingBatches lane, InFlightState inFlight, long nowNanos) {
     lock.lock();
     try {
       if (lane.sealed.isEmpty()
@@ -268,7 +268,7 @@ final class RecordBuffer {
   }
 
   /** Nanoseconds until a batch is ready; 0 when one is, {@code Long.MAX_VALUE} when none will. */
-  long readyInNanos(Lane lane, InFlightState inFlight, long nowNanos) {
+  long readyInNanos(PendingBatches lane, InFlightState inFlight, long nowNanos) {
     lock.lock();
     try {
       if (!lane.sealed.isEmpty()) {
@@ -299,7 +299,7 @@ final class RecordBuffer {
   }
 
   /** Takes the next batch of a lane that was created by then; null when there is none. */
-  @Nullable ProducerBatch takeCreatedBy(Lane lane, long nanos) {
+  @Nullable ProducerBatch takeCreatedBy(PendingBatches lane, long nanos) {
     lock.lock();
     try {
       if (lane.sealed.isEmpty() && lane.open != null && lane.open.createdNanos - nanos <= 0) {
@@ -313,7 +313,7 @@ final class RecordBuffer {
   }
 
   /** True when the lane holds nothing; the next append signals it. */
-  boolean isEmpty(Lane lane) {
+  boolean isEmpty(PendingBatches lane) {
     lock.lock();
     try {
       return lane.open == null && lane.sealed.isEmpty();
@@ -336,11 +336,11 @@ final class RecordBuffer {
   }
 
   /** What the oldest batch that has to be sent again has met; null when there is none. */
-  @Nullable Failure lastFailure() {
+  @Nullable CallFailure lastFailure() {
     lock.lock();
     try {
       for (ProducerBatch batch : unsettled) {
-        Failure failure = batch.lastFailure;
+        CallFailure failure = batch.lastFailure;
         if (failure != null) {
           return failure;
         }
@@ -390,7 +390,7 @@ final class RecordBuffer {
       hurried = List.copyOf(unsettled);
       for (ProducerBatch batch : hurried) {
         batch.hurried = true;
-        Lane lane = lanes.get(batch.partition);
+        PendingBatches lane = lanes.get(batch.partition);
         if (lane != null) {
           signal(lane);
         }

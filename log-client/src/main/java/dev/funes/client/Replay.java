@@ -54,7 +54,7 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
 
   private record Head(ConsumedRecord record, ReplayReader reader) {}
 
-  private final Connections connections;
+  private final NodeConnections connections;
   private final Admin admin;
   private final ReplayRange range;
   private final List<ReplayReader> readers = new ArrayList<>();
@@ -65,7 +65,7 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
   private volatile boolean stopped;
 
   private Replay(ClientConfig config, ReplayRange range, WaitListener waits) {
-    this.connections = new Connections(config.servers(), System::nanoTime, waits);
+    this.connections = new NodeConnections(config.servers(), System::nanoTime, waits);
     this.range = range;
     this.admin = Admin.over(connections, config);
     int count = range.from().offsets().size();

@@ -26,7 +26,7 @@ final class ReplayReader {
       TopicPartition partition,
       ReplayRange range,
       ClientConfig config,
-      Connections connections,
+      NodeConnections connections,
       Admin admin,
       boolean keepsStream) {
     this.partition = partition;

@@ -38,7 +38,7 @@ public final class Replier implements AutoCloseable {
   private final Consumer consumer;
   private final Producer producer;
   private final Admin admin;
-  private final Replies replies;
+  private final ReplyWriter replies;
 
   /** Offsets that could not be stored; of partitions that are still its own. */
   private final Map<TopicPartition, Long> uncommitted = new LinkedHashMap<>();
@@ -65,7 +65,7 @@ public final class Replier implements AutoCloseable {
             waits);
     this.producer = Producer.open(config, waits);
     this.admin = Admin.open(config, waits);
-    this.replies = new Replies(producer, new ReplyTopics(admin));
+    this.replies = new ReplyWriter(producer, new ReplyTopics(admin));
   }
 
   /** Returns the default consumer group for a request topic: its name plus {@code .repliers}. */

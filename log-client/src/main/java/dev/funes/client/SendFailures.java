@@ -37,7 +37,7 @@ final class SendFailures {
   }
 
   /** Records a timeout if a request has had no response for {@link #UNRESPONSIVE_NANOS}. */
-  void checkUnresponsive(ProducerIds ids, ProduceStreams streams, long now) {
+  void checkUnresponsive(ProducerIdSource ids, ProduceStreams streams, long now) {
     if (current != null) {
       return;
     }

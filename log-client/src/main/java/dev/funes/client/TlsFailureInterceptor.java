@@ -17,9 +17,9 @@ import io.grpc.Status;
 final class TlsFailureInterceptor implements ClientInterceptor {
   private final ServerAddress node;
   private final ClientSecurity security;
-  private final Connections connections;
+  private final NodeConnections connections;
 
-  TlsFailureInterceptor(ServerAddress node, ClientSecurity security, Connections connections) {
+  TlsFailureInterceptor(ServerAddress node, ClientSecurity security, NodeConnections connections) {
     this.node = node;
     this.security = security;
     this.connections = connections;

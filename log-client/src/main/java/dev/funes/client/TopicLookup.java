@@ -40,7 +40,7 @@ final class TopicLookup {
     this.passes = passes;
   }
 
-  static TopicLookup over(Connections connections, ClientConfig config) {
+  static TopicLookup over(NodeConnections connections, ClientConfig config) {
     return new TopicLookup(
         (topic, timeout) -> {
           DescribedTopic found = new TopicCalls(new UnaryCalls(connections, timeout)).find(topic);
@@ -52,7 +52,7 @@ final class TopicLookup {
   }
 
   /** Whoever leads a partition may be gone when its records come: the others lead it then. */
-  private static void learnNodes(DescribedTopic topic, Connections connections) {
+  private static void learnNodes(DescribedTopic topic, NodeConnections connections) {
     Set<ServerAddress> replicas = new LinkedHashSet<>();
     for (PartitionDescription partition : topic.description().partitions()) {
       partition.replicas().forEach(replica -> replicas.add(replica.server()));
@@ -60,11 +60,11 @@ final class TopicLookup {
     replicas.forEach(connections::learn);
   }
 
-  private static boolean passes(ErrorCode code, Connections connections) {
+  private static boolean passes(ErrorCode code, NodeConnections connections) {
     // Addresses at which nobody was ever met, and nobody listens, are more likely wrong than down.
     return code == ErrorCode.UNREACHABLE
         ? connections.hasMetNode() || !connections.isConnectionRefusedEverywhere()
-        : Failure.isTransient(code);
+        : CallFailure.isTransient(code);
   }
 
   /**

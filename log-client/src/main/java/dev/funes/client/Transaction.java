@@ -22,7 +22,7 @@ public final class Transaction implements AutoCloseable {
   }
 
   private final TransactionSession session;
-  private final Sender sender;
+  private final BatchSender sender;
   private final TransactionRecords records;
   private final Map<Consumer, ConsumerOffsets> offsets = new LinkedHashMap<>();
   private volatile State state = State.OPEN;

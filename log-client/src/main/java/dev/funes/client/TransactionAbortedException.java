@@ -47,7 +47,7 @@ public final class TransactionAbortedException extends FunesException {
           NOT_OWNER,
           UNKNOWN_MEMBER ->
           true;
-      default -> Failure.isTransient(code);
+      default -> CallFailure.isTransient(code);
     };
   }
 

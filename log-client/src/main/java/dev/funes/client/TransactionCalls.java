@@ -104,7 +104,8 @@ final class TransactionCalls {
         return new UnaryCalls.Result<>(
             result.value(), result.failure(), repeated || result.maybeRepeated());
       } catch (FunesException e) {
-        if (!Failure.isTransient(e.code()) || System.nanoTime() - started >= retryFor.toNanos()) {
+        if (!CallFailure.isTransient(e.code())
+            || System.nanoTime() - started >= retryFor.toNanos()) {
           throw e;
         }
         repeated = true;

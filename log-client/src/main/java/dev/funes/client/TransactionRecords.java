@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /** Sends the records of one transaction, and remembers the first that failed. Thread-safe. */
 final class TransactionRecords {
   private final Producer producer;
-  private final Sender sender;
+  private final BatchSender sender;
 
   // Guarded by this.
   private int sending; // calls of send() in progress

@@ -91,7 +91,7 @@ final class TransactionSession {
     } catch (FunesException e) {
       throw unknownOutcome(e);
     }
-    Failure failure = result.failure();
+    CallFailure failure = result.failure();
     if (failure == null) {
       ended(result);
       return null;
@@ -163,7 +163,7 @@ final class TransactionSession {
 
   private @Nullable FunesException sendAbort(Duration timeout) {
     UnaryCalls.Result<EndTransactionResponse> result = calls.end(identity, false, timeout);
-    Failure failure = result.failure();
+    CallFailure failure = result.failure();
     if (failure == null) {
       ended(result);
       return null;
@@ -190,7 +190,7 @@ final class TransactionSession {
     pending = Pending.NOTHING;
   }
 
-  private void rejected(Failure failure) {
+  private void rejected(CallFailure failure) {
     switch (failure.code()) {
       case PRODUCER_FENCED -> fenced = failure.exception();
       case TRANSACTION_ABORTED, UNKNOWN_TRANSACTIONAL_ID -> pending = Pending.INIT;

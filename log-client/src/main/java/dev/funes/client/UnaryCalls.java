@@ -34,11 +34,11 @@ final class UnaryCalls {
   private static final DescribeClusterRequest ADDRESSES =
       DescribeClusterRequest.newBuilder().setAddressesOnly(true).build();
 
-  private final Connections connections;
+  private final NodeConnections connections;
   private final Duration timeout;
   private final WaitListener listener;
 
-  UnaryCalls(Connections connections, Duration timeout) {
+  UnaryCalls(NodeConnections connections, Duration timeout) {
     this.listener = connections.waitListener();
     this.connections = connections;
     this.timeout = timeout;
@@ -49,7 +49,7 @@ final class UnaryCalls {
    *
    * @param maybeRepeated an earlier try of the same request may have been carried out
    */
-  record Result<A>(@Nullable A value, @Nullable Failure failure, boolean maybeRepeated) {
+  record Result<A>(@Nullable A value, @Nullable CallFailure failure, boolean maybeRepeated) {
     boolean failedWith(ErrorCode code) {
       return failure != null && failure.code() == code;
     }
@@ -73,7 +73,7 @@ final class UnaryCalls {
    * @param passing finds such a failure in an answer
    */
   <Q, A> A callUntil(
-      MethodDescriptor<Q, A> method, Q request, Function<A, Optional<Failure>> passing) {
+      MethodDescriptor<Q, A> method, Q request, Function<A, Optional<CallFailure>> passing) {
     return value(ask(method, request, true, ATTEMPTS_IN_TIMEOUT, passing));
   }
 
@@ -109,7 +109,7 @@ final class UnaryCalls {
       Q request,
       boolean repeatable,
       int attempts,
-      Function<A, Optional<Failure>> passing) {
+      Function<A, Optional<CallFailure>> passing) {
     try (CallWait wait = new CallWait(connections, listener)) {
       return retry(method, request, repeatable, attempts, passing, wait);
     }
@@ -120,7 +120,7 @@ final class UnaryCalls {
       Q request,
       boolean repeatable,
       int attempts,
-      Function<A, Optional<Failure>> passing,
+      Function<A, Optional<CallFailure>> passing,
       CallWait wait) {
     long started = System.nanoTime();
     Set<ServerAddress> tried = new LinkedHashSet<>();
@@ -131,11 +131,11 @@ final class UnaryCalls {
       tried.add(address);
       ManagedChannel channel = connections.channel(address);
       wait.trying(address, channel);
-      Failure failure;
+      CallFailure failure;
       try {
         A value =
             ClientCalls.blockingUnaryCall(channel, method, options(started, attempts), request);
-        Optional<Failure> passed = passing.apply(value);
+        Optional<CallFailure> passed = passing.apply(value);
         if (passed.isEmpty()) {
           connections.succeeded(address);
           learnNodes(channel);
@@ -143,7 +143,7 @@ final class UnaryCalls {
         }
         failure = passed.get();
       } catch (StatusRuntimeException e) {
-        failure = Failure.of(e);
+        failure = CallFailure.of(e);
       }
       if (failure.fromNode()) {
         connections.succeeded(address);
@@ -213,7 +213,7 @@ final class UnaryCalls {
   }
 
   private void pause(
-      long started, int failures, Set<ServerAddress> tried, boolean reached, Failure last) {
+      long started, int failures, Set<ServerAddress> tried, boolean reached, CallFailure last) {
     long elapsed = elapsedMillis(started);
     // The first round over all nodes goes without a pause.
     long pause =
@@ -237,7 +237,7 @@ final class UnaryCalls {
     }
   }
 
-  private FunesException timedOut(Failure last) {
+  private FunesException timedOut(CallFailure last) {
     return new FunesException(
         last.code() == ErrorCode.UNREACHABLE ? ErrorCode.TIMEOUT : last.code(),
         "timed out after %d ms: %s".formatted(timeout.toMillis(), last.message()),
@@ -255,7 +255,7 @@ final class UnaryCalls {
         : failure;
   }
 
-  static FunesException unreachable(Set<ServerAddress> tried, Failure last) {
+  static FunesException unreachable(Set<ServerAddress> tried, CallFailure last) {
     return new FunesException(
         ErrorCode.UNREACHABLE,
         "no node could be reached at %s: %s"

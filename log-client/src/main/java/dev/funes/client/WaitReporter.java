@@ -26,7 +26,7 @@ final class WaitReporter {
    * @param what returns null while nothing is being waited for
    */
   static Future<?> poll(
-      Connections connections, WaitListener listener, Supplier<@Nullable String> what) {
+      NodeConnections connections, WaitListener listener, Supplier<@Nullable String> what) {
     if (listener.equals(WaitListener.NONE)) {
       return CompletableFuture.completedFuture(null);
     }
@@ -45,7 +45,7 @@ final class WaitReporter {
   }
 
   /** What a request waits for after this transient failure at this address. */
-  static String describe(ServerAddress address, Failure failure) {
+  static String describe(ServerAddress address, CallFailure failure) {
     if (!failure.fromNode()) {
       return (failure.code() == ErrorCode.TIMEOUT ? "a response from " : "a connection to ")
           + address;

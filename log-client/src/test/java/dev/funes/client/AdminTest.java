@@ -93,7 +93,7 @@ class AdminTest {
     cluster.topic("orders", 1);
     FakeNode first = cluster.nodes.getFirst();
     AtomicLong nanos = new AtomicLong();
-    try (Connections connections = new Connections(List.of(first.address()), nanos::get);
+    try (NodeConnections connections = new NodeConnections(List.of(first.address()), nanos::get);
         Admin admin = Admin.over(connections, cluster.config().build())) {
       admin.describeTopic("orders");
       assertThat(connections.nodeCount()).isEqualTo(1);

@@ -68,6 +68,7 @@ class ClientConfigTest {
     assertThat(copy.usesTls()).isTrue();
     assertThat(copy).isEqualTo(config).hasSameHashCodeAs(config);
     assertThat(copy.toBuilder().password("bob", "planted").build()).isNotEqualTo(config);
-    assertThat(config + " " + Servers.securityOf(config.servers())).doesNotContain("planted");
+    assertThat(config + " " + BootstrapServers.securityOf(config.servers()))
+        .doesNotContain("planted");
   }
 }

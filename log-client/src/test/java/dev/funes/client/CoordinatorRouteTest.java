@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 class CoordinatorRouteTest {
   private static final ServerAddress GONE = new ServerAddress("gone", 1);
 
-  private final Connections connections =
-      new Connections(
+  private final NodeConnections connections =
+      new NodeConnections(
           List.of(new ServerAddress("a", 1), new ServerAddress("b", 1), new ServerAddress("c", 1)),
           () -> 0);
   private final CoordinatorRoute route = new CoordinatorRoute(connections, Duration.ofMinutes(1));
@@ -33,7 +33,7 @@ class CoordinatorRouteTest {
     route.found(before);
     assertThat(route.next()).isEqualTo(before);
 
-    var _ = route.failed(before, Failure.of(error(ErrorCode.UNAVAILABLE).build()));
+    var _ = route.failed(before, CallFailure.of(error(ErrorCode.UNAVAILABLE).build()));
 
     assertThat(route.next()).isNotEqualTo(before);
   }
@@ -42,7 +42,7 @@ class CoordinatorRouteTest {
   void asksAllNodesWhenSomeNameOneThatIsGone() {
     connections.failed(GONE);
     NodeAddress gone = NodeAddress.newBuilder().setNodeId(9).setHost("gone").setPort(1).build();
-    Failure redirect = Failure.of(error(ErrorCode.NOT_LEADER).setLeader(gone).build());
+    CallFailure redirect = CallFailure.of(error(ErrorCode.NOT_LEADER).setLeader(gone).build());
     Set<ServerAddress> asked = new HashSet<>();
 
     for (int i = 0; i < 3; i++) {

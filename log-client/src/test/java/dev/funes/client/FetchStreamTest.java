@@ -45,7 +45,7 @@ class FetchStreamTest {
     }
     ServerAddress address = cluster.nodes.getFirst().address();
     Responses responses = new Responses();
-    Connections connections = new Connections(config.servers(), System::nanoTime);
+    NodeConnections connections = new NodeConnections(config.servers(), System::nanoTime);
     FetchStream stream;
     try (Admin admin = Admin.over(connections, config)) {
       ReadPositions positions = new ReadPositions(admin, null);
@@ -80,7 +80,7 @@ class FetchStreamTest {
             .start();
     ServerAddress address = new ServerAddress("127.0.0.1", server.getPort());
     Responses responses = new Responses();
-    try (Connections connections = new Connections(List.of(address), System::nanoTime)) {
+    try (NodeConnections connections = new NodeConnections(List.of(address), System::nanoTime)) {
       ManagedChannel channel = connections.channel(address);
       FetchStream stream =
           FetchStream.open(
@@ -127,7 +127,7 @@ class FetchStreamTest {
     }
 
     @Override
-    public void failed(FetchStream stream, Failure failure) {
+    public void failed(FetchStream stream, CallFailure failure) {
       end.countDown();
     }
   }

@@ -26,7 +26,7 @@ class PartitionSenderTest {
   private final List<ProducerBatch> batches = new ArrayList<>();
   private final PartitionSender sender =
       new PartitionSender(
-          new Lane(PARTITION),
+          new PendingBatches(PARTITION),
           ClientConfig.builder().deliveryTimeout(Duration.ofSeconds(10)).build(),
           (batch, failure) ->
               settled.add(
@@ -50,8 +50,8 @@ class PartitionSenderTest {
     return batch;
   }
 
-  private static Failure failure(ErrorCode code) {
-    return Failure.of(Error.newBuilder().setCode(code).setMessage("by the test").build());
+  private static CallFailure failure(ErrorCode code) {
+    return CallFailure.of(Error.newBuilder().setCode(code).setMessage("by the test").build());
   }
 
   /** What is sent now, each as producer id and number. */

@@ -535,7 +535,7 @@ class ProducerTest {
       long started = System.nanoTime();
       FunesException failure = failure(producer.send(ProducerRecord.of("orders", null, null)));
 
-      assertThat(Failure.isTransient(failure.code())).as(failure.toString()).isTrue();
+      assertThat(CallFailure.isTransient(failure.code())).as(failure.toString()).isTrue();
       // Not after one request only; a tenth is left when there is no use in asking again.
       assertThat(System.nanoTime() - started).isGreaterThan(Duration.ofMillis(200).toNanos());
     }

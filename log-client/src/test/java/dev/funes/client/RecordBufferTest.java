@@ -15,7 +15,7 @@ class RecordBufferTest {
   @Test
   void aBatchWaitsWhileOthersAreUnderWay() {
     RecordBuffer buffer = new RecordBuffer(ClientConfig.builder().build(), () -> 0, () -> {});
-    Lane lane = laneWithOneRecord(buffer);
+    PendingBatches lane = laneWithOneRecord(buffer);
 
     assertThat(buffer.readyInNanos(lane, InFlightState.OTHER_NODE, 0)).isEqualTo(millis(5));
     assertThat(buffer.takeReady(lane, InFlightState.OTHER_NODE, 0)).isNull();
@@ -27,7 +27,7 @@ class RecordBufferTest {
   @Test
   void aBatchWaitsForTheOnesBeforeItOfItsNode() {
     RecordBuffer buffer = new RecordBuffer(ClientConfig.builder().build(), () -> 0, () -> {});
-    Lane lane = laneWithOneRecord(buffer);
+    PendingBatches lane = laneWithOneRecord(buffer);
 
     assertThat(buffer.readyInNanos(lane, InFlightState.SAME_NODE, 0)).isEqualTo(millis(20));
     assertThat(buffer.takeReady(lane, InFlightState.SAME_NODE, millis(19))).isNull();
@@ -38,7 +38,7 @@ class RecordBufferTest {
   void aLingerThatWasGivenIsKept() {
     ClientConfig config = ClientConfig.builder().linger(Duration.ofMillis(100)).build();
     RecordBuffer buffer = new RecordBuffer(config, () -> 0, () -> {});
-    Lane lane = laneWithOneRecord(buffer);
+    PendingBatches lane = laneWithOneRecord(buffer);
 
     assertThat(buffer.readyInNanos(lane, InFlightState.NONE, 0)).isEqualTo(millis(100));
     assertThat(buffer.readyInNanos(lane, InFlightState.SAME_NODE, 0)).isEqualTo(millis(100));
@@ -53,7 +53,7 @@ class RecordBufferTest {
             .bufferBytes(4 << 20)
             .build();
     RecordBuffer buffer = new RecordBuffer(config, () -> 0, () -> {});
-    Lane lane = laneWithOneRecord(buffer);
+    PendingBatches lane = laneWithOneRecord(buffer);
     fill(buffer, PARTITION, 64 << 10);
     ProducerBatch first = buffer.takeReady(lane, InFlightState.NONE, 0);
     assertThat(first).isNotNull();
@@ -70,7 +70,7 @@ class RecordBufferTest {
     AtomicInteger wakes = new AtomicInteger();
     RecordBuffer buffer =
         new RecordBuffer(ClientConfig.builder().build(), () -> 0, wakes::incrementAndGet);
-    Lane lane = laneWithOneRecord(buffer);
+    PendingBatches lane = laneWithOneRecord(buffer);
     fill(buffer, PARTITION, 80 << 10);
     wakes.set(0);
 
@@ -86,7 +86,7 @@ class RecordBufferTest {
     ClientConfig config =
         ClientConfig.builder().linger(Duration.ofSeconds(10)).bufferBytes(2 << 20).build();
     RecordBuffer buffer = new RecordBuffer(config, () -> 0, () -> {});
-    Lane lane = laneWithOneRecord(buffer);
+    PendingBatches lane = laneWithOneRecord(buffer);
 
     fill(buffer, new TopicPartition("orders", 1), 1 << 20);
     fill(buffer, PARTITION, 64 << 10);
@@ -105,7 +105,7 @@ class RecordBufferTest {
       records++;
     }
 
-    Lane lane = buffer.signalledLanes().getLast();
+    PendingBatches lane = buffer.signalledLanes().getLast();
     assertThat(buffer.takeReady(lane, InFlightState.NONE, 0))
         .returns(records, ProducerBatch::recordCount);
     assertThat(buffer.isEmpty(lane)).isTrue();
@@ -157,7 +157,7 @@ class RecordBufferTest {
     }
   }
 
-  private static Lane laneWithOneRecord(RecordBuffer buffer) {
+  private static PendingBatches laneWithOneRecord(RecordBuffer buffer) {
     var _ =
         buffer.append(
             PARTITION, 1, null, new byte[10], List.of(), 20, Integer.MAX_VALUE, IGNORED, 0);

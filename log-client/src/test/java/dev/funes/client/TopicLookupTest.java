@@ -34,7 +34,7 @@ class TopicLookupTest {
 
   private static TopicLookup lookup(TopicLookup.Question question) {
     return new TopicLookup(
-        question, Duration.ofSeconds(5), failure -> Failure.isTransient(failure.code()));
+        question, Duration.ofSeconds(5), failure -> CallFailure.isTransient(failure.code()));
   }
 
   private CompletableFuture<DescribedTopic> start(TopicLookup lookup, String topic) {

@@ -4,14 +4,14 @@ package dev.funes.log;
 public final class CorruptSegmentException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  private final transient Corruption corruption;
+  private final transient BatchCorruption corruption;
 
-  public CorruptSegmentException(Corruption corruption) {
+  public CorruptSegmentException(BatchCorruption corruption) {
     super(corruption.toString());
     this.corruption = corruption;
   }
 
-  public Corruption corruption() {
+  public BatchCorruption corruption() {
     return corruption;
   }
 }

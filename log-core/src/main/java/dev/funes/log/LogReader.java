@@ -72,7 +72,7 @@ final class LogReader {
     return found;
   }
 
-  OptionalLong recordsBetween(long fromOffset, long toOffset, Tier tier) {
+  OptionalLong recordsBetween(long fromOffset, long toOffset, PartitionTier tier) {
     OptionalLong local = new RecordCount(view, this).between(fromOffset, toOffset);
     return local.isEmpty() || tier.isEmpty()
         ? local
@@ -118,7 +118,7 @@ final class LogReader {
   }
 
   private static Fetch corrupt(ReadCheck check) {
-    Corruption corruption = check.corruption();
+    BatchCorruption corruption = check.corruption();
     if (corruption == null) {
       throw new IllegalStateException("expected the offset before the end of its unit");
     }
@@ -198,7 +198,7 @@ final class LogReader {
     return null;
   }
 
-  Digest digest() {
+  ContentDigest digest() {
     MessageDigest digest = sha256();
     if (view.startOffset() < view.endOffset()) {
       int first = view.segmentOf(view.startOffset());
@@ -208,7 +208,7 @@ final class LogReader {
         digest.update(bytes.slice(from, bytes.limit() - from));
       }
     }
-    return Digest.of(digest);
+    return ContentDigest.of(digest);
   }
 
   private int startPosition(int segment, ByteBuffer bytes) {

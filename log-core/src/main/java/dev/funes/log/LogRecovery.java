@@ -23,14 +23,14 @@ final class LogRecovery {
       Path directory,
       LogSettings settings,
       PartitionCheckpoint checkpoint,
-      Verification verification)
+      RestoreVerification verification)
       throws IOException {
     List<BatchWalk> walks = new ArrayList<>();
     int count = checkpoint.segments().size();
     for (int i = 0; i < count; i++) {
       long nextOffset =
           i + 1 < count ? checkpoint.segments().get(i + 1).baseOffset() : checkpoint.endOffset();
-      boolean checksums = i + 1 == count || verification == Verification.EVERYTHING;
+      boolean checksums = i + 1 == count || verification == RestoreVerification.EVERYTHING;
       walks.add(verify(directory, checkpoint.segments().get(i), nextOffset, checksums));
     }
     Files.createDirectories(directory);

@@ -74,7 +74,7 @@ public final class LogScrub {
     if (snapshot == null) {
       return new SegmentFinding.Gone();
     }
-    List<Corruption> corruptions = corruptions(snapshot, fromDisk, pace);
+    List<BatchCorruption> corruptions = corruptions(snapshot, fromDisk, pace);
     if (isGone(snapshot)) {
       return new SegmentFinding.Gone();
     }
@@ -85,10 +85,11 @@ public final class LogScrub {
         snapshot.end, !snapshot.active && snapshot.segment.repairIndex());
   }
 
-  private static List<Corruption> corruptions(SegmentSnapshot snapshot, boolean fromDisk, Pace pace)
+  private static List<BatchCorruption> corruptions(
+      SegmentSnapshot snapshot, boolean fromDisk, Pace pace)
       throws IOException, InterruptedException {
     Segment segment = snapshot.segment;
-    List<Corruption> corruptions = new ArrayList<>();
+    List<BatchCorruption> corruptions = new ArrayList<>();
     try (BatchFile file =
         fromDisk ? BatchFile.openDirect(segment.file()) : BatchFile.open(segment.file())) {
       int position = 0;
@@ -102,7 +103,7 @@ public final class LogScrub {
           next = position + batch.sizeBytes();
           offset = batch.nextOffset();
         } else {
-          corruptions.add(new Corruption(segment.file(), position, offset, problem));
+          corruptions.add(new BatchCorruption(segment.file(), position, offset, problem));
           if (segment.isClosed()) {
             break;
           }
@@ -120,7 +121,7 @@ public final class LogScrub {
       }
       if (corruptions.isEmpty() && offset != snapshot.nextOffset) {
         corruptions.add(
-            new Corruption(
+            new BatchCorruption(
                 segment.file(),
                 position,
                 offset,

@@ -36,7 +36,7 @@ public final class PartitionLog implements AutoCloseable {
   private final long foundEndOffset;
 
   private volatile LogView view;
-  private volatile Tier tier = Tier.EMPTY;
+  private volatile PartitionTier tier = PartitionTier.EMPTY;
   private volatile LogSettings settings;
   private volatile boolean closed;
   private volatile long firstOpenOffset = NO_OPEN_TRANSACTION;
@@ -69,14 +69,17 @@ public final class PartitionLog implements AutoCloseable {
     /** Nothing there yet: the offset is the next one to be written. */
     record AtEnd(long endOffset) implements Fetch {}
 
-    /** The offset is below the local start offset: it was deleted, or is in the {@link Tier}. */
+    /**
+     * The offset is below the local start offset: it was deleted, or is in the {@link
+     * PartitionTier}.
+     */
     record BelowStart(long startOffset) implements Fetch {}
 
     /** The offset is above the next one to be written. */
     record BeyondEnd(long endOffset) implements Fetch {}
 
     /** The batch that holds the offset is not what was written: only another replica has it. */
-    record Corrupt(Corruption corruption) implements Fetch {}
+    record Corrupt(BatchCorruption corruption) implements Fetch {}
   }
 
   /** A record and its time. */
@@ -110,14 +113,19 @@ public final class PartitionLog implements AutoCloseable {
       Path directory, LogSettings settings, PartitionCheckpoint checkpoint, OpenFiles files)
       throws IOException {
     return restore(
-        directory, settings, checkpoint, Verification.HEADERS, BatchWriter.TO_CHANNEL, files);
+        directory,
+        settings,
+        checkpoint,
+        RestoreVerification.HEADERS,
+        BatchWriter.TO_CHANNEL,
+        files);
   }
 
   static PartitionLog restore(
       Path directory,
       LogSettings settings,
       PartitionCheckpoint checkpoint,
-      Verification verification,
+      RestoreVerification verification,
       BatchWriter writer,
       OpenFiles files)
       throws IOException {
@@ -295,7 +303,7 @@ public final class PartitionLog implements AutoCloseable {
    * SHA-256 over the stored batches from the one with the log start offset to the end, to compare
    * replicas.
    */
-  public Digest digest() {
+  public ContentDigest digest() {
     return read(LogReader::digest);
   }
 
@@ -319,7 +327,7 @@ public final class PartitionLog implements AutoCloseable {
   /** First offset that may be read, from a local segment or from the object store. */
   public long logStartOffset() {
     long local = view.startOffset(); // Read first: a segment joins the tier before it is deleted.
-    Tier remote = tier;
+    PartitionTier remote = tier;
     return remote.isEmpty() ? local : remote.startOffset();
   }
 
@@ -331,12 +339,12 @@ public final class PartitionLog implements AutoCloseable {
   }
 
   /** The segments in the object store. Any thread. */
-  public Tier tier() {
+  public PartitionTier tier() {
     return tier;
   }
 
   /** Sets the segments in the object store, before local ones are trimmed. Apply thread only. */
-  public void tier(Tier changed) {
+  public void tier(PartitionTier changed) {
     tier = changed;
   }
 

@@ -14,7 +14,7 @@ final class ReadCheck {
   private final int end;
   private final long nextOffset;
   private final long ageMillis;
-  private @Nullable Corruption corruption;
+  private @Nullable BatchCorruption corruption;
   private long readableOffset;
 
   /**
@@ -33,7 +33,7 @@ final class ReadCheck {
   }
 
   /** What the last check came upon; null when nothing. */
-  @Nullable Corruption corruption() {
+  @Nullable BatchCorruption corruption() {
     return corruption;
   }
 
@@ -79,21 +79,21 @@ final class ReadCheck {
     }
   }
 
-  private @Nullable Corruption check(BatchFile file, int unit) throws IOException {
+  private @Nullable BatchCorruption check(BatchFile file, int unit) throws IOException {
     int position = index.start(unit);
     long offset = segment.baseOffset() + index.relativeOffset(unit);
     int unitEnd = end(unit);
     while (position < unitEnd) {
       String problem = file.problem(position, unitEnd, offset, segment.epochs());
       if (problem != null) {
-        return new Corruption(segment.file(), position, offset, problem);
+        return new BatchCorruption(segment.file(), position, offset, problem);
       }
       position += file.batch().sizeBytes();
       offset = file.batch().nextOffset();
     }
     return offset == endOffset(unit)
         ? null
-        : new Corruption(
+        : new BatchCorruption(
             segment.file(),
             index.start(unit),
             segment.baseOffset() + index.relativeOffset(unit),

@@ -15,7 +15,7 @@ final class Retention {
 
   private Retention() {}
 
-  static long startOffset(LogView view, Tier tier, LogSettings settings, long nowMillis) {
+  static long startOffset(LogView view, PartitionTier tier, LogSettings settings, long nowMillis) {
     List<RemoteSegment> remote = tier.before(view.startOffset());
     long bytes = view.sizeBytes() + remote.stream().mapToLong(RemoteSegment::sizeBytes).sum();
     for (RemoteSegment segment : remote) {

@@ -77,6 +77,7 @@ public final class SegmentExport {
   private RuntimeException corrupt(int position, long offset, String problem) {
     return segment.isClosed()
         ? new IllegalStateException("the segment was deleted")
-        : new CorruptSegmentException(new Corruption(segment.file(), position, offset, problem));
+        : new CorruptSegmentException(
+            new BatchCorruption(segment.file(), position, offset, problem));
   }
 }

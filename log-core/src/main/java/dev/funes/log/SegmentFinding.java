@@ -22,7 +22,8 @@ public sealed interface SegmentFinding {
    *
    * @param corruptions in the order of the file; at least one, at most {@value #CORRUPTIONS_MAX}
    */
-  record Corrupt(Path file, long bytes, List<Corruption> corruptions) implements SegmentFinding {
+  record Corrupt(Path file, long bytes, List<BatchCorruption> corruptions)
+      implements SegmentFinding {
     static final int CORRUPTIONS_MAX = 1_000;
 
     /** Copies the list. */

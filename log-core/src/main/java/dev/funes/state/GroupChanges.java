@@ -50,19 +50,19 @@ final class GroupChanges {
 
   void putOffset(String group, long topicId, int partition, CommittedOffset offset)
       throws RocksDBException {
-    collect(group, Keys.offset(group, topicId, partition), Values.encode(offset));
+    collect(group, StateKeys.offset(group, topicId, partition), StateValues.encode(offset));
     offsets.put(new OffsetKey(group, topicId, partition), Optional.of(offset));
     offsetWrites++;
   }
 
   void deleteOffset(String group, long topicId, int partition) throws RocksDBException {
-    batch.delete(Keys.offset(group, topicId, partition));
+    batch.delete(StateKeys.offset(group, topicId, partition));
     offsets.put(new OffsetKey(group, topicId, partition), Optional.empty());
     changedGroups.add(group);
   }
 
   void putRecord(String group, byte[] record) throws RocksDBException {
-    collect(group, Keys.group(Keys.RECORDS, group), record);
+    collect(group, StateKeys.group(StateKeys.RECORDS, group), record);
   }
 
   long addHistory(
@@ -75,10 +75,10 @@ final class GroupChanges {
       throws RocksDBException {
     HistoryBounds before = bounds(group);
     long id = before.newestId() + 1;
-    byte kind = cause == OffsetCause.COMMIT ? Keys.COMMITS : Keys.RESETS;
+    byte kind = cause == OffsetCause.COMMIT ? StateKeys.COMMITS : StateKeys.RESETS;
     collect(
         group,
-        Keys.history(kind, group, id),
+        StateKeys.history(kind, group, id),
         GroupValues.encode(new HistoryEntry(id, timeMillis, cause, memberId, undoneId, changes)));
     put(group, new HistoryBounds(id, before.completeFromId()));
     return id;
@@ -91,29 +91,32 @@ final class GroupChanges {
       return;
     }
     for (long id = before.completeFromId(); id < end; id++) {
-      batch.delete(Keys.history(Keys.COMMITS, group, id));
+      batch.delete(StateKeys.history(StateKeys.COMMITS, group, id));
     }
     put(group, new HistoryBounds(before.newestId(), end));
   }
 
   void trimResets(String group, long beforeId) throws RocksDBException {
     if (beforeId > 0) {
-      delete(group, Keys.group(Keys.RESETS, group), Keys.history(Keys.RESETS, group, beforeId));
+      delete(
+          group,
+          StateKeys.group(StateKeys.RESETS, group),
+          StateKeys.history(StateKeys.RESETS, group, beforeId));
     }
   }
 
   void putBookmark(String group, Bookmark bookmark) throws RocksDBException {
-    collect(group, Keys.bookmark(group, bookmark.name()), GroupValues.encode(bookmark));
+    collect(group, StateKeys.bookmark(group, bookmark.name()), GroupValues.encode(bookmark));
   }
 
   void deleteBookmark(String group, String name) throws RocksDBException {
-    batch.delete(Keys.bookmark(group, name));
+    batch.delete(StateKeys.bookmark(group, name));
   }
 
   void deleteGroup(String group) throws RocksDBException {
-    for (byte kind : Keys.OF_GROUPS) {
-      byte[] prefix = Keys.group(kind, group);
-      delete(group, prefix, Keys.after(prefix));
+    for (byte kind : StateKeys.OF_GROUPS) {
+      byte[] prefix = StateKeys.group(kind, group);
+      delete(group, prefix, StateKeys.after(prefix));
     }
     offsets.keySet().removeIf(key -> key.group.equals(group));
     bounds.put(group, HistoryBounds.NOTHING);
@@ -148,7 +151,7 @@ final class GroupChanges {
   }
 
   private void put(String group, HistoryBounds changed) throws RocksDBException {
-    collect(group, Keys.group(Keys.BOUNDS, group), GroupValues.encode(changed));
+    collect(group, StateKeys.group(StateKeys.BOUNDS, group), GroupValues.encode(changed));
     bounds.put(group, changed);
   }
 }

@@ -25,29 +25,30 @@ final class GroupReads {
 
   List<String> groupsAfter(@Nullable String after, int countMax) {
     TreeSet<byte[]> found = new TreeSet<>(Arrays::compareUnsigned);
-    for (byte kind : new byte[] {Keys.OFFSETS, Keys.RECORDS, Keys.BOUNDS, Keys.BOOKMARKS}) {
+    for (byte kind :
+        new byte[] {StateKeys.OFFSETS, StateKeys.RECORDS, StateKeys.BOUNDS, StateKeys.BOOKMARKS}) {
       database.within(
-          after == null ? new byte[] {kind} : Keys.after(Keys.group(kind, after)),
+          after == null ? new byte[] {kind} : StateKeys.after(StateKeys.group(kind, after)),
           new byte[] {(byte) (kind + 1)},
           entries -> {
             entries.seekToFirst();
             for (int count = 0; count < countMax && entries.isValid(); count++) {
-              String group = Keys.groupOf(entries.key());
-              found.add(Keys.group(Keys.RECORDS, group));
-              entries.seek(Keys.after(Keys.group(kind, group))); // past all of the group
+              String group = StateKeys.groupOf(entries.key());
+              found.add(StateKeys.group(StateKeys.RECORDS, group));
+              entries.seek(StateKeys.after(StateKeys.group(kind, group))); // past all of the group
             }
           });
     }
-    return found.stream().limit(countMax).map(Keys::groupOf).toList();
+    return found.stream().limit(countMax).map(StateKeys::groupOf).toList();
   }
 
   List<String> groupsWithRecord(Predicate<byte[]> matches) {
     List<String> found = new ArrayList<>();
     database.scan(
-        new byte[] {Keys.RECORDS},
+        new byte[] {StateKeys.RECORDS},
         (key, value) -> {
           if (matches.test(value)) {
-            found.add(Keys.groupOf(key));
+            found.add(StateKeys.groupOf(key));
           }
         });
     return found;
@@ -55,9 +56,9 @@ final class GroupReads {
 
   Map<Long, Integer> offsetCounts(String group) {
     Map<Long, Integer> counts = new HashMap<>();
-    byte[] prefix = Keys.group(Keys.OFFSETS, group);
-    for (byte[] key : keys(prefix, Keys.after(prefix))) {
-      counts.merge(Keys.partitionOfOffset(key).getLong(), 1, Integer::sum);
+    byte[] prefix = StateKeys.group(StateKeys.OFFSETS, group);
+    for (byte[] key : keys(prefix, StateKeys.after(prefix))) {
+      counts.merge(StateKeys.partitionOfOffset(key).getLong(), 1, Integer::sum);
     }
     return counts;
   }
@@ -77,39 +78,41 @@ final class GroupReads {
   }
 
   @Nullable CommittedOffset offset(String group, long topicId, int partition) {
-    byte[] value = database.get(Keys.offset(group, topicId, partition));
-    return value == null ? null : Values.offset(value);
+    byte[] value = database.get(StateKeys.offset(group, topicId, partition));
+    return value == null ? null : StateValues.offset(value);
   }
 
   List<GroupOffset> offsets(String group) {
     List<GroupOffset> found = new ArrayList<>();
     database.scan(
-        Keys.group(Keys.OFFSETS, group),
+        StateKeys.group(StateKeys.OFFSETS, group),
         (key, value) -> {
-          ByteBuffer partition = Keys.partitionOfOffset(key);
-          found.add(new GroupOffset(partition.getLong(), partition.getInt(), Values.offset(value)));
+          ByteBuffer partition = StateKeys.partitionOfOffset(key);
+          found.add(
+              new GroupOffset(partition.getLong(), partition.getInt(), StateValues.offset(value)));
         });
     return found;
   }
 
   byte @Nullable [] record(String group) {
-    return database.get(Keys.group(Keys.RECORDS, group));
+    return database.get(StateKeys.group(StateKeys.RECORDS, group));
   }
 
   HistoryBounds bounds(String group) {
-    byte[] value = database.get(Keys.group(Keys.BOUNDS, group));
+    byte[] value = database.get(StateKeys.group(StateKeys.BOUNDS, group));
     return value == null ? HistoryBounds.NOTHING : GroupValues.bounds(value);
   }
 
   List<HistoryEntry> history(String group, long beforeId, int countMax) {
-    List<HistoryEntry> found = new ArrayList<>(newest(Keys.COMMITS, group, beforeId, countMax));
-    found.addAll(newest(Keys.RESETS, group, beforeId, countMax));
+    List<HistoryEntry> found =
+        new ArrayList<>(newest(StateKeys.COMMITS, group, beforeId, countMax));
+    found.addAll(newest(StateKeys.RESETS, group, beforeId, countMax));
     found.sort(Comparator.comparingLong(HistoryEntry::id).reversed());
     return List.copyOf(found.subList(0, Math.min(countMax, found.size())));
   }
 
   List<HistoryEntry> resets(String group, long beforeId, int countMax) {
-    return newest(Keys.RESETS, group, beforeId, countMax);
+    return newest(StateKeys.RESETS, group, beforeId, countMax);
   }
 
   private List<HistoryEntry> newest(byte kind, String group, long beforeId, int countMax) {
@@ -118,10 +121,10 @@ final class GroupReads {
       return found;
     }
     database.scanBack(
-        Keys.group(kind, group),
-        Keys.history(kind, group, beforeId <= 0 ? Long.MAX_VALUE : beforeId),
+        StateKeys.group(kind, group),
+        StateKeys.history(kind, group, beforeId <= 0 ? Long.MAX_VALUE : beforeId),
         (key, value) -> {
-          found.add(GroupValues.history(Keys.idOf(key), value));
+          found.add(GroupValues.history(StateKeys.idOf(key), value));
           return found.size() < countMax;
         });
     return found;
@@ -132,10 +135,10 @@ final class GroupReads {
     long beyondCount = bounds.newestId() + 1 - countMax;
     long[] end = {0};
     database.scan(
-        Keys.history(Keys.COMMITS, group, bounds.completeFromId()),
-        Keys.history(Keys.COMMITS, group, Long.MAX_VALUE),
+        StateKeys.history(StateKeys.COMMITS, group, bounds.completeFromId()),
+        StateKeys.history(StateKeys.COMMITS, group, Long.MAX_VALUE),
         (key, value) -> {
-          long id = Keys.idOf(key);
+          long id = StateKeys.idOf(key);
           boolean goes = id < beyondCount || GroupValues.timeMillis(value) < beforeMillis;
           if (goes) {
             end[0] = id + 1;
@@ -149,12 +152,12 @@ final class GroupReads {
     long[] end = {0};
     int[] kept = {0};
     database.scanBack(
-        Keys.group(Keys.RESETS, group),
-        Keys.history(Keys.RESETS, group, Long.MAX_VALUE),
+        StateKeys.group(StateKeys.RESETS, group),
+        StateKeys.history(StateKeys.RESETS, group, Long.MAX_VALUE),
         (key, value) -> {
           boolean goes = kept[0]++ >= countMax || GroupValues.timeMillis(value) < beforeMillis;
           if (goes) {
-            end[0] = Keys.idOf(key) + 1;
+            end[0] = StateKeys.idOf(key) + 1;
           }
           return !goes;
         });
@@ -162,21 +165,21 @@ final class GroupReads {
   }
 
   @Nullable Bookmark bookmark(String group, String name) {
-    byte[] value = database.get(Keys.bookmark(group, name));
+    byte[] value = database.get(StateKeys.bookmark(group, name));
     return value == null ? null : GroupValues.bookmark(name, value);
   }
 
   List<Bookmark> bookmarks(String group) {
     List<Bookmark> found = new ArrayList<>();
     database.scan(
-        Keys.group(Keys.BOOKMARKS, group),
-        (key, value) -> found.add(GroupValues.bookmark(Keys.nameOf(key), value)));
+        StateKeys.group(StateKeys.BOOKMARKS, group),
+        (key, value) -> found.add(GroupValues.bookmark(StateKeys.nameOf(key), value)));
     return found;
   }
 
   int bookmarkCount(String group) {
     int[] count = {0};
-    database.scan(Keys.group(Keys.BOOKMARKS, group), (_, _) -> count[0]++);
+    database.scan(StateKeys.group(StateKeys.BOOKMARKS, group), (_, _) -> count[0]++);
     return count[0];
   }
 
@@ -189,7 +192,7 @@ final class GroupReads {
       last[0] = Math.max(last[0], each.timeMillis());
     }
     database.scan(
-        Keys.group(Keys.BOOKMARKS, group),
+        StateKeys.group(StateKeys.BOOKMARKS, group),
         (_, value) -> last[0] = Math.max(last[0], GroupValues.timeMillis(value)));
     return last[0];
   }

@@ -54,7 +54,7 @@ final class GuardedDatabase implements AutoCloseable {
   void scan(byte[] prefix, Entries visitor) {
     scan(
         prefix,
-        Keys.after(prefix),
+        StateKeys.after(prefix),
         (key, value) -> {
           visitor.entry(key, value);
           return true;

@@ -1,6 +1,6 @@
 package dev.funes.state;
 
-import dev.funes.log.Digest;
+import dev.funes.log.ContentDigest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -19,7 +19,7 @@ import org.rocksdb.WriteOptions;
 
 /**
  * The keyed state of a raft group on this node: consumer groups with their offsets, producers, and
- * the {@link Table tables}.
+ * the {@link StateTable tables}.
  *
  * <p>The apply thread writes, and takes checkpoints; any thread reads and sees what was written. A
  * read that fails in the database throws UncheckedIOException; after {@link #close} every call
@@ -30,13 +30,13 @@ public final class KeyedState implements AutoCloseable {
   public static final long NOTHING_APPLIED = -1;
 
   private static final byte[] PARTS = {
-    Keys.OFFSETS,
-    Keys.PRODUCERS,
-    Keys.RECORDS,
-    Keys.COMMITS,
-    Keys.RESETS,
-    Keys.BOUNDS,
-    Keys.BOOKMARKS
+    StateKeys.OFFSETS,
+    StateKeys.PRODUCERS,
+    StateKeys.RECORDS,
+    StateKeys.COMMITS,
+    StateKeys.RESETS,
+    StateKeys.BOUNDS,
+    StateKeys.BOOKMARKS
   };
 
   private static final List<String> UNWRITTEN =
@@ -44,7 +44,7 @@ public final class KeyedState implements AutoCloseable {
 
   private final GuardedDatabase database;
   private final GroupReads groups;
-  private final Rows rows;
+  private final RowReader rows;
   private final WriteOptions withoutLog = new WriteOptions().setDisableWAL(true);
   private final ProducerCache producers = new ProducerCache();
   private final ChangedGroups changedGroups = new ChangedGroups();
@@ -54,9 +54,9 @@ public final class KeyedState implements AutoCloseable {
   private KeyedState(GuardedDatabase database) {
     this.database = database;
     this.groups = new GroupReads(database);
-    this.rows = new Rows(database);
-    byte[] index = database.get(Keys.APPLIED_INDEX);
-    this.appliedIndex = index == null ? NOTHING_APPLIED : Values.number(index);
+    this.rows = new RowReader(database);
+    byte[] index = database.get(StateKeys.APPLIED_INDEX);
+    this.appliedIndex = index == null ? NOTHING_APPLIED : StateValues.number(index);
   }
 
   /** Opens the state in a directory, empty when there is none. */
@@ -160,11 +160,11 @@ public final class KeyedState implements AutoCloseable {
   }
 
   /** A new, empty set of changes. */
-  public Changes changes() {
-    return new Changes(this::cachedProducer, groups, rows);
+  public StateChanges changes() {
+    return new StateChanges(this::cachedProducer, groups, rows);
   }
 
-  public Rows rows() {
+  public RowReader rows() {
     return rows;
   }
 
@@ -172,12 +172,12 @@ public final class KeyedState implements AutoCloseable {
    * Writes all changes and the Raft index they belong to, at once or not at all; closes them. Apply
    * thread only.
    */
-  public void write(Changes changes, long appliedIndex) throws IOException {
+  public void write(StateChanges changes, long appliedIndex) throws IOException {
     database.using(
         "could not be written",
         opened -> {
           try (changes) {
-            changes.batch().put(Keys.APPLIED_INDEX, Values.encode(appliedIndex));
+            changes.batch().put(StateKeys.APPLIED_INDEX, StateValues.encode(appliedIndex));
             opened.write(withoutLog, changes.batch());
           }
           producers.wrote(changes);
@@ -318,8 +318,8 @@ public final class KeyedState implements AutoCloseable {
 
   /** What is known of a producer in a partition; null when nothing. */
   public @Nullable ProducerState producer(long topicId, int partition, long producerId) {
-    byte[] value = database.get(Keys.producer(topicId, partition, producerId));
-    return value == null ? null : Values.producer(value);
+    byte[] value = database.get(StateKeys.producer(topicId, partition, producerId));
+    return value == null ? null : StateValues.producer(value);
   }
 
   /** Apply thread only, so that nothing old can get into the cache behind a write. */
@@ -337,16 +337,19 @@ public final class KeyedState implements AutoCloseable {
   /** Shows all producers, by topic id, partition and producer id. */
   public void forEachProducer(ProducerVisitor visitor) {
     database.scan(
-        new byte[] {Keys.PRODUCERS},
+        new byte[] {StateKeys.PRODUCERS},
         (key, value) -> {
-          ByteBuffer producer = Keys.partitionOfProducer(key);
+          ByteBuffer producer = StateKeys.partitionOfProducer(key);
           visitor.visit(
-              producer.getLong(), producer.getInt(), producer.getLong(), Values.producer(value));
+              producer.getLong(),
+              producer.getInt(),
+              producer.getLong(),
+              StateValues.producer(value));
         });
   }
 
   /** SHA-256 over everything but the applied index, to compare replicas. */
-  public Digest digest() {
+  public ContentDigest digest() {
     MessageDigest digest = sha256();
     GuardedDatabase.Entries update =
         (key, value) -> {
@@ -357,10 +360,10 @@ public final class KeyedState implements AutoCloseable {
     for (byte part : PARTS) {
       database.scan(new byte[] {part}, update);
     }
-    for (Table table : Table.values()) {
+    for (StateTable table : StateTable.values()) {
       database.scan(table.key(new byte[0]), update);
     }
-    return Digest.of(digest);
+    return ContentDigest.of(digest);
   }
 
   /** Closes the database, once nobody reads any more. */

@@ -23,7 +23,7 @@ final class ProducerCache {
   }
 
   /** Takes over what was written to the database. */
-  void wrote(Changes changes) {
+  void wrote(StateChanges changes) {
     if (changes.dropsAny()) {
       recent.keySet().removeIf(changes::drops);
     }

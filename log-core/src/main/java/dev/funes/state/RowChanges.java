@@ -9,10 +9,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.WriteBatch;
 
-/** The part of {@link Changes} that concerns the {@link Table tables}. Apply thread only. */
+/**
+ * The part of {@link StateChanges} that concerns the {@link StateTable tables}. Apply thread only.
+ */
 public final class RowChanges {
   private final WriteBatch batch;
-  private final Rows written;
+  private final RowReader written;
   private final NavigableMap<byte[], Optional<byte[]>> changed =
       new TreeMap<>(Arrays::compareUnsigned);
   private final List<Range> deleted = new ArrayList<>();
@@ -24,13 +26,13 @@ public final class RowChanges {
     }
   }
 
-  RowChanges(WriteBatch batch, Rows written) {
+  RowChanges(WriteBatch batch, RowReader written) {
     this.batch = batch;
     this.written = written;
   }
 
   /** Returns a row with these changes applied; null if it does not exist. */
-  public byte @Nullable [] get(Table table, byte[] key) {
+  public byte @Nullable [] get(StateTable table, byte[] key) {
     byte[] full = table.key(key);
     Optional<byte[]> value = changed.get(full);
     if (value != null) {
@@ -41,32 +43,32 @@ public final class RowChanges {
         : written.get(table, key);
   }
 
-  public void put(Table table, byte[] key, byte[] value) {
+  public void put(StateTable table, byte[] key, byte[] value) {
     byte[] full = table.key(key);
-    Changes.collect(() -> batch.put(full, value));
+    StateChanges.collect(() -> batch.put(full, value));
     changed.put(full, Optional.of(value));
   }
 
-  public void delete(Table table, byte[] key) {
+  public void delete(StateTable table, byte[] key) {
     byte[] full = table.key(key);
-    Changes.collect(() -> batch.delete(full));
+    StateChanges.collect(() -> batch.delete(full));
     changed.put(full, Optional.empty());
   }
 
   /** Deletes the rows from one key up to, but not including, a greater one. */
-  public void deleteRange(Table table, byte[] from, byte[] end) {
+  public void deleteRange(StateTable table, byte[] from, byte[] end) {
     delete(new Range(table.key(from), table.key(end)));
   }
 
   /** Deletes the rows whose keys start with the prefix. */
-  public void deletePrefix(Table table, byte[] prefix) {
+  public void deletePrefix(StateTable table, byte[] prefix) {
     byte[] first = table.key(prefix);
-    delete(new Range(first, Keys.after(first)));
+    delete(new Range(first, StateKeys.after(first)));
   }
 
   private void delete(Range range) {
     changed.subMap(range.from, range.end).clear();
-    Changes.collect(() -> batch.deleteRange(range.from, range.end));
+    StateChanges.collect(() -> batch.deleteRange(range.from, range.end));
     deleted.add(range);
   }
 }

@@ -78,7 +78,7 @@ class ConcurrentReadersTest {
         }
         case Fetch.BeyondEnd(long end) ->
             throw new AssertionError("offset " + offset + " was there and is beyond " + end);
-        case Fetch.Corrupt(Corruption corruption) ->
+        case Fetch.Corrupt(BatchCorruption corruption) ->
             throw new AssertionError(corruption.toString());
         case Fetch.Batches fetched -> {
           batches += read(fetched, offset);

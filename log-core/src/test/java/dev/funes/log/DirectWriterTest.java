@@ -162,7 +162,7 @@ class DirectWriterTest {
   @Test
   void isNotAppendedWhereTheLogDoesNotEnd() throws IOException {
     Written second = write("second");
-    Digest before = log.digest();
+    ContentDigest before = log.digest();
 
     assertThat(append(new Written(second.place.plus(1), second.batch), true)).isFalse();
     assertThat(append(new Written(new AppendPlace(9, 0), second.batch), true)).isFalse();

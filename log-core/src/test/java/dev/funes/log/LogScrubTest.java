@@ -137,7 +137,7 @@ class LogScrubTest {
             parent.resolve("log"),
             SETTINGS,
             checkpoint,
-            Verification.EVERYTHING,
+            RestoreVerification.EVERYTHING,
             BatchWriter.TO_CHANNEL,
             new OpenFiles(OpenFiles.FILES_MIN));
     assertThat(log.digest()).isEqualTo(peer.digest());
@@ -196,7 +196,7 @@ class LogScrubTest {
           assertThat(bytes.slice(0, size)).as(what).isEqualTo(right.bytes().slice(0, size));
           offset = next;
         }
-        case Fetch.Corrupt(Corruption corruption) -> {
+        case Fetch.Corrupt(BatchCorruption corruption) -> {
           assertThat(corruption.offset()).as(what).isLessThanOrEqualTo(offset);
           corrupt++;
           offset = peer.fetch(offset, 1) instanceof Fetch.Batches one ? one.nextOffset() : -1;

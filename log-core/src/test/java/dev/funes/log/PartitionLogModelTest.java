@@ -159,7 +159,7 @@ class PartitionLogModelTest {
           damageBeyondTheCheckpoint(file);
         }
       }
-      Verification[] levels = Verification.values();
+      RestoreVerification[] levels = RestoreVerification.values();
       log =
           PartitionLog.restore(
               directory,
@@ -206,7 +206,7 @@ class PartitionLogModelTest {
           assertThat(offset).isGreaterThan(end);
         }
         case Fetch.Batches fetched -> assertFetched(offset, fetched);
-        case Fetch.Corrupt(Corruption corruption) ->
+        case Fetch.Corrupt(BatchCorruption corruption) ->
             throw new AssertionError(corruption.toString());
       }
     }

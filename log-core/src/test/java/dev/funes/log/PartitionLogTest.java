@@ -160,7 +160,7 @@ class PartitionLogTest {
             directory(),
             SMALL,
             PartitionCheckpoint.EMPTY,
-            Verification.HEADERS,
+            RestoreVerification.HEADERS,
             writer,
             new OpenFiles(OpenFiles.FILES_MIN))) {
       log.append(Batches.of(1, "a"), 1, 0);

@@ -26,8 +26,8 @@ class RestoreTest {
 
   private Path original;
   private PartitionCheckpoint checkpoint = PartitionCheckpoint.EMPTY;
-  private Digest atCheckpoint = new Digest("");
-  private Digest atEnd = new Digest("");
+  private ContentDigest atCheckpoint = new ContentDigest("");
+  private ContentDigest atEnd = new ContentDigest("");
   private int cases;
 
   @BeforeEach
@@ -106,7 +106,7 @@ class RestoreTest {
         Path directory = copy();
         Path file = SegmentFiles.log(directory, segment.baseOffset());
         flip(file, at, 1 << at % Byte.SIZE);
-        assertRefused(directory, file, at, Verification.EVERYTHING);
+        assertRefused(directory, file, at, RestoreVerification.EVERYTHING);
       }
     }
   }
@@ -117,7 +117,9 @@ class RestoreTest {
     Path file = SegmentFiles.log(directory, 0);
     for (int at = 0; at < BatchWalk.PREFIX_BYTES; at++) {
       flip(file, at);
-      assertThat(refusal(directory, Verification.HEADERS).file()).as("byte %d", at).isEqualTo(file);
+      assertThat(refusal(directory, RestoreVerification.HEADERS).file())
+          .as("byte %d", at)
+          .isEqualTo(file);
       flip(file, at);
     }
   }
@@ -129,7 +131,7 @@ class RestoreTest {
         Path directory = copy();
         Path file = SegmentFiles.log(directory, segment.baseOffset());
         FileCorruption.cut(file, size);
-        assertRefused(directory, file, size, Verification.HEADERS);
+        assertRefused(directory, file, size, RestoreVerification.HEADERS);
       }
     }
   }
@@ -139,7 +141,7 @@ class RestoreTest {
     Files.delete(SegmentFiles.log(original, 0));
     List<Path> before = SegmentFiles.all(original);
 
-    assertThat(refusal(original, Verification.HEADERS)).hasMessageContaining("missing");
+    assertThat(refusal(original, RestoreVerification.HEADERS)).hasMessageContaining("missing");
 
     assertThat(SegmentFiles.all(original)).containsExactlyInAnyOrderElementsOf(before);
   }
@@ -147,7 +149,7 @@ class RestoreTest {
   /**
    * The position is that of the damaged batch, or of the header chain when only the chain shows it.
    */
-  private void assertRefused(Path directory, Path file, int at, Verification verification)
+  private void assertRefused(Path directory, Path file, int at, RestoreVerification verification)
       throws IOException {
     CorruptLogException refusal = refusal(directory, verification);
     assertThat(refusal.file()).as("byte %d", at).isEqualTo(file);
@@ -156,7 +158,7 @@ class RestoreTest {
     Directories.deleteTree(directory);
   }
 
-  private CorruptLogException refusal(Path directory, Verification verification) {
+  private CorruptLogException refusal(Path directory, RestoreVerification verification) {
     return catchThrowableOfType(
         CorruptLogException.class,
         () ->

@@ -91,7 +91,7 @@ class SegmentSwapTest {
     invalid.add(Filler.of(0, 9, 1));
     invalid.add(ByteBuffer.allocate(200));
     invalid.add(ByteBuffer.allocate(Filler.BYTES + 1).put(Filler.of(0, 8, 1)).clear());
-    Digest digest = log.digest();
+    ContentDigest digest = log.digest();
 
     for (ByteBuffer each : invalid) {
       StagedSegment staged = new Rewrite(0, 8, each).stage(log, 100);
@@ -105,7 +105,7 @@ class SegmentSwapTest {
   @Test
   void aCrashAtEachStepLeavesTheOldSegmentsOrTheNewOnes() throws IOException {
     PartitionCheckpoint before = log.checkpoint();
-    Digest old = log.digest();
+    ContentDigest old = log.digest();
     Rewrite rewrite = Rewrite.of(log, 4, 12, offset -> offset == 6);
     List<Path> crashes = new ArrayList<>();
     StagedSegment staged = log.stage(4);

@@ -2,7 +2,7 @@ package dev.funes.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.log.Digest;
+import dev.funes.log.ContentDigest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,8 +32,8 @@ class GroupStateTest {
     state.close();
   }
 
-  private void write(Consumer<Changes> change) throws IOException {
-    Changes changes = state.changes();
+  private void write(Consumer<StateChanges> change) throws IOException {
+    StateChanges changes = state.changes();
     change.accept(changes);
     state.write(changes, ++index);
   }
@@ -42,11 +42,11 @@ class GroupStateTest {
     return new CommittedOffset(offset, -1, "café", 40);
   }
 
-  private static long commit(Changes changes, String group, long timeMillis) {
+  private static long commit(StateChanges changes, String group, long timeMillis) {
     return changes.addHistory(group, timeMillis, OffsetCause.COMMIT, "m-1", 0, List.of(FIRST));
   }
 
-  private static long reset(Changes changes, String group, long timeMillis) {
+  private static long reset(StateChanges changes, String group, long timeMillis) {
     return changes.addHistory(group, timeMillis, OffsetCause.RESET, "", 0, List.of(FORGOTTEN));
   }
 
@@ -232,14 +232,14 @@ class GroupStateTest {
 
   @Test
   void forgetsAGroupWithAllThatItHas() throws IOException {
-    List<Consumer<Changes>> parts = partsOf("a");
-    for (Consumer<Changes> part : parts) {
+    List<Consumer<StateChanges>> parts = partsOf("a");
+    for (Consumer<StateChanges> part : parts) {
       write(part);
     }
-    for (Consumer<Changes> part : partsOf("ab")) {
+    for (Consumer<StateChanges> part : partsOf("ab")) {
       write(part);
     }
-    Digest both = state.digest();
+    ContentDigest both = state.digest();
 
     write(changes -> changes.deleteGroup("a"));
 
@@ -250,7 +250,7 @@ class GroupStateTest {
     assertThat(state.bookmarks("a")).isEmpty();
     assertThat(state.historyBounds("a")).isEqualTo(new HistoryBounds(0, 1));
     assertThat(state.lastUsedMillis("a")).isZero();
-    for (Consumer<Changes> part : parts) {
+    for (Consumer<StateChanges> part : parts) {
       write(part);
     }
     assertThat(state.digest()).as("as if it had never gone").isEqualTo(both);
@@ -260,7 +260,7 @@ class GroupStateTest {
   void seesWhatAnEntryDidBeforeItIsWritten() throws IOException {
     write(changes -> changes.putOffset("a", 1, 0, at(5)));
     write(changes -> changes.putOffset("a", 1, 9, at(5)));
-    try (Changes changes = state.changes()) {
+    try (StateChanges changes = state.changes()) {
       assertThat(changes.offset("a", 1, 0)).isEqualTo(at(5));
       assertThat(changes.offset("a", 1, 1)).isNull();
       changes.putOffset("a", 1, 1, at(6));
@@ -309,9 +309,9 @@ class GroupStateTest {
 
   @Test
   void hasAnotherDigestForEachPart() throws IOException {
-    List<Digest> digests = new ArrayList<>();
+    List<ContentDigest> digests = new ArrayList<>();
     digests.add(state.digest());
-    for (Consumer<Changes> part : partsOf("a")) {
+    for (Consumer<StateChanges> part : partsOf("a")) {
       write(part);
       digests.add(state.digest());
     }
@@ -321,10 +321,10 @@ class GroupStateTest {
 
   @Test
   void goesBackToACheckpoint() throws IOException {
-    for (Consumer<Changes> part : partsOf("a")) {
+    for (Consumer<StateChanges> part : partsOf("a")) {
       write(part);
     }
-    Digest saved = state.digest();
+    ContentDigest saved = state.digest();
     state.checkpoint(parent.resolve("saved"));
     write(changes -> changes.deleteGroup("a"));
     state.close();
@@ -335,7 +335,7 @@ class GroupStateTest {
     assertThat(ids("a", 0, 9)).containsExactly(2L, 1L);
   }
 
-  private static List<Consumer<Changes>> partsOf(String group) {
+  private static List<Consumer<StateChanges>> partsOf(String group) {
     return List.of(
         changes -> changes.putOffset(group, 1, 0, at(1)),
         changes -> changes.putGroupRecord(group, new byte[] {9}),

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.funes.log.Digest;
+import dev.funes.log.ContentDigest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ class KeyedStateTest {
   /** RocksDB takes a manifest that ends early for one of an older state, and opens that. */
   @Test
   void aCheckpointWhoseManifestWasCutIsNeverAnOlderState() throws IOException {
-    Digest digest;
+    ContentDigest digest;
     try (KeyedState state = KeyedState.open(directory())) {
       for (int round = 1; round < 5; round++) {
         write(state, "group " + round, round, round);
@@ -117,7 +117,7 @@ class KeyedStateTest {
   void readsWhatWasWritten() throws IOException {
     try (KeyedState state = KeyedState.open(directory())) {
       assertThat(state.appliedIndex()).isEqualTo(KeyedState.NOTHING_APPLIED);
-      Changes changes = state.changes();
+      StateChanges changes = state.changes();
       changes.putOffset("billing", 1, 0, at(17));
       changes.putProducer(1, 0, 99, producer(3));
       assertThat(state.offset("billing", 1, 0)).as("not yet written").isNull();
@@ -135,7 +135,7 @@ class KeyedStateTest {
   @Test
   void listsTheOffsetsOfOneGroupInOrder() throws IOException {
     try (KeyedState state = KeyedState.open(directory())) {
-      Changes changes = state.changes();
+      StateChanges changes = state.changes();
       for (String group : List.of("a", "ab", "b", "", "größe")) {
         for (int partition : new int[] {300, 2, 0}) {
           changes.putOffset(group, 256, partition, at(partition));
@@ -161,7 +161,7 @@ class KeyedStateTest {
   @Test
   void forgetsOffsetsProducersAndPartitions() throws IOException {
     try (KeyedState state = KeyedState.open(directory())) {
-      Changes changes = state.changes();
+      StateChanges changes = state.changes();
       changes.putOffset("a", 1, 0, at(1));
       changes.putOffset("a", 1, 1, at(1));
       for (int partition = 0; partition < 3; partition++) {
@@ -172,7 +172,7 @@ class KeyedStateTest {
       state.write(changes, 1);
       assertThat(state.changes().producer(1, 1, 7)).as("in the cache").isNotNull();
 
-      Changes deletions = state.changes();
+      StateChanges deletions = state.changes();
       deletions.deleteOffset("a", 1, 0);
       deletions.deleteProducer(1, 0, 7);
       deletions.deletePartition(1, 1);
@@ -180,7 +180,7 @@ class KeyedStateTest {
 
       assertThat(state.offsets("a")).containsExactly(new GroupOffset(1, 1, at(1)));
       assertThat(producers(state)).containsExactly("1-0:0", "1-0:-1", "1-2:0", "1-2:7", "1-2:-1");
-      try (Changes after = state.changes()) {
+      try (StateChanges after = state.changes()) {
         assertThat(after.producer(1, 1, 7)).isNull();
         assertThat(after.producer(1, 0, 7)).isNull();
         assertThat(after.producer(1, 2, 7)).isEqualTo(producer(2));
@@ -199,12 +199,12 @@ class KeyedStateTest {
   @Test
   void seesItsOwnChangesWhileTheyAreCollected() throws IOException {
     try (KeyedState state = KeyedState.open(directory())) {
-      Changes first = state.changes();
+      StateChanges first = state.changes();
       first.putProducer(1, 0, 7, producer(1));
       first.putProducer(1, 0, 8, producer(2));
       state.write(first, 1);
 
-      try (Changes changes = state.changes()) {
+      try (StateChanges changes = state.changes()) {
         assertThat(changes.producer(1, 0, 7)).isEqualTo(producer(1));
         changes.putProducer(1, 0, 7, producer(5));
         assertThat(changes.producer(1, 0, 7)).isEqualTo(producer(5));
@@ -223,7 +223,7 @@ class KeyedStateTest {
 
   @Test
   void goesBackToACheckpointAndLeavesItAsItIs() throws IOException {
-    Digest atCheckpoint;
+    ContentDigest atCheckpoint;
     try (KeyedState state = KeyedState.open(directory())) {
       write(state, "a", 10, 5);
       atCheckpoint = state.digest();
@@ -302,7 +302,7 @@ class KeyedStateTest {
 
   private static void write(KeyedState state, String group, long offset, long index)
       throws IOException {
-    Changes changes = state.changes();
+    StateChanges changes = state.changes();
     changes.putOffset(group, 1, 0, at(offset));
     state.write(changes, index);
   }

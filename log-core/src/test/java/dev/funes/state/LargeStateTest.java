@@ -21,7 +21,7 @@ class LargeStateTest {
   private static final int PARTITIONS = 50;
   private static final int LOOKUPS = 500;
   private static final int LOOKUP_BYTES_MAX = 16 << 10;
-  private static final byte[] VALUE = Values.encode(new CommittedOffset(7, -1, "", 40));
+  private static final byte[] VALUE = StateValues.encode(new CommittedOffset(7, -1, "", 40));
 
   @TempDir Path directory;
 
@@ -66,9 +66,9 @@ class LargeStateTest {
       for (int group = 0; group < GROUPS; group++) {
         try (WriteBatch batch = new WriteBatch()) {
           for (int partition = 0; partition < PARTITIONS; partition++) {
-            batch.put(Keys.offset("g" + group, 1, partition), VALUE);
+            batch.put(StateKeys.offset("g" + group, 1, partition), VALUE);
           }
-          batch.put(Keys.APPLIED_INDEX, Values.encode(group));
+          batch.put(StateKeys.APPLIED_INDEX, StateValues.encode(group));
           database.write(options, batch);
         }
       }
@@ -91,8 +91,8 @@ class LargeStateTest {
   private static void lookUp(RocksDB database) throws RocksDBException {
     for (int i = 0; i < LOOKUPS / 2; i++) {
       String group = "g" + (i * 37);
-      assertThat(database.get(Keys.offset(group, 1, 0))).isEqualTo(VALUE);
-      assertThat(database.get(Keys.offset(group, 2, 0))).isNull();
+      assertThat(database.get(StateKeys.offset(group, 1, 0))).isEqualTo(VALUE);
+      assertThat(database.get(StateKeys.offset(group, 2, 0))).isNull();
     }
   }
 }

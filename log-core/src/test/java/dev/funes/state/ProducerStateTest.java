@@ -76,7 +76,7 @@ class ProducerStateTest {
   void survivesItsEncoding() {
     for (int batches = 1; batches < 8; batches++) {
       ProducerState state = after(batches);
-      assertThat(Values.producer(Values.encode(state))).isEqualTo(state);
+      assertThat(StateValues.producer(StateValues.encode(state))).isEqualTo(state);
     }
   }
 

@@ -56,11 +56,13 @@ final class CompileProblem {
               ".*recursion",
               _ ->
                   "the expression is nested deeper than the limit of "
-                      + Language.NESTING_MAX
+                      + FilterLanguage.NESTING_MAX
                       + " levels"),
           new Rule(
               ".*node.*limit",
-              _ -> "the expression has more syntax nodes than the limit of " + Language.NODES_MAX),
+              _ ->
+                  "the expression has more syntax nodes than the limit of "
+                      + FilterLanguage.NODES_MAX),
           new Rule(
               ".*(?:(?:int|integer|double) literal|for input string|too large)",
               _ -> "the number is out of range"),

@@ -15,7 +15,7 @@ final class DecodedTree {
   private DecodedTree() {}
 
   /** A few bytes can decode to many items, so each one is charged. */
-  static Object convert(@Nullable Object node, Budget budget) {
+  static Object convert(@Nullable Object node, EvaluationBudget budget) {
     budget.charge(NODE_COST);
     return switch (node) {
       case null -> NullValue.NULL_VALUE;
@@ -25,7 +25,8 @@ final class DecodedTree {
         yield fields;
       }
       case List<?> items -> items.stream().map(item -> convert(item, budget)).toList();
-      case BigDecimal integer when integer.scale() == 0 -> Numbers.smallest(integer.toBigInteger());
+      case BigDecimal integer when integer.scale() == 0 ->
+          MixedArithmetic.smallest(integer.toBigInteger());
       case BigDecimal decimal -> decimal.doubleValue();
       default -> node;
     };

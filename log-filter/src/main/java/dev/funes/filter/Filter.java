@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Filter {
   /** The longest expression, in characters. */
-  public static final int EXPRESSION_CHARS_MAX = Language.EXPRESSION_CHARS_MAX;
+  public static final int EXPRESSION_CHARS_MAX = FilterLanguage.EXPRESSION_CHARS_MAX;
 
   /** The result of an expression for one record. */
   public enum Result {
@@ -33,7 +33,7 @@ public final class Filter {
 
   private final String expression;
   private final Program program;
-  private final Budget budget;
+  private final EvaluationBudget budget;
   private final ValueDecoder decoder;
   private final @Nullable Set<String> jsonFields;
   private final Map<String, Number> literals;
@@ -41,7 +41,7 @@ public final class Filter {
   private Filter(
       String expression,
       Program program,
-      Budget budget,
+      EvaluationBudget budget,
       ValueDecoder decoder,
       @Nullable Set<String> jsonFields,
       Map<String, Number> literals) {
@@ -76,11 +76,11 @@ public final class Filter {
               .formatted(length, EXPRESSION_CHARS_MAX));
     }
     LargeLiterals source = LargeLiterals.of(expression);
-    CelAbstractSyntaxTree ast = Compilation.compile(source);
-    Set<String> jsonFields = Rules.check(ast);
-    Budget budget = new Budget();
+    CelAbstractSyntaxTree ast = FilterCompilation.compile(source);
+    Set<String> jsonFields = ExpressionRules.check(ast);
+    EvaluationBudget budget = new EvaluationBudget();
     try {
-      Program program = Language.runtime(budget).createProgram(ast);
+      Program program = FilterLanguage.runtime(budget).createProgram(ast);
       return new Filter(expression, program, budget, decoder, jsonFields, source.values());
     } catch (CelEvaluationException e) {
       throw new InvalidFilterException(1, 1, CompileProblem.UNSUPPORTED);
@@ -147,13 +147,14 @@ public final class Filter {
       }
     } catch (CelEvaluationException e) {
       if (e.getErrorCode() == CelErrorCode.ITERATION_BUDGET_EXCEEDED) {
-        throw tooMuch(topic, partition, record, Language.ITERATIONS_MAX + " loop iterations");
+        throw tooMuch(topic, partition, record, FilterLanguage.ITERATIONS_MAX + " loop iterations");
       }
     } catch (FilterCostException e) {
       // Reported below.
     }
     if (budget.isUsedUp()) {
-      throw tooMuch(topic, partition, record, (Budget.COST_MAX >> 20) + " MiB of data processed");
+      throw tooMuch(
+          topic, partition, record, (EvaluationBudget.COST_MAX >> 20) + " MiB of data processed");
     }
     return result == Result.ERROR && variables.isUndecodable() ? Result.UNDECODABLE : result;
   }

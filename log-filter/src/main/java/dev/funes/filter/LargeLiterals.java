@@ -30,7 +30,8 @@ record LargeLiterals(String text, Map<String, Number> values) {
     Map<String, Number> values = new HashMap<>();
     for (Matcher token = TOKEN.matcher(expression); token.find(); ) {
       String digits = token.group("digits");
-      if (digits != null && Numbers.smallest(new BigInteger(digits)) instanceof BigInteger large) {
+      if (digits != null
+          && MixedArithmetic.smallest(new BigInteger(digits)) instanceof BigInteger large) {
         text.setCharAt(token.start(), (char) ('A' + digits.charAt(0) - '0'));
         values.put(text.substring(token.start(), token.end()), large);
       }

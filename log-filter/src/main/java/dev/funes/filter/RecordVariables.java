@@ -30,7 +30,7 @@ final class RecordVariables implements CelVariableResolver {
   private final LogRecord record;
   private final @Nullable Set<String> jsonFields;
   private final Map<String, Number> literals;
-  private final Budget budget;
+  private final EvaluationBudget budget;
   private final ValueDecoder decoder;
   private @Nullable String key;
   private @Nullable String value;
@@ -44,7 +44,7 @@ final class RecordVariables implements CelVariableResolver {
       LogRecord record,
       @Nullable Set<String> jsonFields,
       Map<String, Number> literals,
-      Budget budget,
+      EvaluationBudget budget,
       ValueDecoder decoder) {
     this.topic = topic;
     this.partition = partition;
@@ -68,9 +68,9 @@ final class RecordVariables implements CelVariableResolver {
       case "value_bytes" -> Optional.of(CelByteString.of(charged(record.value())));
       case "headers" -> Optional.of(headers());
       case "json" -> json();
-      case Language.NULLABLE_KEY -> Optional.of(presence(record.key()));
-      case Language.NULLABLE_VALUE -> Optional.of(presence(record.value()));
-      case Language.NULLABLE_HEADERS -> Optional.of(headerPresence());
+      case FilterLanguage.NULLABLE_KEY -> Optional.of(presence(record.key()));
+      case FilterLanguage.NULLABLE_VALUE -> Optional.of(presence(record.value()));
+      case FilterLanguage.NULLABLE_HEADERS -> Optional.of(headerPresence());
       default -> Optional.ofNullable(literals.get(name));
     };
   }

@@ -27,10 +27,10 @@ final class TextFunctions {
 
   private static final int INSTRUCTIONS_PER_PASS = 32;
 
-  private final Budget budget;
+  private final EvaluationBudget budget;
   private final Map<String, Pattern> patterns = new HashMap<>();
 
-  TextFunctions(Budget budget) {
+  TextFunctions(EvaluationBudget budget) {
     this.budget = budget;
   }
 

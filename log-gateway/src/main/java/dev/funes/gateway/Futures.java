@@ -2,9 +2,9 @@ package dev.funes.gateway;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.Retry;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
@@ -64,7 +64,7 @@ public final class Futures {
   }
 
   public static boolean failedWith(Throwable failure, ErrorCode code) {
-    return Errors.unwrap(failure) instanceof BrokerException e && e.error().code() == code;
+    return BrokerErrors.unwrap(failure) instanceof BrokerException e && e.error().code() == code;
   }
 
   /** Treats a failure that has the code as a success. */
@@ -72,7 +72,7 @@ public final class Futures {
     return future.handle(
         (_, failure) -> {
           if (failure != null && !failedWith(failure, code)) {
-            throw new CompletionException(Errors.unwrap(failure));
+            throw new CompletionException(BrokerErrors.unwrap(failure));
           }
           return null;
         });
@@ -89,7 +89,7 @@ public final class Futures {
   }
 
   private static boolean isUnavailable(Throwable failure) {
-    Throwable cause = Errors.unwrap(failure);
+    Throwable cause = BrokerErrors.unwrap(failure);
     return (cause instanceof GatewayException || cause instanceof BrokerException)
         && GatewayException.from(cause).kind() == GatewayException.Kind.UNAVAILABLE;
   }

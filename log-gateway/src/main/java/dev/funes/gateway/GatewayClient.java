@@ -22,7 +22,7 @@ public interface GatewayClient {
   CompletableFuture<Void> deleteExchange(String name, boolean ifUnused);
 
   /** Returns the operations on subscribers, which are bindings with filter policies. */
-  Notifications notifications();
+  NotificationApi notifications();
 
   /** Creates the queue, unless an equivalent one exists. An empty name is replaced by a new one. */
   CompletableFuture<QueueStatus> declareQueue(QueueSpec queue);
@@ -61,7 +61,7 @@ public interface GatewayClient {
   CompletableFuture<Boolean> publishToEach(Message message);
 
   /** Like {@link #publish}, and returns where the message, or its first version, is stored. */
-  CompletableFuture<Published> publishAndLocate(Message message, List<String> moreRoutingKeys);
+  CompletableFuture<PublishResult> publishAndLocate(Message message, List<String> moreRoutingKeys);
 
   /**
    * Completes when the client may publish more, within the limits on bytes in flight and its
@@ -75,10 +75,11 @@ public interface GatewayClient {
    *
    * @param exclusive true to fail with IN_USE if the queue has a consumer, and to keep others out
    */
-  CompletableFuture<Subscription> subscribe(String queue, boolean exclusive, MessageSink sink);
+  CompletableFuture<ConsumerSubscription> subscribe(
+      String queue, boolean exclusive, MessageSink sink);
 
   /** Adds a consumer of direct replies, without credit. Its queue name is the reply address. */
-  CompletableFuture<Subscription> subscribeToReplies(MessageSink sink);
+  CompletableFuture<ConsumerSubscription> subscribeToReplies(MessageSink sink);
 
   /**
    * Opens a session for topic subscriptions, which delivers nothing until it is resumed. Fails with
@@ -88,14 +89,14 @@ public interface GatewayClient {
   CompletableFuture<TopicSession> openSession(SessionSpec spec, TopicSink sink);
 
   /** Takes one message, which the caller must settle. Empty if none is ready. */
-  CompletableFuture<Optional<Taken>> get(String queue);
+  CompletableFuture<Optional<GetResult>> get(String queue);
 
   /**
    * Settles messages from any subscription or {@link #get} of this client. Completes when that is
    * committed, or has become pointless because a lease ended or a queue was deleted. Calls are
    * batched.
    */
-  CompletableFuture<Void> settle(List<Received> messages, Disposition disposition);
+  CompletableFuture<Void> settle(List<ReceivedMessage> messages, Disposition disposition);
 
   /**
    * Completes pending publishes and settlements, releases unsettled messages, and deletes the

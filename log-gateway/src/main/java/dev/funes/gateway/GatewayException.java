@@ -1,7 +1,7 @@
 package dev.funes.gateway;
 
 import dev.funes.broker.BrokerError;
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.PrintableText;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -70,9 +70,9 @@ public final class GatewayException extends RuntimeException {
 
   /** Explains why a future of the gateway or the broker failed. */
   public static GatewayException from(Throwable failure) {
-    return Errors.unwrap(failure) instanceof GatewayException known
+    return BrokerErrors.unwrap(failure) instanceof GatewayException known
         ? known
-        : of(Errors.from(failure));
+        : of(BrokerErrors.from(failure));
   }
 
   public static GatewayException of(BrokerError error) {

@@ -2,13 +2,13 @@ package dev.funes.gateway;
 
 import java.util.List;
 
-/** The listener's side of a {@link Subscription}. One thread at a time calls it. */
+/** The listener's side of a {@link ConsumerSubscription}. One thread at a time calls it. */
 public interface MessageSink {
   /** False while the client has not read earlier messages. Nothing is leased for it meanwhile. */
   boolean isReady();
 
   /** Sends about 1 MiB of messages at most, without blocking. */
-  void deliver(List<Received> messages);
+  void deliver(List<ReceivedMessage> messages);
 
   /** The subscription has ended: with NOT_FOUND if its queue was deleted. */
   void fail(GatewayException cause);

@@ -112,8 +112,8 @@ class GatewayClusterTest {
     }
     int leader = leaderOf("once");
     int count = 600;
-    List<CompletableFuture<Published>> first = new ArrayList<>();
-    List<CompletableFuture<Published>> second = new ArrayList<>();
+    List<CompletableFuture<PublishResult>> first = new ArrayList<>();
+    List<CompletableFuture<PublishResult>> second = new ArrayList<>();
     try (TestClient a = new TestClient(CLUSTER, leader % 3 + 1);
         TestClient b = new TestClient(CLUSTER, (leader + 1) % 3 + 1)) {
       Futures.retryIdempotent(a.broker.catalog()::sync).join();
@@ -128,8 +128,8 @@ class GatewayClusterTest {
         }
       }
       for (int i = 0; i < count; i++) {
-        Published.Position ofA = first.get(i).join().position().orElseThrow();
-        Published.Position ofB = second.get(i).join().position().orElseThrow();
+        PublishResult.Position ofA = first.get(i).join().position().orElseThrow();
+        PublishResult.Position ofB = second.get(i).join().position().orElseThrow();
         assertThat(List.of(ofA.offset(), ofB.offset())).containsOnly((long) i);
         assertThat(ofA.messageId()).isEqualTo(ofB.messageId()).endsWith("" + i);
       }
@@ -152,7 +152,7 @@ class GatewayClusterTest {
                       != null);
       assertThat(publishOnce(restarted, 7, "late").join().position())
           .contains(
-              new Published.Position(
+              new PublishResult.Position(
                   0, 7, first.get(7).join().position().orElseThrow().messageId(), true));
       assertThat(restarted.endOffset("once")).isEqualTo(count);
       assertThat(restarted.endOffset("exchange.once")).isEqualTo(count);
@@ -170,7 +170,7 @@ class GatewayClusterTest {
       setup.queues("mixed");
     }
     try (TestClient client = new TestClient(CLUSTER, leaderOf("mixed") % 3 + 1)) {
-      List<CompletableFuture<Published>> results = new ArrayList<>();
+      List<CompletableFuture<PublishResult>> results = new ArrayList<>();
       for (int i = 0; i < 300; i++) {
         List<Header> headers =
             i % 3 == 0 ? List.of() : List.of(header(MessageHeaders.DEDUP_ID, "id" + i / 3));
@@ -180,7 +180,8 @@ class GatewayClusterTest {
       }
       for (int i = 0; i < results.size(); i++) {
         assertThat(results.get(i).join().position())
-            .contains(new Published.Position(0, i / 3 * 2L + Math.min(1, i % 3), "", i % 3 == 2));
+            .contains(
+                new PublishResult.Position(0, i / 3 * 2L + Math.min(1, i % 3), "", i % 3 == 2));
       }
       assertThat(client.endOffset("mixed")).isEqualTo(200);
       assertThat(
@@ -188,7 +189,7 @@ class GatewayClusterTest {
                   .api
                   .publishAndLocate(new Message("", "missing", null, null, List.of()), List.of())
                   .join())
-          .isEqualTo(new Published(false, Optional.empty()));
+          .isEqualTo(new PublishResult(false, Optional.empty()));
     }
   }
 
@@ -200,7 +201,8 @@ class GatewayClusterTest {
           .declareQueue(new QueueSpec("moved", false, false, true, QueueArguments.NONE))
           .join();
       // Without credit, a consumer makes no call until its next renewal.
-      Subscription leaves = client.api.subscribe("moved", false, new TestClient.Sink()).join();
+      ConsumerSubscription leaves =
+          client.api.subscribe("moved", false, new TestClient.Sink()).join();
       client.api.subscribe("moved", false, new TestClient.Sink()).join();
       var transfer =
           TransferLeaderRequest.newBuilder()
@@ -218,7 +220,7 @@ class GatewayClusterTest {
     }
   }
 
-  private static CompletableFuture<Published> publishOnce(
+  private static CompletableFuture<PublishResult> publishOnce(
       TestClient client, int number, String messageId) {
     List<Header> headers =
         List.of(

@@ -83,9 +83,9 @@ class GatewayTest {
     Futures.all(values.stream().map(value -> client.publish("", "work", value)).toList()).join();
     TestClient worker = connect(Principal.ANONYMOUS, "/");
     Sink sink = new Sink();
-    Subscription subscription = worker.api.subscribe("work", false, sink).join();
+    ConsumerSubscription subscription = worker.api.subscribe("work", false, sink).join();
     subscription.grant(500);
-    List<Received> received = sink.take(500);
+    List<ReceivedMessage> received = sink.take(500);
     assertThat(received.stream().map(TestClient::text)).isEqualTo(values);
     assertThat(api.checkQueue("work").join()).isEqualTo(new QueueStatus("work", 0, 1));
 
@@ -95,7 +95,7 @@ class GatewayTest {
     var _ = worker.api.settle(received.subList(498, 499), Disposition.REJECT);
     worker.close();
 
-    Received again = client.get("work");
+    ReceivedMessage again = client.get("work");
     assertThat(text(again)).isEqualTo("499");
     assertThat(again.deliveryCount()).isEqualTo(2);
     assertThat(api.get("work").join()).isEmpty();
@@ -243,8 +243,8 @@ class GatewayTest {
   @Test
   void anAutoDeleteQueueEndsWithItsLastConsumerAndADeletionEndsConsumers() {
     api.declareQueue(new QueueSpec("auto", false, false, true, QueueArguments.NONE)).join();
-    Subscription first = api.subscribe("auto", false, new Sink()).join();
-    Subscription second = api.subscribe("auto", false, new Sink()).join();
+    ConsumerSubscription first = api.subscribe("auto", false, new Sink()).join();
+    ConsumerSubscription second = api.subscribe("auto", false, new Sink()).join();
     assertThat(kind(api.subscribe("auto", true, new Sink()))).isEqualTo(Kind.IN_USE);
     first.cancel().join();
     assertThat(kind(api.deleteQueue("auto", true, false))).isEqualTo(Kind.IN_USE);
@@ -266,9 +266,9 @@ class GatewayTest {
     client.broker.queues().create(client.context, create.build()).join();
     Stream.of("a", "b").forEach(value -> client.publish("", "single", value).join());
     Sink active = new Sink();
-    Subscription first = api.subscribe("single", false, active).join();
+    ConsumerSubscription first = api.subscribe("single", false, active).join();
     first.grant(1);
-    List<Received> held = active.take(1);
+    List<ReceivedMessage> held = active.take(1);
     Sink next = new Sink();
     api.subscribe("single", false, next).join().grant(2);
 
@@ -304,7 +304,7 @@ class GatewayTest {
   @Test
   void aDirectReplyReachesItsSubscriber() throws Exception {
     Sink sink = new Sink();
-    Subscription replies = api.subscribeToReplies(sink).join();
+    ConsumerSubscription replies = api.subscribeToReplies(sink).join();
     replies.grant(1);
 
     assertThat(connect(user("nobody"), "/").publish("", replies.queue(), "pong").join()).isTrue();

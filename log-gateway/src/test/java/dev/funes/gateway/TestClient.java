@@ -86,7 +86,7 @@ final class TestClient implements AutoCloseable {
     return new BindingSpec(exchange, destination, true, key, Map.of(), Set.of());
   }
 
-  static String text(Received received) {
+  static String text(ReceivedMessage received) {
     return new String(received.takeMessage().value(), UTF_8);
   }
 
@@ -103,7 +103,7 @@ final class TestClient implements AutoCloseable {
     return api.checkQueue(queue).join().ready();
   }
 
-  Received get(String queue) {
+  ReceivedMessage get(String queue) {
     return await()
         .atMost(Duration.ofSeconds(60))
         .pollDelay(Duration.ZERO)
@@ -137,7 +137,7 @@ final class TestClient implements AutoCloseable {
   /** Keeps what a subscription delivers. */
   static final class Sink implements MessageSink {
     final CompletableFuture<GatewayException> failure = new CompletableFuture<>();
-    private final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ReceivedMessage> received = new LinkedBlockingQueue<>();
 
     @Override
     public boolean isReady() {
@@ -145,7 +145,7 @@ final class TestClient implements AutoCloseable {
     }
 
     @Override
-    public void deliver(List<Received> messages) {
+    public void deliver(List<ReceivedMessage> messages) {
       received.addAll(messages);
     }
 
@@ -154,8 +154,8 @@ final class TestClient implements AutoCloseable {
       failure.complete(cause);
     }
 
-    List<Received> take(int count) throws InterruptedException {
-      List<Received> taken = new ArrayList<>();
+    List<ReceivedMessage> take(int count) throws InterruptedException {
+      List<ReceivedMessage> taken = new ArrayList<>();
       while (taken.size() < count) {
         taken.add(received.take());
       }

@@ -184,7 +184,7 @@ public final class BatchFilter {
       }
       int header = RecordBatch.HEADER_BYTES;
       compressed.resize(header);
-      Codec.compress(
+      CompressionCodec.compress(
           source.compression(), records.array(), header, records.size() - header, compressed);
       return compressed;
     }

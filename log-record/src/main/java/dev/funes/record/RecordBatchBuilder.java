@@ -166,7 +166,8 @@ public final class RecordBatchBuilder {
     }
     compressed.resize(RecordBatch.HEADER_BYTES);
     int records = buffer.size() - RecordBatch.HEADER_BYTES;
-    Codec.compress(compression, buffer.array(), RecordBatch.HEADER_BYTES, records, compressed);
+    CompressionCodec.compress(
+        compression, buffer.array(), RecordBatch.HEADER_BYTES, records, compressed);
     int saved = buffer.size() - compressed.size();
     if (buffer.size() >= TELLING_BYTES && saved < buffer.size() / SAVING_WORTH_TRYING) {
       pauseBatches = Math.min(2 * pauseBatches + 1, PAUSE_BATCHES_MAX);

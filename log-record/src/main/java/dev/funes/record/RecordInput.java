@@ -42,7 +42,7 @@ final class RecordInput implements AutoCloseable {
     }
     try {
       return new RecordInput(
-          payload, Codec.decompress(compression, payload.duplicate(), bytesMax), most);
+          payload, CompressionCodec.decompress(compression, payload.duplicate(), bytesMax), most);
     } catch (IOException | RuntimeException | StackOverflowError e) {
       throw damaged(payload, e);
     }

@@ -121,7 +121,7 @@ class DecompressionBombTest {
 
   private static byte[] compressed(Compression compression, byte[] bytes) {
     GrowingBuffer target = new GrowingBuffer(1 << 16);
-    Codec.compress(compression, bytes, 0, bytes.length, target);
+    CompressionCodec.compress(compression, bytes, 0, bytes.length, target);
     return Arrays.copyOf(target.array(), target.size());
   }
 }

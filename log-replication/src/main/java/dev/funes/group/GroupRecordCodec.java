@@ -119,10 +119,10 @@ final class GroupRecordCodec {
     int sessionTimeoutMillis = in.range(Integer.MAX_VALUE);
     int rebalanceTimeoutMillis = in.range(Integer.MAX_VALUE);
     long joinedMillis = in.number();
-    SortedMap<PartitionId, Held> held = new TreeMap<>();
+    SortedMap<PartitionId, OwnedPartition> held = new TreeMap<>();
     for (int i = in.count(HELD_BYTES_MIN); i > 0; i--) {
       PartitionId partition = new PartitionId(in.number(), in.range(Integer.MAX_VALUE));
-      held.put(partition, new Held(generation - in.number(), in.range(1) == 1));
+      held.put(partition, new OwnedPartition(generation - in.number(), in.range(1) == 1));
     }
     return new Member(
         id,

@@ -34,7 +34,7 @@ public record Member(
     int sessionTimeoutMillis,
     int rebalanceTimeoutMillis,
     long joinedMillis,
-    SortedMap<PartitionId, Held> held) {
+    SortedMap<PartitionId, OwnedPartition> held) {
 
   /** Copies the collections. */
   public Member {
@@ -46,7 +46,7 @@ public record Member(
   }
 
   /** This member with other partitions in its hands. */
-  public Member withHeld(SortedMap<PartitionId, Held> held) {
+  public Member withHeld(SortedMap<PartitionId, OwnedPartition> held) {
     return new Member(
         id,
         instanceId,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *     asks to be elected; a leader sends a heartbeat every half of it
  * @param electionMillisMax above {@code electionMillisMin}
  * @param proposalMillisMax a command that is not committed by then is answered with {@link
- *     Submission.Unknown}
+ *     SubmissionOutcome.Unknown}
  * @param segmentBytes size of a file of the Raft log. About two of them are on the heap for each
  *     raft group while it is busy; a greater one means fewer files and coarser purging
  * @param checkpointMillis time between two calls of {@link GroupStateMachine#takeCheckpoint}

@@ -2,8 +2,8 @@ package dev.funes.transaction;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.state.RowChanges;
-import dev.funes.state.Rows;
-import dev.funes.state.Table;
+import dev.funes.state.RowReader;
+import dev.funes.state.StateTable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,7 +27,7 @@ public final class AbortedRows {
   public static void put(
       RowChanges rows, PartitionId partition, AbortedTransaction aborted, long stableOffset) {
     rows.put(
-        Table.ABORTED,
+        StateTable.ABORTED,
         PartitionKeys.of(partition, aborted.markerOffset()),
         RowLayout.writer(3 * Long.BYTES)
             .putLong(aborted.producerId())
@@ -38,10 +38,10 @@ public final class AbortedRows {
 
   /** Returns the transactions that overlap the offsets [from, to), sorted by first offset. */
   public static List<AbortedTransaction> overlapping(
-      Rows rows, PartitionId partition, long from, long to) {
+      RowReader rows, PartitionId partition, long from, long to) {
     List<AbortedTransaction> found = new ArrayList<>();
     rows.scan(
-        Table.ABORTED,
+        StateTable.ABORTED,
         PartitionKeys.prefix(partition),
         PartitionKeys.of(partition, Math.max(0, from)),
         (key, value) -> {
@@ -58,10 +58,10 @@ public final class AbortedRows {
     return found;
   }
 
-  public static long lastMarkerOffset(Rows rows, PartitionId partition) {
+  public static long lastMarkerOffset(RowReader rows, PartitionId partition) {
     long[] last = {NONE};
     rows.scanBack(
-        Table.ABORTED,
+        StateTable.ABORTED,
         PartitionKeys.prefix(partition),
         (key, _) -> {
           last[0] = PartitionKeys.number(key);
@@ -77,7 +77,7 @@ public final class AbortedRows {
   public static void deleteBefore(RowChanges rows, PartitionId partition, long offset) {
     if (offset > 0) {
       rows.deleteRange(
-          Table.ABORTED, PartitionKeys.of(partition, 0), PartitionKeys.of(partition, offset));
+          StateTable.ABORTED, PartitionKeys.of(partition, 0), PartitionKeys.of(partition, offset));
     }
   }
 }

@@ -1,13 +1,13 @@
 package dev.funes.transaction;
 
-import static dev.funes.state.Table.GROUP_SLOTS;
+import static dev.funes.state.StateTable.GROUP_SLOTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.RowChanges;
-import dev.funes.state.Rows;
+import dev.funes.state.RowReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,15 +36,15 @@ public final class GroupSlotRows {
   }
 
   /** Visits the slots of all groups. */
-  public static void forEachSlot(Rows rows, Visitor visitor) {
+  public static void forEachSlot(RowReader rows, Visitor visitor) {
     forEachSlot(rows, new byte[] {SLOT}, visitor);
   }
 
-  public static void forEachSlot(Rows rows, String group, Visitor visitor) {
+  public static void forEachSlot(RowReader rows, String group, Visitor visitor) {
     forEachSlot(rows, key(SLOT, group, 0).array(), visitor);
   }
 
-  private static void forEachSlot(Rows rows, byte[] prefix, Visitor visitor) {
+  private static void forEachSlot(RowReader rows, byte[] prefix, Visitor visitor) {
     rows.scan(
         GROUP_SLOTS,
         prefix,
@@ -77,15 +77,15 @@ public final class GroupSlotRows {
   }
 
   /** The offsets that all open transactions have staged in a group. */
-  public static List<StagedOffset> staged(Rows rows, String group) {
+  public static List<StagedOffset> staged(RowReader rows, String group) {
     return staged(rows, key(OFFSET, group, 0).array());
   }
 
-  public static List<StagedOffset> staged(Rows rows, String group, long producerId) {
+  public static List<StagedOffset> staged(RowReader rows, String group, long producerId) {
     return staged(rows, producerKey(OFFSET, group, producerId));
   }
 
-  private static List<StagedOffset> staged(Rows rows, byte[] prefix) {
+  private static List<StagedOffset> staged(RowReader rows, byte[] prefix) {
     List<StagedOffset> found = new ArrayList<>();
     rows.scan(GROUP_SLOTS, prefix, (key, value) -> found.add(decodeOffset(key, value)));
     return found;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.state.RowChanges;
-import dev.funes.state.Rows;
-import dev.funes.state.Table;
+import dev.funes.state.RowReader;
+import dev.funes.state.StateTable;
 import dev.funes.transaction.PartitionSlot.Closed;
 import dev.funes.transaction.PartitionSlot.Open;
 import java.nio.ByteBuffer;
@@ -23,22 +23,23 @@ public final class SlotRows {
 
   public static @Nullable PartitionSlot get(
       RowChanges rows, PartitionId partition, long producerId) {
-    byte[] value = rows.get(Table.PARTITION_SLOTS, PartitionKeys.of(partition, producerId));
+    byte[] value = rows.get(StateTable.PARTITION_SLOTS, PartitionKeys.of(partition, producerId));
     return value == null ? null : decode(producerId, value);
   }
 
   public static void put(RowChanges rows, PartitionId partition, PartitionSlot slot) {
-    rows.put(Table.PARTITION_SLOTS, PartitionKeys.of(partition, slot.producerId()), encode(slot));
+    rows.put(
+        StateTable.PARTITION_SLOTS, PartitionKeys.of(partition, slot.producerId()), encode(slot));
   }
 
   public static void delete(RowChanges rows, PartitionId partition, long producerId) {
-    rows.delete(Table.PARTITION_SLOTS, PartitionKeys.of(partition, producerId));
+    rows.delete(StateTable.PARTITION_SLOTS, PartitionKeys.of(partition, producerId));
   }
 
   /** Visits the slots of all partitions. */
-  public static void forEach(Rows rows, BiConsumer<PartitionId, PartitionSlot> visitor) {
+  public static void forEach(RowReader rows, BiConsumer<PartitionId, PartitionSlot> visitor) {
     rows.scan(
-        Table.PARTITION_SLOTS,
+        StateTable.PARTITION_SLOTS,
         new byte[0],
         (key, value) -> {
           visitor.accept(PartitionKeys.partition(key), decode(PartitionKeys.number(key), value));
@@ -49,15 +50,15 @@ public final class SlotRows {
   /** Records that a partition has had a transactional batch. The row outlives the slots. */
   public static void putTransactional(RowChanges rows, PartitionId partition) {
     rows.put(
-        Table.TRANSACTIONAL_PARTITIONS,
+        StateTable.TRANSACTIONAL_PARTITIONS,
         PartitionKeys.prefix(partition),
         RowLayout.writer(0).array());
   }
 
   /** Visits the partitions that have had a transactional batch. */
-  public static void forEachTransactional(Rows rows, Consumer<PartitionId> visitor) {
+  public static void forEachTransactional(RowReader rows, Consumer<PartitionId> visitor) {
     rows.scan(
-        Table.TRANSACTIONAL_PARTITIONS,
+        StateTable.TRANSACTIONAL_PARTITIONS,
         new byte[0],
         (key, _) -> {
           visitor.accept(PartitionKeys.partition(key));
@@ -68,9 +69,9 @@ public final class SlotRows {
   /** Deletes the slots and the aborted transactions of a partition. */
   public static void deletePartition(RowChanges rows, PartitionId partition) {
     byte[] prefix = PartitionKeys.prefix(partition);
-    rows.deletePrefix(Table.PARTITION_SLOTS, prefix);
-    rows.deletePrefix(Table.ABORTED, prefix);
-    rows.delete(Table.TRANSACTIONAL_PARTITIONS, prefix);
+    rows.deletePrefix(StateTable.PARTITION_SLOTS, prefix);
+    rows.deletePrefix(StateTable.ABORTED, prefix);
+    rows.delete(StateTable.TRANSACTIONAL_PARTITIONS, prefix);
   }
 
   private static byte[] encode(PartitionSlot slot) {

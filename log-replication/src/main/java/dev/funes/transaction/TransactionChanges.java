@@ -1,9 +1,9 @@
 package dev.funes.transaction;
 
-import static dev.funes.state.Table.TRANSACTIONS;
+import static dev.funes.state.StateTable.TRANSACTIONS;
 
 import dev.funes.state.RowChanges;
-import dev.funes.state.Rows;
+import dev.funes.state.RowReader;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +82,7 @@ public final class TransactionChanges {
     return decode(rows.get().get(TRANSACTIONS, COUNTERS));
   }
 
-  static int writtenIdCount(Rows written) {
+  static int writtenIdCount(RowReader written) {
     return decode(written.get(TRANSACTIONS, COUNTERS)).ids;
   }
 

@@ -6,7 +6,8 @@ import dev.funes.cluster.PartitionId;
 import java.nio.ByteBuffer;
 
 /**
- * The keys of {@link dev.funes.state.Table#TRANSACTIONS}. Every value starts with a layout byte.
+ * The keys of {@link dev.funes.state.StateTable#TRANSACTIONS}. Every value starts with a layout
+ * byte.
  *
  * <pre>
  * 'c'                                            the number of ids, and the next serial number

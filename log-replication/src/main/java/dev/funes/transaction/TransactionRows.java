@@ -1,8 +1,8 @@
 package dev.funes.transaction;
 
-import static dev.funes.state.Table.TRANSACTIONS;
+import static dev.funes.state.StateTable.TRANSACTIONS;
 
-import dev.funes.state.Rows;
+import dev.funes.state.RowReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the transactional ids that a Raft group has applied. Any thread. */
 public final class TransactionRows {
-  private final Rows rows;
+  private final RowReader rows;
 
-  public TransactionRows(Rows rows) {
+  public TransactionRows(RowReader rows) {
     this.rows = rows;
   }
 

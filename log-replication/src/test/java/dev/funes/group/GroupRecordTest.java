@@ -51,7 +51,7 @@ class GroupRecordTest {
             Long.MAX_VALUE,
             true,
             Long.MAX_VALUE,
-            List.of(member("m", new Held(Long.MIN_VALUE, true))),
+            List.of(member("m", new OwnedPartition(Long.MIN_VALUE, true))),
             null);
 
     assertThat(GroupRecord.decode(record.encode())).isEqualTo(record);
@@ -110,8 +110,8 @@ class GroupRecordTest {
 
   @Test
   void aPartitionHasOneHolder() {
-    Member one = member("one", new Held(1, false));
-    Member two = member("two", new Held(1, true));
+    Member one = member("one", new OwnedPartition(1, false));
+    Member two = member("two", new OwnedPartition(1, true));
 
     assertThatThrownBy(() -> GroupRecord.empty(0).next(1, false, 0, List.of(one, two), null))
         .isInstanceOf(IllegalArgumentException.class)
@@ -120,13 +120,13 @@ class GroupRecordTest {
 
   @Test
   void aMemberIsThereOnce() {
-    Member one = member("one", new Held(1, false));
+    Member one = member("one", new OwnedPartition(1, false));
     Member again = one.withHeld(new TreeMap<>());
 
     assertThatThrownBy(() -> GroupRecord.empty(0).next(1, false, 0, List.of(one, again), null))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("expected member one once, was twice");
-    assertThatThrownBy(() -> member("", new Held(1, false)))
+    assertThatThrownBy(() -> member("", new OwnedPartition(1, false)))
         .isInstanceOf(IllegalArgumentException.class);
   }
 
@@ -134,11 +134,12 @@ class GroupRecordTest {
   void whatIsTheSameForManyMembersIsWrittenOnce() {
     List<Member> members = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {
-      TreeMap<PartitionId, Held> held = new TreeMap<>();
+      TreeMap<PartitionId, OwnedPartition> held = new TreeMap<>();
       for (int partition = 0; partition < 6; partition++) {
-        held.put(new PartitionId(12, 6 * i + partition), new Held(90_000 + i, false));
+        held.put(new PartitionId(12, 6 * i + partition), new OwnedPartition(90_000 + i, false));
       }
-      members.add(member("consumer-" + new UUID(i, i), new Held(1, false)).withHeld(held));
+      members.add(
+          member("consumer-" + new UUID(i, i), new OwnedPartition(1, false)).withHeld(held));
     }
     GroupRecord record = GroupRecord.empty(0).next(91_000, false, 0, members, null);
 
@@ -148,7 +149,7 @@ class GroupRecordTest {
     assertThat(GroupRecord.decode(bytes)).isEqualTo(record);
   }
 
-  private static Member member(String id, Held held) {
+  private static Member member(String id, OwnedPartition held) {
     return new Member(
         id,
         "",

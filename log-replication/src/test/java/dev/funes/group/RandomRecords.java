@@ -46,11 +46,11 @@ public final class RandomRecords {
     for (int i = random.nextInt(3); i > 0; i--) {
       topics.add("topic-" + random.nextInt(3));
     }
-    SortedMap<PartitionId, Held> held = new TreeMap<>();
+    SortedMap<PartitionId, OwnedPartition> held = new TreeMap<>();
     for (int i = random.nextInt(4); i > 0 && !free.isEmpty(); i--) {
       held.put(
           free.remove(random.nextInt(free.size())),
-          new Held(Math.max(0, generation - random.nextInt(3)), random.nextInt(4) == 0));
+          new OwnedPartition(Math.max(0, generation - random.nextInt(3)), random.nextInt(4) == 0));
     }
     return new Member(
         id,

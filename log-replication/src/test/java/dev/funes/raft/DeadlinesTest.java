@@ -14,7 +14,7 @@ class DeadlinesTest {
   @Test
   void allThatAreNotDoneInTimeGetTheAnswer() {
     AtomicReference<CompletableFuture<String>> late = new AtomicReference<>();
-    Deadlines<String> deadlines = new Deadlines<>(20, () -> late.get().join());
+    FutureDeadlines<String> deadlines = new FutureDeadlines<>(20, () -> late.get().join());
     for (int round = 0; round < 3; round++) {
       late.set(new CompletableFuture<>()); // The timer cannot win, however slow this thread is.
       CompletableFuture<String> done = deadlines.watch(new CompletableFuture<>());
@@ -31,14 +31,14 @@ class DeadlinesTest {
   @Test
   void whatIsDoneAlreadyStaysAsItIs() {
     CompletableFuture<String> done = CompletableFuture.completedFuture("done");
-    assertThat(new Deadlines<>(1, () -> "late").watch(done))
+    assertThat(new FutureDeadlines<>(1, () -> "late").watch(done))
         .isSameAs(done)
         .isCompletedWithValue("done");
   }
 
   @Test
   void oneThatWaitsForLongHoldsUpNoOther() {
-    Deadlines<String> deadlines = new Deadlines<>(50, () -> "late");
+    FutureDeadlines<String> deadlines = new FutureDeadlines<>(50, () -> "late");
     CompletableFuture<String> first = deadlines.watch(new CompletableFuture<>());
     for (int i = 0; i < 1_000; i++) {
       deadlines.watch(new CompletableFuture<>()).complete("done");

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * problem for every path that leads to it, which can take exponential memory.
  */
 final class AvroComparison {
-  private final Problems problems;
-  private final Budget budget = Budget.forSchema();
+  private final BreakingChanges problems;
+  private final WorkBudget budget = WorkBudget.forSchema();
   private final Set<String> compared = new HashSet<>();
 
-  AvroComparison(Problems problems) {
+  AvroComparison(BreakingChanges problems) {
     this.problems = problems;
   }
 
@@ -41,7 +41,8 @@ final class AvroComparison {
     }
     switch (match.getType()) {
       case ARRAY -> compare(match.getElementType(), writer.getElementType(), path + "[]");
-      case MAP -> compare(match.getValueType(), writer.getValueType(), Problems.child(path, "*"));
+      case MAP ->
+          compare(match.getValueType(), writer.getValueType(), BreakingChanges.child(path, "*"));
       case RECORD -> match.getFields().forEach(field -> field(field, writer, path));
       case ENUM -> {
         budget.spend(writer.getEnumSymbols().size());
@@ -80,7 +81,7 @@ final class AvroComparison {
 
   private void field(Schema.Field field, Schema writer, String parent) {
     budget.spend(1L + field.aliases().size());
-    String path = Problems.child(parent, field.name());
+    String path = BreakingChanges.child(parent, field.name());
     Schema.Field written =
         Stream.concat(Stream.of(field.name()), field.aliases().stream())
             .map(writer::getField)
@@ -123,7 +124,7 @@ final class AvroComparison {
   }
 
   private static String name(Schema type) {
-    return Messages.brief(
+    return SafeText.brief(
         type.isUnion()
             ? type.getTypes().stream().map(Schema::getName).toList()
             : type.getFullName());

@@ -62,7 +62,7 @@ final class AvroJson {
       if (name.length() > NAME_CHARS_MAX) {
         throw new InvalidSchemaException(
             "the name "
-                + Messages.brief(name)
+                + SafeText.brief(name)
                 + " is longer than "
                 + NAME_CHARS_MAX
                 + " characters");

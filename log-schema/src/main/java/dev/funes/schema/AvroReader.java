@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 final class AvroReader {
   private final ByteBuffer in;
   private final boolean build;
-  private final Budget budget;
+  private final WorkBudget budget;
 
   AvroReader(ByteBuffer value, boolean build) {
     this.in = value.slice().order(ByteOrder.LITTLE_ENDIAN);
     this.build = build;
-    this.budget = Budget.forValue(value.remaining());
+    this.budget = WorkBudget.forValue(value.remaining());
   }
 
   @Nullable Object readAll(Schema type) {

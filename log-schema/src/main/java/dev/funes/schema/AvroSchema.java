@@ -42,16 +42,16 @@ final class AvroSchema extends ParsedSchema {
       root = parser.addTypes(known.values()).parse(AvroJson.forParser(json).toString());
     } catch (AvroRuntimeException | IllegalArgumentException e) {
       throw new InvalidSchemaException(
-          Messages.of(e).replaceAll("org\\.apache\\.avro\\.\\w+Exception: ", ""));
+          SafeText.of(e).replaceAll("org\\.apache\\.avro\\.\\w+Exception: ", ""));
     } catch (RuntimeException e) {
       // The library fails in other ways on an undefined name at the top, and on misplaced values.
       throw new InvalidSchemaException(
           json.isTextual()
               ? "undefined schema: " + json.asText()
-              : "the schema is malformed: " + Messages.of(e));
+              : "the schema is malformed: " + SafeText.of(e));
     }
     Map<String, org.apache.avro.Schema> named = new TreeMap<>(known);
-    check(root, named, Collections.newSetFromMap(new IdentityHashMap<>()), Budget.forSchema());
+    check(root, named, Collections.newSetFromMap(new IdentityHashMap<>()), WorkBudget.forSchema());
     return new AvroSchema(
         JsonInput.withoutComments(text), AvroJson.canonical(json), references, root, named);
   }
@@ -60,7 +60,7 @@ final class AvroSchema extends ParsedSchema {
       org.apache.avro.Schema type,
       Map<String, org.apache.avro.Schema> named,
       Set<org.apache.avro.Schema> visited,
-      Budget budget) {
+      WorkBudget budget) {
     if (!visited.add(type)) {
       return;
     }
@@ -114,7 +114,7 @@ final class AvroSchema extends ParsedSchema {
   }
 
   @Override
-  void compare(Schema writer, Problems problems) {
+  void compare(Schema writer, BreakingChanges problems) {
     new AvroComparison(problems).compare(root, ((AvroSchema) writer).root, "");
   }
 
@@ -132,7 +132,7 @@ final class AvroSchema extends ParsedSchema {
   public byte[] fromJson(byte[] json) {
     byte[] value =
         AvroWriter.encode(
-            root, JsonInput.value(ByteBuffer.wrap(json)), Budget.forValue(json.length));
+            root, JsonInput.value(ByteBuffer.wrap(json)), WorkBudget.forValue(json.length));
     validate(ByteBuffer.wrap(value));
     return value;
   }

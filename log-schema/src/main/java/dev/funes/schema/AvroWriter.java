@@ -17,21 +17,21 @@ final class AvroWriter {
   private static final int BYTES_PER_STEP = 16;
 
   private final ByteOutput out = new ByteOutput();
-  private final Budget budget;
+  private final WorkBudget budget;
   // In a default, bytes are a string with one character for each byte instead of base64.
   private boolean inDefault;
 
-  private AvroWriter(Budget budget) {
+  private AvroWriter(WorkBudget budget) {
     this.budget = budget;
   }
 
-  static byte[] encode(Schema type, JsonNode value, Budget budget) {
+  static byte[] encode(Schema type, JsonNode value, WorkBudget budget) {
     var writer = new AvroWriter(budget);
     writer.write(type, value, 0);
     return writer.out.toByteArray();
   }
 
-  static void checkDefault(Schema.Field field, Budget budget) {
+  static void checkDefault(Schema.Field field, WorkBudget budget) {
     if (AvroJson.defaultOf(field) != null) {
       new AvroWriter(budget).writeMissing(field, 0);
     }
@@ -173,7 +173,7 @@ final class AvroWriter {
       throw failures.getFirst();
     }
     throw JsonInput.expected(
-        "one of " + Messages.brief(branches.stream().map(Schema::getName).toList()), value);
+        "one of " + SafeText.brief(branches.stream().map(Schema::getName).toList()), value);
   }
 
   private static @Nullable JsonNode unwrap(Schema branch, List<Schema> branches, JsonNode value) {

@@ -5,6 +5,6 @@ public final class InvalidSchemaException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   InvalidSchemaException(String message) {
-    super(Messages.line(message), null, false, false);
+    super(SafeText.line(message), null, false, false);
   }
 }

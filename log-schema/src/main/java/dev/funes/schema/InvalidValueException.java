@@ -22,12 +22,12 @@ public sealed class InvalidValueException extends RuntimeException permits Limit
 
   /** The path of the field, or an empty string if the problem concerns the whole value. */
   public String field() {
-    return Messages.line(field);
+    return SafeText.line(field);
   }
 
   /** The cause, without the field. */
   public String reason() {
-    return Messages.line(reason);
+    return SafeText.line(reason);
   }
 
   @Override
@@ -38,7 +38,7 @@ public sealed class InvalidValueException extends RuntimeException permits Limit
   /** The same problem, as seen from the parent of the field {@code name}. */
   InvalidValueException in(String name) {
     String separator = field.isEmpty() || field.startsWith("[") ? "" : ".";
-    return new InvalidValueException(Messages.brief(name) + separator + field, reason);
+    return new InvalidValueException(SafeText.brief(name) + separator + field, reason);
   }
 
   /** The same problem, as seen from the array that has the item {@code index}. */

@@ -37,19 +37,19 @@ final class JsonComparison {
 
   private record Problem(String path, String text) {}
 
-  private final Budget budget = Budget.forSchema();
+  private final WorkBudget budget = WorkBudget.forSchema();
   // Pairs that are being compared, or have been found compatible, in the order of their visits.
   private final LinkedHashSet<String> assumed = new LinkedHashSet<>();
 
   private JsonComparison() {}
 
-  static void compare(Schema reader, Schema writer, Problems problems) {
+  static void compare(Schema reader, Schema writer, BreakingChanges problems) {
     try {
       new JsonComparison()
           .covers(JsonShape.of(reader), JsonShape.of(writer), "")
           .forEach(problem -> problems.add(problem.path(), problem.text()));
     } catch (SchemaException | ArithmeticException e) {
-      problems.add("", "the schemas cannot be compared: " + Messages.of(e));
+      problems.add("", "the schemas cannot be compared: " + SafeText.of(e));
     }
   }
 
@@ -171,7 +171,7 @@ final class JsonComparison {
         .filter(value -> accepts(writer, value) && !accepts(reader, value))
         .map(
             value ->
-                new Problem(path, "the reader rejects the writer's value " + Messages.brief(value)))
+                new Problem(path, "the reader rejects the writer's value " + SafeText.brief(value)))
         .toList();
   }
 
@@ -219,7 +219,7 @@ final class JsonComparison {
                 "the reader's "
                     + keyword
                     + " "
-                    + Messages.brief(reader.get(keyword))
+                    + SafeText.brief(reader.get(keyword))
                     + " rejects values that the writer allows"));
       }
       if (type.equals("object")) {
@@ -242,7 +242,7 @@ final class JsonComparison {
         name ->
             problems.add(
                 new Problem(
-                    Problems.child(path, name),
+                    BreakingChanges.child(path, name),
                     "the reader requires it, but the writer does not")));
     Set<String> names = reader.names("properties");
     names.addAll(writer.names("properties"));
@@ -251,11 +251,12 @@ final class JsonComparison {
       // A pattern of the writer may allow the name, whatever additionalProperties says.
       JsonShape theirs =
           !written && writer.has("patternProperties") ? JsonShape.ANY : property(writer, name);
-      List<Problem> found = covers(property(reader, name), theirs, Problems.child(path, name));
+      List<Problem> found =
+          covers(property(reader, name), theirs, BreakingChanges.child(path, name));
       if (!found.isEmpty() && !written && theirs.isAny()) {
         found =
             problem(
-                Problems.child(path, name),
+                BreakingChanges.child(path, name),
                 "the reader restricts it, but the writer allows any value because it lacks \"additionalProperties\": false");
       }
       problems.addAll(found);

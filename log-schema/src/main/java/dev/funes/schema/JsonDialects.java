@@ -41,7 +41,7 @@ final class JsonDialects {
     if (dialect == null) {
       throw new InvalidSchemaException(
           "$schema "
-              + Messages.brief(uri)
+              + SafeText.brief(uri)
               + " is not one of the drafts 4, 6, 7, 2019-09 and 2020-12");
     }
     return dialect;
@@ -106,7 +106,7 @@ final class JsonDialects {
             case "enum" -> among(argument.valueStream());
             default -> value -> !argument.asBoolean() || !value.isArray() || isUnique(value);
           };
-      String shown = Messages.brief(argument.isTextual() ? argument.asText() : argument);
+      String shown = SafeText.brief(argument.isTextual() ? argument.asText() : argument);
       return new BaseKeywordValidator(this, argument, location, parent, context) {
         @Override
         public void validate(ExecutionContext run, JsonNode value, JsonNode root, NodePath path) {

@@ -37,7 +37,7 @@ final class JsonInput {
   private JsonInput() {}
 
   static JsonNode value(ByteBuffer value) {
-    Budget budget = Budget.forValue(value.remaining());
+    WorkBudget budget = WorkBudget.forValue(value.remaining());
     CharBuffer text;
     try {
       text = UTF_8.newDecoder().decode(value.slice());
@@ -50,13 +50,13 @@ final class JsonInput {
 
   /** Reads a schema, which may have comments. */
   static JsonNode schema(String text) {
-    return read(text.toCharArray(), 0, text.length(), true, Budget.forSchema());
+    return read(text.toCharArray(), 0, text.length(), true, WorkBudget.forSchema());
   }
 
   /** The text of a schema for clients, whose JSON parsers do not accept comments. */
   static String withoutComments(String text) {
     try {
-      read(text.toCharArray(), 0, text.length(), false, Budget.forSchema());
+      read(text.toCharArray(), 0, text.length(), false, WorkBudget.forSchema());
       return text;
     } catch (InvalidValueException e) {
       return SchemaText.clean(schema(text).toString());
@@ -73,7 +73,7 @@ final class JsonInput {
         }
       }
     } catch (NumberFormatException e) {
-      throw new InvalidValueException(Messages.brief(text) + " is not a valid number");
+      throw new InvalidValueException(SafeText.brief(text) + " is not a valid number");
     }
     throw new InvalidValueException(
         "the number has more than " + SchemaLimits.NUMBER_CHARS_MAX + " digits");
@@ -139,14 +139,14 @@ final class JsonInput {
         switch (found.getNodeType()) {
           case OBJECT -> "an object";
           case ARRAY -> "an array";
-          case STRING -> '"' + Messages.brief(found.asText()) + '"';
-          default -> Messages.brief(found.asText());
+          case STRING -> '"' + SafeText.brief(found.asText()) + '"';
+          default -> SafeText.brief(found.asText());
         };
     return new InvalidValueException("expected " + what + ", found " + text);
   }
 
   private static JsonNode read(
-      char[] text, int start, int length, boolean comments, Budget budget) {
+      char[] text, int start, int length, boolean comments, WorkBudget budget) {
     try (JsonParser parser = FACTORY.createParser(text, start, length)) {
       parser.configure(JsonParser.Feature.ALLOW_COMMENTS, comments);
       if (parser.nextToken() == null) {
@@ -163,7 +163,7 @@ final class JsonInput {
           at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
       // The rest of these messages is advice about the settings of the library.
       String cause =
-          Messages.sentence(e.getOriginalMessage())
+          SafeText.sentence(e.getOriginalMessage())
               .replaceFirst(
                   " \\((start marker|for \\w+ starting|not recognized).*|: enable `.*", "")
               .replaceFirst(", from `.*`", "");
@@ -173,7 +173,7 @@ final class JsonInput {
     }
   }
 
-  private static JsonNode node(JsonParser parser, int depth, Budget budget) throws IOException {
+  private static JsonNode node(JsonParser parser, int depth, WorkBudget budget) throws IOException {
     budget.item(depth);
     return switch (parser.currentToken()) {
       case START_OBJECT -> object(parser, depth, budget);
@@ -191,7 +191,8 @@ final class JsonInput {
     };
   }
 
-  private static JsonNode object(JsonParser parser, int depth, Budget budget) throws IOException {
+  private static JsonNode object(JsonParser parser, int depth, WorkBudget budget)
+      throws IOException {
     ObjectNode object = NODES.objectNode();
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
       String name = parser.currentName();
@@ -208,7 +209,8 @@ final class JsonInput {
     return object;
   }
 
-  private static JsonNode array(JsonParser parser, int depth, Budget budget) throws IOException {
+  private static JsonNode array(JsonParser parser, int depth, WorkBudget budget)
+      throws IOException {
     ArrayNode array = NODES.arrayNode();
     while (parser.nextToken() != JsonToken.END_ARRAY) {
       try {

@@ -29,13 +29,13 @@ final class JsonSchema extends ParsedSchema {
   }
 
   @Override
-  void compare(Schema writer, Problems problems) {
+  void compare(Schema writer, BreakingChanges problems) {
     JsonComparison.compare(compiled, ((JsonSchema) writer).compiled, problems);
   }
 
   @Override
   public void validate(ByteBuffer value) {
-    JsonValidation.check(compiled, JsonInput.value(value), Budget.forValue(value.remaining()));
+    JsonValidation.check(compiled, JsonInput.value(value), WorkBudget.forValue(value.remaining()));
   }
 
   @Override

@@ -42,7 +42,7 @@ final class JsonSchemaCompiler extends SchemaLoader {
         META_SCHEMAS.computeIfAbsent(
             draft, id -> registry(Map.of()).getSchema(SchemaLocation.of(id))),
         json,
-        Budget.forSchema());
+        WorkBudget.forSchema());
     com.networknt.schema.Schema schema;
     try {
       schema = registry(references).getSchema(SchemaLocation.of(BASE + "this"), json);
@@ -54,10 +54,10 @@ final class JsonSchemaCompiler extends SchemaLoader {
         }
       }
       throw new InvalidSchemaException(
-          Messages.sentence(Messages.of(e).replaceFirst("^\\S*: ", "").replace(BASE + "this", "")));
+          SafeText.sentence(SafeText.of(e).replaceFirst("^\\S*: ", "").replace(BASE + "this", "")));
     }
     // Finds the cycles of $ref that no value could pass.
-    JsonValidation.errors(schema, JsonNodeFactory.instance.objectNode(), Budget.forSchema());
+    JsonValidation.errors(schema, JsonNodeFactory.instance.objectNode(), WorkBudget.forSchema());
     return schema;
   }
 
@@ -90,7 +90,7 @@ final class JsonSchemaCompiler extends SchemaLoader {
                     uri.equals(entry.getKey())
                         || uri.endsWith("/" + entry.getKey().replaceFirst("^[./]*/", "")))
             .max(Comparator.comparingInt(entry -> entry.getKey().length()))
-            .orElseThrow(() -> References.missing("the $ref", uri.replace(BASE, "")))
+            .orElseThrow(() -> ReferenceCollector.missing("the $ref", uri.replace(BASE, "")))
             .getValue();
     // Each URI that ends with the name of a reference gets its own compiled copy.
     if (loads.addAndGet(found.text().length()) > 2 * SchemaLimits.TOTAL_BYTES_MAX) {

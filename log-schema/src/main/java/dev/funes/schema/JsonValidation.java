@@ -15,7 +15,7 @@ import java.util.Set;
 /** One run of the JSON Schema validator, which pays for every keyword and every error. */
 final class JsonValidation extends ExecutionContext {
   /** The library gives a pattern no access to the run that uses it. */
-  private static final ScopedValue<Budget> BUDGET = ScopedValue.newInstance();
+  private static final ScopedValue<WorkBudget> BUDGET = ScopedValue.newInstance();
 
   private static final int SCHEMA_DEPTH_MAX = 400;
   // Errors and annotations stay in memory until the run ends.
@@ -23,14 +23,14 @@ final class JsonValidation extends ExecutionContext {
   private static final ExecutionConfig CONFIG =
       ExecutionConfig.builder().locale(Locale.ROOT).formatAssertionsEnabled(false).build();
 
-  private final Budget budget;
+  private final WorkBudget budget;
 
-  private JsonValidation(Budget budget) {
+  private JsonValidation(WorkBudget budget) {
     super(CONFIG);
     this.budget = budget;
   }
 
-  static void check(Schema schema, JsonNode value, Budget budget) {
+  static void check(Schema schema, JsonNode value, WorkBudget budget) {
     List<Error> errors = errors(schema, value, budget);
     if (errors.isEmpty()) {
       return;
@@ -39,7 +39,7 @@ final class JsonValidation extends ExecutionContext {
     Error error =
         Collections.max(
             errors, Comparator.comparingInt(each -> each.getInstanceLocation().getNameCount()));
-    var problem = new InvalidValueException(Messages.sentence(error.getMessage()));
+    var problem = new InvalidValueException(SafeText.sentence(error.getMessage()));
     if (error.getProperty() != null
         && Set.of("required", "additionalProperties").contains(error.getKeyword())) {
       String reason =
@@ -58,7 +58,7 @@ final class JsonValidation extends ExecutionContext {
     throw problem;
   }
 
-  static List<Error> errors(Schema schema, JsonNode value, Budget budget) {
+  static List<Error> errors(Schema schema, JsonNode value, WorkBudget budget) {
     var run = new JsonValidation(budget);
     try {
       ScopedValue.where(BUDGET, budget).run(() -> schema.validate(run, value));
@@ -66,7 +66,7 @@ final class JsonValidation extends ExecutionContext {
       throw e;
     } catch (RuntimeException e) {
       // The target of a dynamic reference is compiled only now, and may be any part of a schema.
-      throw new InvalidValueException("the schema cannot be applied: " + Messages.of(e));
+      throw new InvalidValueException("the schema cannot be applied: " + SafeText.of(e));
     }
     return run.getErrors();
   }

@@ -21,7 +21,7 @@ abstract class ParsedSchema implements Schema {
   }
 
   /** Compares this schema, as the reader, with a different one of the same type. */
-  abstract void compare(Schema writer, Problems problems);
+  abstract void compare(Schema writer, BreakingChanges problems);
 
   @Override
   public final SchemaType type() {
@@ -49,12 +49,12 @@ abstract class ParsedSchema implements Schema {
       return List.of(
           "the reader is a schema of type " + type + ", and the writer of type " + writer.type());
     }
-    if (References.same(this, writer)) {
+    if (ReferenceCollector.same(this, writer)) {
       return List.of();
     }
     return DeepStack.call(
         () -> {
-          var problems = new Problems();
+          var problems = new BreakingChanges();
           try {
             compare(writer, problems);
           } catch (LimitException e) {

@@ -14,11 +14,11 @@ import java.util.Set;
 
 /** Compares two Protobuf files by the numbers and encodings of their fields. */
 final class ProtoComparison {
-  private final Problems problems;
-  private final Budget budget = Budget.forSchema();
+  private final BreakingChanges problems;
+  private final WorkBudget budget = WorkBudget.forSchema();
   private final Set<List<Descriptor>> compared = new HashSet<>();
 
-  ProtoComparison(Problems problems) {
+  ProtoComparison(BreakingChanges problems) {
     this.problems = problems;
   }
 

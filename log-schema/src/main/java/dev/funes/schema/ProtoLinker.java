@@ -34,7 +34,7 @@ final class ProtoLinker {
       return FileDescriptor.buildFrom(named.setName("default").build(), imports);
     } catch (DescriptorValidationException | IllegalArgumentException e) {
       throw new InvalidSchemaException(
-          Messages.line(String.valueOf(e.getMessage())).replaceFirst("\\.$", ""));
+          SafeText.line(String.valueOf(e.getMessage())).replaceFirst("\\.$", ""));
     } catch (RuntimeException e) {
       throw new InvalidSchemaException("the descriptor is malformed");
     }
@@ -47,7 +47,7 @@ final class ProtoLinker {
       return wellKnown;
     }
     if (reference == null) {
-      throw References.missing("the import", name);
+      throw ReferenceCollector.missing("the import", name);
     }
     FileDescriptor file = ((ProtobufSchema) reference).file();
     try {
@@ -55,7 +55,7 @@ final class ProtoLinker {
           file.toProto().toBuilder().setName(name).build(),
           file.getDependencies().toArray(FileDescriptor[]::new));
     } catch (DescriptorValidationException e) {
-      throw new InvalidSchemaException(Messages.of(e));
+      throw new InvalidSchemaException(SafeText.of(e));
     }
   }
 
@@ -65,7 +65,7 @@ final class ProtoLinker {
     if (name.length() > FULL_NAME_CHARS_MAX) {
       throw new InvalidSchemaException(
           "the name "
-              + Messages.brief(name)
+              + SafeText.brief(name)
               + " is longer than "
               + FULL_NAME_CHARS_MAX
               + " characters");

@@ -34,11 +34,11 @@ final class ProtoReader {
   }
 
   private final CodedInputStream in;
-  private final Budget budget;
+  private final WorkBudget budget;
   private final boolean validating;
 
   private ProtoReader(ByteBuffer value, boolean validating) {
-    this.budget = Budget.forValue(value.remaining());
+    this.budget = WorkBudget.forValue(value.remaining());
     this.in = CodedInputStream.newInstance(value.slice());
     this.validating = validating;
   }

@@ -52,7 +52,7 @@ final class ProtoSource {
         | IndexOutOfBoundsException
         | ClassCastException e) {
       throw new InvalidSchemaException(
-          Messages.of(e).replaceFirst("in schema:(\\d+):(\\d+)", "at line $1, column $2"));
+          SafeText.of(e).replaceFirst("in schema:(\\d+):(\\d+)", "at line $1, column $2"));
     }
   }
 
@@ -91,7 +91,7 @@ final class ProtoSource {
       Consumer<DescriptorProto> messages,
       Consumer<EnumDescriptorProto> enums) {
     if (depth > SchemaLimits.DEPTH_MAX) {
-      throw Budget.tooDeep();
+      throw WorkBudget.tooDeep();
     }
     for (TypeElement type : types) {
       if (type instanceof MessageElement message) {
@@ -245,7 +245,7 @@ final class ProtoSource {
           };
       if (value == null) {
         throw new InvalidSchemaException(
-            "the option " + option.getName() + " cannot be " + Messages.brief(text));
+            "the option " + option.getName() + " cannot be " + SafeText.brief(text));
       }
       target.get().setField(field, value);
     }
@@ -255,7 +255,7 @@ final class ProtoSource {
   private static String name(String name) {
     if (name.length() > NAME_CHARS_MAX) {
       throw new InvalidSchemaException(
-          "the name " + Messages.brief(name) + " is longer than " + NAME_CHARS_MAX + " characters");
+          "the name " + SafeText.brief(name) + " is longer than " + NAME_CHARS_MAX + " characters");
     }
     return name;
   }

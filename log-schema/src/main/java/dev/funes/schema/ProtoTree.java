@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts one Protobuf message to its JSON tree, with the defaults of absent fields. */
 final class ProtoTree {
-  private final Budget budget;
+  private final WorkBudget budget;
 
-  ProtoTree(Budget budget) {
+  ProtoTree(WorkBudget budget) {
     this.budget = budget;
   }
 

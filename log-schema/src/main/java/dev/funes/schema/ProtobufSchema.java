@@ -73,7 +73,7 @@ final class ProtobufSchema extends ParsedSchema {
   }
 
   @Override
-  void compare(Schema writer, Problems problems) {
+  void compare(Schema writer, BreakingChanges problems) {
     new ProtoComparison(problems).compare(file, ((ProtobufSchema) writer).file);
   }
 
@@ -87,7 +87,7 @@ final class ProtobufSchema extends ParsedSchema {
     Map<String, Descriptor> all = messages(file);
     Descriptor type = all.getOrDefault(name, all.get(file.getPackage() + "." + name));
     if (type == null) {
-      throw new InvalidValueException("the schema has no message type " + Messages.brief(name));
+      throw new InvalidValueException("the schema has no message type " + SafeText.brief(name));
     }
     return with(type);
   }
@@ -126,7 +126,7 @@ final class ProtobufSchema extends ParsedSchema {
 
   @Override
   public @Nullable Object decode(ByteBuffer value) {
-    return new ProtoTree(Budget.forValue(value.remaining()))
+    return new ProtoTree(WorkBudget.forValue(value.remaining()))
         .render(ProtoReader.read(message(), value), 0);
   }
 

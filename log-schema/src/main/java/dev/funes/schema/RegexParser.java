@@ -36,7 +36,7 @@ final class RegexParser {
 
   private RegexTree choice(int depth) {
     if (depth > SchemaLimits.DEPTH_MAX) {
-      throw invalid(Budget.tooDeep().reason());
+      throw invalid(WorkBudget.tooDeep().reason());
     }
     List<RegexTree> branches = new ArrayList<>();
     do {
@@ -71,7 +71,7 @@ final class RegexParser {
           open--;
         } else if (xsd && skip('[')) {
           if (++open > SchemaLimits.DEPTH_MAX) {
-            throw invalid(Budget.tooDeep().reason());
+            throw invalid(WorkBudget.tooDeep().reason());
           }
         } else {
           character();

@@ -55,6 +55,6 @@ sealed interface RegexTree {
 
   static InvalidSchemaException invalid(String pattern, String reason) {
     return new InvalidSchemaException(
-        "the pattern " + Messages.brief(pattern) + " is not supported: " + reason);
+        "the pattern " + SafeText.brief(pattern) + " is not supported: " + reason);
   }
 }

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * A parsed schema. It is immutable, and any thread may call it. No method opens a file or a URL.
  * All work is bounded by {@link SchemaLimits}, but may take too long for an event loop.
  *
- * <p>A value is the remaining bytes of a buffer, without a {@link Frame}. No method changes the
- * position of the buffer. Methods that take a value throw {@link InvalidValueException}.
+ * <p>A value is the remaining bytes of a buffer, without a {@link FramedValue}. No method changes
+ * the position of the buffer. Methods that take a value throw {@link InvalidValueException}.
  */
 public interface Schema {
   /**
@@ -24,7 +24,7 @@ public interface Schema {
     return DeepStack.call(
         () -> {
           String clean = SchemaText.clean(text);
-          Map<String, Schema> all = References.flatten(type, clean, references);
+          Map<String, Schema> all = ReferenceCollector.flatten(type, clean, references);
           return switch (type) {
             case AVRO -> AvroSchema.parse(clean, references);
             case JSON -> JsonSchema.parse(clean, references, all);

@@ -79,7 +79,7 @@ final class XmlInput {
     String cause =
         text.startsWith("DOCTYPE is disallowed")
             ? "a DOCTYPE is not allowed"
-            : Messages.sentence(text.replaceFirst("^[\\w.-]+: ", ""));
+            : SafeText.sentence(text.replaceFirst("^[\\w.-]+: ", ""));
     return failure instanceof SAXParseException at && at.getLineNumber() > 0
         ? cause + " (line " + at.getLineNumber() + ")"
         : cause;

@@ -71,7 +71,7 @@ final class XmlSchema extends ParsedSchema {
   }
 
   @Override
-  void compare(Schema writer, Problems problems) {
+  void compare(Schema writer, BreakingChanges problems) {
     problems.add(
         "",
         "different versions of an XSD cannot be compared; set the subject's compatibility to NONE");

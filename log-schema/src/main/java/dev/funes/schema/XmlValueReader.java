@@ -32,7 +32,7 @@ final class XmlValueReader extends XMLFilterImpl {
   private final ValidatorHandler validator;
   private final List<Open> path = new ArrayList<>();
   private final StringBuilder text = new StringBuilder();
-  private Budget budget = Budget.forValue(0);
+  private WorkBudget budget = WorkBudget.forValue(0);
   private int elements;
 
   XmlValueReader(javax.xml.validation.Schema schema, XsdIndex index) {
@@ -50,7 +50,7 @@ final class XmlValueReader extends XMLFilterImpl {
   }
 
   @Nullable Object read(ByteBuffer value, boolean build) {
-    budget = Budget.forValue(value.remaining());
+    budget = WorkBudget.forValue(value.remaining());
     elements = 0;
     byte[] bytes = new byte[value.remaining()];
     value.slice().get(bytes);
@@ -62,7 +62,7 @@ final class XmlValueReader extends XMLFilterImpl {
       throw located(new InvalidValueException(XmlInput.describe(e)));
     } catch (IOException e) {
       throw new InvalidValueException(
-          "the encoding of the XML is invalid or not supported: " + Messages.of(e));
+          "the encoding of the XML is invalid or not supported: " + SafeText.of(e));
     }
     validator.setContentHandler(null);
     return tree == null ? null : tree.result();

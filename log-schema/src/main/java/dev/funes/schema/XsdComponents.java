@@ -35,7 +35,7 @@ final class XsdComponents {
       return namespace != null && references.containsKey(namespace) ? namespace : null;
     }
     if (!references.containsKey(location)) {
-      throw References.missing("the schemaLocation", location);
+      throw ReferenceCollector.missing("the schemaLocation", location);
     }
     return location;
   }
@@ -77,7 +77,7 @@ final class XsdComponents {
         default -> {
           if (globals.put(kind + " " + namespace + " " + name, child) != null) {
             throw new InvalidSchemaException(
-                "the " + kind + " " + Messages.brief(name) + " is declared twice");
+                "the " + kind + " " + SafeText.brief(name) + " is declared twice");
           }
           collect(child);
         }

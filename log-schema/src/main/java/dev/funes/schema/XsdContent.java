@@ -27,18 +27,18 @@ final class XsdContent {
   }
 
   private final XsdComponents components;
-  private final Budget budget;
+  private final WorkBudget budget;
   private final List<Element> symbols = new ArrayList<>();
   private final List<BitSet> follow = new ArrayList<>();
   private final Set<String> repeated = new HashSet<>();
 
-  private XsdContent(XsdComponents components, Budget budget) {
+  private XsdContent(XsdComponents components, WorkBudget budget) {
     this.components = components;
     this.budget = budget;
   }
 
   /** Checks the size of a type, and returns the names of the children that may repeat. */
-  static Set<String> check(Element type, XsdComponents components, Budget budget) {
+  static Set<String> check(Element type, XsdComponents components, WorkBudget budget) {
     var content = new XsdContent(components, budget);
     content.countStates(content.body(type, true, 0).first());
     return content.repeated;

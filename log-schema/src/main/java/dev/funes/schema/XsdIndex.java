@@ -37,7 +37,7 @@ final class XsdIndex {
   private final boolean hasKeys;
 
   XsdIndex(XsdComponents components) {
-    Budget budget = Budget.forSchema();
+    WorkBudget budget = WorkBudget.forSchema();
     Map<String, XsdPattern> patterns = new HashMap<>();
     Map<String, BitSet> classes = new HashMap<>();
     IdentityHashMap<Element, Set<String>> contents = new IdentityHashMap<>();
@@ -92,7 +92,8 @@ final class XsdIndex {
     hasKeys = components.all().stream().anyMatch(element -> is(element, "selector"));
   }
 
-  private record Walk(XsdComponents components, Map<String, XsdPattern> patterns, Budget budget) {}
+  private record Walk(
+      XsdComponents components, Map<String, XsdPattern> patterns, WorkBudget budget) {}
 
   /** Whether the schema has identity constraints, which the JDK checks in quadratic time. */
   boolean hasKeys() {
@@ -104,13 +105,13 @@ final class XsdIndex {
   }
 
   /** Pays for checking the text of an element, an attribute or a type with this name. */
-  void charge(String kind, String name, CharSequence text, Budget budget) {
+  void charge(String kind, String name, CharSequence text, WorkBudget budget) {
     facets
         .getOrDefault(kind + " " + name, List.of())
         .forEach(each -> charge(each, text.toString(), budget));
   }
 
-  private static void charge(Facets facets, String text, Budget budget) {
+  private static void charge(Facets facets, String text, WorkBudget budget) {
     // A type may replace or collapse white space, or split the text, before it is matched.
     List<String> forms = new ArrayList<>(List.of(text));
     if ((facets.list || !facets.patterns.isEmpty()) && text.chars().anyMatch(next -> next <= ' ')) {

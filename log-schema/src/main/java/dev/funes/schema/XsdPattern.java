@@ -39,7 +39,7 @@ final class XsdPattern {
     this.start = compile(tree, null);
   }
 
-  void charge(String value, Budget budget) {
+  void charge(String value, WorkBudget budget) {
     // Every class is assumed to contain the characters beyond ASCII, so such a match is uncertain.
     boolean certain = value.chars().allMatch(next -> next < ASCII);
     Map<Step, BitSet> visits = new HashMap<>();
@@ -132,7 +132,7 @@ final class XsdPattern {
           .filter(next -> pattern.matcher(Character.toString(next)).matches())
           .forEach(members::set);
     } catch (PatternSyntaxException e) {
-      throw RegexTree.invalid(source, Messages.sentence(e.getDescription()));
+      throw RegexTree.invalid(source, SafeText.sentence(e.getDescription()));
     }
     return members;
   }

@@ -105,17 +105,18 @@ class ProtobufSchemaTest {
   @Test
   void framesNameTheMessageType() {
     Schema schema = parse(PROTOBUF, ORDER);
-    assertThat(Frame.write(7, schema, new byte[] {8, 1}))
+    assertThat(FramedValue.write(7, schema, new byte[] {8, 1}))
         .isEqualTo(hex("0000000007000801").array());
-    byte[] nested = Frame.write(7, schema.message("Order.Item"), new byte[0]);
+    byte[] nested = FramedValue.write(7, schema.message("Order.Item"), new byte[0]);
     assertThat(nested).isEqualTo(hex("0000000007040000").array());
-    assertThat(Frame.schemaId(ByteBuffer.wrap(nested))).isEqualTo(7);
-    assertThat(Frame.read(schema, ByteBuffer.wrap(nested)).schema().messageIndexes())
+    assertThat(FramedValue.schemaId(ByteBuffer.wrap(nested))).isEqualTo(7);
+    assertThat(FramedValue.read(schema, ByteBuffer.wrap(nested)).schema().messageIndexes())
         .containsExactly(0, 0);
-    assertThat(Frame.read(schema, hex("00000000070801")).payload()).isEqualTo(hex("0801"));
-    assertThatThrownBy(() -> Frame.read(schema, hex("00000000070202")))
+    assertThat(FramedValue.read(schema, hex("00000000070801")).payload()).isEqualTo(hex("0801"));
+    assertThatThrownBy(() -> FramedValue.read(schema, hex("00000000070202")))
         .hasMessageContaining("indexes [1]");
-    assertThatThrownBy(() -> Frame.schemaId(bytes("{'a':1}"))).hasMessageContaining("zero byte");
+    assertThatThrownBy(() -> FramedValue.schemaId(bytes("{'a':1}")))
+        .hasMessageContaining("zero byte");
   }
 
   @Test

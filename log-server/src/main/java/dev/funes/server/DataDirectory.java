@@ -1,6 +1,6 @@
 package dev.funes.server;
 
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -66,7 +66,7 @@ final class DataDirectory implements AutoCloseable {
 
   private static FileChannel hold(Path directory) {
     try {
-      Disk.createDirectories(directory);
+      DirectoryOperations.createDirectories(directory);
       FileChannel channel =
           FileChannel.open(
               directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);

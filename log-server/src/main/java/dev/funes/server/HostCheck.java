@@ -6,8 +6,8 @@ import dev.funes.broker.diagnostics.LocalChecks;
 import dev.funes.proto.v1.Finding;
 import dev.funes.proto.v1.Severity;
 import dev.funes.server.grpc.peer.GrpcPeerClient;
+import dev.funes.server.grpc.transport.PeerChannels;
 import dev.funes.server.grpc.transport.PeerDialer;
-import dev.funes.server.grpc.transport.Peers;
 import java.util.List;
 
 /** Checks whether this host is fit to run a configured node. It blocks, and changes nothing. */
@@ -22,7 +22,7 @@ public final class HostCheck {
   public static List<Finding> run(NodeConfig config) {
     NodeSecurity security = config.security() == null ? null : config.security().load();
     try (PeerClient peers =
-        new GrpcPeerClient(new Peers(config::placement, PeerDialer.of(security)))) {
+        new GrpcPeerClient(new PeerChannels(config::placement, PeerDialer.of(security)))) {
       LocalChecks checks = new LocalChecks(config.placement(), config.self(), peers);
       checks.checkDisks(
           List.of(config.raftData(), config.data()), config.replicaLimits().diskReserveBytes());

@@ -1,7 +1,7 @@
 package dev.funes.server;
 
 import dev.funes.cluster.ClusterMembers;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.server.grpc.peer.FirstContact.Known;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -56,13 +56,13 @@ record RestoreMark(String backupId, UUID dataId, boolean finished) {
     Path temporary = data.resolve(UNFINISHED + ".tmp");
     Files.writeString(temporary, backupId + " " + dataId + "\n");
     try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-      Disk.force(channel, temporary);
+      DirectoryOperations.force(channel, temporary);
     }
-    Disk.move(temporary, data.resolve(UNFINISHED));
+    DirectoryOperations.move(temporary, data.resolve(UNFINISHED));
   }
 
   void finish(Path data) throws IOException {
-    Disk.move(data.resolve(UNFINISHED), data.resolve(FINISHED));
+    DirectoryOperations.move(data.resolve(UNFINISHED), data.resolve(FINISHED));
   }
 
   /** Rejects the first start if another node's cluster does not come from the same restore. */

@@ -12,7 +12,7 @@ import dev.funes.cluster.Topic;
 import dev.funes.log.PartitionLog;
 import dev.funes.raft.storage.RaftGroupDirectory;
 import dev.funes.replication.ReplicaLimits;
-import dev.funes.replication.membership.Movement;
+import dev.funes.replication.membership.VoterMovement;
 import dev.funes.replication.node.Replica;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
@@ -99,7 +99,7 @@ class DamagedNodeTest {
   private void assertWholeAndEqual() {
     Replica healed = cluster.node(DAMAGED).replica();
     for (RaftGroupId group : healed.placement().raftGroups()) {
-      Movement movement = cluster.node(DAMAGED).replica().voters().movement(group);
+      VoterMovement movement = cluster.node(DAMAGED).replica().voters().movement(group);
       assertThat(Set.copyOf(movement.voters()))
           .as("voters of raft group %s", group)
           .isEqualTo(Set.copyOf(healed.placement().replicas(group)));

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.routing.NodeAddresses;
 import dev.funes.broker.routing.Routing;
 import dev.funes.client.AccessDecision;
@@ -436,7 +436,7 @@ class FeatureLevelTest {
                 Routing.of(node.replica(), Runnable::run, initialLevel)
                     .features()
                     .require(FeatureLevel.KAFKA, "testing")
-                    .handle((_, failure) -> Optional.ofNullable(failure).map(Errors::from))
+                    .handle((_, failure) -> Optional.ofNullable(failure).map(BrokerErrors::from))
                     .join(),
             error -> error.isEmpty() || error.get().code() != ErrorCode.UNAVAILABLE)
         .orElse(null);

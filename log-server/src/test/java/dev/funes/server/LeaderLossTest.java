@@ -7,7 +7,7 @@ import dev.funes.client.Admin;
 import dev.funes.client.TopicSettings;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
-import dev.funes.log.Digest;
+import dev.funes.log.ContentDigest;
 import dev.funes.log.PartitionLog;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.testing.FunesCluster;
@@ -60,7 +60,7 @@ class LeaderLossTest {
       throw new AssertionError("expected the topic on node 1");
     }
     for (int partition = 0; partition < PARTITIONS; partition++) {
-      Set<Digest> digests = new HashSet<>();
+      Set<ContentDigest> digests = new HashSet<>();
       for (FunesNode node : cluster.nodes()) {
         digests.add(digest(node, topic.partition(partition)));
       }
@@ -68,7 +68,7 @@ class LeaderLossTest {
     }
   }
 
-  private static Digest digest(FunesNode node, PartitionId partition) {
+  private static ContentDigest digest(FunesNode node, PartitionId partition) {
     PartitionLog log = node.replica().log(partition);
     if (log == null) {
       throw new AssertionError("expected " + partition + " on node " + node.config().self());

@@ -10,7 +10,7 @@ import dev.funes.client.NodeAddress;
 import dev.funes.client.RaftGroupDescription;
 import dev.funes.client.TopicPartition;
 import dev.funes.client.TopicSettings;
-import dev.funes.log.Digest;
+import dev.funes.log.ContentDigest;
 import dev.funes.log.SegmentDump;
 import dev.funes.proto.v1.ErrorCode;
 import dev.funes.proto.v1.LogServiceGrpc;
@@ -97,7 +97,7 @@ class ProcessClusterIT {
         .atMost(Duration.ofSeconds(30))
         .untilAsserted(
             () -> {
-              Map<String, Digest> first = digests(1);
+              Map<String, ContentDigest> first = digests(1);
               assertThat(first).hasSize(PARTITIONS);
               assertThat(digests(2)).isEqualTo(first);
               assertThat(digests(3)).isEqualTo(first);
@@ -254,8 +254,8 @@ class ProcessClusterIT {
   }
 
   /** Of every partition of a node, as it lies on its disk. */
-  private Map<String, Digest> digests(int node) throws IOException {
-    Map<String, Digest> digests = new HashMap<>();
+  private Map<String, ContentDigest> digests(int node) throws IOException {
+    Map<String, ContentDigest> digests = new HashMap<>();
     Path groups = cluster.data(node).resolve("groups");
     try (Stream<Path> files = Files.find(groups, 3, ProcessClusterIT::isPartition)) {
       for (Path partition : files.toList()) {
@@ -265,7 +265,7 @@ class ProcessClusterIT {
     return digests;
   }
 
-  private static Digest digest(Path partition) throws IOException {
+  private static ContentDigest digest(Path partition) throws IOException {
     MessageDigest sha256;
     try {
       sha256 = MessageDigest.getInstance("SHA-256");
@@ -280,7 +280,7 @@ class ProcessClusterIT {
             sha256.update(whole.batch());
           }
         });
-    return Digest.of(sha256);
+    return ContentDigest.of(sha256);
   }
 
   private static boolean isPartition(Path path, Object attributes) {

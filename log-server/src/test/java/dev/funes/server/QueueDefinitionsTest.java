@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.catalog.CatalogOperations;
 import dev.funes.broker.queue.catalog.QueueDefinitions;
@@ -29,8 +29,8 @@ import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSettings;
 import dev.funes.replication.node.Replica;
 import dev.funes.server.grpc.peer.GrpcPeerClient;
+import dev.funes.server.grpc.transport.PeerChannels;
 import dev.funes.server.grpc.transport.PeerDialer;
-import dev.funes.server.grpc.transport.Peers;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -62,7 +62,8 @@ class QueueDefinitionsTest {
   private record Node(CatalogOperations catalog, QueueDefinitions queues, PeerClient peers) {
     static Node of(Replica replica) {
       Routing routing = Routing.of(replica, ForkJoinPool.commonPool(), FeatureLevel.SUPPORTED);
-      PeerClient peers = new GrpcPeerClient(new Peers(replica::placement, PeerDialer.PLAINTEXT));
+      PeerClient peers =
+          new GrpcPeerClient(new PeerChannels(replica::placement, PeerDialer.PLAINTEXT));
       CatalogOperations catalog = new CatalogOperations(routing, peers, ForkJoinPool.commonPool());
       return new Node(
           catalog, new QueueDefinitions(routing, catalog, peers, InstantSource.system()), peers);
@@ -171,7 +172,7 @@ class QueueDefinitionsTest {
     assertThat(created).filteredOn(Queue::getOwnsTopic).hasSizeLessThanOrEqualTo(1);
     assertThat(creations)
         .filteredOn(CompletableFuture::isCompletedExceptionally)
-        .extracting(each -> Errors.from(each.exceptionNow()).code())
+        .extracting(each -> BrokerErrors.from(each.exceptionNow()).code())
         .doesNotContain(ErrorCode.TOPIC_EXISTS, ErrorCode.INTERNAL);
     created.forEach(
         queue -> assertThat(done(() -> queues(1).lookup().find(queue.getName()))).isEqualTo(queue));
@@ -323,7 +324,7 @@ class QueueDefinitionsTest {
   }
 
   private static BrokerError error(Supplier<CompletableFuture<?>> call) {
-    return Errors.from(definite(() -> call.get().thenApply(_ -> true)).exceptionNow());
+    return BrokerErrors.from(definite(() -> call.get().thenApply(_ -> true)).exceptionNow());
   }
 
   /** Repeats a call that had no effect because the cluster was not ready. */
@@ -339,7 +340,7 @@ class QueueDefinitionsTest {
                         (_, failure) ->
                             failure == null
                                 || !Set.of(ErrorCode.UNAVAILABLE, ErrorCode.RETRY)
-                                    .contains(Errors.from(failure).code()))
+                                    .contains(BrokerErrors.from(failure).code()))
                     .join());
   }
 }

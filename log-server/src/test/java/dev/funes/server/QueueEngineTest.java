@@ -3,8 +3,8 @@ package dev.funes.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
@@ -211,7 +211,8 @@ class QueueEngineTest {
     for (CompletableFuture<?> call : calls) {
       assertThat(
               call.handle(
-                  (response, failure) -> failure == null ? response : Errors.from(failure).code()))
+                  (response, failure) ->
+                      failure == null ? response : BrokerErrors.from(failure).code()))
           .succeedsWithin(PATIENCE)
           .isIn(ErrorCode.UNAVAILABLE, ErrorCode.NOT_LEADER);
     }

@@ -11,7 +11,7 @@ import dev.funes.client.TopicSettings;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
-import dev.funes.log.Digest;
+import dev.funes.log.ContentDigest;
 import dev.funes.log.PartitionLog;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
@@ -145,7 +145,7 @@ class ResizeTest {
     }
     for (int partition = 0; partition < PARTITIONS; partition++) {
       PartitionId id = topic.partition(partition);
-      Set<Digest> digests = new HashSet<>();
+      Set<ContentDigest> digests = new HashSet<>();
       int copies = 0;
       for (FunesNode node : cluster.nodes()) {
         PartitionLog log = node.replica().log(id);

@@ -10,7 +10,7 @@ import dev.funes.client.TopicPartition;
 import dev.funes.client.TopicSettings;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
-import dev.funes.log.Digest;
+import dev.funes.log.ContentDigest;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.SegmentDump;
 import dev.funes.log.SegmentPosition;
@@ -275,7 +275,7 @@ class RotTest {
 
   private static void assertReplicasAreEqual(String what) {
     for (int partition = 0; partition < PARTITIONS; partition++) {
-      Set<Digest> digests = new HashSet<>();
+      Set<ContentDigest> digests = new HashSet<>();
       for (FunesNode node : CLUSTER.nodes()) {
         digests.add(log(node, partition).digest());
       }

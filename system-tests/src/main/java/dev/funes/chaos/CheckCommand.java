@@ -1,8 +1,8 @@
 package dev.funes.chaos;
 
+import dev.funes.chaos.check.CheckReport;
 import dev.funes.chaos.check.Checks;
 import dev.funes.chaos.check.ExitCodes;
-import dev.funes.chaos.check.Report;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.timeline.Timeline;
 import java.io.IOException;
@@ -44,7 +44,7 @@ final class CheckCommand implements Callable<Integer> {
       spec.commandLine().getErr().println("funes-chaos: " + e.getMessage());
       return ExitCodes.RUN_FAILED;
     }
-    Report report = Checks.all().run(history);
+    CheckReport report = Checks.all().run(history);
     report.write(dir.resolve("report.json"));
     Path timeline = dir.resolve("timeline.html");
     Timeline.write(history, report, timeline);

@@ -3,8 +3,8 @@ package dev.funes.chaos;
 import dev.funes.chaos.idempotence.IdempotenceCommand;
 import dev.funes.chaos.scenario.CleanCommand;
 import dev.funes.chaos.scenario.KnownBadCommand;
-import dev.funes.chaos.scenario.ListCommand;
 import dev.funes.chaos.scenario.RunCommand;
+import dev.funes.chaos.scenario.ScenarioListCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     subcommands = {
       RunCommand.class,
-      ListCommand.class,
+      ScenarioListCommand.class,
       CleanCommand.class,
       CheckCommand.class,
       KnownBadCommand.class,

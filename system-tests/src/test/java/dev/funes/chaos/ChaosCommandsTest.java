@@ -3,8 +3,8 @@ package dev.funes.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.chaos.check.ExitCodes;
+import dev.funes.chaos.history.CheckLimits;
 import dev.funes.chaos.history.History;
-import dev.funes.chaos.history.Limits;
 import dev.funes.chaos.history.RunInfo;
 import dev.funes.chaos.idempotence.IdempotenceCommand;
 import java.io.IOException;
@@ -60,7 +60,7 @@ final class ChaosCommandsTest {
             0,
             List.of(RunInfo.TopicPlan.of("t", 1, 0)),
             List.of(0),
-            Limits.DEFAULTS,
+            CheckLimits.DEFAULTS,
             "funes-chaos run kill --seed 7"));
   }
 

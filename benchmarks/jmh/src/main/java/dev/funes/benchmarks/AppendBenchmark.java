@@ -50,8 +50,8 @@ public class AppendBenchmark {
 
   @Setup
   public void prepare() throws IOException {
-    batch = Batches.batch(Compression.NONE, batchBytes, Math.min(1024, batchBytes / 2));
-    directory = Directories.create();
+    batch = SampleBatches.batch(Compression.NONE, batchBytes, Math.min(1024, batchBytes / 2));
+    directory = ScratchDirectories.create();
     log = PartitionLog.create(directory.resolve("partition"), SETTINGS);
   }
 
@@ -68,6 +68,6 @@ public class AppendBenchmark {
   @TearDown
   public void remove() throws IOException {
     log.delete();
-    Directories.delete(directory);
+    ScratchDirectories.delete(directory);
   }
 }

@@ -38,12 +38,12 @@ public class BatchBuildBenchmark {
 
   @Setup
   public void prepare() {
-    values = Batches.values(BATCH_BYTES / recordBytes, recordBytes);
+    values = SampleBatches.values(BATCH_BYTES / recordBytes, recordBytes);
     builder = new RecordBatchBuilder(compression, BATCH_BYTES);
   }
 
   @Benchmark
   public ByteBuffer build() {
-    return Batches.fill(builder, values);
+    return SampleBatches.fill(builder, values);
   }
 }

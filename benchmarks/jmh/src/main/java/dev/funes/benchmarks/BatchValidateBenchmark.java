@@ -39,7 +39,7 @@ public class BatchValidateBenchmark {
 
   @Setup
   public void prepare() {
-    batch = Batches.batch(compression, BATCH_BYTES, recordBytes);
+    batch = SampleBatches.batch(compression, BATCH_BYTES, recordBytes);
     validator = new BatchValidator(1 << 20, 4 << 20);
   }
 

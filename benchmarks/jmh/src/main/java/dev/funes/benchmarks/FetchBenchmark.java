@@ -56,9 +56,9 @@ public class FetchBenchmark {
 
   @Setup
   public void prepare() throws IOException {
-    directory = Directories.create();
+    directory = ScratchDirectories.create();
     log = PartitionLog.create(directory.resolve("partition"), SETTINGS);
-    ByteBuffer batch = Batches.batch(Compression.NONE, batchBytes, 256);
+    ByteBuffer batch = SampleBatches.batch(Compression.NONE, batchBytes, 256);
     for (long bytes = 0; bytes < LOG_BYTES; bytes += batch.remaining()) {
       log.append(batch, 1, 1);
     }
@@ -81,6 +81,6 @@ public class FetchBenchmark {
   @TearDown
   public void remove() throws IOException {
     log.delete();
-    Directories.delete(directory);
+    ScratchDirectories.delete(directory);
   }
 }

@@ -1,6 +1,6 @@
 package dev.funes.log;
 
-import dev.funes.benchmarks.Directories;
+import dev.funes.benchmarks.ScratchDirectories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -42,7 +42,7 @@ public class IndexLookupBenchmark {
 
   @Setup
   public void prepare() throws IOException {
-    directory = Directories.create();
+    directory = ScratchDirectories.create();
     index = new OffsetIndex();
     for (int i = 0; i < ENTRIES; i++) {
       index.add(
@@ -68,6 +68,6 @@ public class IndexLookupBenchmark {
 
   @TearDown
   public void remove() throws IOException {
-    Directories.delete(directory);
+    ScratchDirectories.delete(directory);
   }
 }

@@ -18,8 +18,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.GetResponse;
-import dev.funes.amqp.wire.Field;
-import dev.funes.amqp.wire.Method;
+import dev.funes.amqp.wire.AmqpMethod;
+import dev.funes.amqp.wire.FieldValue;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -147,16 +147,17 @@ class ConsumingTest {
   void celeryCanRaiseThePrefetchOfARunningConsumer() throws Exception {
     onlyFunes();
     send(channel, queue, "a", "b");
-    try (var celery = RawClient.open(broker.address(), Map.of("product", Field.of("py-amqp")))) {
+    try (var celery =
+        RawClient.open(broker.address(), Map.of("product", FieldValue.of("py-amqp")))) {
       celery.qos(1);
-      celery.expect(Method.BASIC_QOS_OK);
+      celery.expect(AmqpMethod.BASIC_QOS_OK);
       celery.consume(queue);
-      celery.expect(Method.BASIC_DELIVER);
+      celery.expect(AmqpMethod.BASIC_DELIVER);
 
       celery.qos(2);
 
-      celery.expect(Method.BASIC_QOS_OK);
-      celery.expect(Method.BASIC_DELIVER);
+      celery.expect(AmqpMethod.BASIC_QOS_OK);
+      celery.expect(AmqpMethod.BASIC_DELIVER);
     }
   }
 
@@ -284,14 +285,14 @@ class ConsumingTest {
     send(channel, queue, bodies);
     try (RawClient slow = RawClient.open(broker.address())) {
       slow.consume(queue);
-      slow.expect(Method.BASIC_DELIVER);
+      slow.expect(AmqpMethod.BASIC_DELIVER);
 
       Channel other = broker.channel();
       other.basicQos(150);
       assertThat(new Inbox(other, queue, false).bodies(150)).hasSize(150);
 
       for (int i = 1; i < 150; i++) {
-        slow.expect(Method.BASIC_DELIVER);
+        slow.expect(AmqpMethod.BASIC_DELIVER);
       }
     }
   }

@@ -10,9 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.Channel;
+import dev.funes.amqp.wire.AmqpFrame;
+import dev.funes.amqp.wire.AmqpMethod;
 import dev.funes.amqp.wire.ContentHeader;
-import dev.funes.amqp.wire.Frame;
-import dev.funes.amqp.wire.Method;
 import dev.funes.amqp.wire.WireWriter;
 import java.io.EOFException;
 import java.io.IOException;
@@ -57,21 +57,21 @@ class FramesTest {
     assertThat(reason(c -> c.write(new byte[] {8, 0, 0, 0, 0, 0, 0, 0}))).contains("501", "0xce");
     assertThat(reason(c -> c.write(new byte[] {1, 0, 1, -1, -1, -1, -1})))
         .contains("501", "frame_max (65536)");
-    assertThat(reason(c -> c.send(1, WireWriter.of(Method.QUEUE_DECLARE)))).startsWith("501");
+    assertThat(reason(c -> c.send(1, WireWriter.of(AmqpMethod.QUEUE_DECLARE)))).startsWith("501");
     assertThat(reason(c -> c.send(1, new WireWriter().uint32(7)))).startsWith("540");
-    assertThat(reason(c -> c.send(1, WireWriter.of(Method.BASIC_DELIVER)))).startsWith("503");
-    assertThat(reason(c -> c.send(2, WireWriter.of(Method.TX_SELECT)))).startsWith("504");
-    assertThat(reason(c -> c.send(1, WireWriter.of(Method.CHANNEL_OPEN)))).startsWith("504");
-    assertThat(reason(c -> c.send(201, WireWriter.of(Method.CHANNEL_OPEN))))
+    assertThat(reason(c -> c.send(1, WireWriter.of(AmqpMethod.BASIC_DELIVER)))).startsWith("503");
+    assertThat(reason(c -> c.send(2, WireWriter.of(AmqpMethod.TX_SELECT)))).startsWith("504");
+    assertThat(reason(c -> c.send(1, WireWriter.of(AmqpMethod.CHANNEL_OPEN)))).startsWith("504");
+    assertThat(reason(c -> c.send(201, WireWriter.of(AmqpMethod.CHANNEL_OPEN))))
         .contains("channel_max");
-    assertThat(reason(c -> c.send(Frame.BODY, 1, new byte[1]))).startsWith("505");
-    assertThat(reason(c -> c.send(Frame.HEARTBEAT, 1, new byte[0]))).startsWith("505");
+    assertThat(reason(c -> c.send(AmqpFrame.BODY, 1, new byte[1]))).startsWith("505");
+    assertThat(reason(c -> c.send(AmqpFrame.HEARTBEAT, 1, new byte[0]))).startsWith("505");
     assertThat(reason(c -> c.startPublish(1, "q", new ContentHeader(-1, Map.of()))))
         .startsWith("501");
     Frames longBody =
         c -> {
           c.startPublish(1, "q", oneByte);
-          c.send(Frame.BODY, 1, new byte[2]);
+          c.send(AmqpFrame.BODY, 1, new byte[2]);
         };
     assertThat(reason(longBody)).contains("501", "larger than its header declares");
     Frames noBody =
@@ -90,15 +90,16 @@ class FramesTest {
   void theHandshakeRejectsMethodsOutOfOrderAndLimitsThatAreTooHigh() throws Exception {
     try (RawClient client = new RawClient(broker.address())) {
       client.write(RawClient.PROTOCOL_HEADER);
-      client.expect(Method.CONNECTION_START);
-      client.send(0, WireWriter.of(Method.CONNECTION_OPEN).string("/"));
+      client.expect(AmqpMethod.CONNECTION_START);
+      client.send(0, WireWriter.of(AmqpMethod.CONNECTION_OPEN).string("/"));
       assertThat(client.closeReason()).contains("503", "expected 'connection.start-ok'");
-      client.send(0, WireWriter.of(Method.CONNECTION_CLOSE_OK));
+      client.send(0, WireWriter.of(AmqpMethod.CONNECTION_CLOSE_OK));
       assertThat(client.in.read()).isEqualTo(-1);
     }
     try (RawClient client = new RawClient(broker.address())) {
       client.logIn(Map.of());
-      client.send(0, WireWriter.of(Method.CONNECTION_TUNE_OK).uint16(1).uint32(1 << 30).uint16(0));
+      client.send(
+          0, WireWriter.of(AmqpMethod.CONNECTION_TUNE_OK).uint16(1).uint32(1 << 30).uint16(0));
       assertThat(client.closeReason()).contains("530", "frame_max");
     }
   }
@@ -113,8 +114,8 @@ class FramesTest {
       client.startPublish(1, queue, new ContentHeader(3, Map.of()));
       client.startPublish(2, queue, new ContentHeader(3, Map.of()));
       for (String part : List.of("a", "b", "c")) {
-        client.send(Frame.BODY, 1, part.getBytes(UTF_8));
-        client.send(Frame.BODY, 2, part.toUpperCase(Locale.ROOT).getBytes(UTF_8));
+        client.send(AmqpFrame.BODY, 1, part.getBytes(UTF_8));
+        client.send(AmqpFrame.BODY, 2, part.toUpperCase(Locale.ROOT).getBytes(UTF_8));
       }
     }
 
@@ -126,8 +127,8 @@ class FramesTest {
     try (RawClient silent = new RawClient(broker.address())) {
       silent.logIn(Map.of());
 
-      silent.send(0, WireWriter.of(Method.CONNECTION_TUNE_OK).uint16(1).uint32(0).uint16(1));
-      silent.send(0, WireWriter.of(Method.CONNECTION_OPEN).string("/").string("").bit(false));
+      silent.send(0, WireWriter.of(AmqpMethod.CONNECTION_TUNE_OK).uint16(1).uint32(0).uint16(1));
+      silent.send(0, WireWriter.of(AmqpMethod.CONNECTION_OPEN).string("/").string("").bit(false));
 
       assertThat(silent.in.readAllBytes()).containsSequence(8, 0, 0, 0, 0, 0, 0, 0xce);
     }
@@ -145,7 +146,7 @@ class FramesTest {
                 for (int channel = 1; channel <= 200; channel++) {
                   client.startPublish(channel, "q", new ContentHeader(1_000_000, Map.of()));
                   for (int part = 0; part < 15; part++) {
-                    client.send(Frame.BODY, channel, new byte[65_000]);
+                    client.send(AmqpFrame.BODY, channel, new byte[65_000]);
                   }
                 }
                 var _ = client.read();

@@ -15,10 +15,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.GetResponse;
+import dev.funes.amqp.wire.AmqpMethod;
+import dev.funes.amqp.wire.AmqpProperty;
 import dev.funes.amqp.wire.ContentHeader;
-import dev.funes.amqp.wire.Field;
-import dev.funes.amqp.wire.Method;
-import dev.funes.amqp.wire.Property;
+import dev.funes.amqp.wire.FieldValue;
 import dev.funes.amqp.wire.WireWriter;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -89,23 +89,25 @@ class PublishingTest {
   @Test
   void theFieldTypesOfTheSpecificationAreAccepted() throws Exception {
     onlyFunes();
-    Map<String, Field> table = Map.of("L", Field.number('L', 1L << 40), "U", Field.number('U', -2));
+    Map<String, FieldValue> table =
+        Map.of("L", FieldValue.number('L', 1L << 40), "U", FieldValue.number('U', -2));
     String queue = name();
     try (RawClient client = RawClient.open(broker.address())) {
       client.send(
           1,
-          WireWriter.of(Method.QUEUE_DECLARE)
+          WireWriter.of(AmqpMethod.QUEUE_DECLARE)
               .uint16(0)
               .string(queue)
               .uint8(0)
-              .table(Map.of("x-message-ttl", Field.number('L', 3_000_000_000L))));
-      client.expect(Method.QUEUE_DECLARE_OK);
+              .table(Map.of("x-message-ttl", FieldValue.number('L', 3_000_000_000L))));
+      client.expect(AmqpMethod.QUEUE_DECLARE_OK);
       client.consume(queue);
-      ContentHeader header = new ContentHeader(0, Map.of(Property.HEADERS, Field.table(table)));
+      ContentHeader header =
+          new ContentHeader(0, Map.of(AmqpProperty.HEADERS, FieldValue.table(table)));
 
       client.startPublish(1, queue, header);
 
-      client.expect(Method.BASIC_DELIVER);
+      client.expect(AmqpMethod.BASIC_DELIVER);
       assertThat(ContentHeader.read(client.read().payload())).isEqualTo(header);
     }
   }

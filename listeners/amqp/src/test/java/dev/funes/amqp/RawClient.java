@@ -3,10 +3,10 @@ package dev.funes.amqp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.ConnectionFactory;
+import dev.funes.amqp.wire.AmqpFrame;
+import dev.funes.amqp.wire.AmqpMethod;
 import dev.funes.amqp.wire.ContentHeader;
-import dev.funes.amqp.wire.Field;
-import dev.funes.amqp.wire.Frame;
-import dev.funes.amqp.wire.Method;
+import dev.funes.amqp.wire.FieldValue;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
 import java.io.DataInputStream;
@@ -37,54 +37,62 @@ final class RawClient implements AutoCloseable {
     return open(address, Map.of());
   }
 
-  static RawClient open(String address, Map<String, Field> properties) throws IOException {
+  static RawClient open(String address, Map<String, FieldValue> properties) throws IOException {
     RawClient client = new RawClient(address);
     client.logIn(properties);
-    client.send(0, WireWriter.of(Method.CONNECTION_TUNE_OK).uint16(200).uint32(65_536).uint16(0));
-    client.send(0, WireWriter.of(Method.CONNECTION_OPEN).string("/").string("").bit(false));
-    client.expect(Method.CONNECTION_OPEN_OK);
+    client.send(
+        0, WireWriter.of(AmqpMethod.CONNECTION_TUNE_OK).uint16(200).uint32(65_536).uint16(0));
+    client.send(0, WireWriter.of(AmqpMethod.CONNECTION_OPEN).string("/").string("").bit(false));
+    client.expect(AmqpMethod.CONNECTION_OPEN_OK);
     client.openChannel(1);
     return client;
   }
 
   /** Logs in with AMQPLAIN, which the Java client does not have. */
-  void logIn(Map<String, Field> properties) throws IOException {
+  void logIn(Map<String, FieldValue> properties) throws IOException {
     write(PROTOCOL_HEADER);
-    expect(Method.CONNECTION_START);
+    expect(AmqpMethod.CONNECTION_START);
     send(
         0,
-        WireWriter.of(Method.CONNECTION_START_OK)
+        WireWriter.of(AmqpMethod.CONNECTION_START_OK)
             .table(properties)
             .string("AMQPLAIN")
-            .table(Map.of("LOGIN", Field.of("guest"), "PASSWORD", Field.of("guest")))
+            .table(Map.of("LOGIN", FieldValue.of("guest"), "PASSWORD", FieldValue.of("guest")))
             .string("en_US"));
-    expect(Method.CONNECTION_TUNE);
+    expect(AmqpMethod.CONNECTION_TUNE);
   }
 
   void openChannel(int channel) throws IOException {
-    send(channel, WireWriter.of(Method.CHANNEL_OPEN).string(""));
-    expect(Method.CHANNEL_OPEN_OK);
+    send(channel, WireWriter.of(AmqpMethod.CHANNEL_OPEN).string(""));
+    expect(AmqpMethod.CHANNEL_OPEN_OK);
   }
 
   void qos(int prefetch) throws IOException {
-    send(1, WireWriter.of(Method.BASIC_QOS).uint32(0).uint16(prefetch).bit(false));
+    send(1, WireWriter.of(AmqpMethod.BASIC_QOS).uint32(0).uint16(prefetch).bit(false));
   }
 
   void consume(String queue) throws IOException {
     send(
         1,
-        WireWriter.of(Method.BASIC_CONSUME).uint16(0).string(queue).string("").uint8(0).uint32(0));
-    expect(Method.BASIC_CONSUME_OK);
+        WireWriter.of(AmqpMethod.BASIC_CONSUME)
+            .uint16(0)
+            .string(queue)
+            .string("")
+            .uint8(0)
+            .uint32(0));
+    expect(AmqpMethod.BASIC_CONSUME_OK);
   }
 
   /** Sends the method and the header of a message. */
   void startPublish(int channel, String queue, ContentHeader header) throws IOException {
-    send(channel, WireWriter.of(Method.BASIC_PUBLISH).uint16(0).string("").string(queue).uint8(0));
-    send(Frame.HEADER, channel, header.write().toBytes());
+    send(
+        channel,
+        WireWriter.of(AmqpMethod.BASIC_PUBLISH).uint16(0).string("").string(queue).uint8(0));
+    send(AmqpFrame.HEADER, channel, header.write().toBytes());
   }
 
   void send(int channel, WireWriter method) throws IOException {
-    send(Frame.METHOD, channel, method.toBytes());
+    send(AmqpFrame.METHOD, channel, method.toBytes());
   }
 
   void send(int type, int channel, byte[] payload) throws IOException {
@@ -95,28 +103,28 @@ final class RawClient implements AutoCloseable {
     socket.getOutputStream().write(bytes);
   }
 
-  Frame read() throws IOException {
+  AmqpFrame read() throws IOException {
     int type = in.readUnsignedByte();
     int channel = in.readUnsignedShort();
     byte[] payload = in.readNBytes(in.readInt());
     assertThat(in.readUnsignedByte()).isEqualTo(0xce);
-    return new Frame(type, channel, payload);
+    return new AmqpFrame(type, channel, payload);
   }
 
   /** Skips to the next method, and returns its fields. */
-  WireReader expect(Method expected) throws IOException {
-    Frame frame = read();
-    while (frame.type() != Frame.METHOD) {
+  WireReader expect(AmqpMethod expected) throws IOException {
+    AmqpFrame frame = read();
+    while (frame.type() != AmqpFrame.METHOD) {
       frame = read();
     }
     WireReader fields = new WireReader(frame.payload());
-    assertThat(Method.read(fields)).as(Amqp.text(frame.payload())).isEqualTo(expected);
+    assertThat(AmqpMethod.read(fields)).as(Amqp.text(frame.payload())).isEqualTo(expected);
     return fields;
   }
 
   /** Returns the reply code and text of the {@code connection.close} that must come next. */
   String closeReason() throws IOException {
-    WireReader close = expect(Method.CONNECTION_CLOSE);
+    WireReader close = expect(AmqpMethod.CONNECTION_CLOSE);
     return close.uint16() + " " + close.string();
   }
 

@@ -20,12 +20,12 @@ public final class KnownHosts {
                 address.bindHosts(),
                 address.otherHosts())
             .flatMap(List::stream)
-            .map(Authority::normalize)
+            .map(HostAuthority::normalize)
             .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Every IP address is known, because rebinding needs a name. */
-  public boolean contains(Authority authority) {
+  public boolean contains(HostAuthority authority) {
     return authority.isIpAddress() || names.contains(authority.host());
   }
 }

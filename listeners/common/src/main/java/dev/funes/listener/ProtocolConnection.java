@@ -19,13 +19,13 @@ public abstract class ProtocolConnection extends ChannelInboundHandlerAdapter im
   /** How long the client has to close the socket after the last frame. */
   private static final int CLOSE_SECONDS_MAX = 3;
 
-  protected final Client client;
+  protected final AcceptedClient client;
 
   private final MemoryBudget.Share memory;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   @SuppressWarnings("this-escape") // only a share that holds bytes is evicted
-  protected ProtocolConnection(Client client, MemoryBudget budget) {
+  protected ProtocolConnection(AcceptedClient client, MemoryBudget budget) {
     this.client = client;
     this.memory = budget.open(() -> execute(this::evict));
   }

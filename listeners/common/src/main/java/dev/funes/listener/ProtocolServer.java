@@ -20,7 +20,7 @@ public final class ProtocolServer implements Listener.Running {
   private static final int CLOSE_MILLIS_MAX = 2_000;
 
   private final @Nullable WebSockets webSockets;
-  private final BiFunction<Client, MemoryBudget, ProtocolConnection> factory;
+  private final BiFunction<AcceptedClient, MemoryBudget, ProtocolConnection> factory;
   private final MemoryBudget memory;
   private final Set<ProtocolConnection> connections = ConcurrentHashMap.newKeySet();
   private final ServerPort port;
@@ -39,7 +39,7 @@ public final class ProtocolServer implements Listener.Running {
       ListenerContext node,
       ListenerAddress address,
       @Nullable WebSockets webSockets,
-      BiFunction<Client, MemoryBudget, ProtocolConnection> factory)
+      BiFunction<AcceptedClient, MemoryBudget, ProtocolConnection> factory)
       throws IOException {
     BrokerLimits limits = node.broker().limits();
     long budget = 4 * limits.inFlightBytesMax() + limits.fetchBytesMax();
@@ -47,11 +47,12 @@ public final class ProtocolServer implements Listener.Running {
     this.factory = factory;
     this.memory = new MemoryBudget(Math.max(BUDGET_BYTES_MIN, budget));
     CloseLog log = new CloseLog(protocol, node.clock());
-    Acceptor acceptor = new Acceptor(node.broker(), address.listener(), log, this::serve);
+    ConnectionAcceptor acceptor =
+        new ConnectionAcceptor(node.broker(), address.listener(), log, this::serve);
     port = ServerPort.open(protocol, address, acceptor::accept);
   }
 
-  private void serve(Client client) {
+  private void serve(AcceptedClient client) {
     if (webSockets != null) {
       webSockets.install(client, memory);
     }

@@ -30,12 +30,12 @@ final class WebSocketStream extends ChannelDuplexHandler {
   /** Twice the largest record that any configuration allows. */
   private static final int FRAME_BYTES_MAX = 8 << 20;
 
-  private final Client client;
+  private final AcceptedClient client;
   private final boolean acceptsText;
   private boolean closeSent;
   private @Nullable ChannelFuture closeWritten;
 
-  WebSocketStream(Client client, boolean acceptsText) {
+  WebSocketStream(AcceptedClient client, boolean acceptsText) {
     this.client = client;
     this.acceptsText = acceptsText;
   }
@@ -119,7 +119,7 @@ final class WebSocketStream extends ChannelDuplexHandler {
   static final class Decoder extends WebSocket13FrameDecoder {
     private final MemoryBudget.Share memory;
 
-    Decoder(Client client, MemoryBudget budget) {
+    Decoder(AcceptedClient client, MemoryBudget budget) {
       super(
           WebSocketDecoderConfig.newBuilder()
               .maxFramePayloadLength(FRAME_BYTES_MAX)

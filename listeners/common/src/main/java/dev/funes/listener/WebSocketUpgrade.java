@@ -33,12 +33,12 @@ final class WebSocketUpgrade extends ChannelInboundHandlerAdapter {
   private static final String KEY_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
 
   private final WebSockets settings;
-  private final Client client;
+  private final AcceptedClient client;
   private final MemoryBudget memory;
   private @Nullable HttpRequestDecoder decoder;
   private boolean responded;
 
-  WebSocketUpgrade(WebSockets settings, Client client, MemoryBudget memory) {
+  WebSocketUpgrade(WebSockets settings, AcceptedClient client, MemoryBudget memory) {
     this.settings = settings;
     this.client = client;
     this.memory = memory;

@@ -38,7 +38,7 @@ public final class WebSockets {
   }
 
   /** Adds the handler that recognizes a WebSocket handshake. Call it before adding others. */
-  void install(Client client, MemoryBudget memory) {
+  void install(AcceptedClient client, MemoryBudget memory) {
     client.channel().pipeline().addLast(new WebSocketUpgrade(this, client, memory));
   }
 
@@ -64,7 +64,7 @@ public final class WebSockets {
     }
     String authority = origin.replaceFirst("^(https?|wss?)://", "");
     return authority.equalsIgnoreCase(host)
-        && Authority.parse(host).filter(hosts::contains).isPresent();
+        && HostAuthority.parse(host).filter(hosts::contains).isPresent();
   }
 
   /** Browsers write an origin in lower case, without a slash and without a default port. */

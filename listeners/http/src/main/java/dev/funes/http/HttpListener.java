@@ -8,11 +8,11 @@ import dev.funes.http.console.ConsoleRoutes;
 import dev.funes.http.monitoring.MonitoringRoutes;
 import dev.funes.http.records.RecordRoutes;
 import dev.funes.http.registry.RegistryRoutes;
+import dev.funes.http.session.ConsoleSessions;
 import dev.funes.http.session.SessionRoutes;
-import dev.funes.http.session.Sessions;
 import dev.funes.http.transport.HttpLimits;
 import dev.funes.http.transport.HttpServer;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.HttpRoute;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -34,13 +34,13 @@ public final class HttpListener implements Listener {
     if (address.isEmpty()) {
       return Optional.empty();
     }
-    Sessions sessions = Sessions.of(node);
+    ConsoleSessions sessions = ConsoleSessions.of(node);
     return Optional.of(
         HttpServer.start(
             node, address.get(), routes(node, sessions), sessions, HttpLimits.DEFAULTS));
   }
 
-  static List<Route> routes(ListenerContext node, Sessions sessions) {
+  static List<HttpRoute> routes(ListenerContext node, ConsoleSessions sessions) {
     return Stream.of(
             SessionRoutes.of(node.broker(), sessions),
             RecordRoutes.of(node),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.broker.Broker;
-import dev.funes.broker.Connection;
+import dev.funes.broker.BrokerConnection;
 import dev.funes.http.TestHttp.Reply;
 import dev.funes.http.transport.NodeProbe;
 import dev.funes.security.tls.TlsMode;
@@ -73,7 +73,7 @@ class HttpListenerTest {
   @Test
   void aFullNodeServesOnlyPublicRoutesOnNewConnections() {
     Broker broker = NodeProbe.of(CLUSTER).broker();
-    List<Connection> others =
+    List<BrokerConnection> others =
         Stream.generate(() -> broker.connect("http", "")).limit(CONNECTIONS_MAX).toList();
     try (HttpClient client = HttpClient.newHttpClient()) {
       TestHttp late = new TestHttp(client, "http://" + CLUSTER.address("http", 1), List.of());
@@ -87,7 +87,7 @@ class HttpListenerTest {
       others.getFirst().close();
       await().atMost(Duration.ofSeconds(60)).until(() -> late.get("/metrics").status() == 200);
     } finally {
-      others.forEach(Connection::close);
+      others.forEach(BrokerConnection::close);
     }
   }
 }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.funes.broker.ListenerContext;
-import dev.funes.http.session.Sessions;
+import dev.funes.http.session.ConsoleSessions;
 import dev.funes.http.transport.NodeProbe;
 import dev.funes.server.testing.FunesCluster;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ class OpenApiTest {
   void theDescriptionHasExactlyTheRoutesOfTheListener() {
     ListenerContext node = NodeProbe.of(CLUSTER);
     List<String> routes =
-        HttpListener.routes(node, Sessions.of(node)).stream()
+        HttpListener.routes(node, ConsoleSessions.of(node)).stream()
             .filter(route -> !route.path().equals("/") && !route.path().startsWith("/console"))
             .map(route -> route.method() + " " + route.path() + (route.isPublic() ? " public" : ""))
             .toList();

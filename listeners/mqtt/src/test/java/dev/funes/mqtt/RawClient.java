@@ -3,7 +3,7 @@ package dev.funes.mqtt;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.mqtt.wire.Props;
+import dev.funes.mqtt.wire.PacketProperties;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -128,7 +128,9 @@ final class RawClient implements AutoCloseable {
 
   private static String outcome(byte code, MqttProperties properties) {
     return "%02x %s"
-        .formatted(code, Objects.toString(Props.text(properties, MqttProperties.REASON_STRING), ""))
+        .formatted(
+            code,
+            Objects.toString(PacketProperties.text(properties, MqttProperties.REASON_STRING), ""))
         .strip();
   }
 

@@ -19,7 +19,7 @@ import dev.funes.broker.SecurityApi;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
 import dev.funes.broker.TransactionApi;
-import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.coordinator.GroupCoordinator;
 import dev.funes.broker.coordinator.TopicVisibility;
 import dev.funes.broker.queue.NodeQueues;
 import dev.funes.broker.queue.QueueAccess;
@@ -36,9 +36,9 @@ public final class AccessControl {
   private static final int SWEEP_MILLIS = 250;
 
   private final boolean enabled;
-  private final Guard guard;
+  private final AccessGuard guard;
   private final OpenStreams streams;
-  private final Memberships memberships;
+  private final MemberPrincipals memberships;
 
   /** The security settings are null if security is off. */
   public AccessControl(
@@ -47,9 +47,10 @@ public final class AccessControl {
       Authenticator authenticator,
       AuditLog audit) {
     this.enabled = security != null;
-    this.guard = new Guard(new RuleAuthorizer(routing, security, authenticator, audit), audit);
+    this.guard =
+        new AccessGuard(new RuleAuthorizer(routing, security, authenticator, audit), audit);
     this.streams = new OpenStreams(guard.authorizer());
-    this.memberships = new Memberships(guard);
+    this.memberships = new MemberPrincipals(guard);
   }
 
   /** Starts to end the streams and memberships of revoked principals. */
@@ -77,7 +78,7 @@ public final class AccessControl {
     return enabled ? new AuthorizedTopics(topics, guard) : topics;
   }
 
-  public GroupApi protect(GroupApi groups, Coordinator coordinator) {
+  public GroupApi protect(GroupApi groups, GroupCoordinator coordinator) {
     return enabled
         ? new AuthorizedGroups(
             groups, guard, new GroupMembers(groups, coordinator, guard, streams, memberships))

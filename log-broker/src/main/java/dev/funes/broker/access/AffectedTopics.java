@@ -1,7 +1,7 @@
 package dev.funes.broker.access;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.RequestContext;
 import dev.funes.proto.v1.DeleteOffsetsRequest;
@@ -29,9 +29,9 @@ final class AffectedTopics {
   private static final String UNNAMED = "one of the topics that the request affects";
 
   private final OffsetApi offsets;
-  private final Guard guard;
+  private final AccessGuard guard;
 
-  AffectedTopics(OffsetApi offsets, Guard guard) {
+  AffectedTopics(OffsetApi offsets, AccessGuard guard) {
     this.offsets = offsets;
     this.guard = guard;
   }
@@ -46,7 +46,7 @@ final class AffectedTopics {
         .thenCompose(
             topics -> {
               if (topics.isEmpty()) {
-                throw new BrokerException(Errors.unknownGroup(request.getGroup()));
+                throw new BrokerException(BrokerErrors.unknownGroup(request.getGroup()));
               }
               return require(context, topics.stream())
                   .thenApply(_ -> request.toBuilder().addAllTopics(topics).build());
@@ -107,8 +107,8 @@ final class AffectedTopics {
 
   private CompletableFuture<Void> require(RequestContext context, Stream<String> topics) {
     Predicate<String> visible = guard.visibleTopics(context);
-    List<Need> needs =
-        Need.onTopics(Operation.READ, topics).stream()
+    List<RequiredPermission> needs =
+        RequiredPermission.onTopics(Operation.READ, topics).stream()
             .map(need -> visible.test(need.resource().name()) ? need : need.shownAs(UNNAMED))
             .toList();
     return guard.authorizer().require(context, guard.all(context, needs));

@@ -14,9 +14,9 @@ import java.util.concurrent.CompletableFuture;
 /** Authorizes {@link ActivityApi}, which itself omits what the principal may not describe. */
 final class AuthorizedActivity implements ActivityApi {
   private final ActivityApi api;
-  private final Guard guard;
+  private final AccessGuard guard;
 
-  AuthorizedActivity(ActivityApi api, Guard guard) {
+  AuthorizedActivity(ActivityApi api, AccessGuard guard) {
     this.api = api;
     this.guard = guard;
   }
@@ -30,11 +30,11 @@ final class AuthorizedActivity implements ActivityApi {
   @Override
   public CompletableFuture<GetActivityHistoryResponse> history(
       RequestContext context, GetActivityHistoryRequest request) {
-    Need need =
+    RequiredPermission need =
         switch (request.getSubjectCase()) {
-          case TOPIC -> Need.onTopic(Operation.DESCRIBE, request.getTopic());
-          case GROUP -> Need.onGroup(Operation.DESCRIBE, request.getGroup());
-          case NODE_ID, SUBJECT_NOT_SET -> Need.onCluster(Operation.DESCRIBE);
+          case TOPIC -> RequiredPermission.onTopic(Operation.DESCRIBE, request.getTopic());
+          case GROUP -> RequiredPermission.onGroup(Operation.DESCRIBE, request.getGroup());
+          case NODE_ID, SUBJECT_NOT_SET -> RequiredPermission.onCluster(Operation.DESCRIBE);
         };
     return guard.call(context, need, () -> api.history(context, request));
   }
@@ -42,7 +42,7 @@ final class AuthorizedActivity implements ActivityApi {
   @Override
   public CompletableFuture<SampleNodeResponse> sampleNode(
       RequestContext context, SampleNodeRequest request) {
-    Need need = Need.onCluster(Operation.CLUSTER_ACTION);
+    RequiredPermission need = RequiredPermission.onCluster(Operation.CLUSTER_ACTION);
     return guard.call(context, need, () -> api.sampleNode(context, request));
   }
 }

@@ -4,7 +4,7 @@ import dev.funes.broker.AppendRequest;
 import dev.funes.broker.AppendResult;
 import dev.funes.broker.Appender;
 import dev.funes.broker.BrokerError;
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.TransactionClaim;
 import dev.funes.security.Operation;
@@ -21,12 +21,13 @@ import java.util.function.Consumer;
 final class AuthorizedAppender implements Appender {
   private final Appender appender;
   private final RequestContext opener;
-  private final Guard guard;
+  private final AccessGuard guard;
   private final OpenStreams streams;
   private volatile boolean hasWritten;
   private volatile Runnable unwatch = () -> {};
 
-  AuthorizedAppender(Appender appender, RequestContext opener, Guard guard, OpenStreams streams) {
+  AuthorizedAppender(
+      Appender appender, RequestContext opener, AccessGuard guard, OpenStreams streams) {
     this.appender = appender;
     this.opener = opener;
     this.guard = guard;
@@ -36,10 +37,12 @@ final class AuthorizedAppender implements Appender {
   @Override
   public CompletableFuture<AppendResult> append(
       RequestContext context, AppendRequest request, Runnable queued) {
-    Need need = Need.onTopic(Operation.WRITE, request.topic());
+    RequiredPermission need = RequiredPermission.onTopic(Operation.WRITE, request.topic());
     TransactionClaim claim = request.transaction();
-    Need onId =
-        claim == null ? null : Need.onTransactionalId(Operation.WRITE, claim.transactionalId());
+    RequiredPermission onId =
+        claim == null
+            ? null
+            : RequiredPermission.onTransactionalId(Operation.WRITE, claim.transactionalId());
     if (guard.allows(context, need) && (onId == null || guard.allows(context, onId))) {
       return allowed(context, request, queued);
     }
@@ -48,7 +51,7 @@ final class AuthorizedAppender implements Appender {
     return guard
         .authorizer()
         .require(context, guard.all(context, onId == null ? List.of(need) : List.of(onId, need)))
-        .handle((_, failure) -> Optional.ofNullable(failure).map(Errors::from))
+        .handle((_, failure) -> Optional.ofNullable(failure).map(BrokerErrors::from))
         .thenCompose(
             denial -> {
               context.connection().quota().end(request.sizeBytes());

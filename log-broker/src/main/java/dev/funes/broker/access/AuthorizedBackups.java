@@ -12,13 +12,14 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Authorizes {@link BackupApi}. Describing also needs ALTER, because a problem may name a topic.
  */
-record AuthorizedBackups(BackupApi backups, Guard guard) implements BackupApi {
-  private static final Need ALTER = Need.onCluster(Operation.ALTER);
+record AuthorizedBackups(BackupApi backups, AccessGuard guard) implements BackupApi {
+  private static final RequiredPermission ALTER = RequiredPermission.onCluster(Operation.ALTER);
 
   @Override
   public CompletableFuture<StartBackupResponse> start(
       RequestContext context, StartBackupRequest request) {
-    return guard.change(context, ALTER, Change.of(request), () -> backups.start(context, request));
+    return guard.change(
+        context, ALTER, AuditedChange.of(request), () -> backups.start(context, request));
   }
 
   @Override

@@ -22,10 +22,10 @@ final class AuthorizedClassicGroups implements ClassicGroupApi {
   private static final int SESSION_MILLIS_ASSUMED = 45_000;
 
   private final ClassicGroupApi groups;
-  private final Guard guard;
-  private final Memberships memberships;
+  private final AccessGuard guard;
+  private final MemberPrincipals memberships;
 
-  AuthorizedClassicGroups(ClassicGroupApi groups, Guard guard, Memberships memberships) {
+  AuthorizedClassicGroups(ClassicGroupApi groups, AccessGuard guard, MemberPrincipals memberships) {
     this.groups = groups;
     this.guard = guard;
     this.memberships = memberships;
@@ -57,7 +57,7 @@ final class AuthorizedClassicGroups implements ClassicGroupApi {
         .thenApply(
             status -> {
               if (status == Status.OK || status == Status.REBALANCING) {
-                Memberships.Membership known = memberships.get(group, member.memberId());
+                MemberPrincipals.Membership known = memberships.get(group, member.memberId());
                 long millis = known == null ? SESSION_MILLIS_ASSUMED : known.sessionMillis();
                 remember(context, group, member.memberId(), millis);
               }
@@ -75,7 +75,9 @@ final class AuthorizedClassicGroups implements ClassicGroupApi {
   public CompletableFuture<ClassicRecord> describe(RequestContext context, String group) {
     return guard
         .call(
-            context, Need.onGroup(Operation.DESCRIBE, group), () -> groups.describe(context, group))
+            context,
+            RequiredPermission.onGroup(Operation.DESCRIBE, group),
+            () -> groups.describe(context, group))
         .thenApply(
             record ->
                 new ClassicRecord(
@@ -97,7 +99,9 @@ final class AuthorizedClassicGroups implements ClassicGroupApi {
           var _ = groups.leave(context, group, List.of(new Identity(memberId, "")));
         };
     memberships.put(
-        group, memberId, new Memberships.Membership(context, List.of(), sessionMillis, remove));
+        group,
+        memberId,
+        new MemberPrincipals.Membership(context, List.of(), sessionMillis, remove));
   }
 
   /** Omits the member's subscription and assignment if they name a hidden topic. */
@@ -123,7 +127,7 @@ final class AuthorizedClassicGroups implements ClassicGroupApi {
             OpaqueBytes.EMPTY);
   }
 
-  private static Need read(String group) {
-    return Need.onGroup(Operation.READ, group);
+  private static RequiredPermission read(String group) {
+    return RequiredPermission.onGroup(Operation.READ, group);
   }
 }

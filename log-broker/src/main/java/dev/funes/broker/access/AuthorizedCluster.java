@@ -30,14 +30,15 @@ import java.util.concurrent.CompletableFuture;
 
 /** Authorizes {@link ClusterApi}. */
 final class AuthorizedCluster implements ClusterApi {
-  private static final Need DESCRIBE = Need.onCluster(Operation.DESCRIBE);
-  private static final Need ALTER = Need.onCluster(Operation.ALTER);
+  private static final RequiredPermission DESCRIBE =
+      RequiredPermission.onCluster(Operation.DESCRIBE);
+  private static final RequiredPermission ALTER = RequiredPermission.onCluster(Operation.ALTER);
   private static final String HIDDEN = "the details require DESCRIBE on every topic";
 
   private final ClusterApi cluster;
-  private final Guard guard;
+  private final AccessGuard guard;
 
-  AuthorizedCluster(ClusterApi cluster, Guard guard) {
+  AuthorizedCluster(ClusterApi cluster, AccessGuard guard) {
     this.cluster = cluster;
     this.guard = guard;
   }
@@ -57,69 +58,69 @@ final class AuthorizedCluster implements ClusterApi {
   public CompletableFuture<AddNodeResponse> addNode(
       RequestContext context, AddNodeRequest request) {
     return guard.change(
-        context, ALTER, Change.of(request), () -> cluster.addNode(context, request));
+        context, ALTER, AuditedChange.of(request), () -> cluster.addNode(context, request));
   }
 
   @Override
   public CompletableFuture<RemoveNodeResponse> removeNode(
       RequestContext context, RemoveNodeRequest request) {
     return guard.change(
-        context, ALTER, Change.of(request), () -> cluster.removeNode(context, request));
+        context, ALTER, AuditedChange.of(request), () -> cluster.removeNode(context, request));
   }
 
   @Override
   public CompletableFuture<DrainNodeResponse> drainNode(
       RequestContext context, DrainNodeRequest request) {
     return guard.change(
-        context, ALTER, Change.of(request), () -> cluster.drainNode(context, request));
+        context, ALTER, AuditedChange.of(request), () -> cluster.drainNode(context, request));
   }
 
   @Override
   public CompletableFuture<ReplaceNodeResponse> replaceNode(
       RequestContext context, ReplaceNodeRequest request) {
     return guard.change(
-        context, ALTER, Change.of(request), () -> cluster.replaceNode(context, request));
+        context, ALTER, AuditedChange.of(request), () -> cluster.replaceNode(context, request));
   }
 
   @Override
   public CompletableFuture<BalanceResponse> balance(
       RequestContext context, BalanceRequest request) {
     return guard.change(
-        context, ALTER, Change.of(request), () -> cluster.balance(context, request));
+        context, ALTER, AuditedChange.of(request), () -> cluster.balance(context, request));
   }
 
   @Override
   public CompletableFuture<AddRaftGroupsResponse> addRaftGroups(
       RequestContext context, AddRaftGroupsRequest request) {
     return guard.change(
-        context, ALTER, Change.of(request), () -> cluster.addRaftGroups(context, request));
+        context, ALTER, AuditedChange.of(request), () -> cluster.addRaftGroups(context, request));
   }
 
   @Override
   public CompletableFuture<TransferLeaderResponse> transferLeader(
       RequestContext context, TransferLeaderRequest request) {
     return guard.change(
-        context, ALTER, Change.of(request), () -> cluster.transferLeader(context, request));
+        context, ALTER, AuditedChange.of(request), () -> cluster.transferLeader(context, request));
   }
 
   @Override
   public CompletableFuture<UpgradeClusterResponse> upgrade(
       RequestContext context, UpgradeClusterRequest request) {
     return guard.change(
-        context, ALTER, Change.of(request), () -> cluster.upgrade(context, request));
+        context, ALTER, AuditedChange.of(request), () -> cluster.upgrade(context, request));
   }
 
   @Override
   public CompletableFuture<StartScrubResponse> startScrub(
       RequestContext context, StartScrubRequest request) {
     return guard.change(
-        context, ALTER, Change.of(request), () -> cluster.startScrub(context, request));
+        context, ALTER, AuditedChange.of(request), () -> cluster.startScrub(context, request));
   }
 
   @Override
   public CompletableFuture<RegisterNodeResponse> registerNode(
       RequestContext context, RegisterNodeRequest request) {
-    Need ofNodes = Need.onCluster(Operation.CLUSTER_ACTION);
+    RequiredPermission ofNodes = RequiredPermission.onCluster(Operation.CLUSTER_ACTION);
     return guard
         .authorizer()
         .require(context, () -> RuleAuthorizer.isTrusted(context) ? null : ofNodes)

@@ -14,12 +14,13 @@ import java.util.concurrent.CompletableFuture;
 
 /** Authorizes {@link DiagnosticsApi}. */
 final class AuthorizedDiagnostics implements DiagnosticsApi {
-  private static final Need DESCRIBE = Need.onCluster(Operation.DESCRIBE);
+  private static final RequiredPermission DESCRIBE =
+      RequiredPermission.onCluster(Operation.DESCRIBE);
 
   private final DiagnosticsApi api;
-  private final Guard guard;
+  private final AccessGuard guard;
 
-  AuthorizedDiagnostics(DiagnosticsApi api, Guard guard) {
+  AuthorizedDiagnostics(DiagnosticsApi api, AccessGuard guard) {
     this.api = api;
     this.guard = guard;
   }
@@ -27,11 +28,11 @@ final class AuthorizedDiagnostics implements DiagnosticsApi {
   @Override
   public CompletableFuture<ExplainResponse> explain(
       RequestContext context, ExplainRequest request) {
-    List<Need> needs =
+    List<RequiredPermission> needs =
         switch (request.getSubjectCase()) {
-          case GROUP -> List.of(Need.onGroup(Operation.DESCRIBE, request.getGroup()));
-          case QUEUE -> List.of(Need.onGroup(Operation.DESCRIBE, request.getQueue()));
-          case TOPIC -> List.of(Need.onTopic(Operation.DESCRIBE, request.getTopic()));
+          case GROUP -> List.of(RequiredPermission.onGroup(Operation.DESCRIBE, request.getGroup()));
+          case QUEUE -> List.of(RequiredPermission.onGroup(Operation.DESCRIBE, request.getQueue()));
+          case TOPIC -> List.of(RequiredPermission.onTopic(Operation.DESCRIBE, request.getTopic()));
           // Every principal may learn the nodes and the leaders.
           case NODE_ID, SUBJECT_NOT_SET -> List.of();
         };

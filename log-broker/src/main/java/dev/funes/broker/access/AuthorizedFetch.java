@@ -1,7 +1,7 @@
 package dev.funes.broker.access;
 
 import dev.funes.broker.BrokerError;
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.FetchSession;
@@ -15,9 +15,9 @@ import dev.funes.security.Operation;
 final class AuthorizedFetch implements FetchSession {
   private final RequestContext context;
   private final FetchSink sink;
-  private final Guard guard;
+  private final AccessGuard guard;
   private final OpenStreams streams;
-  private final Requirement requirement;
+  private final AccessRequirement requirement;
   private final FetchSession session;
 
   // Guarded by this, which also serializes the calls to the sink.
@@ -29,7 +29,7 @@ final class AuthorizedFetch implements FetchSession {
       RequestContext context,
       FetchSpec spec,
       FetchSink sink,
-      Guard guard,
+      AccessGuard guard,
       OpenStreams streams) {
     this.context = context;
     this.sink = sink;
@@ -37,7 +37,9 @@ final class AuthorizedFetch implements FetchSession {
     this.streams = streams;
     this.requirement =
         guard.all(
-            context, Need.onTopics(Operation.READ, spec.ranges().stream().map(FetchRange::topic)));
+            context,
+            RequiredPermission.onTopics(
+                Operation.READ, spec.ranges().stream().map(FetchRange::topic)));
     this.session = log.openFetch(context, spec, new Results());
   }
 
@@ -55,7 +57,7 @@ final class AuthorizedFetch implements FetchSession {
             .thenRun(this::begin)
             .exceptionally(
                 failure -> {
-                  fail(Errors.from(failure));
+                  fail(BrokerErrors.from(failure));
                   return null;
                 });
   }

@@ -5,8 +5,8 @@ import dev.funes.broker.GroupApi;
 import dev.funes.broker.MemberSession;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.coordinator.GroupSnapshot;
-import dev.funes.broker.coordinator.Heartbeat;
 import dev.funes.broker.coordinator.HeartbeatResult;
+import dev.funes.broker.coordinator.PollingHeartbeat;
 import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.DeleteGroupRequest;
 import dev.funes.proto.v1.DeleteGroupResponse;
@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
 /** Authorizes {@link GroupApi}. */
 final class AuthorizedGroups implements GroupApi {
   private final GroupApi groups;
-  private final Guard guard;
+  private final AccessGuard guard;
   private final GroupMembers members;
 
-  AuthorizedGroups(GroupApi groups, Guard guard, GroupMembers members) {
+  AuthorizedGroups(GroupApi groups, AccessGuard guard, GroupMembers members) {
     this.groups = groups;
     this.guard = guard;
     this.members = members;
@@ -47,7 +47,7 @@ final class AuthorizedGroups implements GroupApi {
 
   @Override
   public CompletableFuture<HeartbeatResult> heartbeat(
-      RequestContext context, String group, Heartbeat heartbeat) {
+      RequestContext context, String group, PollingHeartbeat heartbeat) {
     return members.heartbeat(context, group, heartbeat);
   }
 
@@ -56,15 +56,17 @@ final class AuthorizedGroups implements GroupApi {
   public CompletableFuture<GroupSnapshot> snapshot(RequestContext context, String group) {
     return guard
         .call(
-            context, Need.onGroup(Operation.DESCRIBE, group), () -> groups.snapshot(context, group))
+            context,
+            RequiredPermission.onGroup(Operation.DESCRIBE, group),
+            () -> groups.snapshot(context, group))
         .thenCompose(
             snapshot -> {
               Stream<String> topics =
                   Stream.concat(
                       members.topicNames(snapshot.subscribed()),
                       snapshot.record().members().stream().flatMap(each -> each.topics().stream()));
-              List<Need> needs =
-                  Need.onTopics(Operation.DESCRIBE, topics).stream()
+              List<RequiredPermission> needs =
+                  RequiredPermission.onTopics(Operation.DESCRIBE, topics).stream()
                       .map(need -> need.shownAs("one of the topics of the group"))
                       .toList();
               return guard.call(context, needs, () -> CompletableFuture.completedFuture(snapshot));
@@ -105,7 +107,7 @@ final class AuthorizedGroups implements GroupApi {
   @Override
   public CompletableFuture<DescribeGroupResponse> describe(
       RequestContext context, DescribeGroupRequest request) {
-    Need need = Need.onGroup(Operation.DESCRIBE, request.getGroup());
+    RequiredPermission need = RequiredPermission.onGroup(Operation.DESCRIBE, request.getGroup());
     return guard
         .call(context, need, () -> groups.describe(context, request))
         .thenApply(found -> withOnly(guard.visibleTopics(context), found));
@@ -114,32 +116,36 @@ final class AuthorizedGroups implements GroupApi {
   @Override
   public CompletableFuture<DeleteGroupResponse> delete(
       RequestContext context, DeleteGroupRequest request) {
-    Need need = Need.onGroup(Operation.DELETE, request.getGroup());
-    return guard.change(context, need, Change.of(request), () -> groups.delete(context, request));
+    RequiredPermission need = RequiredPermission.onGroup(Operation.DELETE, request.getGroup());
+    return guard.change(
+        context, need, AuditedChange.of(request), () -> groups.delete(context, request));
   }
 
   @Override
   public CompletableFuture<PauseGroupResponse> pause(
       RequestContext context, PauseGroupRequest request) {
-    Need need = Need.onGroup(Operation.READ, request.getGroup());
-    Change change = Change.of(request.getPaused() ? "PauseGroup" : "ResumeGroup", "");
+    RequiredPermission need = RequiredPermission.onGroup(Operation.READ, request.getGroup());
+    AuditedChange change = AuditedChange.of(request.getPaused() ? "PauseGroup" : "ResumeGroup", "");
     return guard.change(context, need, change, () -> groups.pause(context, request));
   }
 
   @Override
   public CompletableFuture<KickMemberResponse> kick(
       RequestContext context, KickMemberRequest request) {
-    Need need = Need.onGroup(Operation.READ, request.getGroup());
-    return guard.change(context, need, Change.of(request), () -> groups.kick(context, request));
+    RequiredPermission need = RequiredPermission.onGroup(Operation.READ, request.getGroup());
+    return guard.change(
+        context, need, AuditedChange.of(request), () -> groups.kick(context, request));
   }
 
   /** As in Kafka, DESCRIBE on the cluster lists every group. */
   private List<GroupSummary> visible(RequestContext context, List<GroupSummary> all) {
-    return guard.allows(context, Need.onCluster(Operation.DESCRIBE))
+    return guard.allows(context, RequiredPermission.onCluster(Operation.DESCRIBE))
         ? all
         : all.stream()
             .filter(
-                each -> guard.allows(context, Need.onGroup(Operation.DESCRIBE, each.getGroup())))
+                each ->
+                    guard.allows(
+                        context, RequiredPermission.onGroup(Operation.DESCRIBE, each.getGroup())))
             .toList();
   }
 

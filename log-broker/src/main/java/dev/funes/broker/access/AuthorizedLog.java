@@ -2,13 +2,13 @@ package dev.funes.broker.access;
 
 import dev.funes.broker.Appender;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.FetchPoll;
 import dev.funes.broker.FetchSession;
 import dev.funes.broker.FetchSink;
 import dev.funes.broker.FetchSpec;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
-import dev.funes.broker.Poll;
 import dev.funes.broker.PollSpec;
 import dev.funes.broker.ProducerGrant;
 import dev.funes.broker.RequestContext;
@@ -22,10 +22,10 @@ import java.util.concurrent.CompletableFuture;
 /** Authorizes {@link LogApi}. */
 final class AuthorizedLog implements LogApi {
   private final LogApi log;
-  private final Guard guard;
+  private final AccessGuard guard;
   private final OpenStreams streams;
 
-  AuthorizedLog(LogApi log, Guard guard, OpenStreams streams) {
+  AuthorizedLog(LogApi log, AccessGuard guard, OpenStreams streams) {
     this.log = log;
     this.guard = guard;
     this.streams = streams;
@@ -44,7 +44,7 @@ final class AuthorizedLog implements LogApi {
   }
 
   @Override
-  public Poll poll(RequestContext context, PollSpec spec) {
+  public FetchPoll poll(RequestContext context, PollSpec spec) {
     return RuleAuthorizer.isTrusted(context)
         ? log.poll(context, spec)
         : new AuthorizedPoll(log, context, spec, guard, streams);
@@ -65,9 +65,9 @@ final class AuthorizedLog implements LogApi {
 
   @Override
   public CompletableFuture<ProducerGrant> allocateProducerId(RequestContext context) {
-    Requirement requirement =
+    AccessRequirement requirement =
         () ->
-            guard.allows(context, Need.onCluster(Operation.IDEMPOTENT_WRITE))
+            guard.allows(context, RequiredPermission.onCluster(Operation.IDEMPOTENT_WRITE))
                 ? null
                 : guard.writesAnyTopic(context).missing();
     return guard

@@ -1,12 +1,12 @@
 package dev.funes.broker.access;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.MemberSession;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.coordinator.Assigned;
+import dev.funes.broker.coordinator.FullAssignment;
 import dev.funes.proto.v1.JoinGroup;
 import dev.funes.security.Operation;
 import java.util.HashSet;
@@ -26,7 +26,7 @@ final class AuthorizedMember implements MemberSession {
   private static final int SESSION_MILLIS_MIN = 10_000;
 
   private final GroupMembers members;
-  private final Guard guard;
+  private final AccessGuard guard;
   private final RequestContext context;
   private final Sink sink;
   private final MemberSession session;
@@ -45,7 +45,7 @@ final class AuthorizedMember implements MemberSession {
   private Runnable unwatch = () -> {};
 
   /** An authorized join. */
-  private record Subscription(String group, List<Need> topics, int sessionMillis) {}
+  private record Subscription(String group, List<RequiredPermission> topics, int sessionMillis) {}
 
   AuthorizedMember(GroupMembers members, RequestContext context, Sink sink) {
     this.members = members;
@@ -60,10 +60,11 @@ final class AuthorizedMember implements MemberSession {
     Subscription next =
         new Subscription(
             request.getGroup(),
-            Need.onTopics(Operation.READ, request.getTopicsList().stream()),
+            RequiredPermission.onTopics(Operation.READ, request.getTopicsList().stream()),
             Math.max(SESSION_MILLIS_MIN, request.getSessionTimeoutMillis()));
-    Requirement requirement =
-        guard.all(context, Need.onGroup(Operation.READ, next.group()).and(next.topics()));
+    AccessRequirement requirement =
+        guard.all(
+            context, RequiredPermission.onGroup(Operation.READ, next.group()).and(next.topics()));
     joining =
         guard
             .authorizer()
@@ -80,7 +81,7 @@ final class AuthorizedMember implements MemberSession {
                 })
             .exceptionally(
                 failure -> {
-                  session.reject(Errors.from(failure));
+                  session.reject(BrokerErrors.from(failure));
                   return null;
                 });
   }
@@ -92,7 +93,7 @@ final class AuthorizedMember implements MemberSession {
   }
 
   @Override
-  public void release(Set<Assigned.Revoked> partitions) {
+  public void release(Set<FullAssignment.Revoked> partitions) {
     heard();
     session.release(partitions);
   }
@@ -101,9 +102,11 @@ final class AuthorizedMember implements MemberSession {
   public void commit(long correlationId, long generation, List<OffsetCommit> offsets) {
     Subscription current = subscription;
     if (current != null) {
-      List<Need> needs =
-          Need.onGroup(Operation.READ, current.group())
-              .and(Need.onTopics(Operation.READ, offsets.stream().map(OffsetCommit::topic)));
+      List<RequiredPermission> needs =
+          RequiredPermission.onGroup(Operation.READ, current.group())
+              .and(
+                  RequiredPermission.onTopics(
+                      Operation.READ, offsets.stream().map(OffsetCommit::topic)));
       BrokerError denial = guard.authorizer().check(context, guard.all(context, needs));
       if (denial != null) {
         if (denial.code() == ErrorCode.PERMISSION_DENIED) {
@@ -147,7 +150,7 @@ final class AuthorizedMember implements MemberSession {
     }
   }
 
-  private synchronized void watch(Requirement requirement) {
+  private synchronized void watch(AccessRequirement requirement) {
     unwatch.run();
     if (!ended) {
       unwatch = members.streams().watch(context, requirement, session::reject);
@@ -169,7 +172,7 @@ final class AuthorizedMember implements MemberSession {
     }
 
     @Override
-    public void assigned(Assigned assignment) {
+    public void assigned(FullAssignment assignment) {
       Subscription current = Objects.requireNonNull(subscription);
       Set<String> topics = new HashSet<>();
       assignment.granted().forEach(each -> topics.add(each.topic()));
@@ -183,7 +186,7 @@ final class AuthorizedMember implements MemberSession {
         members.coordinator().remove(current.group(), memberId);
         session.disconnect();
         removed(
-            Errors.of(
+            BrokerErrors.of(
                 ErrorCode.UNKNOWN_MEMBER,
                 "the member held partitions that this user may not describe, and must join again"));
       }

@@ -12,12 +12,13 @@ import java.util.function.Predicate;
 
 /** Authorizes {@link MetricsApi}. */
 final class AuthorizedMetrics implements MetricsApi {
-  private static final Need DESCRIBE = Need.onCluster(Operation.DESCRIBE);
+  private static final RequiredPermission DESCRIBE =
+      RequiredPermission.onCluster(Operation.DESCRIBE);
 
   private final MetricsApi api;
-  private final Guard guard;
+  private final AccessGuard guard;
 
-  AuthorizedMetrics(MetricsApi api, Guard guard) {
+  AuthorizedMetrics(MetricsApi api, AccessGuard guard) {
     this.api = api;
     this.guard = guard;
   }

@@ -2,10 +2,10 @@ package dev.funes.broker.access;
 
 import com.google.protobuf.Message;
 import dev.funes.broker.BrokerError;
-import dev.funes.broker.Committer;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.OffsetCommit;
+import dev.funes.broker.OffsetCommitter;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.TransactionalProducer;
 import dev.funes.proto.v1.Bookmark;
@@ -50,10 +50,10 @@ import java.util.stream.Stream;
  */
 final class AuthorizedOffsets implements OffsetApi {
   private final OffsetApi offsets;
-  private final Guard guard;
+  private final AccessGuard guard;
   private final AffectedTopics affected;
 
-  AuthorizedOffsets(OffsetApi offsets, Guard guard) {
+  AuthorizedOffsets(OffsetApi offsets, AccessGuard guard) {
     this.offsets = offsets;
     this.guard = guard;
     this.affected = new AffectedTopics(offsets, guard);
@@ -70,10 +70,10 @@ final class AuthorizedOffsets implements OffsetApi {
 
   @Override
   public CompletableFuture<Map<NamedPartition, BrokerError>> commitEach(
-      RequestContext context, String group, Committer committer, List<OffsetCommit> commits) {
+      RequestContext context, String group, OffsetCommitter committer, List<OffsetCommit> commits) {
     return each(
         context,
-        Need.onGroup(Operation.READ, group),
+        RequiredPermission.onGroup(Operation.READ, group),
         commits,
         commit -> new NamedPartition(commit.topic(), commit.partition()),
         allowed -> offsets.commitEach(context, group, committer, allowed));
@@ -85,7 +85,7 @@ final class AuthorizedOffsets implements OffsetApi {
     Stream<String> topics = request.getOffsetsList().stream().map(StoredOffset::getTopic);
     return guard.call(
         context,
-        Need.onTransactionalId(Operation.WRITE, request.getTransactionalId())
+        RequiredPermission.onTransactionalId(Operation.WRITE, request.getTransactionalId())
             .and(needs(Operation.READ, request.getGroup(), topics)),
         () -> offsets.stage(context, request));
   }
@@ -96,15 +96,15 @@ final class AuthorizedOffsets implements OffsetApi {
       TransactionalProducer producer,
       boolean adds,
       String group,
-      Committer committer,
+      OffsetCommitter committer,
       List<OffsetCommit> commits) {
     return guard.call(
         context,
-        Need.onTransactionalId(Operation.WRITE, producer.transactionalId()),
+        RequiredPermission.onTransactionalId(Operation.WRITE, producer.transactionalId()),
         () ->
             each(
                 context,
-                Need.onGroup(Operation.READ, group),
+                RequiredPermission.onGroup(Operation.READ, group),
                 commits,
                 commit -> new NamedPartition(commit.topic(), commit.partition()),
                 allowed -> offsets.stageEach(context, producer, adds, group, committer, allowed)));
@@ -115,7 +115,7 @@ final class AuthorizedOffsets implements OffsetApi {
       RequestContext context, String group, List<NamedPartition> partitions) {
     return each(
         context,
-        Need.onGroup(Operation.DELETE, group),
+        RequiredPermission.onGroup(Operation.DELETE, group),
         partitions,
         partition -> partition,
         allowed -> {
@@ -127,7 +127,7 @@ final class AuthorizedOffsets implements OffsetApi {
           return guard.audited(
               context,
               Resource.group(group),
-              Change.of(summary),
+              AuditedChange.of(summary),
               () -> offsets.deleteEach(context, group, allowed));
         });
   }
@@ -135,9 +135,9 @@ final class AuthorizedOffsets implements OffsetApi {
   @Override
   public CompletableFuture<FetchOffsetsResponse> fetch(
       RequestContext context, FetchOffsetsRequest request) {
-    List<Need> needs =
-        Need.onGroup(Operation.DESCRIBE, request.getGroup())
-            .and(Need.onTopics(Operation.DESCRIBE, request.getTopicsList().stream()));
+    List<RequiredPermission> needs =
+        RequiredPermission.onGroup(Operation.DESCRIBE, request.getGroup())
+            .and(RequiredPermission.onTopics(Operation.DESCRIBE, request.getTopicsList().stream()));
     return guard
         .call(context, needs, () -> offsets.fetch(context, request))
         .thenApply(
@@ -190,7 +190,7 @@ final class AuthorizedOffsets implements OffsetApi {
   @Override
   public CompletableFuture<OffsetHistoryResponse> history(
       RequestContext context, OffsetHistoryRequest request) {
-    Need need = Need.onGroup(Operation.DESCRIBE, request.getGroup());
+    RequiredPermission need = RequiredPermission.onGroup(Operation.DESCRIBE, request.getGroup());
     return guard
         .call(context, need, () -> offsets.history(context, request))
         .thenApply(
@@ -213,7 +213,7 @@ final class AuthorizedOffsets implements OffsetApi {
     return guard
         .call(
             context,
-            Need.onGroup(Operation.READ, group),
+            RequiredPermission.onGroup(Operation.READ, group),
             () -> affected.authorize(context, request))
         .thenCompose(
             _ -> audited(context, group, request, () -> offsets.putBookmark(context, request)))
@@ -223,7 +223,7 @@ final class AuthorizedOffsets implements OffsetApi {
   @Override
   public CompletableFuture<ListBookmarksResponse> listBookmarks(
       RequestContext context, ListBookmarksRequest request) {
-    Need need = Need.onGroup(Operation.DESCRIBE, request.getGroup());
+    RequiredPermission need = RequiredPermission.onGroup(Operation.DESCRIBE, request.getGroup());
     return guard
         .call(context, need, () -> offsets.listBookmarks(context, request))
         .thenApply(
@@ -244,7 +244,7 @@ final class AuthorizedOffsets implements OffsetApi {
     return guard
         .call(
             context,
-            Need.onGroup(Operation.READ, group),
+            RequiredPermission.onGroup(Operation.READ, group),
             () -> affected.authorizeBookmark(context, group, request.getName()))
         .thenCompose(
             _ -> audited(context, group, request, () -> offsets.deleteBookmark(context, request)));
@@ -253,7 +253,7 @@ final class AuthorizedOffsets implements OffsetApi {
   /** Runs the operation for the items whose topic may be read, and adds errors for the others. */
   private <T> CompletableFuture<Map<NamedPartition, BrokerError>> each(
       RequestContext context,
-      Need onGroup,
+      RequiredPermission onGroup,
       List<T> items,
       Function<T, NamedPartition> partitionOf,
       Function<List<T>, CompletableFuture<Map<NamedPartition, BrokerError>>> operation) {
@@ -290,11 +290,13 @@ final class AuthorizedOffsets implements OffsetApi {
       String group,
       Message request,
       Supplier<CompletableFuture<T>> change) {
-    return guard.audited(context, Resource.group(group), Change.of(request), change);
+    return guard.audited(context, Resource.group(group), AuditedChange.of(request), change);
   }
 
-  private static List<Need> needs(Operation onGroup, String group, Stream<String> topics) {
-    return Need.onGroup(onGroup, group).and(Need.onTopics(Operation.READ, topics));
+  private static List<RequiredPermission> needs(
+      Operation onGroup, String group, Stream<String> topics) {
+    return RequiredPermission.onGroup(onGroup, group)
+        .and(RequiredPermission.onTopics(Operation.READ, topics));
   }
 
   private Bookmark shown(RequestContext context, Bookmark bookmark) {

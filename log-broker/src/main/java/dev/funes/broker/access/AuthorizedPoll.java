@@ -1,9 +1,9 @@
 package dev.funes.broker.access;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.FetchPoll;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.LogApi;
-import dev.funes.broker.Poll;
 import dev.funes.broker.PollSpec;
 import dev.funes.broker.RequestContext;
 import dev.funes.security.Operation;
@@ -18,17 +18,17 @@ import java.util.stream.Stream;
  * Polls the partitions that the principal may read, and reports an error for the others. A poll
  * that is waiting when a permission is revoked completes without batches.
  */
-final class AuthorizedPoll implements Poll {
+final class AuthorizedPoll implements FetchPoll {
   private final LogApi log;
   private final RequestContext context;
   private final PollSpec spec;
-  private final Guard guard;
+  private final AccessGuard guard;
   private final OpenStreams streams;
-  private final CompletableFuture<Poll> started = new CompletableFuture<>();
+  private final CompletableFuture<FetchPoll> started = new CompletableFuture<>();
   private final CompletableFuture<List<FetchResult>> results;
 
   AuthorizedPoll(
-      LogApi log, RequestContext context, PollSpec spec, Guard guard, OpenStreams streams) {
+      LogApi log, RequestContext context, PollSpec spec, AccessGuard guard, OpenStreams streams) {
     this.log = log;
     this.context = context;
     this.spec = spec;
@@ -47,13 +47,13 @@ final class AuthorizedPoll implements Poll {
 
   @Override
   public void close() {
-    var _ = started.thenAccept(Poll::close);
+    var _ = started.thenAccept(FetchPoll::close);
   }
 
   private CompletableFuture<List<FetchResult>> start(Map<String, BrokerError> errors) {
     List<PollSpec.Partition> allowed =
         spec.partitions().stream().filter(each -> !errors.containsKey(each.topic())).toList();
-    Poll poll =
+    FetchPoll poll =
         log.poll(
             context,
             new PollSpec(
@@ -68,7 +68,7 @@ final class AuthorizedPoll implements Poll {
     Runnable unwatch =
         streams.watch(
             context,
-            guard.all(context, Need.onTopics(Operation.READ, topics(allowed))),
+            guard.all(context, RequiredPermission.onTopics(Operation.READ, topics(allowed))),
             _ -> poll.close());
     return poll.results()
         .whenComplete((_, _) -> unwatch.run())

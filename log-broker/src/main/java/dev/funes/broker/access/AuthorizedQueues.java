@@ -2,8 +2,8 @@ package dev.funes.broker.access;
 
 import com.google.protobuf.Message;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
@@ -58,10 +58,10 @@ import java.util.function.Supplier;
  */
 final class AuthorizedQueues implements QueueApi {
   private final NodeQueues queues;
-  private final Guard guard;
+  private final AccessGuard guard;
   private final OpenStreams streams;
 
-  AuthorizedQueues(NodeQueues queues, Guard guard, OpenStreams streams) {
+  AuthorizedQueues(NodeQueues queues, AccessGuard guard, OpenStreams streams) {
     this.queues = queues;
     this.guard = guard;
     this.streams = streams;
@@ -71,19 +71,20 @@ final class AuthorizedQueues implements QueueApi {
   public CompletableFuture<CreateQueueResponse> create(
       RequestContext context, CreateQueueRequest request) {
     if (request.getInternal() && !RuleAuthorizer.isTrusted(context)) {
-      throw new BrokerException(Errors.nodesOnly("create an internal queue"));
+      throw new BrokerException(BrokerErrors.nodesOnly("create an internal queue"));
     }
     String topic = request.getTopic().isEmpty() ? request.getName() : request.getTopic();
-    Need group = Need.onGroup(Operation.READ, request.getName());
-    Requirement requirement =
+    RequiredPermission group = RequiredPermission.onGroup(Operation.READ, request.getName());
+    AccessRequirement requirement =
         () -> {
-          List<Need> needs = new ArrayList<>(List.of(group, Need.onTopic(Operation.READ, topic)));
+          List<RequiredPermission> needs =
+              new ArrayList<>(List.of(group, RequiredPermission.onTopic(Operation.READ, topic)));
           if (guard.authorizer().view().topic(topic) == null
-              && !guard.allows(context, Need.onCluster(Operation.CREATE))) {
-            needs.add(Need.onTopic(Operation.CREATE, topic));
+              && !guard.allows(context, RequiredPermission.onCluster(Operation.CREATE))) {
+            needs.add(RequiredPermission.onTopic(Operation.CREATE, topic));
           }
           // Otherwise re-creating a target would direct dead letters to a topic that is only read.
-          Need write = Need.onTopic(Operation.WRITE, topic);
+          RequiredPermission write = RequiredPermission.onTopic(Operation.WRITE, topic);
           if (!guard.allows(context, write) && queues.isDeadLetterTarget(request.getName())) {
             needs.add(write);
           }
@@ -97,8 +98,8 @@ final class AuthorizedQueues implements QueueApi {
   @Override
   public CompletableFuture<AlterQueueResponse> alter(
       RequestContext context, AlterQueueRequest request) {
-    Need group = Need.onGroup(Operation.READ, request.getName());
-    Requirement requirement =
+    RequiredPermission group = RequiredPermission.onGroup(Operation.READ, request.getName());
+    AccessRequirement requirement =
         () -> guard.all(context, group.and(onTarget(request.getSettings()))).missing();
     return change(
         context, Operation.READ, request.getName(), requirement, request, QueueApi::alter);
@@ -208,12 +209,15 @@ final class AuthorizedQueues implements QueueApi {
       String queue,
       Function<QueueApi, CompletableFuture<R>> call) {
     return guard.call(
-        context, Need.onGroup(operation, queue), () -> call.apply(api(context, operation)));
+        context,
+        RequiredPermission.onGroup(operation, queue),
+        () -> call.apply(api(context, operation)));
   }
 
   private <Q extends Message, R> CompletableFuture<R> change(
       RequestContext context, Operation operation, String queue, Q request, Call<Q, R> call) {
-    Requirement requirement = guard.all(context, List.of(Need.onGroup(operation, queue)));
+    AccessRequirement requirement =
+        guard.all(context, List.of(RequiredPermission.onGroup(operation, queue)));
     return change(context, operation, queue, requirement, request, call);
   }
 
@@ -221,7 +225,7 @@ final class AuthorizedQueues implements QueueApi {
       RequestContext context,
       Operation operation,
       String queue,
-      Requirement requirement,
+      AccessRequirement requirement,
       Q request,
       Call<Q, R> call) {
     Supplier<CompletableFuture<R>> run = () -> call.run(api(context, operation), context, request);
@@ -233,20 +237,21 @@ final class AuthorizedQueues implements QueueApi {
         .thenCompose(
             _ ->
                 audited
-                    ? guard.audited(context, Resource.group(queue), Change.of(request), run)
+                    ? guard.audited(context, Resource.group(queue), AuditedChange.of(request), run)
                     : run.get());
   }
 
   /** Dead letters are written to the target on behalf of the principal that named it. */
-  private List<Need> onTarget(QueueSettings settings) {
+  private List<RequiredPermission> onTarget(QueueSettings settings) {
     String target = settings.getDeadLetters().getTarget();
     return switch (settings.getDeadLetters().getAction()) {
       case TO_QUEUE ->
           List.of(
-              Need.onTopic(
+              RequiredPermission.onTopic(
                       Operation.WRITE, Objects.requireNonNullElse(queues.topicOf(target), target))
                   .shownAs("the topic of the dead-letter queue"));
-      case TO_EXCHANGE -> List.of(Need.onTopic(Operation.WRITE, exchangeTopic(target)));
+      case TO_EXCHANGE ->
+          List.of(RequiredPermission.onTopic(Operation.WRITE, exchangeTopic(target)));
       default -> List.of();
     };
   }
@@ -279,13 +284,13 @@ final class AuthorizedQueues implements QueueApi {
 
     @Override
     public boolean mayCreate(String topic) {
-      return guard.allows(context, Need.onTopic(Operation.CREATE, topic))
-          || guard.allows(context, Need.onCluster(Operation.CREATE));
+      return guard.allows(context, RequiredPermission.onTopic(Operation.CREATE, topic))
+          || guard.allows(context, RequiredPermission.onCluster(Operation.CREATE));
     }
 
     @Override
     public boolean mayWrite(String topic) {
-      return guard.allows(context, Need.onTopic(Operation.WRITE, topic));
+      return guard.allows(context, RequiredPermission.onTopic(Operation.WRITE, topic));
     }
 
     @Override
@@ -295,7 +300,7 @@ final class AuthorizedQueues implements QueueApi {
 
     @Override
     public boolean mayRead(Queue queue) {
-      return guard.allows(context, Need.onTopic(Operation.READ, queue.getTopic()));
+      return guard.allows(context, RequiredPermission.onTopic(Operation.READ, queue.getTopic()));
     }
 
     @Override
@@ -308,10 +313,10 @@ final class AuthorizedQueues implements QueueApi {
       return streams.watch(context, requirement(queue), end);
     }
 
-    private Requirement requirement(Queue queue) {
-      Need group = Need.onGroup(operation, queue.getName());
-      Need topic =
-          Need.onTopic(operation, queue.getTopic())
+    private AccessRequirement requirement(Queue queue) {
+      RequiredPermission group = RequiredPermission.onGroup(operation, queue.getName());
+      RequiredPermission topic =
+          RequiredPermission.onTopic(operation, queue.getTopic())
               .shownAs("the topic of queue " + queue.getName());
       boolean keepsTopic = operation == Operation.DELETE && !queue.getOwnsTopic();
       return guard.all(context, keepsTopic ? List.of(group) : List.of(group, topic));

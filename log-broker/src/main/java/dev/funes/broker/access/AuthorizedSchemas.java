@@ -35,9 +35,9 @@ import java.util.concurrent.CompletableFuture;
 final class AuthorizedSchemas implements SchemaApi {
 
   private final SchemaApi schemas;
-  private final Guard guard;
+  private final AccessGuard guard;
 
-  AuthorizedSchemas(SchemaApi schemas, Guard guard) {
+  AuthorizedSchemas(SchemaApi schemas, AccessGuard guard) {
     this.schemas = schemas;
     this.guard = guard;
   }
@@ -45,9 +45,10 @@ final class AuthorizedSchemas implements SchemaApi {
   @Override
   public CompletableFuture<RegisterSchemaResponse> register(
       RequestContext context, RegisterSchemaRequest request) {
-    Need need = Need.onSubject(Operation.WRITE, request.getSubject());
+    RequiredPermission need = RequiredPermission.onSubject(Operation.WRITE, request.getSubject());
     // The text is left out, because it can be large.
-    Change change = Change.of("RegisterSchema", "type: " + request.getSchema().getType());
+    AuditedChange change =
+        AuditedChange.of("RegisterSchema", "type: " + request.getSchema().getType());
     return guard.call(
         context,
         need.and(references(request.getSchema())),
@@ -59,19 +60,20 @@ final class AuthorizedSchemas implements SchemaApi {
   @Override
   public CompletableFuture<DeleteSchemasResponse> delete(
       RequestContext context, DeleteSchemasRequest request) {
-    Need need = Need.onSubject(Operation.DELETE, request.getSubject());
-    return guard.change(context, need, Change.of(request), () -> schemas.delete(context, request));
+    RequiredPermission need = RequiredPermission.onSubject(Operation.DELETE, request.getSubject());
+    return guard.change(
+        context, need, AuditedChange.of(request), () -> schemas.delete(context, request));
   }
 
   @Override
   public CompletableFuture<SetCompatibilityResponse> setCompatibility(
       RequestContext context, SetCompatibilityRequest request) {
-    Need need =
+    RequiredPermission need =
         request.getSubject().isEmpty()
-            ? Need.onCluster(Operation.ALTER_CONFIGS)
-            : Need.onSubject(Operation.ALTER_CONFIGS, request.getSubject());
+            ? RequiredPermission.onCluster(Operation.ALTER_CONFIGS)
+            : RequiredPermission.onSubject(Operation.ALTER_CONFIGS, request.getSubject());
     return guard.change(
-        context, need, Change.of(request), () -> schemas.setCompatibility(context, request));
+        context, need, AuditedChange.of(request), () -> schemas.setCompatibility(context, request));
   }
 
   @Override
@@ -132,7 +134,7 @@ final class AuthorizedSchemas implements SchemaApi {
       RequestContext context, DecodeValuesRequest request) {
     return guard.call(
         context,
-        Need.onTopic(Operation.DESCRIBE, request.getTopic()),
+        RequiredPermission.onTopic(Operation.DESCRIBE, request.getTopic()),
         () -> schemas.decode(context, request));
   }
 
@@ -141,15 +143,15 @@ final class AuthorizedSchemas implements SchemaApi {
       RequestContext context, EncodeValuesRequest request) {
     return guard.call(
         context,
-        Need.onTopic(Operation.DESCRIBE, request.getTopic()),
+        RequiredPermission.onTopic(Operation.DESCRIBE, request.getTopic()),
         () -> schemas.encode(context, request));
   }
 
-  private static Need onRead(String subject) {
-    return Need.onSubject(Operation.DESCRIBE, subject);
+  private static RequiredPermission onRead(String subject) {
+    return RequiredPermission.onSubject(Operation.DESCRIBE, subject);
   }
 
-  private static List<Need> references(Schema schema) {
+  private static List<RequiredPermission> references(Schema schema) {
     return schema.getReferencesList().stream().map(each -> onRead(each.getSubject())).toList();
   }
 }

@@ -33,16 +33,17 @@ import java.util.concurrent.CompletableFuture;
 
 /** Authorizes {@link SecurityApi}. As in Kafka, quotas count as configs of the cluster. */
 final class AuthorizedSecurity implements SecurityApi {
-  private static final Need DESCRIBE = Need.onCluster(Operation.DESCRIBE);
-  private static final Need ALTER = Need.onCluster(Operation.ALTER);
+  private static final RequiredPermission DESCRIBE =
+      RequiredPermission.onCluster(Operation.DESCRIBE);
+  private static final RequiredPermission ALTER = RequiredPermission.onCluster(Operation.ALTER);
 
   /** The security API rejects a longer list, which is therefore audited as one line. */
   private static final int LINES_MAX = 1_000;
 
   private final SecurityApi security;
-  private final Guard guard;
+  private final AccessGuard guard;
 
-  AuthorizedSecurity(SecurityApi security, Guard guard) {
+  AuthorizedSecurity(SecurityApi security, AccessGuard guard) {
     this.security = security;
     this.guard = guard;
   }
@@ -51,8 +52,8 @@ final class AuthorizedSecurity implements SecurityApi {
   public CompletableFuture<AlterUserResponse> alterUser(
       RequestContext context, AlterUserRequest request) {
     // Copies only the fields that hold no secret.
-    Change change =
-        Change.of(
+    AuditedChange change =
+        AuditedChange.of(
             AlterUserRequest.newBuilder()
                 .setName(request.getName())
                 .setCondition(request.getCondition())
@@ -65,7 +66,7 @@ final class AuthorizedSecurity implements SecurityApi {
   public CompletableFuture<DeleteUserResponse> deleteUser(
       RequestContext context, DeleteUserRequest request) {
     return guard.change(
-        context, ALTER, Change.of(request), () -> security.deleteUser(context, request));
+        context, ALTER, AuditedChange.of(request), () -> security.deleteUser(context, request));
   }
 
   @Override
@@ -78,14 +79,20 @@ final class AuthorizedSecurity implements SecurityApi {
   public CompletableFuture<CreateAccessKeyResponse> createAccessKey(
       RequestContext context, CreateAccessKeyRequest request) {
     return guard.change(
-        context, ALTER, Change.of(request), () -> security.createAccessKey(context, request));
+        context,
+        ALTER,
+        AuditedChange.of(request),
+        () -> security.createAccessKey(context, request));
   }
 
   @Override
   public CompletableFuture<DeleteAccessKeyResponse> deleteAccessKey(
       RequestContext context, DeleteAccessKeyRequest request) {
     return guard.change(
-        context, ALTER, Change.of(request), () -> security.deleteAccessKey(context, request));
+        context,
+        ALTER,
+        AuditedChange.of(request),
+        () -> security.deleteAccessKey(context, request));
   }
 
   @Override
@@ -97,14 +104,15 @@ final class AuthorizedSecurity implements SecurityApi {
   @Override
   public CompletableFuture<AddAclsResponse> addAcls(
       RequestContext context, AddAclsRequest request) {
-    Change change = new Change("AddAcls", lines(request.getRulesList()), false);
+    AuditedChange change = new AuditedChange("AddAcls", lines(request.getRulesList()), false);
     return guard.change(context, ALTER, change, () -> security.addAcls(context, request));
   }
 
   @Override
   public CompletableFuture<RemoveAclsResponse> removeAcls(
       RequestContext context, RemoveAclsRequest request) {
-    Change change = new Change("RemoveAcls", lines(request.getFiltersList()), request.getDryRun());
+    AuditedChange change =
+        new AuditedChange("RemoveAcls", lines(request.getFiltersList()), request.getDryRun());
     return guard.change(context, ALTER, change, () -> security.removeAcls(context, request));
   }
 
@@ -125,8 +133,8 @@ final class AuthorizedSecurity implements SecurityApi {
       RequestContext context, AlterQuotaRequest request) {
     return guard.change(
         context,
-        Need.onCluster(Operation.ALTER_CONFIGS),
-        Change.of(request),
+        RequiredPermission.onCluster(Operation.ALTER_CONFIGS),
+        AuditedChange.of(request),
         () -> security.alterQuota(context, request));
   }
 
@@ -135,7 +143,7 @@ final class AuthorizedSecurity implements SecurityApi {
       RequestContext context, ListQuotasRequest request) {
     return guard.call(
         context,
-        Need.onCluster(Operation.DESCRIBE_CONFIGS),
+        RequiredPermission.onCluster(Operation.DESCRIBE_CONFIGS),
         () -> security.listQuotas(context, request));
   }
 
@@ -143,6 +151,6 @@ final class AuthorizedSecurity implements SecurityApi {
   private static List<String> lines(List<? extends Message> items) {
     return items.isEmpty() || items.size() > LINES_MAX
         ? List.of(items.size() + " entries")
-        : items.stream().map(Change::text).toList();
+        : items.stream().map(AuditedChange::text).toList();
   }
 }

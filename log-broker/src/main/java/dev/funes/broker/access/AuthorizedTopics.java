@@ -31,9 +31,9 @@ final class AuthorizedTopics implements TopicApi {
   private static final String SUBJECT = TopicConfig.SCHEMA_SUBJECT.key();
 
   private final TopicApi topics;
-  private final Guard guard;
+  private final AccessGuard guard;
 
-  AuthorizedTopics(TopicApi topics, Guard guard) {
+  AuthorizedTopics(TopicApi topics, AccessGuard guard) {
     this.topics = topics;
     this.guard = guard;
   }
@@ -41,13 +41,14 @@ final class AuthorizedTopics implements TopicApi {
   @Override
   public CompletableFuture<CreateTopicResponse> create(
       RequestContext context, CreateTopicRequest request) {
-    Need need = Need.onTopic(Operation.CREATE, request.getName());
-    List<Need> subjects =
+    RequiredPermission need = RequiredPermission.onTopic(Operation.CREATE, request.getName());
+    List<RequiredPermission> subjects =
         onSubjects(
             Stream.of(request.getSchema().getSubject(), request.getConfigsOrDefault(SUBJECT, "")));
-    Requirement requirement =
+    AccessRequirement requirement =
         () ->
-            guard.allows(context, Need.onCluster(Operation.CREATE)) || guard.allows(context, need)
+            guard.allows(context, RequiredPermission.onCluster(Operation.CREATE))
+                    || guard.allows(context, need)
                 ? guard.all(context, subjects).missing()
                 : need;
     return guard
@@ -58,7 +59,7 @@ final class AuthorizedTopics implements TopicApi {
                 guard.audited(
                     context,
                     need.resource(),
-                    Change.of(request),
+                    AuditedChange.of(request),
                     () -> topics.create(context, request)))
         .thenApply(
             created -> created.toBuilder().setTopic(shown(context, created.getTopic())).build());
@@ -67,17 +68,20 @@ final class AuthorizedTopics implements TopicApi {
   @Override
   public CompletableFuture<AlterTopicResponse> alter(
       RequestContext context, AlterTopicRequest request) {
-    Need need = Need.onTopic(Operation.ALTER_CONFIGS, request.getName());
+    RequiredPermission need =
+        RequiredPermission.onTopic(Operation.ALTER_CONFIGS, request.getName());
     return guard.call(
         context,
         need.and(onSubjects(Stream.of(request.getSchema().getSubject()))),
-        () -> alter(context, need, Change.of(request), () -> topics.alter(context, request)));
+        () ->
+            alter(context, need, AuditedChange.of(request), () -> topics.alter(context, request)));
   }
 
   @Override
   public CompletableFuture<AlterTopicResponse> alterConfigs(
       RequestContext context, AlterTopicConfigsRequest request) {
-    Need need = Need.onTopic(Operation.ALTER_CONFIGS, request.getName());
+    RequiredPermission need =
+        RequiredPermission.onTopic(Operation.ALTER_CONFIGS, request.getName());
     Stream<String> subjects =
         request.getChangesList().stream()
             .filter(change -> change.getName().equals(SUBJECT))
@@ -86,28 +90,35 @@ final class AuthorizedTopics implements TopicApi {
         context,
         need.and(onSubjects(subjects)),
         () ->
-            alter(context, need, Change.of(request), () -> topics.alterConfigs(context, request)));
+            alter(
+                context,
+                need,
+                AuditedChange.of(request),
+                () -> topics.alterConfigs(context, request)));
   }
 
   @Override
   public CompletableFuture<AlterTopicResponse> addPartitions(
       RequestContext context, AddPartitionsRequest request) {
-    Need need = Need.onTopic(Operation.ALTER, request.getName());
-    return alter(context, need, Change.of(request), () -> topics.addPartitions(context, request));
+    RequiredPermission need = RequiredPermission.onTopic(Operation.ALTER, request.getName());
+    return alter(
+        context, need, AuditedChange.of(request), () -> topics.addPartitions(context, request));
   }
 
   @Override
   public CompletableFuture<DeleteTopicResponse> delete(
       RequestContext context, DeleteTopicRequest request) {
-    Need need = Need.onTopic(Operation.DELETE, request.getName());
-    return guard.change(context, need, Change.of(request), () -> topics.delete(context, request));
+    RequiredPermission need = RequiredPermission.onTopic(Operation.DELETE, request.getName());
+    return guard.change(
+        context, need, AuditedChange.of(request), () -> topics.delete(context, request));
   }
 
   @Override
   public CompletableFuture<TrimTopicResponse> trim(
       RequestContext context, TrimTopicRequest request) {
-    Need need = Need.onTopic(Operation.DELETE, request.getName());
-    return guard.change(context, need, Change.of(request), () -> topics.trim(context, request));
+    RequiredPermission need = RequiredPermission.onTopic(Operation.DELETE, request.getName());
+    return guard.change(
+        context, need, AuditedChange.of(request), () -> topics.trim(context, request));
   }
 
   @Override
@@ -130,7 +141,7 @@ final class AuthorizedTopics implements TopicApi {
   @Override
   public CompletableFuture<DescribeTopicResponse> describe(
       RequestContext context, DescribeTopicRequest request) {
-    Need need = Need.onTopic(Operation.DESCRIBE, request.getName());
+    RequiredPermission need = RequiredPermission.onTopic(Operation.DESCRIBE, request.getName());
     return guard
         .call(context, need, () -> topics.describe(context, request))
         .thenApply(found -> found.toBuilder().setTopic(shown(context, found.getTopic())).build());
@@ -138,8 +149,8 @@ final class AuthorizedTopics implements TopicApi {
 
   private CompletableFuture<AlterTopicResponse> alter(
       RequestContext context,
-      Need need,
-      Change change,
+      RequiredPermission need,
+      AuditedChange change,
       Supplier<CompletableFuture<AlterTopicResponse>> operation) {
     return guard
         .change(context, need, change, operation)
@@ -148,16 +159,17 @@ final class AuthorizedTopics implements TopicApi {
   }
 
   /** Otherwise the errors and filters of a topic would reveal a schema. Configs are stripped. */
-  private static List<Need> onSubjects(Stream<String> names) {
+  private static List<RequiredPermission> onSubjects(Stream<String> names) {
     return names
         .map(String::strip)
         .filter(name -> !name.isEmpty())
-        .map(name -> Need.onSubject(Operation.DESCRIBE, name))
+        .map(name -> RequiredPermission.onSubject(Operation.DESCRIBE, name))
         .toList();
   }
 
   private Topic shown(RequestContext context, Topic topic) {
-    return guard.allows(context, Need.onTopic(Operation.DESCRIBE_CONFIGS, topic.getName()))
+    return guard.allows(
+            context, RequiredPermission.onTopic(Operation.DESCRIBE_CONFIGS, topic.getName()))
         ? topic
         : topic.toBuilder().clearConfigs().build();
   }

@@ -20,9 +20,9 @@ import java.util.function.Predicate;
 /** Authorizes {@link TopologyApi}. Every principal may learn the nodes and the leaders. */
 final class AuthorizedTopology implements TopologyApi {
   private final TopologyApi topology;
-  private final Guard guard;
+  private final AccessGuard guard;
 
-  AuthorizedTopology(TopologyApi topology, Guard guard) {
+  AuthorizedTopology(TopologyApi topology, AccessGuard guard) {
     this.topology = topology;
     this.guard = guard;
   }
@@ -47,7 +47,10 @@ final class AuthorizedTopology implements TopologyApi {
   @Override
   public CompletableFuture<NodeStorage> storage(RequestContext context) {
     return guard
-        .call(context, Need.onCluster(Operation.DESCRIBE), () -> topology.storage(context))
+        .call(
+            context,
+            RequiredPermission.onCluster(Operation.DESCRIBE),
+            () -> topology.storage(context))
         .thenApply(
             all -> {
               ClusterView view = guard.authorizer().view().withOnly(guard.visibleTopics(context));
@@ -62,7 +65,7 @@ final class AuthorizedTopology implements TopologyApi {
       RequestContext context, NamedPartition partition) {
     return guard.call(
         context,
-        Need.onTopic(Operation.READ, partition.topic()),
+        RequiredPermission.onTopic(Operation.READ, partition.topic()),
         () -> topology.openTransactions(context, partition));
   }
 

@@ -28,9 +28,9 @@ import java.util.function.Predicate;
 /** Authorizes {@link TransactionApi}, and audits the aborts of operators. */
 final class AuthorizedTransactions implements TransactionApi {
   private final TransactionApi api;
-  private final Guard guard;
+  private final AccessGuard guard;
 
-  AuthorizedTransactions(TransactionApi api, Guard guard) {
+  AuthorizedTransactions(TransactionApi api, AccessGuard guard) {
     this.api = api;
     this.guard = guard;
   }
@@ -71,7 +71,8 @@ final class AuthorizedTransactions implements TransactionApi {
       RequestContext context, TransactionalProducer producer, String group) {
     return guard.call(
         context,
-        List.of(toWrite(producer.transactionalId()), Need.onGroup(Operation.READ, group)),
+        List.of(
+            toWrite(producer.transactionalId()), RequiredPermission.onGroup(Operation.READ, group)),
         () -> api.addGroup(context, producer, group));
   }
 
@@ -116,10 +117,11 @@ final class AuthorizedTransactions implements TransactionApi {
   @Override
   public CompletableFuture<AbortTransactionResponse> abort(
       RequestContext context, AbortTransactionRequest request) {
-    Need write = toWrite(request.getTransactionalId());
-    Requirement either =
+    RequiredPermission write = toWrite(request.getTransactionalId());
+    AccessRequirement either =
         () ->
-            guard.allows(context, write) || guard.allows(context, Need.onCluster(Operation.ALTER))
+            guard.allows(context, write)
+                    || guard.allows(context, RequiredPermission.onCluster(Operation.ALTER))
                 ? null
                 : write;
     return guard
@@ -130,7 +132,7 @@ final class AuthorizedTransactions implements TransactionApi {
                 guard.audited(
                     context,
                     write.resource(),
-                    Change.of(request),
+                    AuditedChange.of(request),
                     () -> api.abort(context, request)));
   }
 
@@ -174,7 +176,10 @@ final class AuthorizedTransactions implements TransactionApi {
             all.getTopicsList().stream().filter(topic -> topics.test(topic.getTopic())).toList())
         .addAllGroups(
             all.getGroupsList().stream()
-                .filter(group -> guard.allows(context, Need.onGroup(Operation.DESCRIBE, group)))
+                .filter(
+                    group ->
+                        guard.allows(
+                            context, RequiredPermission.onGroup(Operation.DESCRIBE, group)))
                 .toList())
         .build();
   }
@@ -191,11 +196,11 @@ final class AuthorizedTransactions implements TransactionApi {
     return errors;
   }
 
-  private static Need toWrite(String id) {
-    return Need.onTransactionalId(Operation.WRITE, id);
+  private static RequiredPermission toWrite(String id) {
+    return RequiredPermission.onTransactionalId(Operation.WRITE, id);
   }
 
-  private static Need toDescribe(String id) {
-    return Need.onTransactionalId(Operation.DESCRIBE, id);
+  private static RequiredPermission toDescribe(String id) {
+    return RequiredPermission.onTransactionalId(Operation.DESCRIBE, id);
   }
 }

@@ -3,9 +3,9 @@ package dev.funes.broker.access;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.MemberSession;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.coordinator.Coordinator;
-import dev.funes.broker.coordinator.Heartbeat;
+import dev.funes.broker.coordinator.GroupCoordinator;
 import dev.funes.broker.coordinator.HeartbeatResult;
+import dev.funes.broker.coordinator.PollingHeartbeat;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
@@ -20,10 +20,10 @@ import java.util.stream.Stream;
 /** Authorizes the members of native groups, with a stream or without. */
 record GroupMembers(
     GroupApi groups,
-    Coordinator coordinator,
-    Guard guard,
+    GroupCoordinator coordinator,
+    AccessGuard guard,
     OpenStreams streams,
-    Memberships memberships) {
+    MemberPrincipals memberships) {
 
   MemberSession open(RequestContext context, MemberSession.Sink sink) {
     return new AuthorizedMember(this, context, sink);
@@ -31,13 +31,13 @@ record GroupMembers(
 
   /** As in Kafka, a subscription needs only DESCRIBE on its topics; the fetch needs READ. */
   CompletableFuture<HeartbeatResult> heartbeat(
-      RequestContext context, String group, Heartbeat heartbeat) {
-    List<Need> topics = subscription(group, heartbeat);
-    boolean leaves = heartbeat.epoch() < Heartbeat.JOIN;
+      RequestContext context, String group, PollingHeartbeat heartbeat) {
+    List<RequiredPermission> topics = subscription(group, heartbeat);
+    boolean leaves = heartbeat.epoch() < PollingHeartbeat.JOIN;
     return guard
         .call(
             context,
-            Need.onGroup(Operation.READ, group).and(leaves ? List.of() : topics),
+            RequiredPermission.onGroup(Operation.READ, group).and(leaves ? List.of() : topics),
             () -> groups.heartbeat(context, group, heartbeat))
         .thenApply(
             result -> {
@@ -51,7 +51,7 @@ record GroupMembers(
                   coordinator.remove(group, id);
                   return new HeartbeatResult.Fenced();
                 }
-              } else if (heartbeat.epoch() == Heartbeat.LEAVE) {
+              } else if (heartbeat.epoch() == PollingHeartbeat.LEAVE) {
                 memberships.forget(group, heartbeat.memberId());
               }
               return result;
@@ -60,9 +60,13 @@ record GroupMembers(
 
   /** Records the principal of a member, which decides the topics that its pattern matches. */
   void accepted(
-      RequestContext context, String group, String memberId, List<Need> topics, int sessionMillis) {
-    Memberships.Membership membership =
-        new Memberships.Membership(
+      RequestContext context,
+      String group,
+      String memberId,
+      List<RequiredPermission> topics,
+      int sessionMillis) {
+    MemberPrincipals.Membership membership =
+        new MemberPrincipals.Membership(
             context, topics, sessionMillis, () -> coordinator.remove(group, memberId));
     if (memberships.put(group, memberId, membership)) {
       coordinator.rematchPatterns(group);
@@ -80,13 +84,13 @@ record GroupMembers(
   }
 
   /** A heartbeat repeats the topics only when they change. */
-  private List<Need> subscription(String group, Heartbeat heartbeat) {
+  private List<RequiredPermission> subscription(String group, PollingHeartbeat heartbeat) {
     Set<String> topics = heartbeat.settings().topics();
     if (topics != null) {
-      return Need.onTopics(Operation.DESCRIBE, topics.stream());
+      return RequiredPermission.onTopics(Operation.DESCRIBE, topics.stream());
     }
-    Memberships.Membership known = memberships.get(group, heartbeat.memberId());
-    return known == null || heartbeat.epoch() == Heartbeat.JOIN
+    MemberPrincipals.Membership known = memberships.get(group, heartbeat.memberId());
+    return known == null || heartbeat.epoch() == PollingHeartbeat.JOIN
         ? List.of()
         : known.topics().stream()
             .map(need -> need.shownAs("one of the subscribed topics"))

@@ -9,15 +9,15 @@ import java.util.function.Consumer;
 /** Ends the streams and polls whose permission or credential has been revoked. Thread-safe. */
 final class OpenStreams {
   private final RuleAuthorizer authorizer;
-  private final Map<Permit, Consumer<BrokerError>> open = new ConcurrentHashMap<>();
+  private final Map<RevocablePermit, Consumer<BrokerError>> open = new ConcurrentHashMap<>();
 
   OpenStreams(RuleAuthorizer authorizer) {
     this.authorizer = authorizer;
   }
 
   /** Calls {@code end} at most once. The caller runs the result when the stream has ended. */
-  Runnable watch(RequestContext context, Requirement requirement, Consumer<BrokerError> end) {
-    Permit permit = new Permit(authorizer, context, requirement);
+  Runnable watch(RequestContext context, AccessRequirement requirement, Consumer<BrokerError> end) {
+    RevocablePermit permit = new RevocablePermit(authorizer, context, requirement);
     open.put(permit, end);
     return () -> open.remove(permit);
   }

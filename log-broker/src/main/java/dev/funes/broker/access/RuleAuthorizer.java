@@ -4,8 +4,8 @@ import dev.funes.broker.AuditLog;
 import dev.funes.broker.Authenticator;
 import dev.funes.broker.Authorizer;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.InternalNames;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.RequestContext;
@@ -77,12 +77,12 @@ final class RuleAuthorizer implements Authorizer {
   @Override
   public CompletableFuture<Void> require(
       RequestContext context, Operation operation, Resource resource) {
-    Need need = new Need(operation, resource, "");
+    RequiredPermission need = new RequiredPermission(operation, resource, "");
     return require(context, () -> allows(context, operation, resource) ? null : need);
   }
 
   /** Like the public method, for any requirement. */
-  CompletableFuture<Void> require(RequestContext context, Requirement requirement) {
+  CompletableFuture<Void> require(RequestContext context, AccessRequirement requirement) {
     if (requirement.missing() == null) {
       return CompletableFuture.completedFuture(null);
     }
@@ -100,11 +100,11 @@ final class RuleAuthorizer implements Authorizer {
    * Returns the error if the rules on this node do not meet the requirement, and audits a denial.
    * For streams, which were admitted on rules that are no newer than these.
    */
-  @Nullable BrokerError check(RequestContext context, Requirement requirement) {
+  @Nullable BrokerError check(RequestContext context, AccessRequirement requirement) {
     if (!isTrusted(context) && isRevoked(context.principal())) {
       return revoked(context.principal());
     }
-    Need missing = requirement.missing();
+    RequiredPermission missing = requirement.missing();
     if (missing == null) {
       return null;
     }
@@ -208,7 +208,7 @@ final class RuleAuthorizer implements Authorizer {
   }
 
   private static BrokerError revoked(Principal principal) {
-    return Errors.unauthenticated(
+    return BrokerErrors.unauthenticated(
         switch (principal.kind()) {
           case PASSWORD -> "the password is no longer valid";
           case ACCESS_KEY -> "the access key is no longer valid";

@@ -65,8 +65,9 @@ final class ActivityGauges {
         Topic topic = view.topic(lag.getTopicId());
         if (topic != null) {
           List<String> labels = List.of(group.getGroup(), topic.name());
-          records.put(labels, Lags.records(lag));
-          seconds.put(labels, Lags.ageMillis(Lags.oldestUnreadMillis(lag), nowMillis) / 1e3);
+          records.put(labels, LagValues.records(lag));
+          seconds.put(
+              labels, LagValues.ageMillis(LagValues.oldestUnreadMillis(lag), nowMillis) / 1e3);
         }
       }
     }

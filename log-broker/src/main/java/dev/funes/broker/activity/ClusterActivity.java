@@ -2,8 +2,8 @@ package dev.funes.broker.activity;
 
 import dev.funes.broker.ActivityApi;
 import dev.funes.broker.Authorizer;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.GroupName;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.metrics.MonitoredNode;
@@ -36,25 +36,25 @@ public final class ClusterActivity implements ActivityApi, AutoCloseable {
   private final Executor executor;
   private final Authorizer authorizer;
   private final OwnSamples own;
-  private final Sampler sampler;
-  private final History history = new History();
+  private final ActivitySampler sampler;
+  private final RoundHistory history = new RoundHistory();
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(
           1, Thread.ofPlatform().name("funes-activity").daemon().factory());
-  private volatile Round latest;
+  private volatile ActivityRound latest;
 
   public ClusterActivity(MonitoredNode node, Traffic traffic, Authorizer authorizer) {
     this.routing = node.routing();
     this.executor = node.executor();
     this.authorizer = authorizer;
     this.own = new OwnSamples(routing.replica(), traffic, node.load());
-    this.sampler = new Sampler(node, traffic, own);
-    this.latest = Round.of(0, view().placement(), List.of(), new RaftGroupReports());
+    this.sampler = new ActivitySampler(node, traffic, own);
+    this.latest = ActivityRound.of(0, view().placement(), List.of(), new RaftGroupReports());
   }
 
   /** Starts sampling. */
   public void start() {
-    schedule(TimeUnit.MILLISECONDS.toNanos(Sampler.ROUND_MILLIS / 2));
+    schedule(TimeUnit.MILLISECONDS.toNanos(ActivitySampler.ROUND_MILLIS / 2));
   }
 
   /** Does not interrupt a round, because an interrupt closes the file that a thread is reading. */
@@ -68,14 +68,14 @@ public final class ClusterActivity implements ActivityApi, AutoCloseable {
   public CompletableFuture<GetActivityResponse> latest(
       RequestContext context, GetActivityRequest request) {
     return CompletableFuture.supplyAsync(
-        () -> latest.response(view(), Visibility.of(authorizer, context)), executor);
+        () -> latest.response(view(), ActivityVisibility.of(authorizer, context)), executor);
   }
 
   @Override
   public CompletableFuture<GetActivityHistoryResponse> history(
       RequestContext context, GetActivityHistoryRequest request) {
     long after = request.getAfterMillis();
-    Visibility visible = Visibility.of(authorizer, context);
+    ActivityVisibility visible = ActivityVisibility.of(authorizer, context);
     return switch (request.getSubjectCase()) {
       case SUBJECT_NOT_SET ->
           CompletableFuture.supplyAsync(() -> history.ofCluster(after), executor);
@@ -107,7 +107,7 @@ public final class ClusterActivity implements ActivityApi, AutoCloseable {
   private void requireNode(int nodeId) {
     if (view().placement().nodes().stream().noneMatch(node -> node.id().value() == nodeId)) {
       throw new BrokerException(
-          Errors.invalid("node_id", "node " + nodeId + " is not in the cluster"));
+          BrokerErrors.invalid("node_id", "node " + nodeId + " is not in the cluster"));
     }
   }
 
@@ -119,7 +119,7 @@ public final class ClusterActivity implements ActivityApi, AutoCloseable {
   private void run() {
     long startNanos = System.nanoTime();
     try {
-      Round round = sampler.sample();
+      ActivityRound round = sampler.sample();
       history.add(round, view());
       latest = round;
     } catch (RuntimeException e) {
@@ -127,7 +127,7 @@ public final class ClusterActivity implements ActivityApi, AutoCloseable {
         LOG.warn("could not sample the activity of the cluster", e);
       }
     }
-    long roundNanos = TimeUnit.MILLISECONDS.toNanos(Sampler.ROUND_MILLIS);
+    long roundNanos = TimeUnit.MILLISECONDS.toNanos(ActivitySampler.ROUND_MILLIS);
     schedule(Math.max(roundNanos / 4, roundNanos - (System.nanoTime() - startNanos)));
   }
 

@@ -1,7 +1,7 @@
 package dev.funes.broker.activity;
 
 import dev.funes.broker.group.GroupMessages;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.ClusterView;
 import dev.funes.group.StoredGroup;
 import dev.funes.proto.v1.GroupSample;
@@ -79,7 +79,7 @@ final class GroupProgress {
 
   /** Drops the deleted topics and returns the others. */
   Collection<TopicProgress> topics(ClusterView view) {
-    topics.keySet().removeIf(id -> Topics.isDeleted(view, id));
+    topics.keySet().removeIf(id -> TopicResolver.isDeleted(view, id));
     return topics.values();
   }
 

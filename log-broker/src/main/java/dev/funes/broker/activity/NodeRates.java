@@ -1,6 +1,6 @@
 package dev.funes.broker.activity;
 
-import dev.funes.broker.traffic.Latencies;
+import dev.funes.broker.traffic.LatencyCounter;
 import dev.funes.proto.v1.NodeActivity;
 import dev.funes.proto.v1.Rates;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.Map;
  * What one node has contributed to a round.
  *
  * @param topics the rates by topic id; lacks the idle topics
- * @param latencies the appends of this round, in the buckets of {@link Latencies}
+ * @param latencies the appends of this round, in the buckets of {@link LatencyCounter}
  * @param missing true if the node may be serving traffic that these rates lack
  */
 record NodeRates(

@@ -1,7 +1,7 @@
 package dev.funes.broker.activity;
 
-import dev.funes.broker.routing.Topics;
-import dev.funes.broker.traffic.Latencies;
+import dev.funes.broker.routing.TopicResolver;
+import dev.funes.broker.traffic.LatencyCounter;
 import dev.funes.cluster.ClusterView;
 import dev.funes.proto.v1.NodeActivity;
 import dev.funes.proto.v1.Rates;
@@ -64,10 +64,11 @@ final class NodeTotals {
         .forEach((id, totals) -> rates.put(id, rates(topics.put(id, totals), totals, seconds)));
     List<long[]> latencies =
         List.of(
-            Latencies.between(before.getProduceLatenciesList(), sample.getProduceLatenciesList()));
+            LatencyCounter.between(
+                before.getProduceLatenciesList(), sample.getProduceLatenciesList()));
     NodeActivity.Builder node =
         reachable().setRates(rates(before.getTraffic(), sample.getTraffic(), seconds));
-    double p99 = Latencies.p99Millis(latencies);
+    double p99 = LatencyCounter.p99Millis(latencies);
     if (!Double.isNaN(p99)) {
       node.setProduceP99Millis(p99);
     }
@@ -101,7 +102,7 @@ final class NodeTotals {
   }
 
   void removeDeletedTopics(ClusterView view) {
-    topics.keySet().removeIf(id -> Topics.isDeleted(view, id));
+    topics.keySet().removeIf(id -> TopicResolver.isDeleted(view, id));
   }
 
   private NodeActivity.Builder reachable() {

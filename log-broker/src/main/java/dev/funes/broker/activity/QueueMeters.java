@@ -1,6 +1,6 @@
 package dev.funes.broker.activity;
 
-import dev.funes.broker.queue.engine.ShardFigures;
+import dev.funes.broker.queue.engine.QueueStateFigures;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueFigures;
 import dev.funes.proto.v1.QueuePartition;
@@ -86,8 +86,9 @@ public final class QueueMeters {
         gauges("queue.consumers", "Consumers; reported by the leader of partition 0", Double::sum);
   }
 
-  public void update(List<ShardFigures> all) {
-    List<ShardFigures> shards = all.stream().filter(each -> !each.queue().getInternal()).toList();
+  public void update(List<QueueStateFigures> all) {
+    List<QueueStateFigures> shards =
+        all.stream().filter(each -> !each.queue().getInternal()).toList();
     for (Level level : levels) {
       level.family.set(
           collect(
@@ -104,7 +105,7 @@ public final class QueueMeters {
     Map<List<String>, Double> drops = new HashMap<>();
     Map<Part, QueueFigures> current = new HashMap<>();
     Map<List<String>, Double> exchangeDrops = new HashMap<>();
-    for (ShardFigures shard : all) {
+    for (QueueStateFigures shard : all) {
       boolean isInternal = shard.queue().getInternal();
       if (!isInternal) {
         counts.merge(labels(shard.queue()), (double) shard.consumerCount(), Double::sum);
@@ -145,11 +146,11 @@ public final class QueueMeters {
   }
 
   private static Map<List<String>, Double> collect(
-      List<ShardFigures> shards,
+      List<QueueStateFigures> shards,
       BiFunction<Queue, QueuePartition, Double> value,
       DoubleBinaryOperator combine) {
     Map<List<String>, Double> values = new HashMap<>();
-    for (ShardFigures shard : shards) {
+    for (QueueStateFigures shard : shards) {
       for (QueuePartition partition : shard.partitions()) {
         values.merge(
             labels(shard.queue()), value.apply(shard.queue(), partition), combine::applyAsDouble);

@@ -1,8 +1,8 @@
 package dev.funes.broker.activity;
 
-import dev.funes.broker.activity.Figure.Measure;
-import dev.funes.broker.activity.Figure.Scope;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.activity.SeriesKey.Measure;
+import dev.funes.broker.activity.SeriesKey.Scope;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.ClusterView;
 import dev.funes.proto.v1.GroupSample;
 import dev.funes.proto.v1.LagSample;
@@ -13,69 +13,71 @@ import java.util.Map;
 
 /** Lists the figures of a round that are not 0. */
 final class RoundFigures {
-  private final Map<Figure, Double> values = new HashMap<>();
+  private final Map<SeriesKey, Double> values = new HashMap<>();
 
   private RoundFigures() {}
 
-  static Map<Figure, Double> of(Round round, ClusterView view) {
+  static Map<SeriesKey, Double> of(ActivityRound round, ClusterView view) {
     RoundFigures figures = new RoundFigures();
     figures.addTraffic(round, view);
     figures.addLag(round, view);
     return figures.values;
   }
 
-  private void addTraffic(Round round, ClusterView view) {
+  private void addTraffic(ActivityRound round, ClusterView view) {
     addGap(Scope.CLUSTER, 0, round.partial());
     addRates(Scope.CLUSTER, 0, round.rates());
     if (!Double.isNaN(round.produceP99Millis())) {
-      add(Figure.of(Scope.CLUSTER, 0, Measure.PRODUCE_P99), round.produceP99Millis());
+      add(SeriesKey.of(Scope.CLUSTER, 0, Measure.PRODUCE_P99), round.produceP99Millis());
     }
     for (NodeActivity node : round.nodes()) {
       addGap(Scope.NODE, node.getNodeId(), !node.hasRates());
       addRates(Scope.NODE, node.getNodeId(), node.getRates());
-      add(Figure.of(Scope.NODE, node.getNodeId(), Measure.PRODUCE_P99), node.getProduceP99Millis());
+      add(
+          SeriesKey.of(Scope.NODE, node.getNodeId(), Measure.PRODUCE_P99),
+          node.getProduceP99Millis());
     }
     round
         .topics()
         .forEach(
             (id, rates) -> {
-              if (!Topics.isDeleted(view, id)) {
+              if (!TopicResolver.isDeleted(view, id)) {
                 addRates(Scope.TOPIC, id, rates);
               }
             });
   }
 
-  private void addLag(Round round, ClusterView view) {
+  private void addLag(ActivityRound round, ClusterView view) {
     round.uncoordinated().forEach(id -> addGap(Scope.RAFT_GROUP, id.value(), true));
     double total = round.uncoordinated().isEmpty() ? 0 : Double.NaN;
     for (GroupSample group : round.groups()) {
       for (LagSample lag : group.getTopicsList()) {
-        if (!Topics.isDeleted(view, lag.getTopicId())) {
-          Figure records =
-              new Figure(Scope.LAG, lag.getTopicId(), group.getGroup(), Measure.LAG_RECORDS);
-          add(records, Lags.records(lag));
-          add(records.with(Measure.OLDEST_UNREAD), Lags.oldestUnreadMillis(lag));
-          add(records.with(Measure.COMMITTED_RECORDS), Lags.recordsPerSecond(lag));
-          total += Lags.records(lag);
+        if (!TopicResolver.isDeleted(view, lag.getTopicId())) {
+          SeriesKey records =
+              new SeriesKey(Scope.LAG, lag.getTopicId(), group.getGroup(), Measure.LAG_RECORDS);
+          add(records, LagValues.records(lag));
+          add(records.with(Measure.OLDEST_UNREAD), LagValues.oldestUnreadMillis(lag));
+          add(records.with(Measure.COMMITTED_RECORDS), LagValues.recordsPerSecond(lag));
+          total += LagValues.records(lag);
         }
       }
     }
-    add(Figure.of(Scope.CLUSTER, 0, Measure.LAG_RECORDS), total);
+    add(SeriesKey.of(Scope.CLUSTER, 0, Measure.LAG_RECORDS), total);
   }
 
   private void addRates(Scope scope, long id, Rates rates) {
-    add(Figure.of(scope, id, Measure.PRODUCED_RECORDS), rates.getProducedRecords());
-    add(Figure.of(scope, id, Measure.PRODUCED_BYTES), rates.getProducedBytes());
-    add(Figure.of(scope, id, Measure.FETCHED_RECORDS), rates.getFetchedRecords());
-    add(Figure.of(scope, id, Measure.FETCHED_BYTES), rates.getFetchedBytes());
-    add(Figure.of(scope, id, Measure.ERRORS), rates.getErrors());
+    add(SeriesKey.of(scope, id, Measure.PRODUCED_RECORDS), rates.getProducedRecords());
+    add(SeriesKey.of(scope, id, Measure.PRODUCED_BYTES), rates.getProducedBytes());
+    add(SeriesKey.of(scope, id, Measure.FETCHED_RECORDS), rates.getFetchedRecords());
+    add(SeriesKey.of(scope, id, Measure.FETCHED_BYTES), rates.getFetchedBytes());
+    add(SeriesKey.of(scope, id, Measure.ERRORS), rates.getErrors());
   }
 
   private void addGap(Scope scope, long id, boolean unknown) {
-    add(Figure.of(scope, id, Measure.GAP), unknown ? Double.NaN : 0);
+    add(SeriesKey.of(scope, id, Measure.GAP), unknown ? Double.NaN : 0);
   }
 
-  private void add(Figure figure, double value) {
+  private void add(SeriesKey figure, double value) {
     if (value != 0) {
       values.put(figure, value);
     }

@@ -13,7 +13,7 @@ final class SeriesStore<K> {
   private final int roundsMax;
   private final int seriesMax;
   private final int changesMax;
-  private final Map<K, Steps> series = new HashMap<>();
+  private final Map<K, StepSeries> series = new HashMap<>();
   private int round = -1;
 
   /** The last round in which a value was dropped. Until then, a missing series is not 0. */
@@ -41,7 +41,7 @@ final class SeriesStore<K> {
         overflowRound = round;
         continue;
       }
-      Steps added = new Steps();
+      StepSeries added = new StepSeries();
       if (zeroSince < round) {
         added.set(zeroSince, 0, oldest, 2);
       }
@@ -56,7 +56,7 @@ final class SeriesStore<K> {
   /** The values of the last rounds, oldest first. */
   double[] read(K key, int count) {
     int first = round - count + 1;
-    Steps found = series.get(key);
+    StepSeries found = series.get(key);
     if (found != null) {
       return found.read(first, count);
     }
@@ -72,6 +72,6 @@ final class SeriesStore<K> {
 
   /** The number of changes for which memory is allocated. */
   long capacity() {
-    return series.values().stream().mapToLong(Steps::capacity).sum();
+    return series.values().stream().mapToLong(StepSeries::capacity).sum();
   }
 }

@@ -82,7 +82,8 @@ final class TopicProgress {
     LagSample.Builder sample = LagSample.newBuilder().setTopicId(topicId);
     commits.removeIf(commit -> round - commit.round >= RATE_ROUNDS);
     if (round > firstRound) {
-      double seconds = Math.min(RATE_ROUNDS, round - firstRound) * (Sampler.ROUND_MILLIS / 1e3);
+      double seconds =
+          Math.min(RATE_ROUNDS, round - firstRound) * (ActivitySampler.ROUND_MILLIS / 1e3);
       sample.setRecordsPerSecond(commits.stream().mapToLong(Commit::records).sum() / seconds);
     }
     if (!known) {

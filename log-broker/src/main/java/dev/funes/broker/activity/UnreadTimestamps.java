@@ -51,7 +51,7 @@ final class UnreadTimestamps {
       }
     }
     inFlight = offsets.apply(queries);
-    Sampler.await(List.of(inFlight), WAIT_MILLIS_MAX);
+    ActivitySampler.await(List.of(inFlight), WAIT_MILLIS_MAX);
     collect();
   }
 

@@ -1,7 +1,7 @@
 package dev.funes.broker.audit;
 
 import dev.funes.broker.AuditLog;
-import dev.funes.broker.Connection;
+import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.audit.AuditEvent.Kind;
@@ -62,12 +62,12 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   }
 
   @Override
-  public void authenticated(Connection connection, String mechanism, Principal principal) {
+  public void authenticated(BrokerConnection connection, String mechanism, Principal principal) {
     add(Kind.AUTHENTICATED, principal.name(), connection, mechanism, "", "ok", "");
   }
 
   @Override
-  public void rejected(Connection connection, String mechanism, String user, String reason) {
+  public void rejected(BrokerConnection connection, String mechanism, String user, String reason) {
     add(Kind.REJECTED, user, connection, mechanism, "", ErrorCode.UNAUTHENTICATED.name(), reason);
   }
 
@@ -110,7 +110,7 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   private void add(
       Kind kind,
       String principal,
-      Connection from,
+      BrokerConnection from,
       String action,
       String resource,
       String result,

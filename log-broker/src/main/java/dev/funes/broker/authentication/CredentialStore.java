@@ -1,7 +1,7 @@
 package dev.funes.broker.authentication;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
 import java.util.Optional;
@@ -56,7 +56,7 @@ final class CredentialStore {
 
   static BrokerException undecided(String credential) {
     return new BrokerException(
-        Errors.unavailable(
+        BrokerErrors.unavailable(
             "the " + credential + " cannot be checked while the metadata is unavailable"));
   }
 }

@@ -1,7 +1,7 @@
 package dev.funes.broker.authentication;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +57,6 @@ final class LoginThreads implements AutoCloseable {
   }
 
   private static <T> CompletableFuture<T> unavailable(String reason) {
-    return CompletableFuture.failedFuture(new BrokerException(Errors.unavailable(reason)));
+    return CompletableFuture.failedFuture(new BrokerException(BrokerErrors.unavailable(reason)));
   }
 }

@@ -2,7 +2,7 @@ package dev.funes.broker.authentication;
 
 import dev.funes.broker.AuditLog;
 import dev.funes.broker.Authenticator;
-import dev.funes.broker.Connection;
+import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.routing.Routing;
 import dev.funes.security.Principal;
@@ -29,8 +29,8 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
   private final AuditLog audit;
   private final InstantSource clock;
   private final LoginThreads threads = new LoginThreads();
-  private final Passwords passwords;
-  private final Signatures signatures;
+  private final PasswordVerifier passwords;
+  private final AccessKeyVerifier signatures;
 
   /**
    * @param security null if security is off
@@ -43,8 +43,8 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
     this.audit = audit;
     this.clock = clock;
     CredentialStore store = new CredentialStore(routing);
-    this.passwords = new Passwords(store, threads);
-    this.signatures = new Signatures(store);
+    this.passwords = new PasswordVerifier(store, threads);
+    this.signatures = new AccessKeyVerifier(store);
   }
 
   /** Starts to watch the JWKS file. */
@@ -57,11 +57,11 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
   }
 
   @Override
-  public Optional<Principal> certificate(Connection connection, SSLSession session) {
+  public Optional<Principal> certificate(BrokerConnection connection, SSLSession session) {
     if (security == null) {
       return Optional.empty();
     }
-    Attempt attempt = new Attempt(audit, connection, "certificate");
+    LoginAttempt attempt = new LoginAttempt(audit, connection, "certificate");
     try {
       return security.tls().principal(session).map(attempt::accept);
     } catch (CertificateException e) {
@@ -71,14 +71,14 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
 
   @Override
   public CompletableFuture<Principal> password(
-      Connection connection, String mechanism, String user, String password) {
-    return passwords.verify(new Attempt(audit, connection, mechanism), user, password);
+      BrokerConnection connection, String mechanism, String user, String password) {
+    return passwords.verify(new LoginAttempt(audit, connection, mechanism), user, password);
   }
 
   @Override
   public CompletableFuture<Principal> token(
-      Connection connection, String mechanism, String user, String token) {
-    Attempt attempt = new Attempt(audit, connection, mechanism);
+      BrokerConnection connection, String mechanism, String user, String token) {
+    LoginAttempt attempt = new LoginAttempt(audit, connection, mechanism);
     return threads
         .submit(connection.host(), () -> verifyToken(user, token))
         .thenCompose(
@@ -89,14 +89,15 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<ScramLogin> scram(Connection connection, ScramMechanism mechanism) {
-    return passwords.scram(new Attempt(audit, connection, mechanism.saslName()), mechanism);
+  public CompletableFuture<ScramLogin> scram(
+      BrokerConnection connection, ScramMechanism mechanism) {
+    return passwords.scram(new LoginAttempt(audit, connection, mechanism.saslName()), mechanism);
   }
 
   @Override
   public CompletableFuture<Principal> signature(
-      Connection connection, String mechanism, String keyId, Predicate<String> isSignedWith) {
-    return signatures.verify(new Attempt(audit, connection, mechanism), keyId, isSignedWith);
+      BrokerConnection connection, String mechanism, String keyId, Predicate<String> isSignedWith) {
+    return signatures.verify(new LoginAttempt(audit, connection, mechanism), keyId, isSignedWith);
   }
 
   @Override

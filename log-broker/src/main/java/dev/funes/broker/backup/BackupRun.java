@@ -11,11 +11,11 @@ import dev.funes.proto.v1.RunBackupStepResponse;
 import dev.funes.proto.v1.StartBackupRequest;
 import dev.funes.replication.metadata.MetadataBackup;
 import dev.funes.store.ByteSource;
+import dev.funes.store.backup.BackupChunks;
 import dev.funes.store.backup.BackupFile;
 import dev.funes.store.backup.BackupLock;
 import dev.funes.store.backup.BackupManifest;
 import dev.funes.store.backup.BackupStore;
-import dev.funes.store.backup.Chunks;
 import dev.funes.store.backup.PartWriter;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -111,8 +111,8 @@ final class BackupRun implements Runnable {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     int pauses = 0;
     while (true) {
-      try (Cut cut =
-          new Cut(context.routing(), context.peers(), context.local(), request.build())) {
+      try (ConsistentCut cut =
+          new ConsistentCut(context.routing(), context.peers(), context.local(), request.build())) {
         cut.prepare();
         pauses++;
         long timeMillis = context.clock().millis();
@@ -132,14 +132,14 @@ final class BackupRun implements Runnable {
   }
 
   private BackupManifest upload(
-      BackupStore backups, Cut cut, MetadataBackup metadata, long timeMillis)
+      BackupStore backups, ConsistentCut cut, MetadataBackup metadata, long timeMillis)
       throws IOException, InterruptedException {
     List<RunBackupStepResponse> groups = awaitUploads(cut);
     byte[] bytes = metadata.encode();
     update(next -> next.setTotalBytes(next.getTotalBytes() + bytes.length));
     PartWriter writer =
         new PartWriter(
-            new Chunks(backups.store(), 0),
+            new BackupChunks(backups.store(), 0),
             "",
             true,
             (done, uploaded) ->
@@ -164,7 +164,7 @@ final class BackupRun implements Runnable {
         .withClusterUuid(metadata.members().uuid());
   }
 
-  private List<RunBackupStepResponse> awaitUploads(Cut cut)
+  private List<RunBackupStepResponse> awaitUploads(ConsistentCut cut)
       throws IOException, InterruptedException {
     long respondedNanos = System.nanoTime();
     while (true) {

@@ -4,8 +4,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.BackupApi;
 import dev.funes.broker.BackupPeerApi;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.Routing;
@@ -93,7 +93,7 @@ public final class Backups implements BackupApi, BackupPeerApi, AutoCloseable {
     long rate = request.getBytesPerSecond();
     if (rate != 0 && rate < RATE_MIN) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "bytes_per_second",
               "bytes_per_second must be 0 or at least %d, was %d".formatted(RATE_MIN, rate)));
     }
@@ -122,7 +122,8 @@ public final class Backups implements BackupApi, BackupPeerApi, AutoCloseable {
       RequestContext caller, DescribeBackupRequest request) {
     String id = request.getId();
     if (!BackupManifest.isId(id)) {
-      throw new BrokerException(Errors.invalid("id", "id must be such as 20260131-235900-3fa9"));
+      throw new BrokerException(
+          BrokerErrors.invalid("id", "id must be such as 20260131-235900-3fa9"));
     }
     return find(backup -> backup.getId().equals(id))
         .thenApply(
@@ -182,7 +183,7 @@ public final class Backups implements BackupApi, BackupPeerApi, AutoCloseable {
             ReportBackupsRequest.getDefaultInstance(),
             ReportBackupsResponse.class,
             REPORT_MILLIS_MAX,
-            Errors::unavailable)
+            BrokerErrors::unavailable)
         .thenApply(ReportBackupsResponse::getBackupsList);
   }
 
@@ -196,7 +197,7 @@ public final class Backups implements BackupApi, BackupPeerApi, AutoCloseable {
 
   private static BrokerException unknown(String id) {
     return new BrokerException(
-        Errors.unavailable(
+        BrokerErrors.unavailable(
             "no running node knows backup "
                 + id
                 + "; the node that coordinated it may have stopped"));

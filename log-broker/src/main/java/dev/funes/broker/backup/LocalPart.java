@@ -5,8 +5,8 @@ import dev.funes.proto.v1.RunBackupStepResponse;
 import dev.funes.replication.backup.GroupCapture;
 import dev.funes.replication.backup.GroupUpload;
 import dev.funes.store.ObjectStore;
+import dev.funes.store.backup.BackupChunks;
 import dev.funes.store.backup.BackupFile;
-import dev.funes.store.backup.Chunks;
 import dev.funes.store.backup.PartWriter;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -98,7 +98,7 @@ final class LocalPart {
         BackupFile list =
             upload.run(
                 new PartWriter(
-                    new Chunks(store, request.getRaftGroup()),
+                    new BackupChunks(store, request.getRaftGroup()),
                     request.getPreviousId(),
                     request.getOptions().getFull(),
                     (done, uploaded) -> advance(done, uploaded, rate)));

@@ -2,14 +2,14 @@ package dev.funes.broker.backup;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.RunBackupStepRequest;
 import dev.funes.proto.v1.RunBackupStepResponse;
 import dev.funes.replication.backup.GroupCapture;
 import dev.funes.replication.data.DataGroup;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.node.Replica;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,12 +40,12 @@ final class LocalParts {
   }
 
   void deleteLeftovers() throws IOException {
-    Disk.deleteTree(directory);
+    DirectoryOperations.deleteTree(directory);
   }
 
   CompletableFuture<RunBackupStepResponse> run(RunBackupStepRequest request) {
     if (request.getRaftGroup() < 1) {
-      throw new BrokerException(Errors.invalid("raft_group", "raft_group must be 1 or more"));
+      throw new BrokerException(BrokerErrors.invalid("raft_group", "raft_group must be 1 or more"));
     }
     Key key = new Key(request.getAttempt(), request.getRaftGroup());
     return switch (request.getStep()) {
@@ -61,7 +61,7 @@ final class LocalParts {
         yield completedFuture(done);
       }
       case STEP_UNSPECIFIED, UNRECOGNIZED ->
-          throw new BrokerException(Errors.invalid("step", "step is unknown"));
+          throw new BrokerException(BrokerErrors.invalid("step", "step is unknown"));
     };
   }
 
@@ -117,7 +117,7 @@ final class LocalParts {
     DataGroup group = replica.dataGroup(id);
     if (group == null || !group.leads()) {
       throw new BrokerException(
-          Errors.notLeader(replica.placement(), group == null ? null : group.leader()));
+          BrokerErrors.notLeader(replica.placement(), group == null ? null : group.leader()));
     }
     return group;
   }
@@ -126,13 +126,13 @@ final class LocalParts {
     LocalPart part = parts.get(key);
     if (part == null) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "attempt", "node " + replica.self() + " restarted or discarded its capture"));
     }
     return part;
   }
 
   private static BrokerException unavailable(String message) {
-    return new BrokerException(Errors.unavailable(message));
+    return new BrokerException(BrokerErrors.unavailable(message));
   }
 }

@@ -1,7 +1,7 @@
 package dev.funes.broker.backup;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.cluster.NodeId;
 import dev.funes.store.ObjectStore;
 import dev.funes.store.StoreSettings;
@@ -22,7 +22,7 @@ final class NodeStore implements AutoCloseable {
   StoreSettings settings() {
     if (settings == null) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "object_store",
               "node %s has no object store; set 'object-store' in the configuration and restart it"
                   .formatted(self)));

@@ -3,9 +3,9 @@ package dev.funes.broker.catalog;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.topic.TopicOutcomes;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogKey;
@@ -16,7 +16,7 @@ import dev.funes.proto.v1.ChangeCatalogRequest;
 import dev.funes.proto.v1.ChangeCatalogResponse;
 import dev.funes.replication.command.MalformedEntryException;
 import dev.funes.replication.command.UnknownCommandException;
-import dev.funes.replication.command.Wire;
+import dev.funes.replication.command.WireFormat;
 import dev.funes.replication.metadata.CatalogCodec;
 import dev.funes.replication.metadata.CatalogOutcome;
 import java.nio.ByteBuffer;
@@ -41,7 +41,7 @@ final class CatalogMessages {
         case CatalogChange.CreateTopic(String name, _, _) -> {
           String problem = TopicName.problem(name);
           if (problem != null) {
-            throw new BrokerException(Errors.invalid("topic", problem));
+            throw new BrokerException(BrokerErrors.invalid("topic", problem));
           }
         }
         case CatalogChange.DeleteTopic _ -> {}
@@ -53,7 +53,7 @@ final class CatalogMessages {
   private static void requireValid(CatalogKey key) {
     requireAtMost(key.name().length(), CatalogKey.NAME_LENGTH_MAX, "a name", "characters");
     if (!UTF_8.newEncoder().canEncode(key.name())) {
-      throw new BrokerException(Errors.invalid("name", "a name must be valid Unicode"));
+      throw new BrokerException(BrokerErrors.invalid("name", "a name must be valid Unicode"));
     }
   }
 
@@ -73,11 +73,12 @@ final class CatalogMessages {
     try {
       ByteBuffer in = request.getChange().asReadOnlyByteBuffer();
       CatalogChange change = CatalogCodec.readChange(in);
-      Wire.readEnd(in);
+      WireFormat.readEnd(in);
       requireValid(change);
       return change;
     } catch (MalformedEntryException | UnknownCommandException e) {
-      throw new BrokerException(Errors.invalid("change", "change is malformed: " + e.getMessage()));
+      throw new BrokerException(
+          BrokerErrors.invalid("change", "change is malformed: " + e.getMessage()));
     }
   }
 
@@ -109,6 +110,6 @@ final class CatalogMessages {
   }
 
   private static BrokerException overLimit(String message, int max) {
-    return new BrokerException(Errors.of(ErrorCode.LIMIT_EXCEEDED, message).withLimit(max));
+    return new BrokerException(BrokerErrors.of(ErrorCode.LIMIT_EXCEEDED, message).withLimit(max));
   }
 }

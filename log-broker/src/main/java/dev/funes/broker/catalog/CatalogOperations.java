@@ -2,9 +2,9 @@ package dev.funes.broker.catalog;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.CatalogApi;
 import dev.funes.broker.CatalogPeerApi;
-import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.Retry;
 import dev.funes.broker.routing.Routing;
@@ -116,7 +116,7 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
             CatalogMessages.request(change),
             ChangeCatalogResponse.class,
             FORWARD_MILLIS_MAX,
-            Errors::unknownOutcome);
+            BrokerErrors::unknownOutcome);
   }
 
   private CompletableFuture<ChangeCatalogResponse> propose(CatalogChange change) {
@@ -176,7 +176,7 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
         AwaitCatalogRequest.newBuilder().setVersion(version).build(),
         AwaitCatalogResponse.class,
         CatalogPropagation.WAIT_MILLIS_MAX,
-        Errors::unavailable);
+        BrokerErrors::unavailable);
   }
 
   @Override

@@ -1,8 +1,8 @@
 package dev.funes.broker.classic;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.coordinator.CoordinatorThread;
 import dev.funes.broker.coordinator.ElapsedClock;
 import dev.funes.broker.routing.OutcomeMapping;
@@ -80,7 +80,7 @@ final class ClassicCoordinator implements AutoCloseable {
       if (group == null || group.isClosed()) {
         if (group == null && leadership.groups.size() >= GROUPS_MAX) {
           throw new BrokerException(
-              Errors.unavailable(
+              BrokerErrors.unavailable(
                   "Raft group %s has reached its limit of %d active classic groups"
                       .formatted(raftGroup, GROUPS_MAX)));
         }
@@ -178,18 +178,18 @@ final class ClassicCoordinator implements AutoCloseable {
 
   private BrokerError error(String name, @Nullable Outcome outcome) {
     return outcome == null
-        ? Errors.unknownOutcome("the update of group " + name + " failed")
+        ? BrokerErrors.unknownOutcome("the update of group " + name + " failed")
         : OutcomeMapping.error(replica.placement(), name, outcome);
   }
 
   private BrokerException notCoordinator(RaftGroupId raftGroup) {
     NodeId leader = replica.leader(raftGroup);
     return new BrokerException(
-        Errors.notLeader(replica.placement(), replica.self().equals(leader) ? null : leader));
+        BrokerErrors.notLeader(replica.placement(), replica.self().equals(leader) ? null : leader));
   }
 
   private static BrokerException shuttingDown() {
-    return new BrokerException(Errors.unavailable("the node is shutting down"));
+    return new BrokerException(BrokerErrors.unavailable("the node is shutting down"));
   }
 
   /** Fails the requests that wait. Members have their session timeout to find the next node. */

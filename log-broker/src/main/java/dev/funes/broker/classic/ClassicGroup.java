@@ -16,21 +16,23 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The state machine of one classic group. It does no I/O and completes no future: responses and the
- * need to store the record go to the {@link Outbox}. Not thread-safe.
+ * need to store the record go to the {@link PendingResponses}. Not thread-safe.
  */
 final class ClassicGroup {
-  private final Outbox outbox;
+  private final PendingResponses outbox;
   private final GroupClock clock;
-  private final Members members = new Members();
-  private final Rebalance rebalance;
-  private final Joins joins;
+  private final ClassicMembers members = new ClassicMembers();
+  private final ClassicRebalance rebalance;
+  private final ClassicJoins joins;
 
   /** Continues from a record. Every session and the current phase start again. */
-  ClassicGroup(ClassicRecord record, ClassicLimits limits, Outbox outbox, GroupClock clock) {
+  ClassicGroup(
+      ClassicRecord record, ClassicLimits limits, PendingResponses outbox, GroupClock clock) {
     this.outbox = outbox;
     this.clock = clock;
-    this.rebalance = new Rebalance(record, members, outbox, clock, limits.initialDelayMillis());
-    this.joins = new Joins(members, rebalance, outbox, clock, limits.membersMax());
+    this.rebalance =
+        new ClassicRebalance(record, members, outbox, clock, limits.initialDelayMillis());
+    this.joins = new ClassicJoins(members, rebalance, outbox, clock, limits.membersMax());
     for (ClassicMember stored : record.members()) {
       LiveMember member = new LiveMember(stored, outbox, clock);
       member.admit(record.phase() == Phase.COMPLETING);

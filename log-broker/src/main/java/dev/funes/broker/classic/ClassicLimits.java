@@ -1,8 +1,8 @@
 package dev.funes.broker.classic;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ClassicGroupApi.Join;
-import dev.funes.broker.Errors;
 import dev.funes.group.ClassicMember.Protocol;
 
 /**
@@ -42,7 +42,7 @@ record ClassicLimits(int membersMax, long initialDelayMillis) {
   private static void require(String field, long size, int limit, String unit) {
     if (size > limit) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
                   field, "%s must have at most %d %s, has %d".formatted(field, limit, unit, size))
               .withLimit(limit));
     }

@@ -1,10 +1,10 @@
 package dev.funes.broker.classic;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Capacity;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.GroupName;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.Routing;
@@ -91,7 +91,7 @@ public final class ClassicOperations implements ClassicGroupApi, AutoCloseable {
           } else {
             request.completeExceptionally(
                 new BrokerException(
-                    Errors.of(ErrorCode.UNKNOWN_GROUP, "there is no classic group " + name)));
+                    BrokerErrors.of(ErrorCode.UNKNOWN_GROUP, "there is no classic group " + name)));
           }
         });
   }
@@ -113,7 +113,7 @@ public final class ClassicOperations implements ClassicGroupApi, AutoCloseable {
             found -> {
               if (!found) {
                 throw new BrokerException(
-                    Errors.of(
+                    BrokerErrors.of(
                             ErrorCode.UNKNOWN_MEMBER, "group " + name + " has no member " + member)
                         .withField("member_id"));
               }

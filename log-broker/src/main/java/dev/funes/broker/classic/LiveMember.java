@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A member of a classic group with its session and the requests on which it waits. */
 final class LiveMember {
-  private final Outbox outbox;
+  private final PendingResponses outbox;
   private final GroupClock clock;
 
   private ClassicMember member;
@@ -21,7 +21,7 @@ final class LiveMember {
   private @Nullable CompletableFuture<Joined> join;
   private @Nullable CompletableFuture<Synced> sync;
 
-  LiveMember(ClassicMember member, Outbox outbox, GroupClock clock) {
+  LiveMember(ClassicMember member, PendingResponses outbox, GroupClock clock) {
     this.member = member;
     this.sizeBytes = member.sizeBytes();
     this.outbox = outbox;

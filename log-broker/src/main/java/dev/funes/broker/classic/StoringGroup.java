@@ -1,6 +1,6 @@
 package dev.funes.broker.classic;
 
-import dev.funes.broker.classic.Outbox.Response;
+import dev.funes.broker.classic.PendingResponses.Response;
 import dev.funes.group.ClassicRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.function.Function;
  * closes and must be loaded again. Coordinator thread only.
  */
 final class StoringGroup {
-  private final Outbox outbox = new Outbox();
+  private final PendingResponses outbox = new PendingResponses();
   private final ClassicGroup group;
   private final Function<ClassicRecord, CompletableFuture<Void>> store;
   private final List<Response<?>> held = new ArrayList<>();

@@ -1,8 +1,8 @@
 package dev.funes.broker.cluster;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ClusterApi;
-import dev.funes.broker.Errors;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
@@ -50,9 +50,9 @@ public final class ClusterAdmin implements ClusterApi {
   private final NodeStatus node;
   private final ClusterStatus cluster;
   private final ClusterChanges changes;
-  private final Balancing balancing;
+  private final ClusterBalancing balancing;
   private final FeatureGate features;
-  private final ClusterUpgrade upgrade;
+  private final FeatureLevelUpgrade upgrade;
   private final ScrubStarts scrubs;
   private final PeerClient nodePeers;
 
@@ -67,8 +67,9 @@ public final class ClusterAdmin implements ClusterApi {
     this.node = new NodeStatus(replica, version, listeners, features::initialLevel, security);
     this.cluster = new ClusterStatus(replica, node, peers);
     this.changes = new ClusterChanges(replica, routing.barriers());
-    this.balancing = new Balancing(replica.metadata(), routing.barriers(), changes);
-    this.upgrade = new ClusterUpgrade(replica.metadata(), routing.barriers(), cluster, changes);
+    this.balancing = new ClusterBalancing(replica.metadata(), routing.barriers(), changes);
+    this.upgrade =
+        new FeatureLevelUpgrade(replica.metadata(), routing.barriers(), cluster, changes);
     this.scrubs = new ScrubStarts(replica, peers);
     this.nodePeers = peers;
   }
@@ -125,7 +126,7 @@ public final class ClusterAdmin implements ClusterApi {
         .describe()
         .thenCompose(
             now -> {
-              Removals.demandNoVote(node, now);
+              NodeRemovalCheck.demandNoVote(node, now);
               return changes.remove(node);
             })
         .thenApply(_ -> RemoveNodeResponse.getDefaultInstance());
@@ -217,7 +218,8 @@ public final class ClusterAdmin implements ClusterApi {
 
     NodeId to = ClusterNodes.id("node_id", request.getNodeId());
     if (request.getRaftGroup() < 0) {
-      throw new BrokerException(Errors.invalid("raft_group", "raft_group must not be negative"));
+      throw new BrokerException(
+          BrokerErrors.invalid("raft_group", "raft_group must not be negative"));
     }
     RaftGroupId group = new RaftGroupId(request.getRaftGroup());
     if (request.getLeadOnly()) {
@@ -261,7 +263,7 @@ public final class ClusterAdmin implements ClusterApi {
 
   private CompletableFuture<TransferLeaderResponse> lead(RaftGroupId group, NodeId to) {
     if (!replica.isHere(group) || !replica.self().equals(replica.leader(group))) {
-      throw new BrokerException(Errors.notLeader(replica.placement(), replica.leader(group)));
+      throw new BrokerException(BrokerErrors.notLeader(replica.placement(), replica.leader(group)));
     }
     return replica
         .transferLeadership(group, to)
@@ -274,7 +276,7 @@ public final class ClusterAdmin implements ClusterApi {
 
     NodeEndpoint registered = ClusterNodes.fromProto(request.getNode());
     if (!NodeRegistration.isDataId(request.getDataId())) {
-      throw new BrokerException(Errors.invalid("data_id", "data_id must be a UUID"));
+      throw new BrokerException(BrokerErrors.invalid("data_id", "data_id must be a UUID"));
     }
     return changes.onLeader(
         context,

@@ -1,10 +1,10 @@
 package dev.funes.broker.cluster;
 
 import com.google.protobuf.Message;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.routing.Barriers;
+import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeDuty;
@@ -29,9 +29,9 @@ import java.util.function.Supplier;
 final class ClusterChanges {
   private final Replica replica;
   private final MetadataGroup metadata;
-  private final Barriers barriers;
+  private final ReadBarriers barriers;
 
-  ClusterChanges(Replica replica, Barriers barriers) {
+  ClusterChanges(Replica replica, ReadBarriers barriers) {
     this.replica = replica;
     this.metadata = replica.metadata();
     this.barriers = barriers;
@@ -53,7 +53,7 @@ final class ClusterChanges {
     }
     NodeId leader = metadata.leader();
     if (leader == null || leader.equals(replica.self()) || context.forwarded()) {
-      throw new BrokerException(Errors.notLeader(replica.placement(), leader));
+      throw new BrokerException(BrokerErrors.notLeader(replica.placement(), leader));
     }
     // The client must be able to read its change from this node.
     return context
@@ -82,7 +82,7 @@ final class ClusterChanges {
             view -> {
               String problem = view.dutyProblem(node, duty);
               if (problem != null) {
-                throw new BrokerException(Errors.invalid("node_id", problem));
+                throw new BrokerException(BrokerErrors.invalid("node_id", problem));
               }
               List<Move> moves =
                   PlacementPlan.of(view.placement(), view.members().withDuty(node, duty));
@@ -101,7 +101,7 @@ final class ClusterChanges {
             view -> {
               if (view.placement().node(old) == null) {
                 throw new BrokerException(
-                    Errors.invalid("node_id", "node " + old + " is not in the cluster"));
+                    BrokerErrors.invalid("node_id", "node " + old + " is not in the cluster"));
               }
               if (dryRun) {
                 return CompletableFuture.completedFuture(withSuccessor(view, old, successor));
@@ -116,7 +116,7 @@ final class ClusterChanges {
       ClusterMembers members = view.members().withDuty(old, new NodeDuty.Replaced(successor.id()));
       return PlacementPlan.of(placement, members);
     } catch (IllegalArgumentException e) {
-      throw new BrokerException(Errors.invalid("successor", String.valueOf(e.getMessage())));
+      throw new BrokerException(BrokerErrors.invalid("successor", String.valueOf(e.getMessage())));
     }
   }
 
@@ -128,7 +128,7 @@ final class ClusterChanges {
   private CompletableFuture<Void> prefer(Placement placement, RaftGroupId group, NodeId node) {
     if (group.isMetadata() || group.value() > placement.dataRaftGroupCount()) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "raft_group",
               "raft_group must be 1 to %d, was %s"
                   .formatted(placement.dataRaftGroupCount(), group)));
@@ -136,7 +136,7 @@ final class ClusterChanges {
     List<NodeId> replicas = placement.replicas(group);
     if (!replicas.contains(node)) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "node_id",
               "node %s has no replica of raft group %s; its replicas are on nodes %s"
                   .formatted(node, group, replicas)));
@@ -154,19 +154,19 @@ final class ClusterChanges {
             switch (outcome) {
               case PlacementOutcome.Done() -> null;
               case PlacementOutcome.Invalid(String field, String why) ->
-                  throw new BrokerException(Errors.invalid(field, why));
+                  throw new BrokerException(BrokerErrors.invalid(field, why));
               case PlacementOutcome.Moved(var replicas) ->
                   throw new BrokerException(
-                      Errors.retry("the raft group has moved to nodes " + replicas, 500));
+                      BrokerErrors.retry("the raft group has moved to nodes " + replicas, 500));
               case PlacementOutcome.NotLeader(var leader) ->
-                  throw new BrokerException(Errors.notLeader(replica.placement(), leader));
+                  throw new BrokerException(BrokerErrors.notLeader(replica.placement(), leader));
               case PlacementOutcome.Busy(long retryAfterMillis) ->
                   throw new BrokerException(
-                      Errors.retry(
+                      BrokerErrors.retry(
                           "the cluster metadata cannot be changed right now",
                           Math.max(1, retryAfterMillis)));
               case PlacementOutcome.UnknownOutcome(String why) ->
-                  throw new BrokerException(Errors.unknownOutcome(why));
+                  throw new BrokerException(BrokerErrors.unknownOutcome(why));
             });
   }
 }

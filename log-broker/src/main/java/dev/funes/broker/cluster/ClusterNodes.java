@@ -1,7 +1,7 @@
 package dev.funes.broker.cluster;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.HostPort;
@@ -108,6 +108,6 @@ final class ClusterNodes {
   }
 
   private static BrokerException invalid(String field, String message) {
-    return new BrokerException(Errors.invalid(field, message));
+    return new BrokerException(BrokerErrors.invalid(field, message));
   }
 }

@@ -1,6 +1,6 @@
 package dev.funes.broker.cluster;
 
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.routing.NodeAddresses;
 import dev.funes.cluster.MetadataVoters;
@@ -60,7 +60,11 @@ final class ClusterStatus {
         DescribeClusterRequest.newBuilder().setLocalOnly(true).setStatusOnly(true).build();
     return peers
         .call(
-            node, request, DescribeClusterResponse.class, RESPONSE_MILLIS_MAX, Errors::unavailable)
+            node,
+            request,
+            DescribeClusterResponse.class,
+            RESPONSE_MILLIS_MAX,
+            BrokerErrors::unavailable)
         .thenApply(Optional::of)
         .exceptionally(_ -> Optional.empty());
   }

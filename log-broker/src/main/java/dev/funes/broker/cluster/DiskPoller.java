@@ -1,6 +1,6 @@
 package dev.funes.broker.cluster;
 
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.PeerClient;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -68,7 +68,7 @@ final class DiskPoller {
                 DiskStateRequest.getDefaultInstance(),
                 DiskStateResponse.class,
                 RESPONSE_MILLIS_MAX,
-                Errors::unavailable)
+                BrokerErrors::unavailable)
             .thenAccept(
                 response ->
                     replica

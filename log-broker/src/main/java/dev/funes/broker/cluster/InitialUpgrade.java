@@ -23,14 +23,14 @@ final class InitialUpgrade {
   private final Replica replica;
   private final FeatureGate gate;
   private final ClusterStatus status;
-  private final ClusterUpgrade upgrade;
+  private final FeatureLevelUpgrade upgrade;
   private final ScheduledExecutorService timer;
 
   InitialUpgrade(
       Replica replica,
       FeatureGate gate,
       ClusterStatus status,
-      ClusterUpgrade upgrade,
+      FeatureLevelUpgrade upgrade,
       ScheduledExecutorService timer) {
     this.replica = replica;
     this.gate = gate;

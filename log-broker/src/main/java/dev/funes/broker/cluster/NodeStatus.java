@@ -17,10 +17,10 @@ import dev.funes.proto.v1.RaftReplica;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.replication.checkpoint.CopyProgress;
 import dev.funes.replication.disk.DiskReserve;
-import dev.funes.replication.membership.Movement;
+import dev.funes.replication.membership.VoterMovement;
 import dev.funes.replication.node.Replica;
 import dev.funes.replication.scrub.ScrubStatus;
-import dev.funes.replication.stall.Stalls;
+import dev.funes.replication.stall.ReplicaStalls;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -153,7 +153,7 @@ final class NodeStatus {
    * knows of.
    */
   private RaftGroup raftGroup(RaftGroupId group) {
-    Movement movement = replica.voters().movement(group);
+    VoterMovement movement = replica.voters().movement(group);
     RaftGroup.Builder described =
         RaftGroup.newBuilder().setRaftGroup(group.value()).setState(movement.doing());
     RaftGroupStatus status;
@@ -167,7 +167,7 @@ final class NodeStatus {
             .setAddress(address())
             .setAppliedIndex(status.appliedIndex())
             .setLagEntries(Math.max(0, status.committedIndex() - status.appliedIndex()));
-    Stalls stalls = replica.stalls(group);
+    ReplicaStalls stalls = replica.stalls(group);
     if (stalls.own() != null) {
       here.setStall(stalls.own());
     }

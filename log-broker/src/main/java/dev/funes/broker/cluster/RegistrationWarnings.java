@@ -1,6 +1,6 @@
 package dev.funes.broker.cluster;
 
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.cluster.NodeEndpoint;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -26,7 +26,7 @@ final class RegistrationWarnings {
       return null;
     }
     warnedNanos = now;
-    Throwable cause = Errors.unwrap(failure);
+    Throwable cause = BrokerErrors.unwrap(failure);
     return ("node %s cannot register as %s with the cluster (attempt %d): %s. It will keep"
             + " retrying; until then the other nodes use its previous address."
             + " Check that it can reach the client ports of the other nodes"

@@ -1,7 +1,7 @@
 package dev.funes.broker.cluster;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -33,7 +33,7 @@ final class ScrubStarts {
     }
     if (nodes.isEmpty()) {
       throw new BrokerException(
-          Errors.invalid("node_id", "node_id must be a node of the cluster, was " + asked));
+          BrokerErrors.invalid("node_id", "node_id must be a node of the cluster, was " + asked));
     }
     List<CompletableFuture<Boolean>> starts = nodes.stream().map(this::start).toList();
     return CompletableFuture.allOf(starts.toArray(CompletableFuture<?>[]::new))
@@ -58,7 +58,8 @@ final class ScrubStarts {
     }
     StartScrubRequest request = StartScrubRequest.newBuilder().setNodeId(node.value()).build();
     return peers
-        .call(node, request, StartScrubResponse.class, RESPONSE_MILLIS_MAX, Errors::unavailable)
+        .call(
+            node, request, StartScrubResponse.class, RESPONSE_MILLIS_MAX, BrokerErrors::unavailable)
         .handle((_, failure) -> failure == null);
   }
 }

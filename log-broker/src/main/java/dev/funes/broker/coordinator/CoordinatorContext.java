@@ -11,7 +11,7 @@ interface CoordinatorContext {
 
   long nowMillis();
 
-  Subscriptions subscriptions(String group);
+  MemberSubscriptions subscriptions(String group);
 
   String freshId(String clientId);
 

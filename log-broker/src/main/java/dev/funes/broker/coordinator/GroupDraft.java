@@ -9,8 +9,8 @@ import dev.funes.broker.coordinator.EventResult.Resetting;
 import dev.funes.broker.coordinator.EventResult.UnknownMember;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.GroupRecord;
-import dev.funes.group.Held;
 import dev.funes.group.Member;
+import dev.funes.group.OwnedPartition;
 import dev.funes.group.PendingReset;
 import dev.funes.replication.command.OffsetUpdate;
 import java.util.ArrayList;
@@ -119,7 +119,7 @@ final class GroupDraft {
       return new UnknownMember();
     }
     Member member = members.get(index);
-    SortedMap<PartitionId, Held> held = new TreeMap<>(member.held());
+    SortedMap<PartitionId, OwnedPartition> held = new TreeMap<>(member.held());
     // What it was given again since it let go of it stays: a release may come twice.
     if (held.entrySet()
         .removeIf(
@@ -206,7 +206,7 @@ final class GroupDraft {
 
   /** The record that replaces the one before; that one itself when nothing is different. */
   GroupRecord next(boolean storesOffsets) {
-    Map<String, SortedMap<PartitionId, Held>> held = held(members);
+    Map<String, SortedMap<PartitionId, OwnedPartition>> held = held(members);
     // The generation is also the epoch of polling members, whose assignment a pause withdraws.
     boolean moved = entered || paused != before.paused() || !held.equals(held(before.members()));
     long emptySince =
@@ -222,8 +222,8 @@ final class GroupDraft {
     return same ? before : next;
   }
 
-  private static Map<String, SortedMap<PartitionId, Held>> held(List<Member> members) {
-    Map<String, SortedMap<PartitionId, Held>> held = new LinkedHashMap<>();
+  private static Map<String, SortedMap<PartitionId, OwnedPartition>> held(List<Member> members) {
+    Map<String, SortedMap<PartitionId, OwnedPartition>> held = new LinkedHashMap<>();
     for (Member member : members) {
       if (!member.held().isEmpty()) {
         held.put(member.id(), member.held());

@@ -3,9 +3,9 @@ package dev.funes.broker.coordinator;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.Assignor;
 import dev.funes.group.GroupRecord;
-import dev.funes.group.Held;
 import dev.funes.group.Member;
 import dev.funes.group.OffsetTarget;
+import dev.funes.group.OwnedPartition;
 import dev.funes.group.PendingReset;
 import dev.funes.replication.command.OffsetUpdate;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ record GroupStep(
   static GroupStep of(
       GroupRecord before,
       List<GroupEvent> events,
-      Subscriptions subscriptions,
+      MemberSubscriptions subscriptions,
       Map<PartitionId, String> sticky,
       int membersMax,
       long nowMillis) {
@@ -99,7 +99,7 @@ record GroupStep(
   private static Map<PartitionId, String> target(
       GroupDraft draft,
       Holdings holdings,
-      Subscriptions subscriptions,
+      MemberSubscriptions subscriptions,
       Set<PartitionId> resetting) {
     List<Member> members = draft.members();
     if (members.isEmpty()) {
@@ -120,12 +120,14 @@ record GroupStep(
                 }
               });
     }
-    List<Subscriber> subscribers = new ArrayList<>(members.size());
+    List<AssignorMember> subscribers = new ArrayList<>(members.size());
     for (Member member : members) {
-      subscribers.add(new Subscriber(member.id(), member.zone(), subscriptions.topicIds(member)));
+      subscribers.add(
+          new AssignorMember(member.id(), member.zone(), subscriptions.topicIds(member)));
     }
     Assignor assignor = members.getFirst().assignor();
-    return new Spread(subscribers, subscriptions.topics(members), sticky, subscriptions::zones)
+    return new AssignorInput(
+            subscribers, subscriptions.topics(members), sticky, subscriptions::zones)
         .over(assignor);
   }
 
@@ -136,7 +138,7 @@ record GroupStep(
     }
 
     private final List<Member> members;
-    private final Map<String, SortedMap<PartitionId, Held>> changed = new HashMap<>();
+    private final Map<String, SortedMap<PartitionId, OwnedPartition>> changed = new HashMap<>();
     private final Map<String, Member> byId = new HashMap<>();
     private final Set<PartitionId> held = new HashSet<>();
 
@@ -148,8 +150,8 @@ record GroupStep(
       }
     }
 
-    SortedMap<PartitionId, Held> of(Member member) {
-      SortedMap<PartitionId, Held> own = changed.get(member.id());
+    SortedMap<PartitionId, OwnedPartition> of(Member member) {
+      SortedMap<PartitionId, OwnedPartition> own = changed.get(member.id());
       return own == null ? member.held() : own;
     }
 
@@ -170,10 +172,11 @@ record GroupStep(
 
     void revokeIf(Test test) {
       for (Member member : members) {
-        for (Map.Entry<PartitionId, Held> each : List.copyOf(of(member).entrySet())) {
+        for (Map.Entry<PartitionId, OwnedPartition> each : List.copyOf(of(member).entrySet())) {
           if (!each.getValue().revoking() && test.test(member, each.getKey())) {
-            Held granted = each.getValue();
-            change(member).put(each.getKey(), new Held(granted.grantedGeneration(), true));
+            OwnedPartition granted = each.getValue();
+            change(member)
+                .put(each.getKey(), new OwnedPartition(granted.grantedGeneration(), true));
           }
         }
       }
@@ -184,18 +187,18 @@ record GroupStep(
       if (member == null) {
         throw new IllegalStateException("expected a member, was " + memberId);
       }
-      change(member).put(partition, new Held(generation, false));
+      change(member).put(partition, new OwnedPartition(generation, false));
       held.add(partition);
     }
 
-    private SortedMap<PartitionId, Held> change(Member member) {
+    private SortedMap<PartitionId, OwnedPartition> change(Member member) {
       return changed.computeIfAbsent(member.id(), _ -> new TreeMap<>(member.held()));
     }
 
     List<Member> members() {
       List<Member> settled = new ArrayList<>(members.size());
       for (Member member : members) {
-        SortedMap<PartitionId, Held> own = changed.get(member.id());
+        SortedMap<PartitionId, OwnedPartition> own = changed.get(member.id());
         settled.add(own == null ? member : member.withHeld(own));
       }
       return settled;

@@ -4,7 +4,7 @@ import dev.funes.cluster.PartitionId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The coordinator's response to a {@link Heartbeat}. */
+/** The coordinator's response to a {@link PollingHeartbeat}. */
 public sealed interface HeartbeatResult {
   /**
    * The sender is a member.

@@ -33,7 +33,7 @@ final class LiveGroup {
   private final String name;
   private final GroupStore store;
   private final CoordinatorContext coordinator;
-  private final Sessions sessions;
+  private final CoordinatorSessions sessions;
   private final PollingMembers polling;
   private final ArrayDeque<Queued> queue = new ArrayDeque<>();
   private final List<CompletableFuture<Void>> deletions = new ArrayList<>();
@@ -54,7 +54,7 @@ final class LiveGroup {
     this.store = store;
     this.coordinator = coordinator;
     this.sessions =
-        new Sessions(
+        new CoordinatorSessions(
             name, record, store, coordinator::elapsedMillis, () -> coordinator.subscriptions(name));
     this.polling = new PollingMembers(this, sessions, coordinator);
   }
@@ -87,7 +87,7 @@ final class LiveGroup {
     return new GroupSnapshot(record, connected, subscribed, target);
   }
 
-  void join(Joining joining, MemberSink sink) {
+  void join(ValidatedJoin joining, MemberSink sink) {
     boolean returning = !joining.memberId().isEmpty();
     String id = returning ? joining.memberId() : coordinator.freshId(joining.clientId());
     Member member = joining.member(id, coordinator.nowMillis());
@@ -97,7 +97,7 @@ final class LiveGroup {
         sink::ended);
   }
 
-  private void joined(Joining joining, MemberSink sink, EventResult result) {
+  private void joined(ValidatedJoin joining, MemberSink sink, EventResult result) {
     switch (result) {
       case EventResult.Joined(String memberId, String formerId) -> {
         sessions.end(formerId, GroupProblem.replaced());
@@ -132,7 +132,7 @@ final class LiveGroup {
 
   /** Who has an instance id comes back, and keeps what it holds for its session timeout. */
   void leave(String memberId, MemberSink sink) {
-    Session session = sessions.keepAlive(memberId, sink);
+    CoordinatorSession session = sessions.keepAlive(memberId, sink);
     if (session == null || session.isLeaving()) {
       return;
     }
@@ -229,7 +229,7 @@ final class LiveGroup {
     }
   }
 
-  private void timeUp(String memberId, Session session, Why why, String message) {
+  private void timeUp(String memberId, CoordinatorSession session, Why why, String message) {
     session.leaving();
     happened(
         new GroupEvent.Leave(memberId, why),

@@ -12,7 +12,7 @@ public interface MemberSink {
   void joined(String memberId, int heartbeatMillis);
 
   /** Called with the member's complete assignment whenever it changes. */
-  void assigned(Assigned assigned);
+  void assigned(FullAssignment assigned);
 
   /** Called in response to a heartbeat, with the group's current generation. */
   void heartbeat(long generation);

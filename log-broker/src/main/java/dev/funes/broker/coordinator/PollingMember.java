@@ -1,8 +1,8 @@
 package dev.funes.broker.coordinator;
 
 import dev.funes.cluster.PartitionId;
-import dev.funes.group.Held;
 import dev.funes.group.Member;
+import dev.funes.group.OwnedPartition;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -52,7 +52,7 @@ final class PollingMember {
   }
 
   /** True if a later heartbeat has arrived, or the member still uses a grant that has ended. */
-  boolean isStale(Member member, Heartbeat heartbeat) {
+  boolean isStale(Member member, PollingHeartbeat heartbeat) {
     if (suspended || heartbeat.epoch() < epoch) {
       return true;
     }
@@ -102,7 +102,7 @@ final class PollingMember {
         .toList();
   }
 
-  private static boolean isOffered(Held held, boolean paused) {
+  private static boolean isOffered(OwnedPartition held, boolean paused) {
     return !paused && !held.revoking();
   }
 

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.funes.broker.coordinator.GroupEvent.Why;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.GroupRecord;
-import dev.funes.group.Held;
 import dev.funes.group.Member;
+import dev.funes.group.OwnedPartition;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +31,7 @@ final class PollingMembers {
   private static final int CONNECTED_MILLIS = 10_000;
 
   private final LiveGroup group;
-  private final Sessions sessions;
+  private final CoordinatorSessions sessions;
   private final CoordinatorContext coordinator;
   private final Map<String, PollingMember> states = new HashMap<>();
 
@@ -41,22 +41,22 @@ final class PollingMembers {
   /** The members by id, and the ids of those that lack a partition of their target assignment. */
   private record Index(Map<String, Member> members, Set<String> waiting) {}
 
-  PollingMembers(LiveGroup group, Sessions sessions, CoordinatorContext coordinator) {
+  PollingMembers(LiveGroup group, CoordinatorSessions sessions, CoordinatorContext coordinator) {
     this.group = group;
     this.sessions = sessions;
     this.coordinator = coordinator;
   }
 
   /** Throws a {@link GroupProblem}, or fails with one, if the sender is not a member. */
-  CompletableFuture<HeartbeatResult> heartbeat(Heartbeat heartbeat) {
-    if (heartbeat.epoch() == Heartbeat.JOIN) {
+  CompletableFuture<HeartbeatResult> heartbeat(PollingHeartbeat heartbeat) {
+    if (heartbeat.epoch() == PollingHeartbeat.JOIN) {
       return join(heartbeat);
     }
     Member member = member(heartbeat.memberId(), heartbeat.instanceId());
     if (heartbeat.epoch() > 0) {
       return renew(member, heartbeat);
     }
-    if (heartbeat.epoch() == Heartbeat.SUSPEND && !member.instanceId().isEmpty()) {
+    if (heartbeat.epoch() == PollingHeartbeat.SUSPEND && !member.instanceId().isEmpty()) {
       sessions.renew(member.id());
       PollingMember state = states.computeIfAbsent(member.id(), _ -> new PollingMember(0, now()));
       state.suspend();
@@ -66,7 +66,7 @@ final class PollingMembers {
     return store(new GroupEvent.Leave(member.id(), Why.ITSELF), _ -> new HeartbeatResult.Left());
   }
 
-  private CompletableFuture<HeartbeatResult> join(Heartbeat heartbeat) {
+  private CompletableFuture<HeartbeatResult> join(PollingHeartbeat heartbeat) {
     String id =
         heartbeat.memberId().isEmpty()
             ? coordinator.freshId(heartbeat.settings().clientId())
@@ -102,7 +102,7 @@ final class PollingMembers {
         });
   }
 
-  private CompletableFuture<HeartbeatResult> renew(Member member, Heartbeat heartbeat) {
+  private CompletableFuture<HeartbeatResult> renew(Member member, PollingHeartbeat heartbeat) {
     GroupRecord record = group.record();
     PollingMember known = states.get(member.id());
     PollingMember state =
@@ -130,7 +130,7 @@ final class PollingMembers {
         _ -> accept(member(member.id(), member.instanceId()), state, heartbeat));
   }
 
-  private HeartbeatResult accept(Member member, PollingMember state, Heartbeat heartbeat) {
+  private HeartbeatResult accept(Member member, PollingMember state, PollingHeartbeat heartbeat) {
     GroupRecord record = group.record();
     boolean upToDate = heartbeat.epoch() == record.generation() && heartbeat.owned() == null;
     List<PartitionId> assignment =
@@ -211,7 +211,7 @@ final class PollingMembers {
           .forEach(
               (partition, id) -> {
                 Member member = members.get(id);
-                Held held = member == null ? null : member.held().get(partition);
+                OwnedPartition held = member == null ? null : member.held().get(partition);
                 if (held == null || held.revoking()) {
                   waiting.add(id);
                 }

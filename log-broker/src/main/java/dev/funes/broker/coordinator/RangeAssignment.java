@@ -13,10 +13,10 @@ import java.util.Map;
 final class RangeAssignment {
   private RangeAssignment() {}
 
-  static Map<PartitionId, String> of(Spread spread) {
+  static Map<PartitionId, String> of(AssignorInput spread) {
     Map<PartitionId, String> target = new HashMap<>();
     for (Topic topic : spread.topics()) {
-      List<Subscriber> readers =
+      List<AssignorMember> readers =
           spread.members().stream()
               .filter(member -> member.topicIds().contains(topic.topicId()))
               .toList();
@@ -28,7 +28,7 @@ final class RangeAssignment {
   }
 
   /** The first readers get one more when it does not come out even. */
-  private static String reader(List<Subscriber> readers, int number, int partitionCount) {
+  private static String reader(List<AssignorMember> readers, int number, int partitionCount) {
     int each = partitionCount / readers.size();
     int more = partitionCount % readers.size();
     int ofFirst = more * (each + 1);

@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
 final class StickyAssignment {
   /** Somebody who may own partitions. */
   private static final class Owner {
-    final Subscriber member;
+    final AssignorMember member;
     final Map<Long, TreeSet<PartitionId>> byTopic = new HashMap<>();
     int load;
     boolean settled; // nothing can be moved from it or from whom it could hand on to
     @Nullable Owner from; // on the way that is being looked for
     int visitedIn;
 
-    Owner(Subscriber member) {
+    Owner(AssignorMember member) {
       this.member = member;
     }
 
@@ -53,16 +53,16 @@ final class StickyAssignment {
     }
   }
 
-  private final Spread spread;
+  private final AssignorInput spread;
   private final BiPredicate<String, PartitionId> isNear;
   private final List<Owner> owners = new ArrayList<>();
   private final Map<Long, List<Owner>> readers = new HashMap<>();
   private int searches;
 
-  private StickyAssignment(Spread spread, BiPredicate<String, PartitionId> isNear) {
+  private StickyAssignment(AssignorInput spread, BiPredicate<String, PartitionId> isNear) {
     this.spread = spread;
     this.isNear = isNear;
-    for (Subscriber member : spread.members()) {
+    for (AssignorMember member : spread.members()) {
       Owner owner = new Owner(member);
       owners.add(owner);
       for (Long topicId : member.topicIds()) {
@@ -77,7 +77,8 @@ final class StickyAssignment {
    * @param isNear whether a zone has a replica of a partition; where it stays even, such members
    *     are preferred
    */
-  static Map<PartitionId, String> of(Spread spread, BiPredicate<String, PartitionId> isNear) {
+  static Map<PartitionId, String> of(
+      AssignorInput spread, BiPredicate<String, PartitionId> isNear) {
     StickyAssignment assignment = new StickyAssignment(spread, isNear);
     assignment.place(assignment.keep());
     assignment.balance();

@@ -1,15 +1,15 @@
 package dev.funes.broker.dedup;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.DeduplicationApi;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.SchemaCheck;
-import dev.funes.broker.routing.Leaders;
+import dev.funes.broker.routing.LeaderTracker;
 import dev.funes.broker.routing.Routing;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
@@ -82,9 +82,9 @@ public final class Deduplication implements DeduplicationApi {
 
   private CompletableFuture<AppendOnceResponse> route(
       RequestContext context, Topic topic, AppendOnceRequest request) {
-    PartitionId id = Topics.partition(topic, request.getPartition());
+    PartitionId id = TopicResolver.partition(topic, request.getPartition());
     RaftGroupId group = routing.topics().raftGroup(id);
-    Leaders leaders = routing.leaders();
+    LeaderTracker leaders = routing.leaders();
     NodeId leader = leaders.of(group);
     if (leaders.isSelf(leader)) {
       RecordBatch batch = valid(request);
@@ -99,17 +99,21 @@ public final class Deduplication implements DeduplicationApi {
                           : append(topic, id, batch));
     }
     if (leader == null || context.forwarded()) {
-      throw new BrokerException(Errors.notLeader(routing.replica().placement(), leader));
+      throw new BrokerException(BrokerErrors.notLeader(routing.replica().placement(), leader));
     }
     return peers
         .callDetached(
-            leader, request, AppendOnceResponse.class, CALL_MILLIS_MAX, Errors::unknownOutcome)
+            leader,
+            request,
+            AppendOnceResponse.class,
+            CALL_MILLIS_MAX,
+            BrokerErrors::unknownOutcome)
         .whenComplete(
             (_, failure) -> {
               if (failure == null) {
                 leaders.confirmed(group, leader);
               } else {
-                leaders.learn(group, leader, Errors.from(failure));
+                leaders.learn(group, leader, BrokerErrors.from(failure));
               }
             });
   }
@@ -122,7 +126,8 @@ public final class Deduplication implements DeduplicationApi {
       }
       return batch;
     } catch (InvalidBatchException e) {
-      throw new BrokerException(Errors.of(ErrorCode.CORRUPT_BATCH, String.valueOf(e.getMessage())));
+      throw new BrokerException(
+          BrokerErrors.of(ErrorCode.CORRUPT_BATCH, String.valueOf(e.getMessage())));
     }
   }
 

@@ -3,9 +3,9 @@ package dev.funes.broker.dedup;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.log.PartitionLog;
 import dev.funes.proto.v1.AppendOnceResponse;
 import dev.funes.record.RecordBatch;
@@ -66,7 +66,7 @@ final class PartitionDeduplicator {
 
   synchronized CompletableFuture<AppendOnceResponse> append(RecordBatch batch) {
     if (waiting >= WAITING_MAX) {
-      return failed(Errors.retry("too many batches wait for deduplication", RETRY_MILLIS));
+      return failed(BrokerErrors.retry("too many batches wait for deduplication", RETRY_MILLIS));
     }
     waiting++;
     CompletableFuture<AppendOnceResponse> result =
@@ -101,7 +101,7 @@ final class PartitionDeduplicator {
     PartitionLog log = partition.log();
     long now = clock.millis();
     if (current == NO_TERM) {
-      return failed(Errors.unavailable("this node is not the leader, or is not ready yet"));
+      return failed(BrokerErrors.unavailable("this node is not the leader, or is not ready yet"));
     }
     if (current != term) {
       forget();
@@ -122,13 +122,15 @@ final class PartitionDeduplicator {
     ProducerState.ProducerBatch stored = earlierAttempt(batch);
     if (stored != null) {
       int count = stored.lastSequence() - stored.baseSequence() + 1;
-      Selection again = Selection.ofStored(batch, ids, stored.baseOffset(), count);
+      DuplicateSelection again =
+          DuplicateSelection.ofStored(batch, ids, stored.baseOffset(), count);
       return again == null
-          ? failed(Errors.unknownOutcome("the batch was repeated too late to find its duplicates"))
+          ? failed(
+              BrokerErrors.unknownOutcome("the batch was repeated too late to find its duplicates"))
           : completedFuture(again.response(stored.baseOffset(), messageIds(again)).build());
     }
     long now = clock.millis();
-    Selection selection = Selection.ofNew(batch, ids, now);
+    DuplicateSelection selection = DuplicateSelection.ofNew(batch, ids, now);
     if (selection.hasNewIds()) {
       requireRoom();
     }
@@ -159,7 +161,7 @@ final class PartitionDeduplicator {
   private CompletableFuture<Long> propose(ByteBuffer batch, boolean uncertain) {
     return partition
         .append(batch, term)
-        .exceptionally(failure -> new Outcome.UnknownOutcome(Errors.from(failure).message()))
+        .exceptionally(failure -> new Outcome.UnknownOutcome(BrokerErrors.from(failure).message()))
         .thenComposeAsync(outcome -> onOutcome(batch, uncertain, outcome), executor);
   }
 
@@ -169,7 +171,7 @@ final class PartitionDeduplicator {
     }
     BrokerError error =
         outcome instanceof Outcome.Conflict
-            ? Errors.retry("leadership changed while the request was in flight", RETRY_MILLIS)
+            ? BrokerErrors.retry("leadership changed while the request was in flight", RETRY_MILLIS)
             : partition.error(outcome);
     if (!uncertain && error.code() != ErrorCode.UNKNOWN_OUTCOME) {
       return failed(error);
@@ -181,7 +183,9 @@ final class PartitionDeduplicator {
     }
     forget(); // Only the log knows whether an earlier attempt was applied.
     return failed(
-        error.code() == ErrorCode.UNKNOWN_OUTCOME ? error : Errors.unknownOutcome(error.message()));
+        error.code() == ErrorCode.UNKNOWN_OUTCOME
+            ? error
+            : BrokerErrors.unknownOutcome(error.message()));
   }
 
   /** It has the batch's first sequence, but fewer records if there were duplicates. */
@@ -196,7 +200,7 @@ final class PartitionDeduplicator {
         .orElse(null);
   }
 
-  private Map<Long, String> messageIds(Selection selection) {
+  private Map<Long, String> messageIds(DuplicateSelection selection) {
     PartitionLog log = partition.log();
     return log == null ? Map.of() : StoredIds.messageIds(log, selection.earlierOffsets());
   }
@@ -205,7 +209,7 @@ final class PartitionDeduplicator {
     if (!ids.hasRoom()) {
       meters.throttled().increment();
       throw new BrokerException(
-          Errors.retry(
+          BrokerErrors.retry(
               "the leader's memory for deduplication ids, an eighth of its heap, is full",
               RETRY_MILLIS));
     }

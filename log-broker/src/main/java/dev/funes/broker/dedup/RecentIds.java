@@ -33,7 +33,7 @@ final class RecentIds {
   }
 
   /** Returns the offset of the id's newest record, or ABSENT if that is older than the time. */
-  long find(Fingerprint id, long sinceMillis) {
+  long find(DeduplicationFingerprint id, long sinceMillis) {
     for (int i = tables.size() - 1; i >= 0; i--) {
       Table table = tables.get(i);
       int slot = table.slotOf(id);
@@ -45,7 +45,7 @@ final class RecentIds {
   }
 
   /** Call it in the order of the offsets. */
-  void add(Fingerprint id, long offset, long timeMillis) {
+  void add(DeduplicationFingerprint id, long offset, long timeMillis) {
     if (tables.isEmpty() || !tables.getLast().accepts(timeMillis)) {
       tables.add(new Table(Math.clamp(count, SLOTS_MIN, SLOTS_MAX), timeMillis));
       change(tables.getLast().bytes(), 0);
@@ -105,7 +105,7 @@ final class RecentIds {
     }
 
     /** Returns the slot that has the id, or the empty one in which it belongs. */
-    int slotOf(Fingerprint id) {
+    int slotOf(DeduplicationFingerprint id) {
       int slot = Math.floorMod(id.high(), capacity) * SLOT_LONGS;
       while (offset(slot) != ABSENT
           && (slots[slot] != id.high() || (int) (slots[slot + 1] >> Integer.SIZE) != id.low())) {
@@ -115,7 +115,7 @@ final class RecentIds {
     }
 
     /** Returns false if it replaced an older record of the id. */
-    boolean put(Fingerprint id, long offset, long timeMillis) {
+    boolean put(DeduplicationFingerprint id, long offset, long timeMillis) {
       int slot = slotOf(id);
       boolean isNew = offset(slot) == ABSENT;
       slots[slot] = id.high();

@@ -1,7 +1,7 @@
 package dev.funes.broker.dedup;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.log.CorruptSegmentException;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.UnmappedRead;
@@ -27,7 +27,7 @@ final class StoredIds {
       return first == null ? log.endOffset() : first.offset();
     } catch (CorruptSegmentException e) {
       throw new BrokerException(
-          Errors.unavailable("the replica on this node is corrupt and is awaiting repair"));
+          BrokerErrors.unavailable("the replica on this node is corrupt and is awaiting repair"));
     }
   }
 
@@ -43,7 +43,8 @@ final class StoredIds {
         batch -> batch.maxTimestamp() >= since,
         record -> {
           long time = record.timestampMillis();
-          Fingerprint id = time < since || time > until ? null : Fingerprint.of(record);
+          DeduplicationFingerprint id =
+              time < since || time > until ? null : DeduplicationFingerprint.of(record);
           if (id != null) {
             ids.add(id, record.offset(), time);
           }
@@ -86,7 +87,7 @@ final class StoredIds {
       case PartitionLog.Fetch.BelowStart(long startOffset) -> startOffset;
       case PartitionLog.Fetch.AtEnd _, PartitionLog.Fetch.BeyondEnd _ -> offset;
       case PartitionLog.Fetch.Corrupt(var corruption) ->
-          throw new BrokerException(Errors.corrupt(corruption));
+          throw new BrokerException(BrokerErrors.corrupt(corruption));
     };
   }
 
@@ -105,7 +106,7 @@ final class StoredIds {
       }
     } catch (IllegalStateException e) {
       UnmappedRead.recover();
-      throw new BrokerException(Errors.retry("a segment was deleted while it was read", 1));
+      throw new BrokerException(BrokerErrors.retry("a segment was deleted while it was read", 1));
     }
   }
 }

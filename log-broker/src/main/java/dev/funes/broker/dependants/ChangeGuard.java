@@ -1,8 +1,8 @@
 package dev.funes.broker.dependants;
 
 import dev.funes.broker.Authorizer;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.QueueLookup;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.Catalog;
@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Rejects a change of a topic that violates one of its {@link Constraints}. Callers pass a read
- * barrier first. Futures fail with a {@link BrokerException}. Thread-safe.
+ * Rejects a change of a topic that violates one of its {@link TopicConstraints}. Callers pass a
+ * read barrier first. Futures fail with a {@link BrokerException}. Thread-safe.
  */
 public final class ChangeGuard {
   /** Describes queues without authorization, and leaves out those that were deleted. */
@@ -50,7 +50,7 @@ public final class ChangeGuard {
         before,
         each ->
             each.aspect().changes(before, after)
-                && (each.kind() != Constraint.Kind.DEFAULT_ONLY || each.isViolatedBy(after)),
+                && (each.kind() != TopicConstraint.Kind.DEFAULT_ONLY || each.isViolatedBy(after)),
         queue -> unsettled(queue) > 0);
   }
 
@@ -58,7 +58,7 @@ public final class ChangeGuard {
     return check(
         context,
         topic,
-        each -> each.aspect() == Aspect.DELETION,
+        each -> each.aspect() == TopicAspect.DELETION,
         queue -> unsettled(queue) + queue.getSummary().getFigures().getDead() > 0);
   }
 
@@ -73,7 +73,7 @@ public final class ChangeGuard {
     return check(
         context,
         topic,
-        each -> each.aspect() == Aspect.TRIM,
+        each -> each.aspect() == TopicAspect.TRIM,
         queue ->
             queue.getPartitionsList().stream()
                 .anyMatch(
@@ -83,14 +83,14 @@ public final class ChangeGuard {
   private CompletableFuture<Void> check(
       RequestContext context,
       Topic topic,
-      Predicate<Constraint> applies,
+      Predicate<TopicConstraint> applies,
       Predicate<DescribeQueueResponse> isAffected) {
-    Map<Long, Constraint> byQueue = new HashMap<>();
+    Map<Long, TopicConstraint> byQueue = new HashMap<>();
     List<Queue> toDescribe = new ArrayList<>();
-    for (Constraint each :
-        new Constraints(catalog.get(), queues).of(topic).stream().filter(applies).toList()) {
+    for (TopicConstraint each :
+        new TopicConstraints(catalog.get(), queues).of(topic).stream().filter(applies).toList()) {
       Queue queue = each.queue();
-      if (queue == null || each.kind() != Constraint.Kind.FIXED_UNTIL_EMPTY) {
+      if (queue == null || each.kind() != TopicConstraint.Kind.FIXED_UNTIL_EMPTY) {
         return CompletableFuture.failedFuture(rejection(context, topic, each));
       }
       if (byQueue.putIfAbsent(queue.getQueueId(), each) == null) {
@@ -107,7 +107,7 @@ public final class ChangeGuard {
               for (DescribeQueueResponse each : described) {
                 if (each.getSummary().getIncomplete()) {
                   throw new BrokerException(
-                      Errors.unavailable(
+                      BrokerErrors.unavailable(
                           "cannot check the queues of topic %s, because a partition did not respond"
                               .formatted(topic.name())));
                 }
@@ -119,17 +119,19 @@ public final class ChangeGuard {
             });
   }
 
-  private BrokerException rejection(RequestContext context, Topic topic, Constraint constraint) {
-    Aspect aspect = constraint.aspect();
+  private BrokerException rejection(
+      RequestContext context, Topic topic, TopicConstraint constraint) {
+    TopicAspect aspect = constraint.aspect();
     String message =
         "cannot %s topic %s: %s"
             .formatted(aspect.verb, topic.name(), constraint.explain(authorizer, context));
-    if (aspect == Aspect.DELETION) {
+    if (aspect == TopicAspect.DELETION) {
       message += "; 'funes topic delete --force' deletes it anyway";
-    } else if (aspect != Aspect.TRIM && constraint.kind() == Constraint.Kind.FIXED_UNTIL_EMPTY) {
+    } else if (aspect != TopicAspect.TRIM
+        && constraint.kind() == TopicConstraint.Kind.FIXED_UNTIL_EMPTY) {
       message += "; stop the producers and empty the queue first";
     }
-    return new BrokerException(Errors.invalid(aspect.field, message));
+    return new BrokerException(BrokerErrors.invalid(aspect.field, message));
   }
 
   private static long unsettled(DescribeQueueResponse queue) {

@@ -14,7 +14,7 @@ final class CapacityRules {
   private CapacityRules() {}
 
   static List<Finding> check(MeterRegistry registry) {
-    Findings findings = new Findings();
+    FindingCollector findings = new FindingCollector();
     for (Capacity capacity : Capacity.values()) {
       Capacity.Usage usage = capacity.usage(registry).orElse(null);
       if (usage != null && 100 * usage.used() >= WARNING_PERCENT * usage.max()) {

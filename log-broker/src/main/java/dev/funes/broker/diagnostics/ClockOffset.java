@@ -38,7 +38,7 @@ record ClockOffset(double millis, double uncertaintyMillis) {
       trips = trips.thenCompose(_ -> roundTrip(peers, node, clock)).thenApply(measured::add);
     }
     return trips
-        .completeOnTimeout(false, Sources.READ_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .completeOnTimeout(false, DiagnosticSources.READ_MILLIS_MAX, TimeUnit.MILLISECONDS)
         .handle(
             (_, _) ->
                 measured.stream().min(Comparator.comparingDouble(ClockOffset::uncertaintyMillis)));

@@ -43,7 +43,7 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
 
   private List<Finding> check(Node node) {
     int id = node.getAddress().getNodeId();
-    Findings findings = new Findings();
+    FindingCollector findings = new FindingCollector();
     if (!node.getReachable()) {
       findings
           .problem("response", "The node does not respond.")
@@ -85,7 +85,7 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
   }
 
   /** Compares with the median clock, so that one wrong clock is blamed on its own node. */
-  private void clock(Probed probed, Findings findings) {
+  private void clock(Probed probed, FindingCollector findings) {
     TreeMap<Integer, ClockOffset> clocks = new TreeMap<>();
     for (Probed each : probes) {
       if (each.clock != null) {
@@ -114,7 +114,7 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
     }
   }
 
-  private void ports(int id, Findings findings) {
+  private void ports(int id, FindingCollector findings) {
     Set<Integer> tried = new TreeSet<>();
     Set<Integer> failed = new TreeSet<>();
     Set<String> failures = new TreeSet<>();
@@ -134,25 +134,26 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
       findings
           .problem(
               "peer-ports",
-              "%s cannot reach %s.".formatted(Words.named("Node", failed), Words.list(failures)))
+              "%s cannot reach %s."
+                  .formatted(FindingPhrases.named("Node", failed), FindingPhrases.list(failures)))
           .advice("If the node is running, check its 'host' and 'bind' settings and the firewall.");
     } else if (!tried.isEmpty()) {
       findings.ok(
           "peer-ports",
-          "%s can reach its port and raft-port.".formatted(Words.named("Node", tried)));
+          "%s can reach its port and raft-port.".formatted(FindingPhrases.named("Node", tried)));
     }
   }
 
-  private void version(Node node, Probed probed, Findings findings) {
+  private void version(Node node, Probed probed, FindingCollector findings) {
     if (probed.isOld) {
       findings
           .warning(
               "version",
               "The node runs %s, an older release that cannot report its fsync latency, clock and limits."
-                  .formatted(Versions.of(node)))
+                  .formatted(NodeVersions.of(node)))
           .advice("Finish the rolling upgrade.");
-    } else if (!Versions.reportIfOutdated(node, nodes, "version", findings)) {
-      findings.ok("version", Words.capitalized(Versions.of(node)) + ".");
+    } else if (!NodeVersions.reportIfOutdated(node, nodes, "version", findings)) {
+      findings.ok("version", FindingPhrases.capitalized(NodeVersions.of(node)) + ".");
     }
   }
 }

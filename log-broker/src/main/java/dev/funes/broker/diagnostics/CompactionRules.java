@@ -15,12 +15,12 @@ import java.util.stream.Collectors;
 /** Explains why the records of a compacted topic are not compacted yet. */
 final class CompactionRules {
   private final Topic topic;
-  private final Findings findings;
+  private final FindingCollector findings;
 
   /** The partitions that no finding covers yet. Each partition gets only its first cause. */
   private final List<CompactionReport> unexplained;
 
-  CompactionRules(Topic topic, List<CompactionReport> partitions, Findings findings) {
+  CompactionRules(Topic topic, List<CompactionReport> partitions, FindingCollector findings) {
     this.topic = topic;
     this.findings = findings;
     this.unexplained = new ArrayList<>(partitions);
@@ -122,19 +122,19 @@ final class CompactionRules {
                       minLagMillis > 0 ? " or within the minimum compaction lag" : ""))
           .advice(
               "To bound the delay, set a maximum lag, as in 'funes topic alter %s --max-compaction-lag 1h'."
-                  .formatted(Words.argument(topic.name(), "TOPIC")))
-          .with(Figures.bytes("segment size", topic.partitionSettings().segmentBytes()))
-          .with(Figures.millis("segment age", topic.partitionSettings().segmentMillis()));
+                  .formatted(FindingPhrases.argument(topic.name(), "TOPIC")))
+          .with(FindingFigures.bytes("segment size", topic.partitionSettings().segmentBytes()))
+          .with(FindingFigures.millis("segment age", topic.partitionSettings().segmentMillis()));
     }
   }
 
   private static String names(List<CompactionReport> partitions) {
-    return Words.named(
+    return FindingPhrases.named(
         "partition", partitions.stream().map(CompactionReport::getPartition).toList());
   }
 
   private static Figure dirty(List<CompactionReport> partitions) {
-    return Figures.bytes(
+    return FindingFigures.bytes(
         "dirty", partitions.stream().mapToLong(CompactionReport::getDirtyBytes).sum());
   }
 }

@@ -3,9 +3,9 @@ package dev.funes.broker.diagnostics;
 import dev.funes.broker.Broker;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.dependants.Aspect;
-import dev.funes.broker.dependants.Constraint;
-import dev.funes.broker.dependants.Constraints;
+import dev.funes.broker.dependants.TopicAspect;
+import dev.funes.broker.dependants.TopicConstraint;
+import dev.funes.broker.dependants.TopicConstraints;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.Topic;
@@ -26,7 +26,7 @@ final class DependantRules {
 
   private final Broker broker;
   private final RequestContext context;
-  private final Findings findings = new Findings();
+  private final FindingCollector findings = new FindingCollector();
 
   private DependantRules(Broker broker, RequestContext context) {
     this.broker = broker;
@@ -37,7 +37,7 @@ final class DependantRules {
   static List<Finding> check(Broker broker, RequestContext context) {
     DependantRules rules = new DependantRules(broker, context);
     Catalog catalog = broker.catalog().current();
-    Constraints constraints = new Constraints(catalog, broker.queueLookup());
+    TopicConstraints constraints = new TopicConstraints(catalog, broker.queueLookup());
     for (Topic topic : broker.view().topics()) {
       if (rules.sees(Resource.topic(topic.name()))) {
         rules.violations(topic, constraints.violatedBy(topic));
@@ -50,14 +50,16 @@ final class DependantRules {
         .toList();
   }
 
-  private void violations(Topic topic, List<Constraint> violated) {
-    Set<Aspect> reported = EnumSet.noneOf(Aspect.class);
-    for (Constraint each : violated) {
-      Aspect aspect = each.aspect();
+  private void violations(Topic topic, List<TopicConstraint> violated) {
+    Set<TopicAspect> reported = EnumSet.noneOf(TopicAspect.class);
+    for (TopicConstraint each : violated) {
+      TopicAspect aspect = each.aspect();
       if (reported.add(aspect)) {
         findings
             .add(
-                aspect == Aspect.PARTITIONS ? Severity.SEVERITY_WARNING : Severity.SEVERITY_PROBLEM,
+                aspect == TopicAspect.PARTITIONS
+                    ? Severity.SEVERITY_WARNING
+                    : Severity.SEVERITY_PROBLEM,
                 CODE,
                 "Topic %s should %s: %s."
                     .formatted(
@@ -96,7 +98,7 @@ final class DependantRules {
     return broker.authorizer().allows(context, Operation.DESCRIBE, resource);
   }
 
-  private static String advice(String topic, Aspect aspect) {
+  private static String advice(String topic, TopicAspect aspect) {
     String alter = "Run 'funes topic alter " + topic;
     return switch (aspect) {
       case COMPACTION -> alter + " --no-compact', with the --retention that it should have.";

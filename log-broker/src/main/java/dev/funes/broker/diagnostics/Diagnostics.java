@@ -1,9 +1,9 @@
 package dev.funes.broker.diagnostics;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.DiagnosticsApi;
-import dev.funes.broker.Errors;
 import dev.funes.broker.GroupName;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.metrics.MonitoredNode;
@@ -47,7 +47,7 @@ public final class Diagnostics implements DiagnosticsApi {
   @Override
   public CompletableFuture<ExplainResponse> explain(
       RequestContext context, ExplainRequest request) {
-    Sources sources = new Sources(broker, context, node.clock().millis());
+    DiagnosticSources sources = new DiagnosticSources(broker, context, node.clock().millis());
     return switch (request.getSubjectCase()) {
       case GROUP -> explainGroup(sources, request.getGroup());
       case TOPIC -> explainTopic(sources, request.getTopic());
@@ -62,11 +62,12 @@ public final class Diagnostics implements DiagnosticsApi {
       case NODE_ID -> explainNode(sources, request.getNodeId());
       case SUBJECT_NOT_SET ->
           throw new BrokerException(
-              Errors.invalid("subject", "one of group, queue, topic and node_id must be set"));
+              BrokerErrors.invalid(
+                  "subject", "one of group, queue, topic and node_id must be set"));
     };
   }
 
-  private CompletableFuture<ExplainResponse> explainGroup(Sources sources, String name) {
+  private CompletableFuture<ExplainResponse> explainGroup(DiagnosticSources sources, String name) {
     GroupName.require(name);
     var cluster = sources.cluster();
     var group = sources.group(name);
@@ -92,7 +93,7 @@ public final class Diagnostics implements DiagnosticsApi {
   }
 
   private CompletableFuture<TransactionFacts> ofGroup(
-      Sources sources, Optional<DescribeGroupResponse> described) {
+      DiagnosticSources sources, Optional<DescribeGroupResponse> described) {
     if (described.isEmpty()) {
       return CompletableFuture.completedFuture(TransactionFacts.NONE);
     }
@@ -106,7 +107,7 @@ public final class Diagnostics implements DiagnosticsApi {
         .ofGroup(described.get().getGroup(), partitions.collect(topics, false));
   }
 
-  private CompletableFuture<ExplainResponse> explainTopic(Sources sources, String name) {
+  private CompletableFuture<ExplainResponse> explainTopic(DiagnosticSources sources, String name) {
     var cluster = sources.cluster();
     var topic = sources.topic(name);
     var recent = sources.recent(GetActivityHistoryRequest.newBuilder().setTopic(name));
@@ -135,7 +136,7 @@ public final class Diagnostics implements DiagnosticsApi {
     Topic topic = view.topic(name);
     if (topic == null) {
       throw new BrokerException(
-          Errors.unavailable(
+          BrokerErrors.unavailable(
               "this node does not know topic " + name + ", and cannot read the current metadata"));
     }
     DescribeTopicResponse.Builder placed = DescribeTopicResponse.newBuilder();
@@ -151,7 +152,7 @@ public final class Diagnostics implements DiagnosticsApi {
     return placed.build();
   }
 
-  private CompletableFuture<ExplainResponse> explainNode(Sources sources, int id) {
+  private CompletableFuture<ExplainResponse> explainNode(DiagnosticSources sources, int id) {
     if (id < 1 || broker.view().placement().node(new NodeId(id)) == null) {
       throw unknownNode(id);
     }
@@ -173,9 +174,10 @@ public final class Diagnostics implements DiagnosticsApi {
   private BrokerException unknownNode(int id) {
     List<NodeId> ids = broker.view().placement().nodes().stream().map(NodeEndpoint::id).toList();
     return new BrokerException(
-        Errors.invalid(
+        BrokerErrors.invalid(
             "node_id",
-            "node %d is not in the cluster, which has %s".formatted(id, Words.named("node", ids))));
+            "node %d is not in the cluster, which has %s"
+                .formatted(id, FindingPhrases.named("node", ids))));
   }
 
   private <T> CompletableFuture<T> when(List<CompletableFuture<?>> reads, Supplier<T> rules) {
@@ -193,7 +195,7 @@ public final class Diagnostics implements DiagnosticsApi {
     }
     var cluster = broker.cluster().describe(context, DescribeClusterRequest.getDefaultInstance());
     var probes =
-        Blocking.all(
+        BlockingProbes.all(
             broker.view().placement().nodes().stream().map(each -> probe(each.id())).toList());
     return when(
         List.of(cluster, probes),

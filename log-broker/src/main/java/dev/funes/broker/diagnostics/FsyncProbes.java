@@ -49,11 +49,11 @@ final class FsyncProbes {
     long now = nanoClock.getAsLong();
     if (latest == null || (latest.isDone() && now - startNanos >= REUSE_NANOS)) {
       startNanos = now;
-      latest = Blocking.start(this::measureAll);
+      latest = BlockingProbes.start(this::measureAll);
     }
     FsyncProbe late =
         FsyncProbe.newBuilder()
-            .setDirectory(Words.list(directories))
+            .setDirectory(FindingPhrases.list(directories))
             .setFailure("it did not finish in " + Amounts.duration(WAIT_MILLIS_MAX))
             .build();
     return latest.copy().completeOnTimeout(List.of(late), WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);

@@ -14,7 +14,7 @@ record GroupFacts(
     DescribeGroupResponse group,
     ClusterView view,
     ClusterFacts cluster,
-    Recent recent,
+    RecentActivity recent,
     TransactionFacts transactions,
     long nowMillis) {
 
@@ -27,7 +27,7 @@ record GroupFacts(
 
   /** The name of the group in a suggested command. */
   String argument() {
-    return Words.argument(group.getGroup(), "GROUP");
+    return FindingPhrases.argument(group.getGroup(), "GROUP");
   }
 
   /** The partitions whose next committed offset has been waiting in a transaction for a while. */
@@ -80,7 +80,7 @@ record GroupFacts(
 
   /** Returns "partition orders/1" or "partitions orders/1 and orders/2". */
   static String names(List<GroupPartition> partitions) {
-    return Words.named(
+    return FindingPhrases.named(
         "partition",
         partitions.stream().map(each -> each.getTopic() + "/" + each.getPartition()).toList());
   }

@@ -16,7 +16,7 @@ final class GroupRules {
   private GroupRules() {}
 
   static ExplainResponse explain(GroupFacts facts) {
-    Findings findings = new Findings();
+    FindingCollector findings = new FindingCollector();
     MemberRules members = new MemberRules(facts, findings);
     LagRules lag = new LagRules(facts, findings);
     leaderless(facts, findings);
@@ -46,11 +46,11 @@ final class GroupRules {
     List<GroupPartition> partitions = facts.partitions();
     return findings.explanation(
         List.of(
-            Figures.records("lag", GroupFacts.lag(partitions)),
-            Figures.millis("oldest unread record", GroupFacts.lagMillis(partitions)),
-            Figures.recordRate("committed in the last minute", GroupFacts.rate(partitions)),
-            Figures.count("members", facts.group().getMembersCount()),
-            Figures.count("partitions", partitions.size())));
+            FindingFigures.records("lag", GroupFacts.lag(partitions)),
+            FindingFigures.millis("oldest unread record", GroupFacts.lagMillis(partitions)),
+            FindingFigures.recordRate("committed in the last minute", GroupFacts.rate(partitions)),
+            FindingFigures.count("members", facts.group().getMembersCount()),
+            FindingFigures.count("partitions", partitions.size())));
   }
 
   /**
@@ -59,7 +59,7 @@ final class GroupRules {
    * @param raftGroup the Raft group that stores it
    */
   static ExplainResponse explainUndescribed(ClusterFacts cluster, int raftGroup) {
-    Findings findings = new Findings();
+    FindingCollector findings = new FindingCollector();
     List<RaftGroup> unavailable =
         cluster.raftGroups().stream()
             .filter(each -> each.getRaftGroup() > 0 && !cluster.isAvailable(each))
@@ -88,7 +88,7 @@ final class GroupRules {
     return findings.explanation(List.of());
   }
 
-  private static void leaderless(GroupFacts facts, Findings findings) {
+  private static void leaderless(GroupFacts facts, FindingCollector findings) {
     Set<Integer> affected = new HashSet<>();
     Set<Integer> unavailable =
         facts.cluster().raftGroups().stream()

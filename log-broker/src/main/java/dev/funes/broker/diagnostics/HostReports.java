@@ -1,7 +1,7 @@
 package dev.funes.broker.diagnostics;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RecentReplication;
 import dev.funes.broker.metrics.MonitoredNode;
@@ -58,13 +58,13 @@ final class HostReports {
     CheckNodesRequest request =
         CheckNodesRequest.newBuilder().setLocalOnly(true).setProbe(probe).build();
     return peers
-        .call(id, request, CheckNodesResponse.class, RESPONSE_MILLIS_MAX, Errors::unavailable)
+        .call(id, request, CheckNodesResponse.class, RESPONSE_MILLIS_MAX, BrokerErrors::unavailable)
         .thenApply(CheckNodesResponse::getReport);
   }
 
   /** True if a node has responded that it does not know the call. */
   static boolean isUnsupported(Throwable failure) {
-    return String.valueOf(Errors.unwrap(failure).getMessage()).contains("UNIMPLEMENTED");
+    return String.valueOf(BrokerErrors.unwrap(failure).getMessage()).contains("UNIMPLEMENTED");
   }
 
   CompletableFuture<HostReport> own(boolean probe) {

@@ -25,7 +25,7 @@ final class HostRules {
 
   private HostRules() {}
 
-  static void fsync(FsyncProbe probe, Findings findings) {
+  static void fsync(FsyncProbe probe, FindingCollector findings) {
     if (!probe.getFailure().isEmpty()) {
       findings
           .problem(
@@ -56,13 +56,13 @@ final class HostRules {
               severity == Severity.SEVERITY_OK
                   ? ""
                   : "Every write waits for an fsync. " + FSYNC_ADVICE)
-          .with(Figures.millis("median", probe.getMedianMillis()))
-          .with(Figures.millis("slowest", probe.getMaxMillis()));
+          .with(FindingFigures.millis("median", probe.getMedianMillis()))
+          .with(FindingFigures.millis("slowest", probe.getMaxMillis()));
     }
   }
 
   /** Only the skew that the round trip cannot account for counts. */
-  static void clock(ClockOffset offset, int referenceNode, Findings findings) {
+  static void clock(ClockOffset offset, int referenceNode, FindingCollector findings) {
     double skew = Math.abs(offset.millis());
     Severity severity =
         severity(skew - offset.uncertaintyMillis(), SKEW_WARNING_MILLIS, SKEW_PROBLEM_MILLIS);
@@ -79,11 +79,11 @@ final class HostRules {
             severity == Severity.SEVERITY_OK
                 ? ""
                 : "Synchronize the clocks with NTP. Retention, lag in seconds and the expiry of tokens depend on them.")
-        .with(Figures.millis("offset", offset.millis()))
-        .with(Figures.millis("uncertainty", offset.uncertaintyMillis()));
+        .with(FindingFigures.millis("offset", offset.millis()))
+        .with(FindingFigures.millis("uncertainty", offset.uncertaintyMillis()));
   }
 
-  static void openFiles(HostReport report, Findings findings) {
+  static void openFiles(HostReport report, FindingCollector findings) {
     long limit = report.getOpenFilesMax();
     List<String> shortages =
         new ProcessLimits(limit, Long.MAX_VALUE).shortages(report.getPartitionCount());
@@ -93,35 +93,35 @@ final class HostRules {
             : "%s of %s in use."
                 .formatted(Amounts.count(report.getOpenFiles()), Amounts.count(limit));
     String advice = "Raise the limit with LimitNOFILE in the systemd unit, or with ulimit -n.";
-    Findings.Draft finding;
+    FindingCollector.Draft finding;
     if (report.getOpenFiles() > OPEN_FILES_SHARE_MAX * limit) {
       finding = findings.problem("open-files", text).advice(advice);
     } else if (!shortages.isEmpty()) {
       finding =
           findings
-              .warning("open-files", Words.capitalized(shortages.getFirst()) + ".")
+              .warning("open-files", FindingPhrases.capitalized(shortages.getFirst()) + ".")
               .advice(advice);
     } else {
       finding = findings.ok("open-files", text);
     }
-    finding.with(Figures.count("limit", limit));
+    finding.with(FindingFigures.count("limit", limit));
   }
 
-  static void mappings(HostReport report, Findings findings) {
+  static void mappings(HostReport report, FindingCollector findings) {
     long limit = report.getMappingsMax();
     List<String> shortages =
         new ProcessLimits(Long.MAX_VALUE, limit).shortages(report.getPartitionCount());
-    Findings.Draft finding =
+    FindingCollector.Draft finding =
         shortages.isEmpty()
             ? findings.ok("mappings", "vm.max_map_count is %s.".formatted(Amounts.count(limit)))
             : findings
-                .warning("mappings", Words.capitalized(shortages.getFirst()) + ".")
+                .warning("mappings", FindingPhrases.capitalized(shortages.getFirst()) + ".")
                 .advice("Raise vm.max_map_count with sysctl.");
-    finding.with(Figures.count("limit", limit));
+    finding.with(FindingFigures.count("limit", limit));
   }
 
   /** Adds a finding only while uploads fail. */
-  static void objectStore(HostReport report, Findings findings) {
+  static void objectStore(HostReport report, FindingCollector findings) {
     if (!report.getTierUploadFailure().isEmpty()) {
       findings
           .warning(
@@ -129,16 +129,16 @@ final class HostRules {
               "Uploads to the object store fail, so segments stay on the nodes: %s."
                   .formatted(report.getTierUploadFailure()))
           .advice("Check the store and the object-store settings before the disks fill.")
-          .with(Figures.bytes("backlog", report.getTierBacklogBytes()));
+          .with(FindingFigures.bytes("backlog", report.getTierBacklogBytes()));
     }
   }
 
   /** The total is 0 if it is unknown. */
-  static void disk(DiskReserve.State disk, long totalBytes, Findings findings) {
+  static void disk(DiskReserve.State disk, long totalBytes, FindingCollector findings) {
     String text =
         "%s free, with a reserve of %s."
             .formatted(Amounts.bytes(disk.freeBytes()), Amounts.bytes(disk.reserveBytes()));
-    Findings.Draft finding;
+    FindingCollector.Draft finding;
     if (disk.isShort()) {
       finding = findings.problem("disk", text + " New records are rejected.").advice(DISK_ADVICE);
     } else if (isDiskLow(disk.freeBytes(), disk.reserveBytes(), totalBytes)) {
@@ -147,8 +147,8 @@ final class HostRules {
       finding = findings.ok("disk", text);
     }
     finding
-        .with(Figures.bytes("free", disk.freeBytes()))
-        .with(Figures.bytes("reserve", disk.reserveBytes()));
+        .with(FindingFigures.bytes("free", disk.freeBytes()))
+        .with(FindingFigures.bytes("reserve", disk.reserveBytes()));
   }
 
   /** True if less than twice the reserve, or less than 5 % of the disk, is free. */

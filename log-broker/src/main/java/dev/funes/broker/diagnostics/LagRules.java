@@ -19,10 +19,10 @@ final class LagRules {
   private static final double RETENTION_SHARE = 0.8;
 
   private final GroupFacts facts;
-  private final Findings findings;
+  private final FindingCollector findings;
   private final long lag;
 
-  LagRules(GroupFacts facts, Findings findings) {
+  LagRules(GroupFacts facts, FindingCollector findings) {
     this.facts = facts;
     this.findings = findings;
     this.lag = GroupFacts.lag(facts.partitions());
@@ -38,7 +38,7 @@ final class LagRules {
       findings.ok(
           "keeping-up",
           "The group is keeping up. Its lag of "
-              + Words.count(lag, "record")
+              + FindingPhrases.count(lag, "record")
               + " is recent or small for its rate.");
     }
   }
@@ -54,7 +54,7 @@ final class LagRules {
     OptionalDouble slope = facts.recent().slope("lagRecords", joined);
     double consumed =
         facts.recent().mean("committedRecords", joined).orElse(GroupFacts.rate(facts.partitions()));
-    String behind = Words.count(lag, "record") + " behind";
+    String behind = FindingPhrases.count(lag, "record") + " behind";
     if (slope.isEmpty() || consumed == 0) {
       findings
           .warning(
@@ -72,8 +72,8 @@ final class LagRules {
     double produced = Math.max(0, consumed + growth);
     String rates =
         "It commits %s, and producers write %s."
-            .formatted(Words.rate(consumed), Words.rate(produced));
-    Findings.Draft finding;
+            .formatted(FindingPhrases.rate(consumed), FindingPhrases.rate(produced));
+    FindingCollector.Draft finding;
     if (growth < -STEADY_SHARE * consumed) {
       double millis = lag / -growth * 1_000;
       finding =
@@ -82,14 +82,14 @@ final class LagRules {
                   "catching-up",
                   "The group is %s, and will catch up in about %s. %s"
                       .formatted(behind, Amounts.duration(millis), rates))
-              .with(Figures.millis("time to catch up", millis));
+              .with(FindingFigures.millis("time to catch up", millis));
     } else if (growth > STEADY_SHARE * consumed) {
       finding =
           findings
               .problem(
                   "too-slow",
                   "The group consumes more slowly than records are produced, so its lag grows by %s. %s"
-                      .formatted(Words.rate(growth), rates))
+                      .formatted(FindingPhrases.rate(growth), rates))
               .advice(capacityAdvice());
     } else {
       finding =
@@ -100,8 +100,8 @@ final class LagRules {
               .advice(capacityAdvice());
     }
     finding
-        .with(Figures.recordRate("produced", produced))
-        .with(Figures.recordRate("committed", consumed));
+        .with(FindingFigures.recordRate("produced", produced))
+        .with(FindingFigures.recordRate("committed", consumed));
   }
 
   private String capacityAdvice() {
@@ -127,8 +127,9 @@ final class LagRules {
               share(worst.getLagRecords()) + GroupFacts.names(List.of(worst)) + ".")
           .advice(
               "One member reads each partition, so more members do not help. Look for a frequent key or for records that are slow to process.")
-          .with(Figures.records("lag of the partition", worst.getLagRecords()))
-          .with(Figures.recordRate("committed on the partition", worst.getRecordsPerSecond()));
+          .with(FindingFigures.records("lag of the partition", worst.getLagRecords()))
+          .with(
+              FindingFigures.recordRate("committed on the partition", worst.getRecordsPerSecond()));
       return;
     }
     Map<String, Long> byMember =
@@ -145,7 +146,7 @@ final class LagRules {
                 "lag-on-one-member",
                 share(own) + "the partitions of member " + MemberRules.name(member) + ".")
             .advice("Check that consumer and its host.")
-            .with(Figures.records("lag of the member", own));
+            .with(FindingFigures.records("lag of the member", own));
       }
     }
   }
@@ -170,12 +171,12 @@ final class LagRules {
           .problem(
               "records-deleted",
               "Retention or a trim has deleted %s that the group had not read. The committed offset is below the log start offset on %s."
-                  .formatted(Words.count(lost, "record"), GroupFacts.names(deleted)))
+                  .formatted(FindingPhrases.count(lost, "record"), GroupFacts.names(deleted)))
           .advice(
               "Move the offsets of those partitions to the start; see 'funes offsets reset "
                   + facts.argument()
                   + " --to start --dry-run'. Consider a longer retention.")
-          .with(Figures.records("deleted unread", lost));
+          .with(FindingFigures.records("deleted unread", lost));
     }
     List<GroupPartition> atRisk =
         facts.partitions().stream().filter(this::isNearRetention).toList();
@@ -186,7 +187,7 @@ final class LagRules {
               "Retention may soon delete unread records on " + GroupFacts.names(atRisk) + ".")
           .advice(
               "Raise the topic's retention with 'funes topic alter' until the group has caught up.")
-          .with(Figures.millis("oldest unread record", GroupFacts.lagMillis(atRisk)));
+          .with(FindingFigures.millis("oldest unread record", GroupFacts.lagMillis(atRisk)));
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.funes.broker.diagnostics;
 
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.PeerClient;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
@@ -34,7 +34,7 @@ public final class LocalChecks {
   private final Placement placement;
   private final NodeId self;
   private final PeerClient peers;
-  private final Findings findings = new Findings();
+  private final FindingCollector findings = new FindingCollector();
 
   /** The nodes that respond as members of the configured cluster. */
   private final List<Node> running;
@@ -56,7 +56,7 @@ public final class LocalChecks {
     this.self = self;
     this.peers = peers;
     this.running =
-        Blocking.all(placement.nodes().stream().map(this::describe).toList()).join().stream()
+        BlockingProbes.all(placement.nodes().stream().map(this::describe).toList()).join().stream()
             .flatMap(Optional::stream)
             .toList();
   }
@@ -65,7 +65,7 @@ public final class LocalChecks {
     DescribeClusterRequest request = DescribeClusterRequest.newBuilder().setLocalOnly(true).build();
     // A longer limit than between nodes, because this process has only just started.
     return peers
-        .call(node.id(), request, DescribeClusterResponse.class, 5_000, Errors::unavailable)
+        .call(node.id(), request, DescribeClusterResponse.class, 5_000, BrokerErrors::unavailable)
         .handle(
             (response, failure) ->
                 failure == null
@@ -86,7 +86,7 @@ public final class LocalChecks {
 
   /** Adds the result of a check that the caller has made. */
   public void add(Severity severity, String code, String text, String advice) {
-    findings.add(severity, code, Words.capitalized(text)).advice(advice);
+    findings.add(severity, code, FindingPhrases.capitalized(text)).advice(advice);
   }
 
   /** For a directory that does not exist yet, checks the one in which it would be created. */
@@ -161,7 +161,8 @@ public final class LocalChecks {
             .add(
                 isRunning(node.id()) ? Severity.SEVERITY_PROBLEM : Severity.SEVERITY_WARNING,
                 "peer-ports",
-                "Node %s cannot be reached at %s.".formatted(node.id(), Words.list(failures)))
+                "Node %s cannot be reached at %s."
+                    .formatted(node.id(), FindingPhrases.list(failures)))
             .advice(
                 "If that node is running, check its 'host' and 'bind' settings and the firewall.");
       } else if (isRunning(node.id())) {
@@ -187,12 +188,13 @@ public final class LocalChecks {
             .setVersion(version)
             .setSupportedFeatureLevel(FeatureLevel.SUPPORTED);
     installed.getAddressBuilder().setNodeId(self.value());
-    if (!Versions.reportIfOutdated(installed.build(), running, "version", findings)) {
+    if (!NodeVersions.reportIfOutdated(installed.build(), running, "version", findings)) {
       findings.ok(
           "version",
           "%s, on Java %s."
               .formatted(
-                  Words.capitalized(Versions.of(installed.build())), Runtime.version().feature()));
+                  FindingPhrases.capitalized(NodeVersions.of(installed.build())),
+                  Runtime.version().feature()));
     }
   }
 

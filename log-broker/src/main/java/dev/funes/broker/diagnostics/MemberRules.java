@@ -18,10 +18,10 @@ final class MemberRules {
 
   private final GroupFacts facts;
   private final DescribeGroupResponse group;
-  private final Findings findings;
+  private final FindingCollector findings;
   private final long lag;
 
-  MemberRules(GroupFacts facts, Findings findings) {
+  MemberRules(GroupFacts facts, FindingCollector findings) {
     this.facts = facts;
     this.group = facts.group();
     this.findings = findings;
@@ -36,7 +36,7 @@ final class MemberRules {
           .add(
               facts.isBehind() ? Severity.SEVERITY_PROBLEM : Severity.SEVERITY_WARNING,
               "paused",
-              "The group is paused, with " + Words.count(lag, "unread record") + ".")
+              "The group is paused, with " + FindingPhrases.count(lag, "unread record") + ".")
           .advice("Run 'funes group resume " + facts.argument() + "'.");
     }
     if (isEmpty) {
@@ -63,13 +63,13 @@ final class MemberRules {
             facts.isBehind() ? Severity.SEVERITY_PROBLEM : Severity.SEVERITY_WARNING,
             "no-members",
             "The group has no members, so nothing reads its "
-                + Words.count(lag, "unread record")
+                + FindingPhrases.count(lag, "unread record")
                 + ".")
         .advice(
             "Start a consumer. If the group is no longer used, run 'funes group delete "
                 + facts.argument()
                 + "'.")
-        .with(Figures.millis("since the last commit", sinceCommit(facts.partitions())));
+        .with(FindingFigures.millis("since the last commit", sinceCommit(facts.partitions())));
   }
 
   /** Reports members that hold up their partitions. */
@@ -90,7 +90,7 @@ final class MemberRules {
               "The group is rebalancing. Partitions are not read while they move between members.")
           .advice(
               "A rebalance normally ends within seconds. If the generation keeps rising, look for members that restart or time out.")
-          .with(Figures.count("generation", group.getGeneration()));
+          .with(FindingFigures.count("generation", group.getGeneration()));
     } else if (group.getState() == GroupState.GROUP_STATE_RESETTING) {
       findings.warning(
           "resetting",
@@ -102,8 +102,8 @@ final class MemberRules {
     List<GroupPartition> revoked = partitions.stream().filter(GroupPartition::getRevoking).toList();
     String kick =
         "'funes group kick %s %s'"
-            .formatted(facts.argument(), Words.argument(member.getMemberId(), "MEMBER"));
-    Findings.Draft finding;
+            .formatted(facts.argument(), FindingPhrases.argument(member.getMemberId(), "MEMBER"));
+    FindingCollector.Draft finding;
     if (!member.getConnected()) {
       finding =
           findings
@@ -140,11 +140,11 @@ final class MemberRules {
                   "Check whether the consumer is blocked or keeps failing on one record. To reassign its partitions, run "
                       + kick
                       + ".")
-              .with(Figures.millis("since the last commit", sinceCommit(partitions)));
+              .with(FindingFigures.millis("since the last commit", sinceCommit(partitions)));
     } else {
       return false;
     }
-    finding.with(Figures.records("lag of the member", GroupFacts.lag(partitions)));
+    finding.with(FindingFigures.records("lag of the member", GroupFacts.lag(partitions)));
     return true;
   }
 
@@ -175,7 +175,7 @@ final class MemberRules {
                   + ", where the group has unread records.")
           .advice(
               "Subscribe a consumer to the topic. If the group no longer needs it, this lag does no harm.")
-          .with(Figures.records("lag without an owner", GroupFacts.lag(abandoned)));
+          .with(FindingFigures.records("lag without an owner", GroupFacts.lag(abandoned)));
     }
     return !abandoned.isEmpty();
   }
@@ -196,10 +196,11 @@ final class MemberRules {
               "idle-members",
               "The group has %s for %s, so some members have nothing to read."
                   .formatted(
-                      Words.count(subscribers, "member"), Words.count(owned.size(), "partition")))
+                      FindingPhrases.count(subscribers, "member"),
+                      FindingPhrases.count(owned.size(), "partition")))
           .advice(
               "More members add no throughput. To use them, add partitions with 'funes topic alter'.")
-          .with(Figures.count("idle members", subscribers - owned.size()));
+          .with(FindingFigures.count("idle members", subscribers - owned.size()));
     }
   }
 
@@ -208,7 +209,7 @@ final class MemberRules {
   }
 
   static String name(GroupMember member) {
-    return Words.quoted(member.getMemberId())
+    return FindingPhrases.quoted(member.getMemberId())
         + (member.getHost().isEmpty() ? "" : " on " + member.getHost());
   }
 }

@@ -28,7 +28,7 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
   private static final long SETTLING_MILLIS = 60_000;
 
   ExplainResponse explain() {
-    Findings findings = new Findings();
+    FindingCollector findings = new FindingCollector();
     if (node.getReachable()) {
       running(findings);
     } else {
@@ -57,7 +57,7 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
         .toList();
   }
 
-  private void unreachable(Findings findings) {
+  private void unreachable(FindingCollector findings) {
     int spare = raftGroups().stream().mapToInt(cluster::spareVoters).min().orElse(1);
     String cost =
         spare < 0
@@ -65,19 +65,20 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
             : spare == 0
                 ? " The other nodes still have a quorum, but lose it if one more fails."
                 : " The other nodes still have a quorum.";
-    Findings.Draft finding =
+    FindingCollector.Draft finding =
         findings
             .problem("unreachable", "Node %d does not respond.%s".formatted(id(), cost))
             .advice(
                 "Start the node, or check its log and the network. If it is lost permanently, see 'funes cluster replace-node --help'.")
-            .with(Figures.count("Raft groups without this replica", raftGroups().size()));
+            .with(FindingFigures.count("Raft groups without this replica", raftGroups().size()));
     if (cluster.detailed()) {
-      finding.with(Figures.count("partitions without this replica", partitions(raftGroups())));
+      finding.with(
+          FindingFigures.count("partitions without this replica", partitions(raftGroups())));
     }
     leaderless(findings);
   }
 
-  private void running(Findings findings) {
+  private void running(FindingCollector findings) {
     leaderless(findings);
     ReplicaRules.storage(node, Severity.SEVERITY_PROBLEM, findings);
     ReplicaRules.progress(cluster.raftGroups(), id(), Severity.SEVERITY_PROBLEM, findings);
@@ -86,11 +87,11 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
     }
     resources(findings);
     certificate(findings);
-    Versions.reportIfOutdated(node, cluster.nodes(), "old-version", findings);
+    NodeVersions.reportIfOutdated(node, cluster.nodes(), "old-version", findings);
     leadership(findings);
   }
 
-  private void leaderless(Findings findings) {
+  private void leaderless(FindingCollector findings) {
     List<RaftGroup> unavailable =
         raftGroups().stream().filter(each -> !cluster.isAvailable(each)).toList();
     if (!unavailable.isEmpty()) {
@@ -98,17 +99,17 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
           "Node %d has %s without a leader%s."
               .formatted(
                   id(),
-                  Words.count(unavailable.size(), "Raft group"),
+                  FindingPhrases.count(unavailable.size(), "Raft group"),
                   partitions(unavailable) > 0
                       ? ", so "
-                          + Words.count(partitions(unavailable), "partition")
+                          + FindingPhrases.count(partitions(unavailable), "partition")
                           + " cannot accept records"
                       : "");
       ReplicaRules.unavailable(cluster, unavailable, "no-leader", effect, findings);
     }
   }
 
-  private void resources(Findings findings) {
+  private void resources(FindingCollector findings) {
     if (host.getRecentFsyncMillis() > FSYNC_MILLIS_MAX) {
       findings
           .warning(
@@ -116,7 +117,7 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
               "An fsync on node %d takes %s on average. Every write waits for the fsyncs of a majority of replicas."
                   .formatted(id(), Amounts.duration(host.getRecentFsyncMillis())))
           .advice(HostRules.FSYNC_ADVICE)
-          .with(Figures.millis("mean fsync", host.getRecentFsyncMillis()));
+          .with(FindingFigures.millis("mean fsync", host.getRecentFsyncMillis()));
     }
     if (!node.getDiskShort()
         && HostRules.isDiskLow(
@@ -127,8 +128,8 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
               "The disk of node %d is nearly full. Writes stop when only the reserve is left."
                   .formatted(id()))
           .advice(HostRules.DISK_ADVICE)
-          .with(Figures.bytes("free", node.getDataBytesFree()))
-          .with(Figures.bytes("reserve", node.getDiskReserveBytes()));
+          .with(FindingFigures.bytes("free", node.getDataBytesFree()))
+          .with(FindingFigures.bytes("reserve", node.getDiskReserveBytes()));
     }
     StoreRules.ofNode(node, host, findings);
     if (host.getHeapLiveBytes() > HEAP_SHARE_MAX * node.getHeapMaxBytes()) {
@@ -138,12 +139,12 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
               "The heap of node %d is nearly full after garbage collection. The node stops if it runs out."
                   .formatted(id()))
           .advice("Raise -Xmx in FUNES_JAVA_OPTS and restart the node.")
-          .with(Figures.bytes("live heap", host.getHeapLiveBytes()))
-          .with(Figures.bytes("maximum heap", node.getHeapMaxBytes()));
+          .with(FindingFigures.bytes("live heap", host.getHeapLiveBytes()))
+          .with(FindingFigures.bytes("maximum heap", node.getHeapMaxBytes()));
     }
   }
 
-  private void certificate(Findings findings) {
+  private void certificate(FindingCollector findings) {
     long left = node.getCertificateExpiryMillis() - nowMillis;
     if (node.hasCertificateExpiryMillis() && left < SecurityStatus.EXPIRY_NOTICE.toMillis()) {
       findings
@@ -155,7 +156,7 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
                       : "The certificate of node %d expired %s ago.")
                   .formatted(id(), Amounts.duration((double) Math.abs(left))))
           .advice("Replace the certificate file. The node reloads it without a restart.")
-          .with(Figures.millis("valid for", Math.max(0, left)));
+          .with(FindingFigures.millis("valid for", Math.max(0, left)));
     }
   }
 
@@ -169,7 +170,7 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
         .toList();
   }
 
-  private void leadership(Findings findings) {
+  private void leadership(FindingCollector findings) {
     long active =
         cluster.description().getMembersList().stream()
             .filter(each -> each.getDuty() == NodeDuty.NODE_DUTY_ACTIVE)
@@ -185,11 +186,11 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
               "Node %d leads %d of %d data Raft groups, so it handles more than its share of the writes."
                   .formatted(id(), led().size(), total))
           .advice("Run 'funes cluster balance'.")
-          .with(Figures.count("even share", share));
+          .with(FindingFigures.count("even share", share));
     }
   }
 
-  private void duty(Findings findings) {
+  private void duty(FindingCollector findings) {
     for (ClusterMember member : cluster.description().getMembersList()) {
       if (member.getNode().getNodeId() != id()) {
         continue;
@@ -200,7 +201,7 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
             .warning(
                 "drained",
                 "Node %d is drained, and has %s left."
-                    .formatted(id(), Words.count(left, "data Raft group")))
+                    .formatted(id(), FindingPhrases.count(left, "data Raft group")))
             .advice(
                 "Remove it with 'funes cluster remove-node' when none is left, or use it again with 'funes cluster drain --undo'.");
       } else if (member.hasSuccessor()) {
@@ -217,14 +218,14 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
 
   private List<Figure> figures() {
     List<Figure> figures = new ArrayList<>();
-    figures.add(Figures.count("data Raft groups led", led().size()));
+    figures.add(FindingFigures.count("data Raft groups led", led().size()));
     if (cluster.detailed() && node.getReachable()) {
-      figures.add(Figures.count("partitions led", partitions(led())));
-      figures.add(Figures.millis("uptime", node.getUptimeMillis()));
-      figures.add(Figures.bytes("free disk space", node.getDataBytesFree()));
+      figures.add(FindingFigures.count("partitions led", partitions(led())));
+      figures.add(FindingFigures.millis("uptime", node.getUptimeMillis()));
+      figures.add(FindingFigures.bytes("free disk space", node.getDataBytesFree()));
     }
     if (host.hasRecentFsyncMillis()) {
-      figures.add(Figures.millis("mean fsync", host.getRecentFsyncMillis()));
+      figures.add(FindingFigures.millis("mean fsync", host.getRecentFsyncMillis()));
     }
     return figures;
   }

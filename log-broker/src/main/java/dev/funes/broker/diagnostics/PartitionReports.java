@@ -1,6 +1,6 @@
 package dev.funes.broker.diagnostics;
 
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.PrintableText;
 import dev.funes.broker.metrics.MonitoredNode;
 import dev.funes.cluster.ClusterView;
@@ -61,7 +61,7 @@ final class PartitionReports {
                     .toList())
             .setCompaction(compaction)
             .build();
-    return Blocking.all(
+    return BlockingProbes.all(
             view.placement().nodes().stream().map(each -> ask(each.id(), request)).toList())
         .thenApply(PartitionReports::preferLeaders);
   }
@@ -86,7 +86,7 @@ final class PartitionReports {
                     request,
                     ReportPartitionsResponse.class,
                     RESPONSE_MILLIS_MAX,
-                    Errors::unavailable);
+                    BrokerErrors::unavailable);
     return response.exceptionally(_ -> ReportPartitionsResponse.getDefaultInstance());
   }
 

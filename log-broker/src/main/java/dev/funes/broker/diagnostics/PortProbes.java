@@ -27,13 +27,13 @@ public final class PortProbes {
   /** Returns why no connection could be opened, or an empty string on success. Never fails. */
   public static CompletableFuture<String> failure(String host, int port) {
     // The socket's time limit does not cover the name lookup.
-    return Blocking.start(() -> connect(host, port))
+    return BlockingProbes.start(() -> connect(host, port))
         .completeOnTimeout(TIMED_OUT, CONNECT_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }
 
   /** Leaves out the entries port, which is not in the metadata and logs unknown connections. */
   static CompletableFuture<List<PortProbe>> ofOthers(Placement placement, NodeId self) {
-    return Blocking.all(
+    return BlockingProbes.all(
         placement.nodes().stream()
             .filter(node -> !node.id().equals(self))
             .flatMap(

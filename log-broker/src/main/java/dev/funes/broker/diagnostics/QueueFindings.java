@@ -23,13 +23,13 @@ final class QueueFindings {
   private final QueueSummary summary;
   private final QueueFigures figures;
   private final String argument;
-  private final Findings findings = new Findings();
+  private final FindingCollector findings = new FindingCollector();
 
   private QueueFindings(DescribeQueueResponse described) {
     this.described = described;
     this.summary = described.getSummary();
     this.figures = summary.getFigures();
-    this.argument = Words.argument(summary.getQueue().getName(), "QUEUE");
+    this.argument = FindingPhrases.argument(summary.getQueue().getName(), "QUEUE");
   }
 
   static ExplainResponse explain(DescribeQueueResponse described) {
@@ -37,7 +37,7 @@ final class QueueFindings {
   }
 
   static ExplainResponse explainUndescribed() {
-    Findings findings = new Findings();
+    FindingCollector findings = new FindingCollector();
     findings
         .warning("no-response", "The cluster did not describe the queue in time.")
         .advice("Ask again. If this lasts, run 'funes cluster status' and 'funes doctor'.");
@@ -58,17 +58,17 @@ final class QueueFindings {
           "healthy",
           "The queue has %s and %s."
               .formatted(
-                  Words.count(figures.getReady(), "ready record"),
-                  Words.count(summary.getConsumerCount(), "consumer")));
+                  FindingPhrases.count(figures.getReady(), "ready record"),
+                  FindingPhrases.count(summary.getConsumerCount(), "consumer")));
     }
     return findings.explanation(
         List.of(
-            Figures.records("ready", figures.getReady()),
-            Figures.records("leased", figures.getLeased()),
-            Figures.records("delayed", figures.getDelayed()),
-            Figures.records("dead letters", figures.getDead()),
-            Figures.millis("oldest record", figures.getOldestAgeMillis()),
-            Figures.count("consumers", summary.getConsumerCount())));
+            FindingFigures.records("ready", figures.getReady()),
+            FindingFigures.records("leased", figures.getLeased()),
+            FindingFigures.records("delayed", figures.getDelayed()),
+            FindingFigures.records("dead letters", figures.getDead()),
+            FindingFigures.millis("oldest record", figures.getOldestAgeMillis()),
+            FindingFigures.count("consumers", summary.getConsumerCount())));
   }
 
   private void reportFailures() {
@@ -79,10 +79,11 @@ final class QueueFindings {
               "partition-unavailable",
               "The queue delivers nothing from %s. The first error is %s."
                   .formatted(
-                      names(failed), Words.quoted(failed.getFirst().getError().getMessage())))
+                      names(failed),
+                      FindingPhrases.quoted(failed.getFirst().getError().getMessage())))
           .advice(
               "Run 'funes explain topic %s'."
-                  .formatted(Words.argument(summary.getQueue().getTopic(), "TOPIC")));
+                  .formatted(FindingPhrases.argument(summary.getQueue().getTopic(), "TOPIC")));
     }
   }
 
@@ -96,8 +97,8 @@ final class QueueFindings {
             unused ? Severity.SEVERITY_PROBLEM : Severity.SEVERITY_WARNING,
             "no-consumers",
             "The queue has no consumers for its %s."
-                .formatted(Words.count(figures.getReady(), "ready record")))
-        .with(Figures.millis("unused for", summary.getUnusedMillis()))
+                .formatted(FindingPhrases.count(figures.getReady(), "ready record")))
+        .with(FindingFigures.millis("unused for", summary.getUnusedMillis()))
         .advice(
             unused
                 ? "Start a consumer. If the queue is no longer used, run 'funes queue delete %s'."
@@ -131,8 +132,8 @@ final class QueueFindings {
           .warning(
               "backlog",
               "The consumers are behind by %s."
-                  .formatted(Words.count(figures.getReady(), "record")))
-          .with(Figures.millis("oldest record", figures.getOldestAgeMillis()))
+                  .formatted(FindingPhrases.count(figures.getReady(), "record")))
+          .with(FindingFigures.millis("oldest record", figures.getOldestAgeMillis()))
           .advice("Add consumers, or check that they settle the records that they hold.");
     }
   }
@@ -142,12 +143,13 @@ final class QueueFindings {
       return;
     }
     DeadLetterPolicy policy = summary.getQueue().getSettings().getDeadLetters();
-    Findings.Draft finding =
+    FindingCollector.Draft finding =
         findings
             .warning(
                 "dead-letters",
-                "The queue has %s.".formatted(Words.count(figures.getDead(), "dead letter")))
-            .with(Figures.bytes("retained log", figures.getRetainedBytes()));
+                "The queue has %s."
+                    .formatted(FindingPhrases.count(figures.getDead(), "dead letter")))
+            .with(FindingFigures.bytes("retained log", figures.getRetainedBytes()));
     List<QueuePartition> stuck = partitions(each -> !each.getForwardingProblem().isEmpty());
     if (policy.getAction() != DeadLetterPolicy.Action.TO_QUEUE
         && policy.getAction() != DeadLetterPolicy.Action.TO_EXCHANGE) {
@@ -172,10 +174,10 @@ final class QueueFindings {
           .warning(
               "open-transaction",
               "An open transaction holds back %s."
-                  .formatted(Words.count(figures.getBehindTransaction(), "record")))
+                  .formatted(FindingPhrases.count(figures.getBehindTransaction(), "record")))
           .advice(
               "If this lasts, run 'funes explain topic %s'."
-                  .formatted(Words.argument(summary.getQueue().getTopic(), "TOPIC")));
+                  .formatted(FindingPhrases.argument(summary.getQueue().getTopic(), "TOPIC")));
     }
   }
 
@@ -190,7 +192,7 @@ final class QueueFindings {
           .ok(
               "rejected-copies",
               "The queue has missed %s because of its topic's settings or an access rule."
-                  .formatted(Words.count(count, "routed message")))
+                  .formatted(FindingPhrases.count(count, "routed message")))
           .advice("'funes queue describe %s' counts them by reason.".formatted(argument));
     }
   }
@@ -202,7 +204,7 @@ final class QueueFindings {
           .ok(
               "lost-records",
               "Retention, trimming or compaction has removed %s since the queue was created."
-                  .formatted(Words.count(figures.getLostTotal(), "unsettled record")))
+                  .formatted(FindingPhrases.count(figures.getLostTotal(), "unsettled record")))
           .advice("If the number grows, raise the topic's retention or add consumers.");
     }
   }
@@ -212,6 +214,7 @@ final class QueueFindings {
   }
 
   private static String names(List<QueuePartition> partitions) {
-    return Words.named("partition", partitions.stream().map(QueuePartition::getPartition).toList());
+    return FindingPhrases.named(
+        "partition", partitions.stream().map(QueuePartition::getPartition).toList());
   }
 }

@@ -26,7 +26,11 @@ final class ReplicaRules {
    * @param effect a sentence that says what is unavailable
    */
   static void unavailable(
-      ClusterFacts cluster, List<RaftGroup> groups, String code, String effect, Findings findings) {
+      ClusterFacts cluster,
+      List<RaftGroup> groups,
+      String code,
+      String effect,
+      FindingCollector findings) {
     List<RaftGroup> lost = groups.stream().filter(each -> cluster.spareVoters(each) < 0).toList();
     if (lost.isEmpty()) {
       findings
@@ -51,23 +55,28 @@ final class ReplicaRules {
             text.append(
                 " %s %s %s for a quorum."
                     .formatted(
-                        Words.named("Raft group", ids), Words.verb(ids, "needs", "need"), need)));
+                        FindingPhrases.named("Raft group", ids),
+                        FindingPhrases.verb(ids, "needs", "need"),
+                        need)));
     findings
         .problem(code, text.toString())
         .advice(
-            "Start " + Words.named("node", down) + ", or restore the network between the nodes.")
-        .with(Figures.count("Raft groups without a quorum", lost.size()))
-        .with(Figures.count("unreachable nodes", down.size()));
+            "Start "
+                + FindingPhrases.named("node", down)
+                + ", or restore the network between the nodes.")
+        .with(FindingFigures.count("Raft groups without a quorum", lost.size()))
+        .with(FindingFigures.count("unreachable nodes", down.size()));
   }
 
   private static String need(ClusterFacts cluster, RaftGroup group) {
     List<Integer> down = cluster.unreachableVoters(group);
     int needed = -cluster.spareVoters(group);
-    return (needed == down.size() ? "" : needed + " of ") + Words.named("node", down);
+    return (needed == down.size() ? "" : needed + " of ") + FindingPhrases.named("node", down);
   }
 
   /** Reports the replicas on one node that are stalled, copying a checkpoint or far behind. */
-  static void progress(List<RaftGroup> groups, int node, Severity ifStalled, Findings findings) {
+  static void progress(
+      List<RaftGroup> groups, int node, Severity ifStalled, FindingCollector findings) {
     List<Integer> behind = new ArrayList<>();
     long entries = 0;
     for (RaftGroup group : groups) {
@@ -90,15 +99,16 @@ final class ReplicaRules {
           .warning(
               "replica-behind",
               "Node %d is %s Raft entries behind in %s. Writes depend on the other replicas until it has caught up."
-                  .formatted(node, Amounts.count(entries), Words.named("Raft group", behind)))
+                  .formatted(
+                      node, Amounts.count(entries), FindingPhrases.named("Raft group", behind)))
           .advice(
               "This is normal after a restart. If the number grows, run 'funes doctor' to check the node's disk.")
-          .with(Figures.count("entries behind", entries));
+          .with(FindingFigures.count("entries behind", entries));
     }
   }
 
   private static void stalled(
-      RaftGroup group, RaftReplica replica, Severity severity, Findings findings) {
+      RaftGroup group, RaftReplica replica, Severity severity, FindingCollector findings) {
     findings
         .add(
             severity,
@@ -108,10 +118,10 @@ final class ReplicaRules {
                     replica.getAddress().getNodeId(), group.getRaftGroup(), replica.getStall()))
         .advice(
             "Read the node's log, and check its disk and network. Restart the node if it does not recover.")
-        .with(Figures.count("entries behind", replica.getLagEntries()));
+        .with(FindingFigures.count("entries behind", replica.getLagEntries()));
   }
 
-  private static void copying(RaftGroup group, RaftReplica replica, Findings findings) {
+  private static void copying(RaftGroup group, RaftReplica replica, FindingCollector findings) {
     CheckpointCopy copy = replica.getCopying();
     findings
         .warning(
@@ -120,12 +130,12 @@ final class ReplicaRules {
                 .formatted(
                     replica.getAddress().getNodeId(), group.getRaftGroup(), copy.getFromNodeId()))
         .advice("Wait for the copy to finish before you stop another node.")
-        .with(Figures.bytes("copied", copy.getDoneBytes()))
-        .with(Figures.bytes("checkpoint size", copy.getTotalBytes()));
+        .with(FindingFigures.bytes("copied", copy.getDoneBytes()))
+        .with(FindingFigures.bytes("checkpoint size", copy.getTotalBytes()));
   }
 
   /** Reports a full disk and corrupt segments. */
-  static void storage(Node node, Severity ifCorrupt, Findings findings) {
+  static void storage(Node node, Severity ifCorrupt, FindingCollector findings) {
     int id = node.getAddress().getNodeId();
     if (node.getDiskShort()) {
       findings
@@ -135,13 +145,13 @@ final class ReplicaRules {
                   .formatted(id))
           .advice(
               "Enlarge the disk, shorten the retention with 'funes topic alter', or delete records with 'funes topic trim'.")
-          .with(Figures.bytes("free", node.getDataBytesFree()))
-          .with(Figures.bytes("reserve", node.getDiskReserveBytes()));
+          .with(FindingFigures.bytes("free", node.getDataBytesFree()))
+          .with(FindingFigures.bytes("reserve", node.getDiskReserveBytes()));
     }
     corruption(node, ifCorrupt, findings);
   }
 
-  static void corruption(Node node, Severity ifCorrupt, Findings findings) {
+  static void corruption(Node node, Severity ifCorrupt, FindingCollector findings) {
     int id = node.getAddress().getNodeId();
     NodeScrub scrub = node.getScrub();
     if (scrub.getDamagedSegments() > 0) {
@@ -152,11 +162,11 @@ final class ReplicaRules {
               "Node %d has %s that it has not repaired yet. It reports: %s."
                   .formatted(
                       id,
-                      Words.count(scrub.getDamagedSegments(), "corrupt segment"),
+                      FindingPhrases.count(scrub.getDamagedSegments(), "corrupt segment"),
                       scrub.getProblem()))
           .advice(
               "The node repairs segments from other replicas, so keep the other nodes running. Check its disk for hardware errors.")
-          .with(Figures.count("corrupt segments", scrub.getDamagedSegments()));
+          .with(FindingFigures.count("corrupt segments", scrub.getDamagedSegments()));
     }
   }
 }

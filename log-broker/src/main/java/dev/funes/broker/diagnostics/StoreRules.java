@@ -9,17 +9,17 @@ import java.util.List;
 final class StoreRules {
   private StoreRules() {}
 
-  static void ofNode(Node node, HostReport host, Findings findings) {
+  static void ofNode(Node node, HostReport host, FindingCollector findings) {
     if (node.getStoreFailure().isEmpty()) {
       HostRules.objectStore(host, findings); // An older node reports only its uploads.
     } else {
-      failing(node, findings).with(Figures.bytes("backlog", host.getTierBacklogBytes()));
+      failing(node, findings).with(FindingFigures.bytes("backlog", host.getTierBacklogBytes()));
     }
     node.getUnreadableTopicsList().forEach(each -> unreadable(each, findings));
   }
 
   /** Reports each cause once, although several nodes may have found it. */
-  static void ofTopic(String topic, boolean isTiered, List<Node> nodes, Findings findings) {
+  static void ofTopic(String topic, boolean isTiered, List<Node> nodes, FindingCollector findings) {
     nodes.stream()
         .flatMap(node -> node.getUnreadableTopicsList().stream())
         .filter(each -> each.getTopic().equals(topic))
@@ -33,7 +33,7 @@ final class StoreRules {
     }
   }
 
-  private static Findings.Draft failing(Node node, Findings findings) {
+  private static FindingCollector.Draft failing(Node node, FindingCollector findings) {
     return findings
         .problem(
             "object-store",
@@ -43,14 +43,14 @@ final class StoreRules {
             "Check the store and the object-store settings. Until it works, segments stay on the disks, and backups and reads of offloaded records can fail.");
   }
 
-  private static void unreadable(UnreadableTopic topic, Findings findings) {
+  private static void unreadable(UnreadableTopic topic, FindingCollector findings) {
     findings
         .problem(
             "remote-unreadable",
             "Records of topic %s cannot be read from the object store: %s."
-                .formatted(Words.quoted(topic.getTopic()), topic.getProblem()))
+                .formatted(FindingPhrases.quoted(topic.getTopic()), topic.getProblem()))
         .advice(
             "Put the objects back, or recover the records from a backup. To continue without them, run 'funes topic trim'.")
-        .with(Figures.count("unreadable segments", topic.getSegments()));
+        .with(FindingFigures.count("unreadable segments", topic.getSegments()));
   }
 }

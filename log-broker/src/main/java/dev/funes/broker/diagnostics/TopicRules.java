@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 record TopicRules(
     DescribeTopicResponse topic,
     ClusterFacts cluster,
-    Recent recent,
+    RecentActivity recent,
     List<GroupActivity> groups,
     ClusterView view,
     TransactionFacts transactions,
@@ -47,7 +47,7 @@ record TopicRules(
   private static final int GROUPS_REPORTED_MAX = 5;
 
   ExplainResponse explain() {
-    Findings findings = new Findings();
+    FindingCollector findings = new FindingCollector();
     List<RaftGroup> raftGroups =
         cluster.raftGroups(
             partitions().stream().map(Partition::getRaftGroup).collect(Collectors.toSet()));
@@ -96,19 +96,21 @@ record TopicRules(
         .toList();
   }
 
-  private void leaders(List<RaftGroup> raftGroups, Findings findings) {
+  private void leaders(List<RaftGroup> raftGroups, FindingCollector findings) {
     List<RaftGroup> unavailable =
         raftGroups.stream().filter(each -> !cluster.isAvailable(each)).toList();
     if (!unavailable.isEmpty()) {
       List<Integer> affected = partitionsIn(unavailable);
       String effect =
           "%s %s no leader and cannot accept records."
-              .formatted(Words.named("Partition", affected), Words.verb(affected, "has", "have"));
+              .formatted(
+                  FindingPhrases.named("Partition", affected),
+                  FindingPhrases.verb(affected, "has", "have"));
       ReplicaRules.unavailable(cluster, unavailable, "no-leader", effect, findings);
     }
   }
 
-  private void redundancy(List<RaftGroup> raftGroups, Findings findings) {
+  private void redundancy(List<RaftGroup> raftGroups, FindingCollector findings) {
     List<RaftGroup> reduced =
         raftGroups.stream()
             .filter(each -> cluster.isAvailable(each) && !cluster.unreachableVoters(each).isEmpty())
@@ -129,18 +131,18 @@ record TopicRules(
             "reduced-redundancy",
             "%s %s unreachable, which leaves %s with fewer replicas.%s"
                 .formatted(
-                    Words.named("Node", down),
-                    Words.verb(down, "is", "are"),
-                    Words.count(affected, "partition"),
+                    FindingPhrases.named("Node", down),
+                    FindingPhrases.verb(down, "is", "are"),
+                    FindingPhrases.count(affected, "partition"),
                     spare == 0 ? " Writes continue, but stop if another node fails." : ""))
         .advice(
             "Start %s. See 'funes explain node %d'."
-                .formatted(Words.named("node", down), down.getFirst()))
-        .with(Figures.count("affected partitions", affected))
-        .with(Figures.count("further failures tolerated", spare));
+                .formatted(FindingPhrases.named("node", down), down.getFirst()))
+        .with(FindingFigures.count("affected partitions", affected))
+        .with(FindingFigures.count("further failures tolerated", spare));
   }
 
-  private void errors(Findings findings) {
+  private void errors(FindingCollector findings) {
     double errors = recent.mean("errors").orElse(0);
     if (errors >= ERRORS_PER_SECOND_MAX) {
       findings
@@ -149,11 +151,11 @@ record TopicRules(
               "Requests for the topic fail at a rate of " + Amounts.number(errors) + " per second.")
           .advice(
               "The metric funes_request_errors_total has the error codes. The clients' logs have the messages.")
-          .with(Figures.count("errors per minute", Math.round(errors * 60)));
+          .with(FindingFigures.count("errors per minute", Math.round(errors * 60)));
     }
   }
 
-  private void laggingGroups(Findings findings) {
+  private void laggingGroups(FindingCollector findings) {
     Map<String, TopicLag> lagging = new TreeMap<>();
     for (GroupActivity group : groups) {
       for (TopicLag lag : group.getTopicsList()) {
@@ -174,15 +176,19 @@ record TopicRules(
                         "lagging-group",
                         "Group %s is %s behind on this topic."
                             .formatted(
-                                Words.quoted(each.getKey()),
-                                Words.count(each.getValue().getLagRecords(), "record")))
+                                FindingPhrases.quoted(each.getKey()),
+                                FindingPhrases.count(each.getValue().getLagRecords(), "record")))
                     .advice(
-                        "Run 'funes explain group " + Words.argument(each.getKey(), "GROUP") + "'.")
-                    .with(Figures.records("lag", each.getValue().getLagRecords()))
-                    .with(Figures.millis("oldest unread record", each.getValue().getLagMillis())));
+                        "Run 'funes explain group "
+                            + FindingPhrases.argument(each.getKey(), "GROUP")
+                            + "'.")
+                    .with(FindingFigures.records("lag", each.getValue().getLagRecords()))
+                    .with(
+                        FindingFigures.millis(
+                            "oldest unread record", each.getValue().getLagMillis())));
   }
 
-  private void skew(Findings findings) {
+  private void skew(FindingCollector findings) {
     if (partitions().size() < 2 || !isMeasured()) {
       return;
     }
@@ -197,8 +203,8 @@ record TopicRules(
               "Partition %d holds %d %% of the topic's records. One member of each group has to read them all."
                   .formatted(largest.getPartition(), Math.round(100.0 * most / records())))
           .advice("Look for a frequent key, or for a producer that writes to a fixed partition.")
-          .with(Figures.records("largest partition", most))
-          .with(Figures.records("mean of the others", others));
+          .with(FindingFigures.records("largest partition", most))
+          .with(FindingFigures.records("mean of the others", others));
     }
   }
 
@@ -218,18 +224,19 @@ record TopicRules(
 
   private List<Figure> figures() {
     List<Figure> figures = new ArrayList<>();
-    figures.add(Figures.count("partitions", partitions().size()));
+    figures.add(FindingFigures.count("partitions", partitions().size()));
     if (isMeasured()) {
-      figures.add(Figures.records("retained", records()));
+      figures.add(FindingFigures.records("retained", records()));
       figures.add(
-          Figures.bytes("size", partitions().stream().mapToLong(Partition::getSizeBytes).sum()));
+          FindingFigures.bytes(
+              "size", partitions().stream().mapToLong(Partition::getSizeBytes).sum()));
     }
     recent
         .mean("producedRecords")
-        .ifPresent(rate -> figures.add(Figures.recordRate("produced", rate)));
+        .ifPresent(rate -> figures.add(FindingFigures.recordRate("produced", rate)));
     recent
         .mean("fetchedRecords")
-        .ifPresent(rate -> figures.add(Figures.recordRate("fetched", rate)));
+        .ifPresent(rate -> figures.add(FindingFigures.recordRate("fetched", rate)));
     return figures;
   }
 }

@@ -20,7 +20,7 @@ import java.util.Set;
 
 /** Reports the transactions that delay the readers of a topic, or a consumer group. */
 record TransactionRules(
-    TransactionFacts facts, ClusterView view, ClusterFacts cluster, Findings findings) {
+    TransactionFacts facts, ClusterView view, ClusterFacts cluster, FindingCollector findings) {
   /** A transaction is a warning once it delays readers for longer than a normal lag. */
   static Severity severity(long openMillis) {
     return openMillis > GroupFacts.NORMAL_LAG_MILLIS
@@ -38,14 +38,14 @@ record TransactionRules(
                       .thenComparingInt(HeldPartition::getPartition))
               .map(each -> each.getTopic() + "/" + each.getPartition())
               .toList();
-      String effect = "holds back the readers of " + Words.named("partition", names);
+      String effect = "holds back the readers of " + FindingPhrases.named("partition", names);
       DescribeTransactionResponse described = holder.described();
-      Findings.Draft finding =
+      FindingCollector.Draft finding =
           described == null
               ? undescribed(held, effect)
               : report("open-transaction", described, effect);
       finding.with(
-          Figures.count(
+          FindingFigures.count(
               "offsets held back",
               held.getPartitionsList().stream().mapToLong(HeldPartition::getHeldOffsets).sum()));
     }
@@ -72,7 +72,7 @@ record TransactionRules(
     }
   }
 
-  private Findings.Draft undescribed(HoldingTransaction held, String effect) {
+  private FindingCollector.Draft undescribed(HoldingTransaction held, String effect) {
     String id = held.getTransactionalId();
     Severity severity = severity(held.getOpenMillis());
     if (id.isEmpty()) {
@@ -89,16 +89,17 @@ record TransactionRules(
             severity,
             "open-transaction",
             "Transaction %s %s. Its coordinator did not respond."
-                .formatted(Words.quoted(id), effect))
+                .formatted(FindingPhrases.quoted(id), effect))
         .advice("A transaction cannot end without its coordinator. Run 'funes cluster status'.")
-        .with(Figures.millis("open for", held.getOpenMillis()));
+        .with(FindingFigures.millis("open for", held.getOpenMillis()));
   }
 
-  private Findings.Draft report(String code, DescribeTransactionResponse described, String effect) {
+  private FindingCollector.Draft report(
+      String code, DescribeTransactionResponse described, String effect) {
     TransactionSummary transaction = described.getTransaction();
     String id = transaction.getTransactionalId();
-    String text = "Transaction %s %s.".formatted(Words.quoted(id), effect);
-    Findings.Draft finding =
+    String text = "Transaction %s %s.".formatted(FindingPhrases.quoted(id), effect);
+    FindingCollector.Draft finding =
         transaction.getState() == TransactionState.TRANSACTION_STATE_OPEN
             ? findings
                 .add(
@@ -111,14 +112,14 @@ record TransactionRules(
                             Amounts.duration(transaction.getTimeoutMillis())))
                 .advice(
                     "Wait for its producer to commit. To discard its records and offsets now, run 'funes transaction abort %s --number %d'."
-                        .formatted(Words.argument(id, "ID"), transaction.getNumber()))
+                        .formatted(FindingPhrases.argument(id, "ID"), transaction.getNumber()))
             : decided(described, text);
     return finding
-        .with(Figures.millis("open for", transaction.getOpenMillis()))
-        .with(Figures.millis("timeout", (long) transaction.getTimeoutMillis()));
+        .with(FindingFigures.millis("open for", transaction.getOpenMillis()))
+        .with(FindingFigures.millis("timeout", (long) transaction.getTimeoutMillis()));
   }
 
-  private Findings.Draft decided(DescribeTransactionResponse described, String text) {
+  private FindingCollector.Draft decided(DescribeTransactionResponse described, String text) {
     TransactionSummary transaction = described.getTransaction();
     boolean commits = transaction.getState() == TransactionState.TRANSACTION_STATE_COMMITTING;
     String decision = text + " It is " + (commits ? "committed" : "aborted");
@@ -139,7 +140,7 @@ record TransactionRules(
         .problem(
             "transaction-ending",
             "%s, but the decision cannot reach its participants in %s, where there is no leader."
-                .formatted(decision, Words.named("Raft group", unavailable)))
+                .formatted(decision, FindingPhrases.named("Raft group", unavailable)))
         .advice(
             "Restore the quorum; see 'funes cluster status'. The transaction then completes by itself, and its decision cannot be changed.");
   }

@@ -66,7 +66,7 @@ record TransactionSources(Broker broker, RequestContext context, long startNanos
     List<HoldingTransaction> oldest =
         TransactionFacts.oldest(
             replicas.stream().flatMap(each -> each.getTransactionsList().stream()).toList());
-    return Blocking.all(oldest.stream().map(this::holder).toList())
+    return BlockingProbes.all(oldest.stream().map(this::holder).toList())
         .thenApply(holders -> holders.stream().filter(each -> !hasEnded(each)).toList());
   }
 
@@ -97,7 +97,7 @@ record TransactionSources(Broker broker, RequestContext context, long startNanos
     return read(() -> broker.transactions().list(context, request))
         .thenCompose(
             listed ->
-                Blocking.all(
+                BlockingProbes.all(
                     listed.stream()
                         .flatMap(each -> each.getTransactionsList().stream())
                         .sorted(Comparator.comparingLong(each -> -each.getOpenMillis()))
@@ -120,14 +120,15 @@ record TransactionSources(Broker broker, RequestContext context, long startNanos
   }
 
   private <T> CompletableFuture<Optional<T>> read(Supplier<CompletableFuture<T>> call) {
-    return inTime(Sources.read(call), Optional.empty(), 0);
+    return inTime(DiagnosticSources.read(call), Optional.empty(), 0);
   }
 
   /** These reads follow each other, so they share one deadline. */
   private <T> CompletableFuture<T> inTime(
       CompletableFuture<T> read, T otherwise, long graceMillis) {
     long leftMillis =
-        Sources.READ_MILLIS_MAX - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        DiagnosticSources.READ_MILLIS_MAX
+            - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     return read.exceptionally(_ -> otherwise)
         .completeOnTimeout(otherwise, leftMillis + graceMillis, TimeUnit.MILLISECONDS);
   }

@@ -1,10 +1,10 @@
 package dev.funes.broker.exchange;
 
 import dev.funes.broker.Authorizer;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.CatalogApi;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.ExchangeApi;
 import dev.funes.broker.InternalNames;
 import dev.funes.broker.PrintableText;
@@ -182,6 +182,7 @@ public final class ExchangeOperations implements ExchangeApi {
         "exchange %s does not exist in virtual host %s"
             .formatted(
                 PrintableText.of(name, SHOWN_LENGTH_MAX), PrintableText.of(host, SHOWN_LENGTH_MAX));
-    return new BrokerException(Errors.of(ErrorCode.UNKNOWN_EXCHANGE, message).withField("name"));
+    return new BrokerException(
+        BrokerErrors.of(ErrorCode.UNKNOWN_EXCHANGE, message).withField("name"));
   }
 }

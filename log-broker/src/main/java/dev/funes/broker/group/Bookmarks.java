@@ -1,7 +1,7 @@
 package dev.funes.broker.group;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.OutcomeMapping;
@@ -124,10 +124,10 @@ final class Bookmarks {
   /** Of what can go wrong, these two name the bookmark. */
   private void requireDone(String group, String name, Outcome outcome) {
     if (outcome instanceof Outcome.BookmarkExists) {
-      throw new BrokerException(Errors.bookmarkExists(group, name));
+      throw new BrokerException(BrokerErrors.bookmarkExists(group, name));
     }
     if (outcome instanceof Outcome.UnknownBookmark) {
-      throw new BrokerException(Errors.unknownBookmark(group, name));
+      throw new BrokerException(BrokerErrors.unknownBookmark(group, name));
     }
     OutcomeMapping.requireDone(replica.placement(), group, outcome);
   }

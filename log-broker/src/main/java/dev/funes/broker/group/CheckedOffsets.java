@@ -1,13 +1,13 @@
 package dev.funes.broker.group;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.routing.Routing;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
@@ -52,7 +52,7 @@ record CheckedOffsets(List<GroupOffset> accepted, Map<NamedPartition, BrokerErro
         });
     if (accepted.size() > OffsetCommit.PARTITIONS_MAX) {
       throw new BrokerException(
-          Errors.overLimit(
+          BrokerErrors.overLimit(
               ErrorCode.LIMIT_EXCEEDED,
               "offsets",
               "a commit must have at most %d partitions, has %d"
@@ -77,8 +77,8 @@ record CheckedOffsets(List<GroupOffset> accepted, Map<NamedPartition, BrokerErro
     if (missing != null) {
       return missing;
     }
-    if (Topics.isRecreated(topic(view, partition), offset.expectedTopicId())) {
-      return Errors.topicRecreated(ErrorCode.UNKNOWN_TOPIC, partition.topic());
+    if (TopicResolver.isRecreated(topic(view, partition), offset.expectedTopicId())) {
+      return BrokerErrors.topicRecreated(ErrorCode.UNKNOWN_TOPIC, partition.topic());
     }
     return offset.problem("");
   }
@@ -87,11 +87,13 @@ record CheckedOffsets(List<GroupOffset> accepted, Map<NamedPartition, BrokerErro
     Topic topic = view.topic(partition.topic());
     if (topic == null) {
       // A name that no topic has may be long, and a request can repeat it for many partitions.
-      return Errors.of(ErrorCode.UNKNOWN_TOPIC, "the topic does not exist").withField("topic");
+      return BrokerErrors.of(ErrorCode.UNKNOWN_TOPIC, "the topic does not exist")
+          .withField("topic");
     }
     return topic.hasPartition(partition.partition())
         ? null
-        : Errors.unknownPartition(topic.name(), partition.partition(), topic.partitionCount());
+        : BrokerErrors.unknownPartition(
+            topic.name(), partition.partition(), topic.partitionCount());
   }
 
   private static Topic topic(ClusterView view, NamedPartition existing) {

@@ -37,14 +37,14 @@ final class ClassicMessages {
         .build();
   }
 
-  static Membership membership(ClassicRecord record, ClusterView view) {
+  static MembershipDescription membership(ClassicRecord record, ClusterView view) {
     DescribeGroupResponse.Builder description =
         DescribeGroupResponse.newBuilder()
             .setState(state(record))
             .setGeneration(record.generation())
             .setClassic(details(record));
     Set<String> subscribed = new HashSet<>();
-    Map<PartitionId, Membership.Owner> owners = new HashMap<>();
+    Map<PartitionId, MembershipDescription.Owner> owners = new HashMap<>();
     for (ClassicMember member : record.members()) {
       SortedSet<String> topics =
           ConsumerProtocol.topics(record.protocolType(), member.metadata(record.protocol()));
@@ -62,7 +62,8 @@ final class ClassicMessages {
         Topic topic = view.topic(assigned.topic());
         if (topic != null && topic.hasPartition(assigned.partition())) {
           owners.put(
-              topic.partition(assigned.partition()), new Membership.Owner(member.id(), false));
+              topic.partition(assigned.partition()),
+              new MembershipDescription.Owner(member.id(), false));
         }
       }
     }
@@ -75,6 +76,6 @@ final class ClassicMessages {
             .forEach(partitions::add);
       }
     }
-    return new Membership(description.build(), partitions, owners);
+    return new MembershipDescription(description.build(), partitions, owners);
   }
 }

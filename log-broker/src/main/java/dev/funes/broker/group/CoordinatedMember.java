@@ -1,13 +1,13 @@
 package dev.funes.broker.group;
 
+import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Connection;
-import dev.funes.broker.Errors;
 import dev.funes.broker.MemberSession;
 import dev.funes.broker.OffsetCommit;
-import dev.funes.broker.coordinator.Assigned;
-import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.coordinator.FullAssignment;
+import dev.funes.broker.coordinator.GroupCoordinator;
 import dev.funes.broker.coordinator.GroupProblem;
 import dev.funes.broker.coordinator.GroupProblem.Kind;
 import dev.funes.broker.coordinator.MemberSink;
@@ -32,11 +32,11 @@ import org.jspecify.annotations.Nullable;
 final class CoordinatedMember implements MemberSession {
   private static final int COMMITS_IN_FLIGHT_MAX = 100;
 
-  private final Coordinator coordinator;
+  private final GroupCoordinator coordinator;
   private final OffsetCommits commits;
   private final GroupRouting routing;
   private final Supplier<Placement> placements;
-  private final Connection connection;
+  private final BrokerConnection connection;
   private final Sink sink;
   private final MemberSink events = new Events();
   private final AtomicBoolean open = new AtomicBoolean(true);
@@ -52,11 +52,11 @@ final class CoordinatedMember implements MemberSession {
   private CompletableFuture<Void> proposed = CompletableFuture.completedFuture(null);
 
   CoordinatedMember(
-      Coordinator coordinator,
+      GroupCoordinator coordinator,
       OffsetCommits commits,
       GroupRouting routing,
       Supplier<Placement> placements,
-      Connection connection,
+      BrokerConnection connection,
       Sink sink) {
     this.coordinator = coordinator;
     this.commits = commits;
@@ -77,7 +77,7 @@ final class CoordinatedMember implements MemberSession {
   }
 
   @Override
-  public void release(Set<Assigned.Revoked> partitions) {
+  public void release(Set<FullAssignment.Revoked> partitions) {
     handleJoined(id -> afterCommits(() -> coordinator.release(group, id, events, partitions)));
   }
 
@@ -156,7 +156,7 @@ final class CoordinatedMember implements MemberSession {
   private void validateAndJoin(JoinGroup join) {
     if (!group.isEmpty() && !group.equals(join.getGroup())) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "group", "group must remain " + group + " for the lifetime of the stream"));
     }
     String id = memberId.isEmpty() ? join.getMemberId() : memberId;
@@ -166,7 +166,7 @@ final class CoordinatedMember implements MemberSession {
         JoinRequests.checked(join, id, forwarded ? join.getForwardedHost() : connection.host());
     if (!group.isEmpty() && memberId.isEmpty()) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "join", "join must not be sent again before the response to the first join"));
     }
     group = join.getGroup();
@@ -176,7 +176,7 @@ final class CoordinatedMember implements MemberSession {
   private String requireJoined() {
     if (memberId.isEmpty()) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "request",
               "join must be the first request; wait for its response before sending others"));
     }
@@ -188,7 +188,7 @@ final class CoordinatedMember implements MemberSession {
   }
 
   private void committed(long correlationId, @Nullable Throwable failure) {
-    BrokerError error = failure == null ? null : Errors.from(failure);
+    BrokerError error = failure == null ? null : BrokerErrors.from(failure);
     ifOpen(() -> sink.committed(correlationId, error));
     if (commitsInFlight.getAndDecrement() == COMMITS_IN_FLIGHT_MAX) {
       sink.readNext();
@@ -214,7 +214,7 @@ final class CoordinatedMember implements MemberSession {
     }
 
     @Override
-    public void assigned(Assigned assigned) {
+    public void assigned(FullAssignment assigned) {
       ifOpen(() -> sink.assigned(assigned));
     }
 
@@ -236,7 +236,7 @@ final class CoordinatedMember implements MemberSession {
       // could never match. Without a local replica, the coordinator's own hint is only a guess.
       BrokerError error =
           problem.kind() instanceof Kind.NotCoordinator
-              ? Errors.notLeader(placements.get(), routing.remoteCoordinator(group))
+              ? BrokerErrors.notLeader(placements.get(), routing.remoteCoordinator(group))
               : GroupProblems.error(placements.get(), problem);
       boolean removed =
           switch (problem.kind()) {

@@ -1,6 +1,6 @@
 package dev.funes.broker.group;
 
-import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.coordinator.GroupCoordinator;
 import dev.funes.cluster.Placement;
 import dev.funes.replication.command.OffsetUpdate;
 import java.util.concurrent.CompletableFuture;
@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 /** Moves stored offsets by way of the coordinator, whether there are members or not. */
 final class CoordinatedUpdates implements OffsetUpdates {
   private final Supplier<Placement> placements;
-  private final Coordinator coordinator;
+  private final GroupCoordinator coordinator;
 
-  CoordinatedUpdates(Supplier<Placement> placements, Coordinator coordinator) {
+  CoordinatedUpdates(Supplier<Placement> placements, GroupCoordinator coordinator) {
     this.placements = placements;
     this.coordinator = coordinator;
   }

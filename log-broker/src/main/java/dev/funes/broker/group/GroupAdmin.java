@@ -1,11 +1,11 @@
 package dev.funes.broker.group;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.classic.ClassicOperations;
-import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.coordinator.GroupCoordinator;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
@@ -29,14 +29,14 @@ import java.util.function.Supplier;
 /** Lists consumer groups, and does to them what operators ask for. */
 final class GroupAdmin {
   private final Replica replica;
-  private final Coordinator coordinator;
+  private final GroupCoordinator coordinator;
   private final ClassicOperations classic;
   private final GroupRouting routing;
   private final GroupStates states;
 
   GroupAdmin(
       Replica replica,
-      Coordinator coordinator,
+      GroupCoordinator coordinator,
       ClassicOperations classic,
       GroupRouting routing,
       GroupStates states) {
@@ -77,7 +77,7 @@ final class GroupAdmin {
       if (replica.isHere(raftGroup)) {
         NodeId leader = replica.leader(raftGroup);
         if (leader == null) {
-          throw new BrokerException(Errors.notLeader(replica.placement(), null));
+          throw new BrokerException(BrokerErrors.notLeader(replica.placement(), null));
         }
         if (leader.equals(replica.self())) {
           parts.add(states.summaries(raftGroup));
@@ -135,7 +135,7 @@ final class GroupAdmin {
     GroupRouting.requireName(request.getGroup());
     if (request.getMemberId().isEmpty()) {
       throw new BrokerException(
-          Errors.invalid("member_id", "member_id must be a member id or an instance id"));
+          BrokerErrors.invalid("member_id", "member_id must be a member id or an instance id"));
     }
     return routing.route(
         request.getGroup(),
@@ -160,7 +160,7 @@ final class GroupAdmin {
   private CompletableFuture<Void> pauseHere(String group, boolean paused) {
     if (paused && isClassic(group)) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "group",
               "group " + group + " uses Kafka's classic protocol, which cannot pause its members"));
     }

@@ -4,7 +4,7 @@ import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.coordinator.GroupCoordinator;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.NodeAddresses;
 import dev.funes.broker.routing.OffsetLookup;
@@ -46,10 +46,12 @@ final class GroupDescriptions {
 
   /** A consumer group at one moment. */
   private record Scene(
-      Membership membership, Map<PartitionId, CommittedOffset> stored, CommitRates rates) {}
+      MembershipDescription membership,
+      Map<PartitionId, CommittedOffset> stored,
+      CommitRates rates) {}
 
   private final Replica replica;
-  private final Coordinator coordinator;
+  private final GroupCoordinator coordinator;
   private final GroupRouting routing;
   private final GroupStates states;
   private final OffsetLookup lookup;
@@ -58,7 +60,7 @@ final class GroupDescriptions {
 
   GroupDescriptions(
       Replica replica,
-      Coordinator coordinator,
+      GroupCoordinator coordinator,
       GroupRouting routing,
       GroupStates states,
       OffsetLookup lookup,
@@ -104,14 +106,14 @@ final class GroupDescriptions {
             executor);
   }
 
-  private CompletableFuture<Membership> membership(String group) {
+  private CompletableFuture<MembershipDescription> membership(String group) {
     return replica.consumerGroups().storedGroup(group) instanceof ClassicRecord classic
         ? CompletableFuture.completedFuture(ClassicMessages.membership(classic, replica.view()))
         : GroupProblems.mapped(replica.placement(), coordinator.describe(group))
             .thenApplyAsync(GroupMessages::membership, executor);
   }
 
-  private Scene scene(String group, Membership membership, KeyedState state) {
+  private Scene scene(String group, MembershipDescription membership, KeyedState state) {
     Map<PartitionId, CommittedOffset> stored = new HashMap<>();
     for (GroupOffset each : state.offsets(group)) {
       stored.put(new PartitionId(each.topicId(), each.partition()), each.offset());
@@ -172,7 +174,7 @@ final class GroupDescriptions {
             .setTopic(row.topic.name())
             .setPartition(row.partition)
             .setRecordsPerSecond(scene.rates.perSecond(row.id()));
-    Membership.Owner owner = scene.membership.owners().get(row.id());
+    MembershipDescription.Owner owner = scene.membership.owners().get(row.id());
     if (owner != null) {
       partition.setMemberId(owner.memberId()).setRevoking(owner.revoking());
     }

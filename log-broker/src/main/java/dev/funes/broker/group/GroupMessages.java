@@ -4,8 +4,8 @@ import dev.funes.broker.coordinator.GroupSnapshot;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
-import dev.funes.group.Held;
 import dev.funes.group.Member;
+import dev.funes.group.OwnedPartition;
 import dev.funes.group.StoredGroup;
 import dev.funes.proto.v1.Assignor;
 import dev.funes.proto.v1.DescribeGroupResponse;
@@ -42,7 +42,7 @@ public final class GroupMessages {
     }
     boolean revoking =
         record.members().stream()
-            .anyMatch(member -> member.held().values().stream().anyMatch(Held::revoking));
+            .anyMatch(member -> member.held().values().stream().anyMatch(OwnedPartition::revoking));
     return revoking ? GroupState.GROUP_STATE_REBALANCING : GroupState.GROUP_STATE_STABLE;
   }
 
@@ -62,14 +62,14 @@ public final class GroupMessages {
     return summary.build();
   }
 
-  static Membership membership(GroupSnapshot snapshot) {
+  static MembershipDescription membership(GroupSnapshot snapshot) {
     GroupRecord record = snapshot.record();
     DescribeGroupResponse.Builder description =
         DescribeGroupResponse.newBuilder()
             .setState(state(record))
             .setGeneration(record.generation())
             .setPaused(record.paused());
-    Map<PartitionId, Membership.Owner> owners = new HashMap<>();
+    Map<PartitionId, MembershipDescription.Owner> owners = new HashMap<>();
     if (!record.members().isEmpty()) {
       description.setAssignor(assignor(record.members().getFirst()));
     }
@@ -78,7 +78,8 @@ public final class GroupMessages {
           .held()
           .forEach(
               (partition, held) ->
-                  owners.put(partition, new Membership.Owner(member.id(), held.revoking())));
+                  owners.put(
+                      partition, new MembershipDescription.Owner(member.id(), held.revoking())));
       description.addMembers(
           GroupMember.newBuilder()
               .setMemberId(member.id())
@@ -91,7 +92,7 @@ public final class GroupMessages {
               .setConnected(snapshot.connected().contains(member.id()))
               .setJoinedMillis(member.joinedMillis()));
     }
-    return new Membership(description.build(), snapshot.subscribed(), owners);
+    return new MembershipDescription(description.build(), snapshot.subscribed(), owners);
   }
 
   private static Assignor assignor(Member member) {

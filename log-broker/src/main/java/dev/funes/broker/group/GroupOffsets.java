@@ -1,7 +1,7 @@
 package dev.funes.broker.group;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.OutcomeMapping;
@@ -105,7 +105,7 @@ final class GroupOffsets {
 
   private CompletableFuture<DeleteOffsetsResponse> delete(String group, List<GroupOffset> offsets) {
     if (offsets.isEmpty()) {
-      throw new BrokerException(Errors.unknownGroup(group));
+      throw new BrokerException(BrokerErrors.unknownGroup(group));
     }
     List<PartitionId> partitions =
         offsets.stream()

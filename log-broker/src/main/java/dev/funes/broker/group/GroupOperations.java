@@ -6,10 +6,10 @@ import dev.funes.broker.GroupName;
 import dev.funes.broker.MemberSession;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.classic.ClassicOperations;
-import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.coordinator.GroupCoordinator;
 import dev.funes.broker.coordinator.GroupSnapshot;
-import dev.funes.broker.coordinator.Heartbeat;
 import dev.funes.broker.coordinator.HeartbeatResult;
+import dev.funes.broker.coordinator.PollingHeartbeat;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.NodeId;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** Implements {@link GroupApi}. */
 public final class GroupOperations implements GroupApi {
   private final Replica replica;
-  private final Coordinator coordinator;
+  private final GroupCoordinator coordinator;
   private final GroupRouting routing;
   private final OffsetCommits commits;
   private final GroupAdmin admin;
@@ -42,7 +42,7 @@ public final class GroupOperations implements GroupApi {
 
   public GroupOperations(
       Routing routes,
-      Coordinator coordinator,
+      GroupCoordinator coordinator,
       ClassicOperations classic,
       InstantSource clock,
       Executor executor) {
@@ -65,7 +65,7 @@ public final class GroupOperations implements GroupApi {
 
   @Override
   public CompletableFuture<HeartbeatResult> heartbeat(
-      RequestContext context, String group, Heartbeat heartbeat) {
+      RequestContext context, String group, PollingHeartbeat heartbeat) {
     routing.requireCreatable(group);
     return GroupProblems.mapped(
         replica.placement(), coordinator.heartbeat(group, JoinRequests.checked(heartbeat)));

@@ -1,9 +1,9 @@
 package dev.funes.broker.group;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.coordinator.GroupProblem;
 import dev.funes.broker.coordinator.GroupProblem.Kind;
 import dev.funes.cluster.Placement;
@@ -16,18 +16,19 @@ final class GroupProblems {
   static BrokerError error(Placement placement, GroupProblem problem) {
     String text = problem.text();
     return switch (problem.kind()) {
-      case Kind.UnknownGroup() -> Errors.of(ErrorCode.UNKNOWN_GROUP, text).withField("group");
-      case Kind.UnknownMember() -> Errors.of(ErrorCode.UNKNOWN_MEMBER, text).withField("member_id");
-      case Kind.Kicked() -> Errors.of(ErrorCode.MEMBER_KICKED, text);
-      case Kind.Replaced() -> Errors.of(ErrorCode.MEMBER_REPLACED, text);
-      case Kind.NotEmpty _ -> Errors.of(ErrorCode.GROUP_NOT_EMPTY, text);
-      case Kind.Resetting() -> Errors.of(ErrorCode.GROUP_RESETTING, text);
+      case Kind.UnknownGroup() -> BrokerErrors.of(ErrorCode.UNKNOWN_GROUP, text).withField("group");
+      case Kind.UnknownMember() ->
+          BrokerErrors.of(ErrorCode.UNKNOWN_MEMBER, text).withField("member_id");
+      case Kind.Kicked() -> BrokerErrors.of(ErrorCode.MEMBER_KICKED, text);
+      case Kind.Replaced() -> BrokerErrors.of(ErrorCode.MEMBER_REPLACED, text);
+      case Kind.NotEmpty _ -> BrokerErrors.of(ErrorCode.GROUP_NOT_EMPTY, text);
+      case Kind.Resetting() -> BrokerErrors.of(ErrorCode.GROUP_RESETTING, text);
       case Kind.MembersFull(int membersMax) ->
-          Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, "group-members-max", text, membersMax);
-      case Kind.TooLarge() -> Errors.of(ErrorCode.LIMIT_EXCEEDED, text);
-      case Kind.NotCoordinator(var leader) -> Errors.notLeader(placement, leader);
-      case Kind.Unavailable() -> Errors.unavailable(text);
-      case Kind.UnknownOutcome() -> Errors.unknownOutcome(text);
+          BrokerErrors.overLimit(ErrorCode.LIMIT_EXCEEDED, "group-members-max", text, membersMax);
+      case Kind.TooLarge() -> BrokerErrors.of(ErrorCode.LIMIT_EXCEEDED, text);
+      case Kind.NotCoordinator(var leader) -> BrokerErrors.notLeader(placement, leader);
+      case Kind.Unavailable() -> BrokerErrors.unavailable(text);
+      case Kind.UnknownOutcome() -> BrokerErrors.unknownOutcome(text);
     };
   }
 
@@ -36,7 +37,7 @@ final class GroupProblems {
     return future.exceptionallyCompose(
         failure ->
             CompletableFuture.failedFuture(
-                Errors.unwrap(failure) instanceof GroupProblem problem
+                BrokerErrors.unwrap(failure) instanceof GroupProblem problem
                     ? new BrokerException(error(placement, problem))
                     : failure));
   }

@@ -1,8 +1,8 @@
 package dev.funes.broker.group;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
-import dev.funes.broker.routing.Barriers;
+import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
@@ -26,9 +26,9 @@ final class GroupStates {
       Comparator.comparing(StoredOffset::getTopic).thenComparingInt(StoredOffset::getPartition);
 
   private final Replica replica;
-  private final Barriers barriers;
+  private final ReadBarriers barriers;
 
-  GroupStates(Replica replica, Barriers barriers) {
+  GroupStates(Replica replica, ReadBarriers barriers) {
     this.replica = replica;
     this.barriers = barriers;
   }
@@ -94,7 +94,7 @@ final class GroupStates {
   /** Throws {@link BrokerException} when nothing at all is known of a consumer group. */
   static void requireKnown(KeyedState state, String group) {
     if (!state.hasGroup(group)) {
-      throw new BrokerException(Errors.unknownGroup(group));
+      throw new BrokerException(BrokerErrors.unknownGroup(group));
     }
   }
 

@@ -1,10 +1,10 @@
 package dev.funes.broker.group;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
-import dev.funes.broker.coordinator.Coordinator;
-import dev.funes.broker.coordinator.Heartbeat;
-import dev.funes.broker.coordinator.Joining;
+import dev.funes.broker.coordinator.GroupCoordinator;
+import dev.funes.broker.coordinator.PollingHeartbeat;
+import dev.funes.broker.coordinator.ValidatedJoin;
 import dev.funes.cluster.TopicName;
 import dev.funes.group.Assignor;
 import dev.funes.proto.v1.JoinGroup;
@@ -28,13 +28,13 @@ final class JoinRequests {
   private JoinRequests() {}
 
   /** Throws {@link BrokerException} that names the field at fault. */
-  static Joining checked(JoinGroup join, String memberId, String host) {
+  static ValidatedJoin checked(JoinGroup join, String memberId, String host) {
     requireText("member_id", memberId, MEMBER_ID_LENGTH_MAX);
     requireText("instance_id", join.getInstanceId(), NAME_LENGTH_MAX);
     requireText("client_id", join.getClientId(), NAME_LENGTH_MAX);
     requireText("forwarded_host", join.getForwardedHost(), NAME_LENGTH_MAX);
     requireText("zone", join.getZone(), NAME_LENGTH_MAX);
-    return new Joining(
+    return new ValidatedJoin(
         memberId,
         join.getInstanceId(),
         join.getClientId(),
@@ -58,11 +58,11 @@ final class JoinRequests {
   }
 
   /** Returns the heartbeat with a printable client id, or throws {@link BrokerException}. */
-  static Heartbeat checked(Heartbeat heartbeat) {
-    Heartbeat.Settings settings = heartbeat.settings();
+  static PollingHeartbeat checked(PollingHeartbeat heartbeat) {
+    PollingHeartbeat.Settings settings = heartbeat.settings();
     requireText("member_id", heartbeat.memberId(), MEMBER_ID_LENGTH_MAX);
     requireText("instance_id", heartbeat.instanceId(), NAME_LENGTH_MAX);
-    if (heartbeat.epoch() < Heartbeat.SUSPEND) {
+    if (heartbeat.epoch() < PollingHeartbeat.SUSPEND) {
       throw invalid("epoch", "epoch must be -2 or more, was " + heartbeat.epoch());
     }
     if (settings.zone() != null) {
@@ -74,11 +74,11 @@ final class JoinRequests {
           "rebalance_timeout_millis",
           "rebalance_timeout_millis must be 1 or more, was " + rebalanceMillis);
     }
-    return new Heartbeat(
+    return new PollingHeartbeat(
         heartbeat.memberId(),
         heartbeat.instanceId(),
         heartbeat.epoch(),
-        new Heartbeat.Settings(
+        new PollingHeartbeat.Settings(
             label(settings.clientId()),
             settings.host(),
             settings.sessionTimeoutMillis(),
@@ -125,7 +125,7 @@ final class JoinRequests {
   }
 
   private static String pattern(String pattern) {
-    @Nullable String problem = Coordinator.patternProblem(pattern);
+    @Nullable String problem = GroupCoordinator.patternProblem(pattern);
     if (problem != null) {
       throw invalid("topic_pattern", problem);
     }
@@ -169,6 +169,6 @@ final class JoinRequests {
   }
 
   private static BrokerException invalid(String field, String message) {
-    return new BrokerException(Errors.invalid(field, message));
+    return new BrokerException(BrokerErrors.invalid(field, message));
   }
 }

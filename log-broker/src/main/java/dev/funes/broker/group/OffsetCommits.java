@@ -1,9 +1,9 @@
 package dev.funes.broker.group;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
@@ -12,7 +12,7 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.OffsetLookup;
 import dev.funes.broker.routing.OutcomeMapping;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.PartitionLog;
@@ -28,11 +28,11 @@ import java.util.concurrent.CompletableFuture;
 /** Checks and stores offsets of a consumer group: all of a request, by one command, or nothing. */
 final class OffsetCommits {
   private final Replica replica;
-  private final Topics topics;
+  private final TopicResolver topics;
   private final GroupRouting routing;
   private final OffsetLookup lookup;
 
-  OffsetCommits(Replica replica, Topics topics, GroupRouting routing, OffsetLookup lookup) {
+  OffsetCommits(Replica replica, TopicResolver topics, GroupRouting routing, OffsetLookup lookup) {
     this.replica = replica;
     this.topics = topics;
     this.routing = routing;
@@ -98,7 +98,7 @@ final class OffsetCommits {
     int count = asked.size();
     if (count == 0 || count > OffsetCommit.PARTITIONS_MAX) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "offsets",
               "offsets must have 1 to " + OffsetCommit.PARTITIONS_MAX + " entries, has " + count));
     }
@@ -111,10 +111,10 @@ final class OffsetCommits {
     for (int i = 0; i < all.size(); i++) {
       OffsetCommit asked = all.get(i);
       String field = "offsets[" + i + "]";
-      if (Topics.isRecreated(found.get(i), asked.expectedTopicId())) {
-        throw new BrokerException(Errors.topicRecreated(ifRecreated, asked.topic()));
+      if (TopicResolver.isRecreated(found.get(i), asked.expectedTopicId())) {
+        throw new BrokerException(BrokerErrors.topicRecreated(ifRecreated, asked.topic()));
       }
-      PartitionId partition = Topics.partition(found.get(i), asked.partition());
+      PartitionId partition = TopicResolver.partition(found.get(i), asked.partition());
       require(seen.add(partition), field, field + " is a duplicate partition");
       BrokerError problem = asked.problem(field + ".");
       if (problem != null) {
@@ -167,7 +167,7 @@ final class OffsetCommits {
 
   private static void require(boolean holds, String field, String message) {
     if (!holds) {
-      throw new BrokerException(Errors.invalid(field, message));
+      throw new BrokerException(BrokerErrors.invalid(field, message));
     }
   }
 }

@@ -1,7 +1,7 @@
 package dev.funes.broker.group;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.proto.v1.HistoryEntry;
@@ -51,13 +51,14 @@ final class OffsetHistories {
   private static void requireBounds(OffsetHistoryRequest request) {
     if (request.getCountMax() < 0 || request.getCountMax() > ENTRIES_MAX) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "count_max",
               "count_max must be 0 to " + ENTRIES_MAX + ", was " + request.getCountMax()));
     }
     if (request.getBeforeId() < 0) {
       throw new BrokerException(
-          Errors.invalid("before_id", "before_id must be 0 or more, was " + request.getBeforeId()));
+          BrokerErrors.invalid(
+              "before_id", "before_id must be 0 or more, was " + request.getBeforeId()));
     }
   }
 

@@ -1,14 +1,14 @@
 package dev.funes.broker.group;
 
 import dev.funes.broker.BrokerError;
-import dev.funes.broker.Committer;
-import dev.funes.broker.Enlister;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.OffsetCommit;
+import dev.funes.broker.OffsetCommitter;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.TransactionalProducer;
-import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.coordinator.GroupCoordinator;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.Routing;
 import dev.funes.proto.v1.DeleteBookmarkRequest;
@@ -42,7 +42,8 @@ public final class OffsetOperations implements OffsetApi {
   private final OffsetHistories histories;
   private final Bookmarks bookmarks;
 
-  public OffsetOperations(Routing routes, Coordinator coordinator, Enlister enlister) {
+  public OffsetOperations(
+      Routing routes, GroupCoordinator coordinator, TransactionEnlister enlister) {
     Replica replica = routes.replica();
     GroupRouting routing = routes.groups();
     GroupStates states = new GroupStates(replica, routes.barriers());
@@ -68,7 +69,10 @@ public final class OffsetOperations implements OffsetApi {
 
   @Override
   public CompletableFuture<Map<NamedPartition, BrokerError>> commitEach(
-      RequestContext context, String group, Committer committer, List<OffsetCommit> requested) {
+      RequestContext context,
+      String group,
+      OffsetCommitter committer,
+      List<OffsetCommit> requested) {
     return partitions.commit(group, committer, requested);
   }
 
@@ -84,7 +88,7 @@ public final class OffsetOperations implements OffsetApi {
       TransactionalProducer producer,
       boolean adds,
       String group,
-      Committer committer,
+      OffsetCommitter committer,
       List<OffsetCommit> requested) {
     return transactional.stageEach(producer, adds, group, committer, requested);
   }

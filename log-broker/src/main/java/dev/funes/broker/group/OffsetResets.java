@@ -1,8 +1,8 @@
 package dev.funes.broker.group;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.group.ResetPlan.Move;
 import dev.funes.broker.routing.GroupRouting;
@@ -63,7 +63,9 @@ final class OffsetResets {
                     request.toBuilder().setForwarded(true).build(),
                     ResetOffsetsResponse.class,
                     RESET_MILLIS_MAX,
-                    request.getDryRun() ? Errors::unavailable : Errors::unknownOutcome));
+                    request.getDryRun()
+                        ? BrokerErrors::unavailable
+                        : BrokerErrors::unknownOutcome));
   }
 
   private static void requirePlace(ResetOffsetsRequest request) {
@@ -117,7 +119,7 @@ final class OffsetResets {
 
   private static void require(boolean holds, String field, String message) {
     if (!holds) {
-      throw new BrokerException(Errors.invalid(field, message));
+      throw new BrokerException(BrokerErrors.invalid(field, message));
     }
   }
 
@@ -177,7 +179,7 @@ final class OffsetResets {
                     held.contains(new PartitionId(move.topicId(), move.response().getPartition())));
     if (reads) {
       throw new BrokerException(
-          Errors.of(
+          BrokerErrors.of(
               ErrorCode.GROUP_NOT_EMPTY,
               "shift_by is relative to the committed offsets, which the members of group %s are advancing; pause the group first"
                   .formatted(request.getGroup())));
@@ -186,7 +188,7 @@ final class OffsetResets {
 
   private static BrokerException resetting(String group) {
     return new BrokerException(
-        Errors.of(
+        BrokerErrors.of(
             ErrorCode.GROUP_RESETTING, "another reset of group " + group + " is in progress"));
   }
 

@@ -3,19 +3,19 @@ package dev.funes.broker.group;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Committer;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetCommit;
+import dev.funes.broker.OffsetCommitter;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.GroupRecord;
-import dev.funes.group.Held;
 import dev.funes.group.Member;
+import dev.funes.group.OwnedPartition;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.node.Replica;
 import dev.funes.state.GroupOffset;
@@ -42,7 +42,7 @@ final class PartitionOffsets {
   }
 
   CompletableFuture<Map<NamedPartition, BrokerError>> commit(
-      String group, Committer committer, List<OffsetCommit> offsets) {
+      String group, OffsetCommitter committer, List<OffsetCommit> offsets) {
     Map<NamedPartition, OffsetCommit> latest = CheckedOffsets.latest(offsets);
     return onCoordinator(
         group,
@@ -78,7 +78,7 @@ final class PartitionOffsets {
   }
 
   /** Apply validates members, and rejects a non-member's commit to a partition with an owner. */
-  private CompletableFuture<Void> admit(String group, Committer committer) {
+  private CompletableFuture<Void> admit(String group, OffsetCommitter committer) {
     if (committer.isMember()) {
       requireMemberIds(group, committer);
     } else if (!members(group).isEmpty()) {
@@ -89,7 +89,7 @@ final class PartitionOffsets {
   }
 
   /** Rejects ids that no member can have, and that might not fit into a command. */
-  void requireMemberIds(String group, Committer committer) {
+  void requireMemberIds(String group, OffsetCommitter committer) {
     int idBytes = committer.memberId().getBytes(UTF_8).length;
     if (idBytes == 0 || idBytes + committer.instanceId().getBytes(UTF_8).length > Short.MAX_VALUE) {
       throw new BrokerException(failure(group, committer, new Outcome.UnknownMember()));
@@ -105,7 +105,7 @@ final class PartitionOffsets {
   private CompletableFuture<Map<NamedPartition, BrokerError>> commit(
       ClusterView view,
       String group,
-      Committer committer,
+      OffsetCommitter committer,
       Map<NamedPartition, OffsetCommit> offsets) {
     CheckedOffsets checked = CheckedOffsets.of(view, offsets);
     Map<NamedPartition, BrokerError> rejected = checked.rejected();
@@ -138,11 +138,11 @@ final class PartitionOffsets {
   private CompletableFuture<Map<NamedPartition, BrokerError>> commitOwned(
       ClusterView view,
       String group,
-      Committer committer,
+      OffsetCommitter committer,
       Map<NamedPartition, OffsetCommit> offsets,
       Map<NamedPartition, BrokerError> rejected,
       PartitionId lost) {
-    Map<PartitionId, Held> owned = new HashMap<>();
+    Map<PartitionId, OwnedPartition> owned = new HashMap<>();
     members(group).stream()
         .filter(member -> member.id().equals(committer.memberId()))
         .forEach(member -> owned.putAll(member.held()));
@@ -150,11 +150,12 @@ final class PartitionOffsets {
     rest.keySet().removeAll(rejected.keySet());
     for (NamedPartition partition : rest.keySet()) {
       PartitionId id = CheckedOffsets.id(view, partition);
-      Held held = owned.get(id);
+      OwnedPartition held = owned.get(id);
       if (held == null || id.equals(lost) || held.grantedGeneration() > committer.generation()) {
         BrokerError error =
             OutcomeMapping.error(replica.placement(), group, new Outcome.NotOwner(id));
-        rejected.put(partition, held == null ? error : error.withField(Committer.STALE_FIELD));
+        rejected.put(
+            partition, held == null ? error : error.withField(OffsetCommitter.STALE_FIELD));
       }
     }
     rest.keySet().removeAll(rejected.keySet());
@@ -166,13 +167,14 @@ final class PartitionOffsets {
             });
   }
 
-  BrokerError failure(String group, Committer committer, Outcome outcome) {
+  BrokerError failure(String group, OffsetCommitter committer, Outcome outcome) {
     return switch (outcome) {
       case Outcome.NotOwner _ when !committer.isMember() -> notEmpty(group);
       case Outcome.UnknownMember _ when hasInstance(group, committer.instanceId()) ->
-          Errors.of(ErrorCode.MEMBER_REPLACED, "another member has joined with this instance id");
+          BrokerErrors.of(
+              ErrorCode.MEMBER_REPLACED, "another member has joined with this instance id");
       case Outcome.Invalid(String why) ->
-          Errors.of(ErrorCode.LIMIT_EXCEEDED, why).withField("offsets");
+          BrokerErrors.of(ErrorCode.LIMIT_EXCEEDED, why).withField("offsets");
       default -> OutcomeMapping.error(replica.placement(), group, outcome);
     };
   }
@@ -230,7 +232,7 @@ final class PartitionOffsets {
   }
 
   private static BrokerError notEmpty(String group) {
-    return Errors.of(
+    return BrokerErrors.of(
         ErrorCode.GROUP_NOT_EMPTY,
         "group " + group + " has members, so only they can commit offsets");
   }

@@ -1,7 +1,7 @@
 package dev.funes.broker.group;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.cluster.PartitionId;
 import dev.funes.proto.v1.FetchOffsetsRequest;
 import dev.funes.state.Bookmark;
@@ -56,7 +56,7 @@ final class PastOffsets {
     GroupStates.requireKnown(state, group);
     Bookmark bookmark = state.bookmark(group, name);
     if (bookmark == null) {
-      throw new BrokerException(Errors.unknownBookmark(group, name));
+      throw new BrokerException(BrokerErrors.unknownBookmark(group, name));
     }
     return bookmark;
   }
@@ -66,7 +66,7 @@ final class PastOffsets {
     readPresent();
     if (historyId < 0 || historyId >= takenBackFromId) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "history_id",
               "history_id must be 0 to %d, the newest entry of group %s, was %d"
                   .formatted(takenBackFromId - 1, group, historyId)));
@@ -81,7 +81,7 @@ final class PastOffsets {
     GroupStates.requireKnown(state, group);
     if (timeMillis < 0) {
       throw new BrokerException(
-          Errors.invalid("timestamp_millis", "timestamp_millis must be 0 or more"));
+          BrokerErrors.invalid("timestamp_millis", "timestamp_millis must be 0 or more"));
     }
     readPresent();
     boolean forgotten = state.history(group, 0, 1).isEmpty();
@@ -113,7 +113,8 @@ final class PastOffsets {
       }
     }
     throw new BrokerException(
-        Errors.retry("group " + group + " kept changing while its history was read", RETRY_MILLIS));
+        BrokerErrors.retry(
+            "group " + group + " kept changing while its history was read", RETRY_MILLIS));
   }
 
   /** The entry before those that were taken back. */
@@ -161,7 +162,7 @@ final class PastOffsets {
                 .formatted(takenBackFromId, Instant.ofEpochMilli(oldest.getFirst().timeMillis()))
             : "only contains changes after entry " + (takenBackFromId - 1);
     return new BrokerException(
-        Errors.invalid(field, "the history of group " + group + " " + reach));
+        BrokerErrors.invalid(field, "the history of group " + group + " " + reach));
   }
 
   private static PartitionId id(long topicId, int partition) {

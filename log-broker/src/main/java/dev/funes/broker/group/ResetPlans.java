@@ -1,7 +1,7 @@
 package dev.funes.broker.group;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.Isolation;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
@@ -10,7 +10,7 @@ import dev.funes.broker.group.ResetPlan.Aim;
 import dev.funes.broker.group.ResetPlan.Move;
 import dev.funes.broker.group.ResetPlan.Target;
 import dev.funes.broker.routing.OffsetLookup;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.OffsetTarget;
 import dev.funes.proto.v1.ResetOffset;
@@ -37,11 +37,11 @@ final class ResetPlans {
       Comparator.<Target, String>comparing(target -> target.topic().name())
           .thenComparingInt(Target::partition);
 
-  private final Topics topics;
+  private final TopicResolver topics;
   private final GroupStates states;
   private final OffsetLookup lookup;
 
-  ResetPlans(Topics topics, GroupStates states, OffsetLookup lookup) {
+  ResetPlans(TopicResolver topics, GroupStates states, OffsetLookup lookup) {
     this.topics = topics;
     this.states = states;
     this.lookup = lookup;
@@ -65,8 +65,8 @@ final class ResetPlans {
     if (request.getUndoId() != 0 && request.getUndoId() != undoneId) {
       throw new BrokerException(
           request.hasUndo()
-              ? Errors.undoConflict(undoneId, request.getUndoId())
-              : Errors.invalid("undo_id", "undo_id is allowed only when undo is set"));
+              ? BrokerErrors.undoConflict(undoneId, request.getUndoId())
+              : BrokerErrors.invalid("undo_id", "undo_id is allowed only when undo is set"));
     }
   }
 

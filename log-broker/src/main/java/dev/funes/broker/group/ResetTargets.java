@@ -1,12 +1,12 @@
 package dev.funes.broker.group;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.group.ResetPlan.Aim;
 import dev.funes.broker.group.ResetPlan.Target;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.OffsetTarget;
@@ -73,7 +73,7 @@ final class ResetTargets {
     if (request.getTopicsCount() == 0) {
       stored.forEach((partition, from) -> add(targets, partition, aim.apply(partition, from)));
       if (targets.isEmpty()) {
-        throw new BrokerException(Errors.unknownGroup(request.getGroup()));
+        throw new BrokerException(BrokerErrors.unknownGroup(request.getGroup()));
       }
       return targets;
     }
@@ -87,7 +87,9 @@ final class ResetTargets {
     Set<PartitionId> named = new HashSet<>();
     for (ResetTopic asked : request.getTopicsList()) {
       Topic topic = topic(asked.getTopic());
-      asked.getPartitionsList().forEach(number -> named.add(Topics.partition(topic, number)));
+      asked
+          .getPartitionsList()
+          .forEach(number -> named.add(TopicResolver.partition(topic, number)));
       for (int i = 0; asked.getPartitionsCount() == 0 && i < topic.partitionCount(); i++) {
         named.add(topic.partition(i));
       }
@@ -149,7 +151,8 @@ final class ResetTargets {
     Set<PartitionId> seen = new HashSet<>();
     for (int i = 0; i < request.getTargets().getTargetsCount(); i++) {
       OffsetTarget asked = request.getTargets().getTargets(i);
-      PartitionId partition = Topics.partition(topic(asked.getTopic()), asked.getPartition());
+      PartitionId partition =
+          TopicResolver.partition(topic(asked.getTopic()), asked.getPartition());
       String field = "targets[" + i + "]";
       if (!seen.add(partition)) {
         throw invalid(field, field + " is a duplicate partition");
@@ -189,7 +192,7 @@ final class ResetTargets {
       }
       if (page.size() < PAGE_ENTRIES) {
         throw new BrokerException(
-            Errors.of(
+            BrokerErrors.of(
                 ErrorCode.NOTHING_TO_UNDO,
                 "the history of group %s has no reset to undo".formatted(request.getGroup())));
       }
@@ -218,7 +221,7 @@ final class ResetTargets {
   }
 
   private static BrokerException invalid(String field, String message) {
-    return new BrokerException(Errors.invalid(field, message));
+    return new BrokerException(BrokerErrors.invalid(field, message));
   }
 
   private static PartitionId id(long topicId, int partition) {

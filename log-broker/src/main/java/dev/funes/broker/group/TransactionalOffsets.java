@@ -1,14 +1,14 @@
 package dev.funes.broker.group;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Committer;
-import dev.funes.broker.Enlister;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetCommit;
+import dev.funes.broker.OffsetCommitter;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.TransactionalProducer;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.broker.routing.Routing;
@@ -31,12 +31,15 @@ final class TransactionalOffsets {
   private static final long RETRY_MILLIS = 50;
 
   private final Routing routes;
-  private final Enlister enlister;
+  private final TransactionEnlister enlister;
   private final OffsetCommits commits;
   private final PartitionOffsets partitions;
 
   TransactionalOffsets(
-      Routing routes, Enlister enlister, OffsetCommits commits, PartitionOffsets partitions) {
+      Routing routes,
+      TransactionEnlister enlister,
+      OffsetCommits commits,
+      PartitionOffsets partitions) {
     this.routes = routes;
     this.enlister = enlister;
     this.commits = commits;
@@ -48,14 +51,15 @@ final class TransactionalOffsets {
       TransactionalProducer producer,
       boolean adds,
       String group,
-      Committer committer,
+      OffsetCommitter committer,
       boolean checksOwners) {}
 
   CompletableFuture<StageOffsetsResponse> stage(
       RequestContext context, StageOffsetsRequest request) {
     String group = request.getGroup();
     routes.groups().requireCreatable(group);
-    Committer committer = new Committer(request.getMemberId(), "", request.getGeneration());
+    OffsetCommitter committer =
+        new OffsetCommitter(request.getMemberId(), "", request.getGeneration());
     Target target = new Target(producer(request), true, group, committer, true);
     // Checked before forwarding, because an older coordinator does not have the method.
     return requireFeatureLevel().thenCompose(_ -> route(context, target, request));
@@ -93,7 +97,7 @@ final class TransactionalOffsets {
       TransactionalProducer producer,
       boolean adds,
       String group,
-      Committer committer,
+      OffsetCommitter committer,
       List<OffsetCommit> offsets) {
     Target target = new Target(producer, adds, group, committer, false);
     Map<NamedPartition, OffsetCommit> latest = CheckedOffsets.latest(offsets);
@@ -112,7 +116,7 @@ final class TransactionalOffsets {
   }
 
   private CompletableFuture<Void> stage(Target target, List<GroupOffset> offsets) {
-    Committer committer = target.committer;
+    OffsetCommitter committer = target.committer;
     boolean member = !committer.memberId().isEmpty();
     if (member) {
       partitions.requireMemberIds(target.group, committer);
@@ -151,11 +155,12 @@ final class TransactionalOffsets {
         .enlist(target.producer, target.group, target.adds)
         .exceptionally(
             failure -> {
-              BrokerError error = Errors.from(failure);
+              BrokerError error = BrokerErrors.from(failure);
               // The client would take the transaction's coordinator for the group's.
               throw new BrokerException(
                   error.code() == ErrorCode.NOT_LEADER
-                      ? Errors.retry("the transaction's coordinator is changing", RETRY_MILLIS)
+                      ? BrokerErrors.retry(
+                          "the transaction's coordinator is changing", RETRY_MILLIS)
                       : error);
             });
   }
@@ -164,7 +169,7 @@ final class TransactionalOffsets {
     if (outcome instanceof Outcome.Fenced || outcome instanceof Outcome.NoOpenSlot) {
       // The retry reaches the coordinator, which tells a timeout from a newer instance.
       throw new BrokerException(
-          Errors.retry(
+          BrokerErrors.retry(
               "the offsets were not staged because their transaction is not open in the group",
               RETRY_MILLIS));
     }
@@ -179,7 +184,7 @@ final class TransactionalOffsets {
     int epoch = request.getProducerEpoch();
     if (epoch < 0 || epoch > Short.MAX_VALUE) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "producer_epoch",
               "producer_epoch must be 0 to " + Short.MAX_VALUE + ", was " + epoch));
     }

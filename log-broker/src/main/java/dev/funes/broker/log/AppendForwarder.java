@@ -5,7 +5,7 @@ import dev.funes.broker.AppendResult;
 import dev.funes.broker.AppendResult.Appended;
 import dev.funes.broker.AppendResult.Failed;
 import dev.funes.broker.Appender;
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.LeaderHint;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.PeerClient.AppendStream;
@@ -73,7 +73,7 @@ final class AppendForwarder {
                 String why =
                     "node %s did not respond, and node %s is now the leader"
                         .formatted(asked, leader);
-                result.complete(new Failed(Errors.unknownOutcome(why), hint(leader)));
+                result.complete(new Failed(BrokerErrors.unknownOutcome(why), hint(leader)));
               }
             });
   }

@@ -4,7 +4,7 @@ import dev.funes.broker.FetchRange;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.FetchSink;
 import dev.funes.broker.PeerClient.RemoteFetch;
-import dev.funes.broker.quota.Throttle;
+import dev.funes.broker.quota.ConnectionThrottle;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.filter.Filter;
@@ -68,7 +68,7 @@ final class FetchPump implements Consumer<PartitionId> {
   private final Replica replica;
   private final FetchSink sink;
   private final FetchContext context;
-  private final Throttle throttle;
+  private final ConnectionThrottle throttle;
   private final Form form;
   private final Executor executor;
   private final int roundsMax;
@@ -92,7 +92,12 @@ final class FetchPump implements Consumer<PartitionId> {
   /** What the client was last given and has not taken; 0 when it has. */
   private long stalledBytes;
 
-  FetchPump(Replica replica, FetchSink sink, FetchContext context, Throttle throttle, Form form) {
+  FetchPump(
+      Replica replica,
+      FetchSink sink,
+      FetchContext context,
+      ConnectionThrottle throttle,
+      Form form) {
     this.replica = replica;
     this.sink = sink;
     this.context = context;

@@ -1,7 +1,7 @@
 package dev.funes.broker.log;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.FetchSpec;
 import dev.funes.cluster.TopicName;
@@ -72,13 +72,13 @@ final class FetchSpecs {
     try {
       return Filter.compile(spec.filter(), decoder);
     } catch (InvalidFilterException e) {
-      throw new BrokerException(Errors.invalid("filter", "filter " + e.getMessage()));
+      throw new BrokerException(BrokerErrors.invalid("filter", "filter " + e.getMessage()));
     }
   }
 
   private static void require(boolean holds, String field, String message) {
     if (!holds) {
-      throw new BrokerException(Errors.invalid(field, message));
+      throw new BrokerException(BrokerErrors.invalid(field, message));
     }
   }
 }

@@ -42,9 +42,10 @@ final class HeldBatches {
         earlier == null
             ? ready
             : earlier.exceptionally(_ -> null).thenComposeAsync(_ -> ready, executor);
-    CompletableFuture<Proposed> proposed = turn.thenApply(_ -> new Proposed(propose.get()));
+    CompletableFuture<ProposedCommand> proposed =
+        turn.thenApply(_ -> new ProposedCommand(propose.get()));
     last.put(partition, proposed);
     var _ = proposed.whenComplete((_, _) -> last.remove(partition, proposed));
-    return proposed.thenCompose(Proposed::outcome);
+    return proposed.thenCompose(ProposedCommand::outcome);
   }
 }

@@ -5,9 +5,9 @@ import dev.funes.broker.AppendResult;
 import dev.funes.broker.AppendResult.Appended;
 import dev.funes.broker.AppendResult.Failed;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.TransactionClaim;
 import dev.funes.broker.TransactionalProducer;
 import dev.funes.broker.routing.OutcomeMapping;
@@ -72,7 +72,7 @@ final class LeaderAppender {
                       duplicate ? OptionalLong.empty() : appendTime);
               case Outcome.Conflict(long endOffset) ->
                   new Failed(
-                      Errors.offsetConflict(
+                      BrokerErrors.offsetConflict(
                           topic.name(), request.partition(), endOffset, expected));
               default -> new Failed(error(request, topic, batch, outcome));
             });
@@ -132,7 +132,7 @@ final class LeaderAppender {
   private CompletableFuture<?> slot(PartitionId id, TransactionClaim claim, ByteBuffer batch) {
     DataGroup group = log.replica().dataGroup(log.topics().raftGroup(id));
     if (group == null) {
-      throw new BrokerException(Errors.notLeader(log.replica().placement(), null));
+      throw new BrokerException(BrokerErrors.notLeader(log.replica().placement(), null));
     }
     TransactionalProducer producer = producer(claim, batch);
     return isOpen(group, id, producer)
@@ -158,7 +158,7 @@ final class LeaderAppender {
         && (outcome instanceof Outcome.NoOpenSlot
             || (outcome instanceof Outcome.Fenced
                 && !isOpen(topic.partition(request.partition()), producer(claim, batch))))) {
-      return Errors.retry(
+      return BrokerErrors.retry(
           "the batch was not written because its transaction is not open in the partition",
           SLOT_RETRY_MILLIS);
     }
@@ -183,7 +183,7 @@ final class LeaderAppender {
           "the batch has %d bytes; the limit of topic %s is %d (max.message.bytes)"
               .formatted(batch.remaining(), topic.name(), limit);
       throw new BrokerException(
-          Errors.overLimit(ErrorCode.BATCH_TOO_LARGE, "max.message.bytes", message, limit));
+          BrokerErrors.overLimit(ErrorCode.BATCH_TOO_LARGE, "max.message.bytes", message, limit));
     }
   }
 
@@ -194,7 +194,8 @@ final class LeaderAppender {
     long expected = request.expectedOffset().getAsLong();
     if (expected < 0) {
       throw new BrokerException(
-          Errors.invalid("expected_offset", "expected_offset must be 0 or more, was " + expected));
+          BrokerErrors.invalid(
+              "expected_offset", "expected_offset must be 0 or more, was " + expected));
     }
     return expected;
   }

@@ -1,11 +1,11 @@
 package dev.funes.broker.log;
 
-import dev.funes.broker.Enlister;
 import dev.funes.broker.SchemaCheck;
+import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.routing.FeatureGate;
-import dev.funes.broker.routing.Leaders;
+import dev.funes.broker.routing.LeaderTracker;
 import dev.funes.broker.routing.OffsetLookup;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.record.BatchValidator;
 import dev.funes.replication.node.Replica;
 import java.time.InstantSource;
@@ -18,10 +18,10 @@ import java.util.concurrent.Executor;
  */
 record LogContext(
     Replica replica,
-    Topics topics,
-    Leaders leaders,
+    TopicResolver topics,
+    LeaderTracker leaders,
     OffsetLookup offsets,
-    Enlister enlister,
+    TransactionEnlister enlister,
     SchemaCheck schemas,
     FeatureGate features,
     BatchValidator validator,

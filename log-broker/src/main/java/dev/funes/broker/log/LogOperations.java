@@ -2,18 +2,18 @@ package dev.funes.broker.log;
 
 import dev.funes.broker.Appender;
 import dev.funes.broker.AuditLog;
-import dev.funes.broker.Enlister;
+import dev.funes.broker.FetchPoll;
 import dev.funes.broker.FetchSession;
 import dev.funes.broker.FetchSink;
 import dev.funes.broker.FetchSpec;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
-import dev.funes.broker.Poll;
 import dev.funes.broker.PollSpec;
 import dev.funes.broker.ProducerGrant;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.SchemaCheck;
+import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.routing.Routing;
 import dev.funes.record.BatchValidator;
@@ -26,12 +26,12 @@ import java.util.concurrent.Executor;
 public final class LogOperations implements LogApi {
   private final LogContext log;
   private final FetchContext fetches;
-  private final Polls polls;
-  private final ProducerIds producerIds;
+  private final FetchPolls polls;
+  private final ProducerIdAllocator producerIds;
 
   public LogOperations(
       Routing routing,
-      Enlister enlister,
+      TransactionEnlister enlister,
       SchemaCheck schemas,
       BrokerLimits limits,
       FetchContext fetches,
@@ -51,8 +51,8 @@ public final class LogOperations implements LogApi {
             clock,
             executor);
     this.fetches = fetches;
-    this.polls = new Polls(log.replica(), routing.barriers(), fetches);
-    this.producerIds = new ProducerIds(routing, limits, audit);
+    this.polls = new FetchPolls(log.replica(), routing.barriers(), fetches);
+    this.producerIds = new ProducerIdAllocator(routing, limits, audit);
   }
 
   @Override
@@ -73,7 +73,7 @@ public final class LogOperations implements LogApi {
   }
 
   @Override
-  public Poll poll(RequestContext context, PollSpec spec) {
+  public FetchPoll poll(RequestContext context, PollSpec spec) {
     return polls.start(spec);
   }
 

@@ -1,7 +1,7 @@
 package dev.funes.broker.log;
 
+import dev.funes.broker.FetchPoll;
 import dev.funes.broker.FetchResult;
-import dev.funes.broker.Poll;
 import dev.funes.broker.PollSpec;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.node.Replica;
@@ -29,7 +29,7 @@ import java.util.function.Function;
  * <p>Any thread may wake it. It runs on the fetch executor, on one thread at a time, because
  * reading a segment can wait for the disk.
  */
-final class LongPoll implements Poll {
+final class LongPoll implements FetchPoll {
   private final Replica replica;
   private final FetchContext context;
   private final PollSpec spec;

@@ -1,19 +1,19 @@
 package dev.funes.broker.log;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.Isolation;
 import dev.funes.broker.routing.HiddenBatches;
 import dev.funes.broker.routing.IsolatedLog;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.filter.Filter;
 import dev.funes.filter.FilterCostException;
-import dev.funes.log.Corruption;
+import dev.funes.log.BatchCorruption;
 import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.UnmappedRead;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PartitionReader {
   static final BrokerError MOVED =
-      Errors.unavailable("this node no longer has a replica of the partition");
+      BrokerErrors.unavailable("this node no longer has a replica of the partition");
 
   private final Replica replica;
   private final FetchRange range;
@@ -146,8 +146,8 @@ final class PartitionReader {
     if (offset >= until) {
       return last(new FetchResult.EndReached(offset));
     }
-    if (Topics.isDeleted(replica.view(), id.topicId())) {
-      return fail(Errors.unknownTopic(range.topic()));
+    if (TopicResolver.isDeleted(replica.view(), id.topicId())) {
+      return fail(BrokerErrors.unknownTopic(range.topic()));
     }
     IsolatedLog open = openLog();
     if (open == null) {
@@ -160,7 +160,7 @@ final class PartitionReader {
       downloads.watch(e);
       return null;
     } catch (RemoteReadException e) {
-      return continueElsewhere(Errors.unavailable(String.valueOf(e.getMessage())));
+      return continueElsewhere(BrokerErrors.unavailable(String.valueOf(e.getMessage())));
     } catch (IllegalStateException closed) {
       UnmappedRead.recover();
       if (replica.log(id) != null) {
@@ -170,13 +170,13 @@ final class PartitionReader {
         return null; // Else a newer copy takes its place, and wakes the stream.
       }
       return isHere()
-          ? fail(Errors.unknownTopic(range.topic())) // dropped while it was read
+          ? fail(BrokerErrors.unknownTopic(range.topic())) // dropped while it was read
           : continueElsewhere(MOVED);
     } catch (UncheckedIOException | InvalidBatchException e) {
       new LogScrub(open.log()).distrust(); // The next look at it is a careful one.
       replica.scrubber().suspect(id, open.log(), offset);
       return continueElsewhere(
-          Errors.unavailable("the replica on this node cannot be read: " + e.getMessage()));
+          BrokerErrors.unavailable("the replica on this node cannot be read: " + e.getMessage()));
     }
   }
 
@@ -202,16 +202,16 @@ final class PartitionReader {
       // The offset is within the leader's log, or the stream would not have come to here.
       case PartitionLog.Fetch.BeyondEnd _ -> null;
       case PartitionLog.Fetch.BelowStart _ -> outOfRange();
-      case PartitionLog.Fetch.Corrupt(Corruption corruption) -> handleCorruption(corruption);
+      case PartitionLog.Fetch.Corrupt(BatchCorruption corruption) -> handleCorruption(corruption);
     };
   }
 
   /** Nobody gets damaged batches: another replica has the right ones, or will, when it is asked. */
-  private @Nullable FetchResult handleCorruption(Corruption corruption) {
+  private @Nullable FetchResult handleCorruption(BatchCorruption corruption) {
     if (isolated != null) {
       replica.scrubber().suspect(id, isolated.log(), corruption.offset());
     }
-    return continueElsewhere(Errors.corrupt(corruption));
+    return continueElsewhere(BrokerErrors.corrupt(corruption));
   }
 
   /**
@@ -273,8 +273,9 @@ final class PartitionReader {
 
   private BrokerError problem(RuntimeException e) {
     return e instanceof FilterCostException
-        ? Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, "filter", String.valueOf(e.getMessage()), 0)
-        : Errors.of(ErrorCode.CORRUPT_BATCH, "at offset " + offset + ": " + e.getMessage());
+        ? BrokerErrors.overLimit(
+            ErrorCode.LIMIT_EXCEEDED, "filter", String.valueOf(e.getMessage()), 0)
+        : BrokerErrors.of(ErrorCode.CORRUPT_BATCH, "at offset " + offset + ": " + e.getMessage());
   }
 
   private @Nullable IsolatedLog openLog() {

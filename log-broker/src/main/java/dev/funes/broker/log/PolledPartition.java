@@ -1,8 +1,8 @@
 package dev.funes.broker.log;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.Isolation;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** One partition of a {@link LongPoll}. Only the thread that runs the poll calls it. */
 final class PolledPartition {
   private static final BrokerError NOT_LEADER =
-      Errors.of(ErrorCode.NOT_LEADER, "this node does not lead the partition");
+      BrokerErrors.of(ErrorCode.NOT_LEADER, "this node does not lead the partition");
 
   private static final FetchResult.Batches NO_BATCHES =
       new FetchResult.Batches(ByteBuffer.allocate(0).asReadOnlyBuffer());
@@ -63,11 +63,11 @@ final class PolledPartition {
   @Nullable RaftGroupId open() {
     Topic topic = replica.view().topic(range.topic());
     if (topic == null) {
-      return fail(Errors.unknownTopic(range.topic()));
+      return fail(BrokerErrors.unknownTopic(range.topic()));
     }
     if (!topic.hasPartition(range.partition())) {
       return fail(
-          Errors.unknownPartition(range.topic(), range.partition(), topic.partitionCount()));
+          BrokerErrors.unknownPartition(range.topic(), range.partition(), topic.partitionCount()));
     }
     PartitionId id = topic.partition(range.partition());
     DataGroup found = replica.dataGroup(replica.placement().raftGroupOf(id));

@@ -4,12 +4,12 @@ import dev.funes.broker.AppendRequest;
 import dev.funes.broker.AppendResult;
 import dev.funes.broker.AppendResult.Failed;
 import dev.funes.broker.Appender;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.routing.OutcomeMapping;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
@@ -31,13 +31,13 @@ final class RoutingAppender implements Appender {
   private static final int REQUEST_OVERHEAD_BYTES = 1 << 10;
 
   private final LogContext log;
-  private final ProducerIds producerIds;
+  private final ProducerIdAllocator producerIds;
   private final ConnectionQuota quota;
   private final AppendForwarder forwarder;
   private final LeaderAppender local;
   private volatile int lastBytes;
 
-  RoutingAppender(LogContext log, ProducerIds producerIds, RequestContext opener) {
+  RoutingAppender(LogContext log, ProducerIdAllocator producerIds, RequestContext opener) {
     this.producerIds = producerIds;
     this.log = log;
     this.quota = opener.connection().quota();
@@ -49,7 +49,8 @@ final class RoutingAppender implements Appender {
   public CompletableFuture<AppendResult> append(
       RequestContext context, AppendRequest received, Runnable queued) {
     // The coordinator checks that a transactional batch has the producer id of its claim.
-    boolean checksOwner = received.transaction() == null && ProducerIds.needsOwnerCheck(context);
+    boolean checksOwner =
+        received.transaction() == null && ProducerIdAllocator.needsOwnerCheck(context);
     AppendRequest request = checksOwner ? received.withCachedBatch() : received;
     int bytes = request.sizeBytes() + REQUEST_OVERHEAD_BYTES;
     lastBytes = bytes;
@@ -66,7 +67,9 @@ final class RoutingAppender implements Appender {
                           (outcome, failure) -> {
                             try {
                               result.complete(
-                                  failure == null ? outcome : new Failed(Errors.from(failure)));
+                                  failure == null
+                                      ? outcome
+                                      : new Failed(BrokerErrors.from(failure)));
                             } finally {
                               quota.end(bytes);
                             }
@@ -120,14 +123,14 @@ final class RoutingAppender implements Appender {
 
   private CompletableFuture<AppendResult> route(
       RequestContext context, AppendRequest request, Topic topic) {
-    RaftGroupId group = log.topics().raftGroup(Topics.partition(topic, request.partition()));
+    RaftGroupId group = log.topics().raftGroup(TopicResolver.partition(topic, request.partition()));
     NodeId leader = log.leaders().of(group);
     if (leader != null && !log.leaders().isSelf(leader) && !context.forwarded()) {
       return forwarder.forward(request, group, leader);
     }
     ByteBuffer batch = validBatch(request, topic);
     if (!log.leaders().isSelf(leader)) {
-      throw new BrokerException(Errors.notLeader(log.replica().placement(), leader));
+      throw new BrokerException(BrokerErrors.notLeader(log.replica().placement(), leader));
     }
     return local.append(request, topic, batch);
   }

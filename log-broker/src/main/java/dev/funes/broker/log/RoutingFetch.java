@@ -1,9 +1,9 @@
 package dev.funes.broker.log;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.FetchSession;
@@ -12,7 +12,7 @@ import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.PeerClient.RemoteFetch;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
@@ -152,12 +152,12 @@ final class RoutingFetch implements FetchSession {
         .find(range.topic(), range.topicId(), range.partition())
         .thenCompose(topic -> find(range, topic))
         .exceptionally(
-            failure -> new Source.Known(FetchResult.failed(range, Errors.from(failure))));
+            failure -> new Source.Known(FetchResult.failed(range, BrokerErrors.from(failure))));
   }
 
   private CompletableFuture<Source> find(FetchRange range, Topic topic) {
-    PartitionId id = Topics.partition(topic, range.partition());
-    if (Topics.isRecreated(topic, range.topicId())) {
+    PartitionId id = TopicResolver.partition(topic, range.partition());
+    if (TopicResolver.isRecreated(topic, range.topicId())) {
       return CompletableFuture.completedFuture(
           new Source.Known(FetchResult.of(range, new FetchResult.TopicRecreated())));
     }
@@ -181,7 +181,7 @@ final class RoutingFetch implements FetchSession {
         .handle(
             (ends, failure) -> {
               if (failure != null) {
-                return new Source.Known(part.fail(Errors.from(failure)));
+                return new Source.Known(part.fail(BrokerErrors.from(failure)));
               }
               if (range.offset() > ends.log) {
                 return new Source.Known(part.outOfRange());
@@ -213,7 +213,7 @@ final class RoutingFetch implements FetchSession {
     return node == null || context.forwarded()
         ? new Source.Known(
             FetchResult.failed(
-                range, Errors.unavailable("this node has no replica of the partition")))
+                range, BrokerErrors.unavailable("this node has no replica of the partition")))
         : new Source.Remote(range, node);
   }
 
@@ -227,7 +227,7 @@ final class RoutingFetch implements FetchSession {
         .thenApply(found -> new Ends(found.getFirst().offset(), found.getLast().offset()))
         .exceptionallyCompose(
             failure ->
-                tries > 1 && isRetriable(Errors.from(failure).code())
+                tries > 1 && isRetriable(BrokerErrors.from(failure).code())
                     ? CompletableFuture.runAsync(() -> {}, later)
                         .thenCompose(_ -> ends(range, tries - 1))
                     : CompletableFuture.failedFuture(failure));

@@ -1,9 +1,9 @@
 package dev.funes.broker.log;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Enlister;
-import dev.funes.broker.Errors;
+import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.TransactionalProducer;
 import dev.funes.cluster.PartitionId;
 import dev.funes.replication.command.Command.OpenSlot;
@@ -24,13 +24,13 @@ final class SlotOpener {
 
   private record Slot(PartitionId partition, TransactionalProducer producer, boolean adds) {}
 
-  private final Enlister enlister;
+  private final TransactionEnlister enlister;
   private final Executor executor;
 
   /** Entries stay until the command has an outcome, because only then is the slot visible. */
   private final Map<Slot, CompletableFuture<?>> opening = new ConcurrentHashMap<>();
 
-  SlotOpener(Enlister enlister, Executor executor) {
+  SlotOpener(TransactionEnlister enlister, Executor executor) {
     this.enlister = enlister;
     this.executor = executor;
   }
@@ -49,15 +49,15 @@ final class SlotOpener {
     if (shared != null) {
       return shared;
     }
-    CompletableFuture<Proposed> proposed =
+    CompletableFuture<ProposedCommand> proposed =
         enlister
             .enlist(producer, partition, adds)
             .handleAsync(
                 (number, failure) -> {
                   if (failure != null) {
-                    throw new BrokerException(forBatch(Errors.from(failure)));
+                    throw new BrokerException(forBatch(BrokerErrors.from(failure)));
                   }
-                  return new Proposed(
+                  return new ProposedCommand(
                       propose.apply(
                           new OpenSlot(
                               partition,
@@ -70,7 +70,7 @@ final class SlotOpener {
     opening.put(slot, proposed);
     var _ =
         proposed
-            .thenCompose(Proposed::outcome)
+            .thenCompose(ProposedCommand::outcome)
             .whenComplete((_, _) -> opening.remove(slot, proposed));
     return proposed;
   }
@@ -82,7 +82,7 @@ final class SlotOpener {
   private static BrokerError forBatch(BrokerError error) {
     return switch (error.code()) {
       case NOT_LEADER, UNAVAILABLE, UNKNOWN_OUTCOME, TRANSACTION_ENDING ->
-          Errors.retry(
+          BrokerErrors.retry(
               "the batch was not written because its partition could not join the transaction: "
                   + error.message(),
               Math.max(RETRY_MILLIS, error.retryAfterMillis()));

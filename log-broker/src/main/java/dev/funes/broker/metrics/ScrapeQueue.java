@@ -1,7 +1,7 @@
 package dev.funes.broker.metrics;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -37,8 +37,9 @@ final class ScrapeQueue implements AutoCloseable {
       return CompletableFuture.failedFuture(
           new BrokerException(
               thread.isShutdown()
-                  ? Errors.unavailable("the node is shutting down")
-                  : Errors.retry(WAITING_MAX + " scrapes are already waiting", RETRY_MILLIS)));
+                  ? BrokerErrors.unavailable("the node is shutting down")
+                  : BrokerErrors.retry(
+                      WAITING_MAX + " scrapes are already waiting", RETRY_MILLIS)));
     }
   }
 

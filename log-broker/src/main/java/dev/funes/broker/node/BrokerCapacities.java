@@ -3,7 +3,7 @@ package dev.funes.broker.node;
 import dev.funes.broker.Capacity;
 import dev.funes.broker.queue.catalog.QueueDefinitions;
 import dev.funes.broker.schema.SchemaOperations;
-import dev.funes.broker.security.SecurityAdmin;
+import dev.funes.broker.security.SecurityOperations;
 import dev.funes.cluster.Catalog;
 import dev.funes.replication.node.Replica;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -29,11 +29,11 @@ final class BrokerCapacities {
                 .max()
                 .orElse(0));
     Capacity.USERS.register(
-        registry, SecurityAdmin.USERS_MAX, () -> replica.view().security().users().size());
+        registry, SecurityOperations.USERS_MAX, () -> replica.view().security().users().size());
     Capacity.ACCESS_RULES.register(
-        registry, SecurityAdmin.ACLS_MAX, () -> replica.view().security().acls().size());
+        registry, SecurityOperations.ACLS_MAX, () -> replica.view().security().acls().size());
     Capacity.QUOTAS.register(
-        registry, SecurityAdmin.QUOTAS_MAX, () -> replica.view().security().quotas().size());
+        registry, SecurityOperations.QUOTAS_MAX, () -> replica.view().security().quotas().size());
     Capacity.CONNECTIONS.register(registry, parts.limits.connectionsMax(), parts.load::connections);
     SchemaOperations.registerCapacity(registry, metadata::catalog);
     parts.classicGroups.registerCapacity(registry);

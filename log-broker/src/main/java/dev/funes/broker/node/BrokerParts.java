@@ -20,7 +20,7 @@ import dev.funes.broker.catalog.CatalogOperations;
 import dev.funes.broker.classic.ClassicOperations;
 import dev.funes.broker.cluster.ClusterAdmin;
 import dev.funes.broker.cluster.SecurityStatus;
-import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.coordinator.GroupCoordinator;
 import dev.funes.broker.dedup.Deduplication;
 import dev.funes.broker.dependants.ChangeGuard;
 import dev.funes.broker.group.GroupOperations;
@@ -40,7 +40,7 @@ import dev.funes.broker.routing.Routing;
 import dev.funes.broker.rows.RowOperations;
 import dev.funes.broker.schema.SchemaOperations;
 import dev.funes.broker.schema.TopicValues;
-import dev.funes.broker.security.SecurityAdmin;
+import dev.funes.broker.security.SecurityOperations;
 import dev.funes.broker.topic.TopicAdmin;
 import dev.funes.broker.topology.NodeReports;
 import dev.funes.broker.traffic.Traffic;
@@ -66,7 +66,7 @@ public final class BrokerParts {
   private final @Nullable FileAuditLog audit;
   final NodeLoad load;
   private final PeerClient peers;
-  private final Coordinator coordinator;
+  private final GroupCoordinator coordinator;
   final FeatureGate features;
   final NodeAuthenticator authenticator;
   final AccessControl access;
@@ -153,7 +153,7 @@ public final class BrokerParts {
             clock);
     this.authenticator = new NodeAuthenticator(security, routing, audit(), clock);
     this.access = new AccessControl(routing, security, authenticator, audit());
-    this.coordinator = Coordinator.start(replica, clock, access.topicVisibility());
+    this.coordinator = GroupCoordinator.start(replica, clock, access.topicVisibility());
     this.traffic = new Traffic(registry, replica::view, load);
     this.transactions =
         new TransactionCoordinator(routing, peers, limits, registry, clock, threads.requests());
@@ -198,7 +198,7 @@ public final class BrokerParts {
         access.protect(new OffsetOperations(routing, coordinator, transactions.enlister()));
     this.securityAdmin =
         access.protect(
-            new SecurityAdmin(
+            new SecurityOperations(
                 routing, peers, access.authorizer(), security, clock, threads.requests()));
     this.backups = new Backups(routing, peers, objectStore, registry, clock);
     this.reports = new NodeReports(routing, peers, addresses, threads.requests());

@@ -7,11 +7,11 @@ import dev.funes.broker.Authorizer;
 import dev.funes.broker.BackupApi;
 import dev.funes.broker.BackupPeerApi;
 import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.CatalogApi;
 import dev.funes.broker.CatalogPeerApi;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ClusterApi;
-import dev.funes.broker.Connection;
 import dev.funes.broker.DeduplicationApi;
 import dev.funes.broker.DiagnosticsApi;
 import dev.funes.broker.ExchangeApi;
@@ -96,9 +96,9 @@ public final class LocalBroker implements Broker, AutoCloseable {
   }
 
   @Override
-  public Connection connect(String listener, String host) {
+  public BrokerConnection connect(String listener, String host) {
     parts.traffic.register(listener);
-    return new Connection(
+    return new BrokerConnection(
         listener, host, new ConnectionQuota(parts.load, listener), parts.network.newClient());
   }
 

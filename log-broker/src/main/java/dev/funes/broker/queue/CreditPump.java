@@ -219,7 +219,7 @@ final class CreditPump {
       block(source, retry.pause(PAUSE_MILLIS));
     }
     if (!deliveries.isEmpty() && !stopped) {
-      int bytes = Receive.bytes(deliveries);
+      int bytes = ReceiveOperation.bytes(deliveries);
       budget.throttle().charge(bytes);
       sink.deliver(deliveries);
       setStalled(sink.isReady() ? 0 : stalledBytes + bytes);

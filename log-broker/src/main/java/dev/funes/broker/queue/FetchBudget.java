@@ -1,7 +1,7 @@
 package dev.funes.broker.queue;
 
+import dev.funes.broker.quota.ConnectionThrottle;
 import dev.funes.broker.quota.FetchBytes;
-import dev.funes.broker.quota.Throttle;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.ReceiveRequest;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 
 /** Applies the principal's fetch quota and the node's limit on buffered responses to deliveries. */
-record FetchBudget(Throttle throttle, FetchBytes buffered) {
+record FetchBudget(ConnectionThrottle throttle, FetchBytes buffered) {
   /** The size of the next response. */
   int bytesMax(int wanted) {
     return throttle.responseBytesMax(buffered.chunkBytesMax(wanted));
@@ -29,7 +29,7 @@ record FetchBudget(Throttle throttle, FetchBytes buffered) {
         .thenCompose(_ -> operation.apply(bytesMax(wanted)))
         .thenApply(
             deliveries -> {
-              throttle.charge(Receive.bytes(deliveries));
+              throttle.charge(ReceiveOperation.bytes(deliveries));
               return deliveries;
             });
   }

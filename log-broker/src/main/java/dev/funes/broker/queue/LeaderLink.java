@@ -1,9 +1,9 @@
 package dev.funes.broker.queue;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.HolderRenewal;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * that the leader rejects the calls that it overtakes.
  */
 final class LeaderLink {
-  private final Holder holder;
+  private final SessionHolder holder;
   private final QueueParts parts;
   private final QueuePeerApi leaders;
   private final Executor executor;
@@ -42,7 +42,7 @@ final class LeaderLink {
   private boolean attached;
   private @Nullable CompletableFuture<Void> attaching;
 
-  LeaderLink(Holder holder, QueueParts parts, QueuePeerApi leaders, Executor executor) {
+  LeaderLink(SessionHolder holder, QueueParts parts, QueuePeerApi leaders, Executor executor) {
     this.holder = holder;
     this.parts = parts;
     this.leaders = leaders;
@@ -166,9 +166,9 @@ final class LeaderLink {
         (response, failure) -> {
           if (failure != null) {
             throw new BrokerException(
-                Errors.unwrap(failure) instanceof CancellationException
-                    ? Errors.unavailable("the call was cancelled")
-                    : judge(Errors.from(failure), sentEpoch));
+                BrokerErrors.unwrap(failure) instanceof CancellationException
+                    ? BrokerErrors.unavailable("the call was cancelled")
+                    : judge(BrokerErrors.from(failure), sentEpoch));
           }
           return response;
         },
@@ -178,7 +178,7 @@ final class LeaderLink {
   /** Reports an error that ends the session. Returns the error to pass on. */
   private BrokerError judge(BrokerError error, long sentEpoch) {
     if (error.code() == ErrorCode.MEMBER_REPLACED && sentEpoch != epoch) {
-      return Errors.retry("a later call of the consumer has ended this one", 0);
+      return BrokerErrors.retry("a later call of the consumer has ended this one", 0);
     }
     switch (error.code()) {
       case MEMBER_REPLACED, UNKNOWN_QUEUE, QUEUE_IN_USE -> holder.rejected(error);
@@ -191,14 +191,14 @@ final class LeaderLink {
     return switch (result) {
       case RENEWED -> null;
       case FENCED ->
-          Errors.of(
+          BrokerErrors.of(
                   ErrorCode.MEMBER_REPLACED,
                   "holder %s has opened a later stream; each stream needs a greater attempt"
                       .formatted(holder.open().getHolder()))
               .withField("attempt");
-      case UNKNOWN_QUEUE -> Errors.unknownQueue(parts.getQueue());
+      case UNKNOWN_QUEUE -> BrokerErrors.unknownQueue(parts.getQueue());
       case IN_USE ->
-          Errors.of(
+          BrokerErrors.of(
                   ErrorCode.QUEUE_IN_USE,
                   "queue %s has %s"
                       .formatted(
@@ -207,7 +207,7 @@ final class LeaderLink {
                               ? "another consumer, so it cannot be used exclusively"
                               : "an exclusive consumer"))
               .withField("queue");
-      case UNRECOGNIZED -> Errors.unavailable("the leader cannot register the consumer");
+      case UNRECOGNIZED -> BrokerErrors.unavailable("the leader cannot register the consumer");
     };
   }
 }

@@ -1,7 +1,7 @@
 package dev.funes.broker.queue;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.Capacity;
-import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.Retry;
@@ -39,8 +39,8 @@ public final class NodeQueues implements AutoCloseable {
   final FetchBytes buffered;
   final Retry retry;
   final QueueLeaders leaders;
-  final Sessions sessions;
-  final Settlements settlements;
+  final NodeQueueSessions sessions;
+  final SettlementSender settlements;
   final QueueDescriptions descriptions;
   final QueueChanges changes;
   private final PeerPool pool;
@@ -63,21 +63,22 @@ public final class NodeQueues implements AutoCloseable {
     this.pool = new PeerPool(newPeers);
     this.retry = Retry.forMillis(RETRY_MILLIS_MAX).on(executor);
     this.leaders = new QueueLeaders(routing, engine, pool);
-    this.sessions = new Sessions(new LiveSession.Shared(leaders, retry, executor, clock));
-    this.settlements = new Settlements(leaders, retry);
+    this.sessions =
+        new NodeQueueSessions(new LiveQueueSession.Shared(leaders, retry, executor, clock));
+    this.settlements = new SettlementSender(leaders, retry);
     this.descriptions = new QueueDescriptions(leaders, retry);
     this.changes = new QueueChanges(leaders, retry, routing.offsets());
   }
 
   public void registerCapacity(MeterRegistry registry) {
     Capacity.QUEUE_CONSUMERS.register(
-        registry, Sessions.NODE_SESSIONS_MAX, () -> sessions.all().size());
+        registry, NodeQueueSessions.NODE_SESSIONS_MAX, () -> sessions.all().size());
   }
 
   public void start(ScheduledExecutorService timer) {
     repeat(timer, LEADER_CHECK_MILLIS, leaders::abandonStaleCalls);
     repeat(timer, LEADER_CHECK_MILLIS, this::updateSessions);
-    repeat(timer, Sessions.RENEW_MILLIS, sessions::renew);
+    repeat(timer, NodeQueueSessions.RENEW_MILLIS, sessions::renew);
   }
 
   /** The operations, without authorization except for these rules. */
@@ -114,11 +115,11 @@ public final class NodeQueues implements AutoCloseable {
   /** Applies changed settings, added partitions and deletions. */
   private void updateSessions() {
     ClusterView view = routing.replica().view();
-    for (LiveSession session : sessions.all()) {
+    for (LiveQueueSession session : sessions.all()) {
       Queue opened = session.queue();
       Queue current = definitions.lookup().byId(opened.getQueueId());
       if (current == null) {
-        session.fail(Errors.unknownQueue(opened.getName()));
+        session.fail(BrokerErrors.unknownQueue(opened.getName()));
         continue;
       }
       QueueLayout layout = QueueLayout.of(current, view);

@@ -2,8 +2,8 @@ package dev.funes.broker.queue;
 
 import com.google.protobuf.Message;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.cluster.NodeId;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ final class PeerPool implements AutoCloseable {
 
   private synchronized Line take(NodeId node) {
     if (closed) {
-      throw new BrokerException(Errors.unavailable("this node is shutting down"));
+      throw new BrokerException(BrokerErrors.unavailable("this node is shutting down"));
     }
     List<Line> toNode = lines.computeIfAbsent(node, _ -> new ArrayList<>());
     Line line =
@@ -73,7 +73,8 @@ final class PeerPool implements AutoCloseable {
     if (line == null) {
       if (toNode.size() == CONNECTIONS_MAX) {
         throw new BrokerException(
-            Errors.retry("too many queue calls to node " + node + " are in flight", RETRY_MILLIS));
+            BrokerErrors.retry(
+                "too many queue calls to node " + node + " are in flight", RETRY_MILLIS));
       }
       line = new Line(newClient.get());
       toNode.add(line);

@@ -1,8 +1,8 @@
 package dev.funes.broker.queue;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
@@ -157,17 +157,18 @@ final class QueueChanges {
     return Futures.all(calls)
         .exceptionallyCompose(
             failure -> {
-              BrokerError error = Errors.from(failure);
+              BrokerError error = BrokerErrors.from(failure);
               boolean partly = !calls.stream().allMatch(QueueChanges::wasRejected);
               return Futures.failed(
                   partly && error.code() != ErrorCode.UNKNOWN_OUTCOME
-                      ? Errors.unknownOutcome("not every partition was changed: " + error.message())
+                      ? BrokerErrors.unknownOutcome(
+                          "not every partition was changed: " + error.message())
                       : error);
             });
   }
 
   private static boolean wasRejected(CompletableFuture<?> call) {
     return call.isCompletedExceptionally()
-        && Errors.from(call.exceptionNow()).code() != ErrorCode.UNKNOWN_OUTCOME;
+        && BrokerErrors.from(call.exceptionNow()).code() != ErrorCode.UNKNOWN_OUTCOME;
   }
 }

@@ -2,7 +2,7 @@ package dev.funes.broker.queue;
 
 import com.google.protobuf.ByteString;
 import dev.funes.broker.BrokerError;
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.Retry;
 import dev.funes.proto.v1.DescribePartsRequest;
@@ -59,7 +59,7 @@ final class QueueDescriptions {
                       .whenComplete(
                           (response, failure) -> {
                             if (failure != null) {
-                              errors.put(group, Errors.from(failure));
+                              errors.put(group, BrokerErrors.from(failure));
                               return;
                             }
                             for (int i = 0; i < parts.size(); i++) {

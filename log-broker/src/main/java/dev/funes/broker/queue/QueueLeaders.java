@@ -2,8 +2,8 @@ package dev.funes.broker.queue;
 
 import com.google.protobuf.Message;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.NodeId;
@@ -66,7 +66,7 @@ final class QueueLeaders implements QueuePeerApi {
         engine::lease,
         LeaseRecordsResponse.class,
         CALL_MILLIS_MAX + (int) request.getWaitMillis(),
-        Errors::unavailable);
+        BrokerErrors::unavailable);
   }
 
   @Override
@@ -82,7 +82,7 @@ final class QueueLeaders implements QueuePeerApi {
         engine::settle,
         SettleResponse.class,
         CALL_MILLIS_MAX,
-        Errors::unknownOutcome);
+        BrokerErrors::unknownOutcome);
   }
 
   @Override
@@ -130,13 +130,18 @@ final class QueueLeaders implements QueuePeerApi {
 
   private <Q extends Message, R extends Message> CompletableFuture<R> read(
       int group, Q request, Function<Q, CompletableFuture<R>> local, Class<R> response) {
-    return call(group, request, local, response, CALL_MILLIS_MAX, Errors::unavailable);
+    return call(group, request, local, response, CALL_MILLIS_MAX, BrokerErrors::unavailable);
   }
 
   private <Q extends Message, R extends Message> CompletableFuture<R> bulk(
       QueueParts parts, Q request, Function<Q, CompletableFuture<R>> local, Class<R> response) {
     return call(
-        parts.getRaftGroup(), request, local, response, BULK_MILLIS_MAX, Errors::unknownOutcome);
+        parts.getRaftGroup(),
+        request,
+        local,
+        response,
+        BULK_MILLIS_MAX,
+        BrokerErrors::unknownOutcome);
   }
 
   private <Q extends Message, R extends Message> CompletableFuture<R> call(
@@ -150,7 +155,7 @@ final class QueueLeaders implements QueuePeerApi {
     NodeId leader = routing.leaders().of(group);
     try {
       if (leader == null) {
-        throw new BrokerException(Errors.notLeader(routing.replica().placement(), null));
+        throw new BrokerException(BrokerErrors.notLeader(routing.replica().placement(), null));
       }
       return routing.leaders().isSelf(leader)
           ? limited(local.apply(request), millisMax, noResponse)
@@ -187,7 +192,7 @@ final class QueueLeaders implements QueuePeerApi {
               remoteCalls.remove(call);
               if (failure == null) {
                 routing.leaders().confirmed(target.group(), target.node());
-              } else if (Errors.unwrap(failure) instanceof BrokerException rejection) {
+              } else if (BrokerErrors.unwrap(failure) instanceof BrokerException rejection) {
                 routing.leaders().learn(target.group(), target.node(), rejection.error());
               }
             });

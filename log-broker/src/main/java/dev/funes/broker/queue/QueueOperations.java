@@ -1,12 +1,12 @@
 package dev.funes.broker.queue;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.AlterQueueResponse;
 import dev.funes.proto.v1.CreateQueueRequest;
@@ -165,7 +165,7 @@ final class QueueOperations implements QueueApi {
     return layout(open.getQueue(), open.getQueueId(), IntStream.empty())
         .thenCompose(
             layout -> {
-              LiveSession session =
+              LiveQueueSession session =
                   node.sessions.add(context.connection(), layout, open, sink, budget(context));
               session.whenEnded(rules.watch(layout.queue(), session::fail));
               return session.start(subscribe);
@@ -193,7 +193,8 @@ final class QueueOperations implements QueueApi {
         rules.watch(
             layout.queue(), error -> result.completeExceptionally(new BrokerException(error)));
     var _ = result.whenComplete((_, _) -> unwatch.run());
-    Receive receive = new Receive(layout, request, node.leaders::lease, node.retry);
+    ReceiveOperation receive =
+        new ReceiveOperation(layout, request, node.leaders::lease, node.retry);
     return budget(context)
         .spend(request, bytesMax -> receive.waiting(bytesMax, result))
         .thenApply(
@@ -233,7 +234,7 @@ final class QueueOperations implements QueueApi {
         .thenCombine(budget.whenAllowed(), (layout, _) -> layout)
         .thenCompose(
             layout ->
-                new DeadLetterPage(
+                new DeadLetterPageReader(
                         node.leaders,
                         node.retry,
                         layout,
@@ -304,10 +305,12 @@ final class QueueOperations implements QueueApi {
         .find(queue.getTopic(), queue.getTopicId(), named.getMax())
         .thenApply(
             topic -> {
-              if (Topics.isRecreated(topic, queue.getTopicId())) {
-                throw new BrokerException(Errors.unknownQueue(queue.getName()));
+              if (TopicResolver.isRecreated(topic, queue.getTopicId())) {
+                throw new BrokerException(BrokerErrors.unknownQueue(queue.getName()));
               }
-              var _ = Topics.partition(topic, named.getMin() < 0 ? named.getMin() : named.getMax());
+              var _ =
+                  TopicResolver.partition(
+                      topic, named.getMin() < 0 ? named.getMin() : named.getMax());
               return new QueueLayout(
                   queue, topic.partitionCount(), node.routing.replica().placement());
             });

@@ -2,9 +2,9 @@ package dev.funes.broker.queue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.InternalNames;
 import dev.funes.broker.PrintableText;
 import dev.funes.broker.queue.catalog.QueueRules;
@@ -166,10 +166,11 @@ final class QueueRequests {
   }
 
   private static BrokerException invalid(String field, String message) {
-    return new BrokerException(Errors.invalid(field, message));
+    return new BrokerException(BrokerErrors.invalid(field, message));
   }
 
   private static BrokerException overLimit(String field, String message, long limit) {
-    return new BrokerException(Errors.overLimit(ErrorCode.INVALID_ARGUMENT, field, message, limit));
+    return new BrokerException(
+        BrokerErrors.overLimit(ErrorCode.INVALID_ARGUMENT, field, message, limit));
   }
 }

@@ -72,14 +72,14 @@ public final class ConnectionQuota implements AutoCloseable {
     return node.principals().connectionsMax(principal.name());
   }
 
-  public Throttle produceThrottle(Principal principal) {
+  public ConnectionThrottle produceThrottle(Principal principal) {
     Share share = share(principal);
-    return share == null ? Throttle.NONE : share.produce;
+    return share == null ? ConnectionThrottle.NONE : share.produce;
   }
 
-  public Throttle fetchThrottle(Principal principal) {
+  public ConnectionThrottle fetchThrottle(Principal principal) {
     Share share = share(principal);
-    return share == null ? Throttle.NONE : share.fetch;
+    return share == null ? ConnectionThrottle.NONE : share.fetch;
   }
 
   /** True if another node opened the connection. */

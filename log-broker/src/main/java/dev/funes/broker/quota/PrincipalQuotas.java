@@ -30,8 +30,8 @@ public final class PrincipalQuotas {
 
   /** One connection's use of a principal's quota. */
   final class Share {
-    final Throttle produce;
-    final Throttle fetch;
+    final ConnectionThrottle produce;
+    final ConnectionThrottle fetch;
     private final String principal;
     private final Usage usage;
     private volatile boolean hasSlot;
@@ -39,8 +39,8 @@ public final class PrincipalQuotas {
     private Share(String principal, Usage usage) {
       this.principal = principal;
       this.usage = usage;
-      this.produce = new Throttle(usage.produced, executor, produceThrottledNanos);
-      this.fetch = new Throttle(usage.fetched, executor, fetchThrottledNanos);
+      this.produce = new ConnectionThrottle(usage.produced, executor, produceThrottledNanos);
+      this.fetch = new ConnectionThrottle(usage.fetched, executor, fetchThrottledNanos);
     }
 
     boolean hasSlot() {

@@ -1,7 +1,7 @@
 package dev.funes.broker.routing;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.replication.node.Replica;
 import java.util.concurrent.CompletableFuture;
@@ -11,10 +11,10 @@ public final class FeatureGate {
   private static final long RETRY_MILLIS = 100;
 
   private final Replica replica;
-  private final Barriers barriers;
+  private final ReadBarriers barriers;
   private volatile int initialLevel;
 
-  FeatureGate(Replica replica, Barriers barriers, int initialLevel) {
+  FeatureGate(Replica replica, ReadBarriers barriers, int initialLevel) {
     this.replica = replica;
     this.barriers = barriers;
     this.initialLevel = initialLevel;
@@ -49,12 +49,12 @@ public final class FeatureGate {
     String needs = "%s requires feature level %d".formatted(operation, level);
     if (initialLevel >= level) {
       throw new BrokerException(
-          Errors.retry(
+          BrokerErrors.retry(
               needs + ", which this new cluster reaches once all of its nodes are running",
               RETRY_MILLIS));
     }
     throw new BrokerException(
-        Errors.invalid(
+        BrokerErrors.invalid(
             "feature_level",
             "%s, but the cluster is at level %d; upgrade every node, then run 'funes cluster upgrade'"
                 .formatted(needs, current)));

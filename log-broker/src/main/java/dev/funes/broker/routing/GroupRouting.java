@@ -1,8 +1,8 @@
 package dev.funes.broker.routing;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.GroupName;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
@@ -18,10 +18,10 @@ public final class GroupRouting {
   private static final int NAME_LENGTH_MAX = 249;
 
   private final Replica replica;
-  private final Leaders leaders;
+  private final LeaderTracker leaders;
   private final FeatureGate features;
 
-  GroupRouting(Replica replica, Leaders leaders, FeatureGate features) {
+  GroupRouting(Replica replica, LeaderTracker leaders, FeatureGate features) {
     this.features = features;
     this.replica = replica;
     this.leaders = leaders;
@@ -68,7 +68,7 @@ public final class GroupRouting {
       return here.get();
     }
     if (leader == null || forwarded) {
-      throw new BrokerException(Errors.notLeader(replica.placement(), leader));
+      throw new BrokerException(BrokerErrors.notLeader(replica.placement(), leader));
     }
     return there
         .apply(leader)
@@ -77,7 +77,7 @@ public final class GroupRouting {
               if (failure == null) {
                 leaders.confirmed(raftGroup, leader);
               } else {
-                leaders.learn(raftGroup, leader, Errors.from(failure));
+                leaders.learn(raftGroup, leader, BrokerErrors.from(failure));
               }
             });
   }
@@ -102,18 +102,18 @@ public final class GroupRouting {
   /** Throws {@link BrokerException} unless this is a valid bookmark name. */
   public static void requireName(String field, String name) {
     if (name.isEmpty()) {
-      throw new BrokerException(Errors.invalid(field, field + " must not be empty"));
+      throw new BrokerException(BrokerErrors.invalid(field, field + " must not be empty"));
     }
     if (name.length() > NAME_LENGTH_MAX) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               field,
               "%s must have at most %d characters, has %d"
                   .formatted(field, NAME_LENGTH_MAX, name.length())));
     }
     if (!isSimple(name)) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               field,
               field
                   + " must consist of a-z, A-Z, 0-9, '.', '_' and '-', and not be \".\" or \"..\""));

@@ -2,8 +2,8 @@ package dev.funes.broker.routing;
 
 import dev.funes.broker.Isolation;
 import dev.funes.cluster.PartitionId;
+import dev.funes.log.BatchCorruption;
 import dev.funes.log.CorruptSegmentException;
-import dev.funes.log.Corruption;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.PartitionLog.Fetch;
 import dev.funes.log.PartitionLog.TimestampHit;
@@ -168,7 +168,8 @@ public final class IsolatedLog {
           offset = read.nextOffset();
         }
         case Fetch.BelowStart(long start) -> offset = start;
-        case Fetch.Corrupt(Corruption corruption) -> throw new CorruptSegmentException(corruption);
+        case Fetch.Corrupt(BatchCorruption corruption) ->
+            throw new CorruptSegmentException(corruption);
         case Fetch.AtEnd _, Fetch.BeyondEnd _ -> offset = to;
       }
     }

@@ -1,6 +1,6 @@
 package dev.funes.broker.routing;
 
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.OffsetResult.Failed;
@@ -48,7 +48,7 @@ final class LocalOffsets {
           .thenApply(_ -> true)
           .completeOnTimeout(false, leftNanos, TimeUnit.NANOSECONDS)
           .thenComposeAsync(_ -> lookUp(query, deadlineNanos), executor)
-          .exceptionally(failure -> new Failed(Errors.from(failure)));
+          .exceptionally(failure -> new Failed(BrokerErrors.from(failure)));
     }
   }
 
@@ -60,21 +60,22 @@ final class LocalOffsets {
     } catch (IllegalStateException | UncheckedIOException e) { // Closed meanwhile, or not readable.
       UnmappedRead.recover();
       return new Failed(
-          Errors.unavailable("the replica on this node cannot be read: " + e.getMessage()));
+          BrokerErrors.unavailable("the replica on this node cannot be read: " + e.getMessage()));
     } catch (RuntimeException e) {
-      return new Failed(Errors.from(e));
+      return new Failed(BrokerErrors.from(e));
     }
   }
 
   private OffsetResult inPartition(OffsetQuery query, boolean mayWait) {
     Topic topic = replica.view().topic(query.topic());
     if (topic == null || !topic.hasPartition(query.partition())) {
-      return new Failed(Errors.unknownTopic(query.topic()));
+      return new Failed(BrokerErrors.unknownTopic(query.topic()));
     }
     PartitionId id = topic.partition(query.partition());
     DataGroup group = replica.dataGroup(replica.placement().raftGroupOf(id));
     if (group == null) {
-      return new Failed(Errors.unavailable("this node no longer has a replica of the partition"));
+      return new Failed(
+          BrokerErrors.unavailable("this node no longer has a replica of the partition"));
     }
     PartitionLog log = group.log(id);
     if (log == null) { // Nothing was ever written.
@@ -89,11 +90,11 @@ final class LocalOffsets {
       if (mayWait && e instanceof NotCachedException) {
         throw e;
       }
-      return new Failed(Errors.unavailable(String.valueOf(e.getMessage())));
+      return new Failed(BrokerErrors.unavailable(String.valueOf(e.getMessage())));
     } catch (CorruptSegmentException e) {
       // A retry succeeds once this replica is repaired or another one leads.
       replica.scrubber().suspect(id, log, e.corruption().offset());
-      return new Failed(Errors.corrupt(e.corruption()));
+      return new Failed(BrokerErrors.corrupt(e.corruption()));
     }
   }
 

@@ -1,8 +1,8 @@
 package dev.funes.broker.routing;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.OffsetResult.Failed;
@@ -25,13 +25,17 @@ import java.util.concurrent.Executor;
  */
 public final class OffsetLookup {
   private final Replica replica;
-  private final Topics topics;
-  private final Leaders leaders;
-  private final Barriers barriers;
+  private final TopicResolver topics;
+  private final LeaderTracker leaders;
+  private final ReadBarriers barriers;
   private final LocalOffsets local;
 
   OffsetLookup(
-      Replica replica, Topics topics, Leaders leaders, Barriers barriers, Executor executor) {
+      Replica replica,
+      TopicResolver topics,
+      LeaderTracker leaders,
+      ReadBarriers barriers,
+      Executor executor) {
     this.replica = replica;
     this.topics = topics;
     this.leaders = leaders;
@@ -54,12 +58,12 @@ public final class OffsetLookup {
           .find(query.topic(), 0, query.partition())
           .thenApply(
               topic -> {
-                PartitionId partition = Topics.partition(topic, query.partition());
+                PartitionId partition = TopicResolver.partition(topic, query.partition());
                 NodeId leader = leaders.of(topics.raftGroup(partition));
                 boolean localOnly =
                     forwarded || query.position() instanceof OffsetQuery.MaxTimestamp;
                 if (leader == null || (localOnly && !leaders.isSelf(leader))) {
-                  throw new BrokerException(Errors.notLeader(replica.placement(), leader));
+                  throw new BrokerException(BrokerErrors.notLeader(replica.placement(), leader));
                 }
                 return leader;
               });
@@ -76,7 +80,7 @@ public final class OffsetLookup {
     for (int i = 0; i < found.length; i++) {
       CompletableFuture<NodeId> node = nodes.get(i);
       if (node.isCompletedExceptionally()) {
-        found[i] = new Failed(Errors.from(node.exceptionNow()));
+        found[i] = new Failed(BrokerErrors.from(node.exceptionNow()));
       } else if (leaders.isSelf(node.join())) {
         here.computeIfAbsent(raftGroup(queries.get(i)), _ -> new ArrayList<>()).add(i);
       } else {
@@ -106,7 +110,7 @@ public final class OffsetLookup {
                         .toList()))
         .exceptionally(
             failure -> {
-              indexes.forEach(index -> found[index] = new Failed(Errors.from(failure)));
+              indexes.forEach(index -> found[index] = new Failed(BrokerErrors.from(failure)));
               return null;
             });
   }
@@ -123,7 +127,8 @@ public final class OffsetLookup {
             (results, failure) -> {
               for (int i = 0; i < indexes.size(); i++) {
                 int index = indexes.get(i);
-                found[index] = failure != null ? new Failed(Errors.from(failure)) : results.get(i);
+                found[index] =
+                    failure != null ? new Failed(BrokerErrors.from(failure)) : results.get(i);
                 if (found[index] instanceof Failed(BrokerError error)) {
                   OffsetQuery query = queries.get(index);
                   leaders.learn(query.topic(), query.partition(), node, error);

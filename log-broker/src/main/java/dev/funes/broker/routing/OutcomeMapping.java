@@ -1,9 +1,9 @@
 package dev.funes.broker.routing;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.coordinator.GroupProblem;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Placement;
@@ -34,38 +34,39 @@ public final class OutcomeMapping {
    */
   public static BrokerError error(Placement placement, String subject, Outcome outcome) {
     return switch (outcome) {
-      case Outcome.UnknownPartition() -> Errors.unknownTopic(subject);
+      case Outcome.UnknownPartition() -> BrokerErrors.unknownTopic(subject);
       case Outcome.OutOfOrder(int expected, int sequence) ->
-          Errors.of(
+          BrokerErrors.of(
               ErrorCode.OUT_OF_ORDER_SEQUENCE,
               "expected sequence " + expected + ", was " + sequence);
       case Outcome.Fenced(short epoch) ->
-          Errors.of(
+          BrokerErrors.of(
               ErrorCode.PRODUCER_FENCED,
               "the producer was fenced by a newer one with epoch " + epoch);
       case Outcome.UnknownProducer() ->
-          Errors.of(
+          BrokerErrors.of(
               ErrorCode.UNKNOWN_PRODUCER,
               "the producer id is unknown to this partition, and the batch is not the producer's first");
       case Outcome.NoOpenSlot() ->
-          Errors.of(ErrorCode.INVALID_TRANSACTION_STATE, "the transaction has already ended");
-      case Outcome.Invalid(String why) -> Errors.of(ErrorCode.CORRUPT_BATCH, why);
+          BrokerErrors.of(ErrorCode.INVALID_TRANSACTION_STATE, "the transaction has already ended");
+      case Outcome.Invalid(String why) -> BrokerErrors.of(ErrorCode.CORRUPT_BATCH, why);
       case Outcome.NotLeader(var leader, boolean unknownOutcome) ->
           unknownOutcome
-              ? Errors.unknownOutcome(LEADERSHIP_CHANGED)
-              : Errors.notLeader(placement, leader);
+              ? BrokerErrors.unknownOutcome(LEADERSHIP_CHANGED)
+              : BrokerErrors.notLeader(placement, leader);
       case Outcome.Busy(long retryAfterMillis) ->
-          Errors.retry("this node has too many writes in flight", Math.max(1, retryAfterMillis));
-      case Outcome.DiskFull(var shortage) -> Errors.diskFull(shortage);
-      case Outcome.UnknownOutcome(String why) -> Errors.unknownOutcome(why);
+          BrokerErrors.retry(
+              "this node has too many writes in flight", Math.max(1, retryAfterMillis));
+      case Outcome.DiskFull(var shortage) -> BrokerErrors.diskFull(shortage);
+      case Outcome.UnknownOutcome(String why) -> BrokerErrors.unknownOutcome(why);
       case Outcome.Conflict(long endOffset) ->
-          Errors.of(
+          BrokerErrors.of(
                   ErrorCode.OFFSET_CONFLICT,
                   "the partition of %s ends at offset %d, not at the expected offset"
                       .formatted(subject, endOffset))
               .withLimit(endOffset);
       case Outcome.NotOwner(PartitionId partition) ->
-          Errors.of(
+          BrokerErrors.of(
               ErrorCode.NOT_OWNER,
               "a partition is assigned to a member of group "
                   + subject
@@ -73,20 +74,21 @@ public final class OutcomeMapping {
                   + partition
                   + ")");
       case Outcome.UnknownMember() ->
-          Errors.of(ErrorCode.UNKNOWN_MEMBER, "group " + subject + " has no such member");
+          BrokerErrors.of(ErrorCode.UNKNOWN_MEMBER, "group " + subject + " has no such member");
       case Outcome.VersionConflict(long version) ->
-          Errors.retry("group " + subject + " was modified concurrently", CHANGED_RETRY_MILLIS);
+          BrokerErrors.retry(
+              "group " + subject + " was modified concurrently", CHANGED_RETRY_MILLIS);
       case Outcome.ClassicRejection rejection -> error(subject, rejection);
-      case Outcome.UnknownGroup() -> Errors.unknownGroup(subject);
+      case Outcome.UnknownGroup() -> BrokerErrors.unknownGroup(subject);
       case Outcome.BookmarkExists() ->
-          Errors.of(
+          BrokerErrors.of(
               ErrorCode.BOOKMARK_EXISTS,
               "group " + subject + " already has a bookmark with this name");
       case Outcome.UnknownBookmark() ->
-          Errors.of(
+          BrokerErrors.of(
               ErrorCode.UNKNOWN_BOOKMARK, "group " + subject + " has no bookmark with this name");
       case Outcome.BookmarksFull(int bookmarksMax) ->
-          Errors.overLimit(
+          BrokerErrors.overLimit(
               ErrorCode.LIMIT_EXCEEDED,
               "bookmarks-max",
               "group %s has reached its limit of %d bookmarks (bookmarks-max)"
@@ -104,14 +106,17 @@ public final class OutcomeMapping {
   private static BrokerError error(String group, Outcome.ClassicRejection rejection) {
     return switch (rejection) {
       case HAS_MEMBERS ->
-          Errors.of(ErrorCode.GROUP_NOT_EMPTY, GroupProblem.classicMembers(group).text());
-      case NATIVE_IN_USE -> Errors.unavailable("group " + group + " is in use as a native group");
+          BrokerErrors.of(ErrorCode.GROUP_NOT_EMPTY, GroupProblem.classicMembers(group).text());
+      case NATIVE_IN_USE ->
+          BrokerErrors.unavailable("group " + group + " is in use as a native group");
       case OTHER_GENERATION ->
-          Errors.of(ErrorCode.NOT_OWNER, "group " + group + " is in another generation");
+          BrokerErrors.of(ErrorCode.NOT_OWNER, "group " + group + " is in another generation");
       case FENCED_INSTANCE ->
-          Errors.of(ErrorCode.MEMBER_REPLACED, "another member has joined with this instance id");
+          BrokerErrors.of(
+              ErrorCode.MEMBER_REPLACED, "another member has joined with this instance id");
       case UNASSIGNED ->
-          Errors.of(ErrorCode.GROUP_RESETTING, "group " + group + " is waiting for its assignment");
+          BrokerErrors.of(
+              ErrorCode.GROUP_RESETTING, "group " + group + " is waiting for its assignment");
     };
   }
 
@@ -124,7 +129,7 @@ public final class OutcomeMapping {
           case BATCH_TOO_LARGE -> ErrorCode.BATCH_TOO_LARGE;
           case RECORD_TOO_LARGE -> ErrorCode.RECORD_TOO_LARGE;
         };
-    return Errors.overLimit(
+    return BrokerErrors.overLimit(
         code, invalid.field(), invalid.field() + ": " + invalid.message(), invalid.limit());
   }
 }

@@ -2,7 +2,7 @@ package dev.funes.broker.routing;
 
 import dev.funes.broker.OffsetResult.Found;
 import dev.funes.log.PartitionLog.TimestampHit;
-import dev.funes.log.Tier;
+import dev.funes.log.PartitionTier;
 import dev.funes.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ final class RecordSearch {
    */
   static Found firstUnread(IsolatedLog log, long offset) {
     long localStart = log.log().localStartOffset();
-    Tier tier = log.log().tier();
+    PartitionTier tier = log.log().tier();
     long from = Math.max(offset, tier.startOffset());
     if (from >= localStart || !tier.contains(from)) {
       return atOffset(log, offset);

@@ -6,17 +6,17 @@ import java.util.concurrent.Executor;
 /** The components that find topics, leaders and coordinators. Each node has one instance. */
 public record Routing(
     Replica replica,
-    Barriers barriers,
-    Topics topics,
-    Leaders leaders,
+    ReadBarriers barriers,
+    TopicResolver topics,
+    LeaderTracker leaders,
     GroupRouting groups,
     OffsetLookup offsets,
     FeatureGate features) {
   /** Creates the components. The executor runs the work that follows a read barrier. */
   public static Routing of(Replica replica, Executor executor, int initialFeatureLevel) {
-    Barriers barriers = new Barriers(replica, executor);
-    Topics topics = new Topics(replica, barriers);
-    Leaders leaders = new Leaders(replica);
+    ReadBarriers barriers = new ReadBarriers(replica, executor);
+    TopicResolver topics = new TopicResolver(replica, barriers);
+    LeaderTracker leaders = new LeaderTracker(replica);
     FeatureGate features = new FeatureGate(replica, barriers, initialFeatureLevel);
     return new Routing(
         replica,

@@ -2,8 +2,8 @@ package dev.funes.broker.rows;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RowApi;
 import dev.funes.broker.RowPeerApi;
@@ -109,7 +109,11 @@ public final class RowOperations implements RowApi, RowPeerApi {
         routing.leaders().isSelf(node)
             ? recallHere(request).orTimeout(RECALL_MILLIS_MAX, TimeUnit.MILLISECONDS)
             : peers.callDetached(
-                node, request, RecallRowsResponse.class, RECALL_MILLIS_MAX, Errors::unavailable);
+                node,
+                request,
+                RecallRowsResponse.class,
+                RECALL_MILLIS_MAX,
+                BrokerErrors::unavailable);
     return ended.thenApply(_ -> null);
   }
 
@@ -144,7 +148,7 @@ public final class RowOperations implements RowApi, RowPeerApi {
                               request,
                               AccessRowsResponse.class,
                               PeerClient.CALL_MILLIS_MAX,
-                              Errors::unknownOutcome));
+                              BrokerErrors::unknownOutcome));
             });
   }
 
@@ -175,7 +179,7 @@ public final class RowOperations implements RowApi, RowPeerApi {
   }
 
   private static BrokerException invalid(String field, String message) {
-    return new BrokerException(Errors.invalid(field, message));
+    return new BrokerException(BrokerErrors.invalid(field, message));
   }
 
   private List<RaftGroupId> groups() {

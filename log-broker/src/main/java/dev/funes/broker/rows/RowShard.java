@@ -3,8 +3,8 @@ package dev.funes.broker.rows;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.RaftGroupId;
@@ -158,6 +158,6 @@ final class RowShard {
   }
 
   private static BrokerException retry(String cause) {
-    return new BrokerException(Errors.retry(cause, RETRY_MILLIS));
+    return new BrokerException(BrokerErrors.retry(cause, RETRY_MILLIS));
   }
 }

@@ -6,8 +6,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.funes.broker.AuditLog;
 import dev.funes.broker.Authorizer;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.RowApi;
 import dev.funes.broker.SessionApi;
@@ -83,7 +83,7 @@ public final class SessionOperations implements SessionApi {
                                 "DeleteSession",
                                 Resource.CLUSTER,
                                 name,
-                                failure == null ? "ok" : Errors.from(failure).code().name())))
+                                failure == null ? "ok" : BrokerErrors.from(failure).code().name())))
         .thenApply(deleted -> DeleteSessionResponse.newBuilder().setDeleted(deleted).build());
   }
 
@@ -99,7 +99,7 @@ public final class SessionOperations implements SessionApi {
               }
               if (attempts == 0) {
                 throw new BrokerException(
-                    Errors.unavailable("the session keeps changing; try again"));
+                    BrokerErrors.unavailable("the session keeps changing; try again"));
               }
               StoredSession head = parse(found.getRows(0));
               return rows.access(
@@ -157,7 +157,7 @@ public final class SessionOperations implements SessionApi {
         || clientId.charAt(0) == 0
         || ByteString.copyFromUtf8(clientId).size() > CLIENT_ID_BYTES_MAX) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               field, "a client id must be text of 1 to " + CLIENT_ID_BYTES_MAX + " bytes"));
     }
     return clientId;

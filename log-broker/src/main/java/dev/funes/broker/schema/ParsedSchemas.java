@@ -25,17 +25,17 @@ final class ParsedSchemas {
   private long weight;
 
   /** Parses the schema of an existing id unless it is cached, so it may take long. */
-  Schema get(Registry registry, int id) {
+  Schema get(RegistrySnapshot registry, int id) {
     return load(registry, id, new HashMap<>()).schema();
   }
 
   /** Parses a schema whose references have these ids. */
-  Schema parse(Registry registry, StoredSchema stored) {
+  Schema parse(RegistrySnapshot registry, StoredSchema stored) {
     return parse(registry, stored, new HashMap<>()).schema();
   }
 
   /** The map keeps a reference that is reached twice from being parsed twice after an eviction. */
-  private Cached load(Registry registry, int id, Map<Integer, Cached> loaded) {
+  private Cached load(RegistrySnapshot registry, int id, Map<Integer, Cached> loaded) {
     Cached found = loaded.containsKey(id) ? loaded.get(id) : cached(id);
     if (found == null) {
       found =
@@ -49,7 +49,8 @@ final class ParsedSchemas {
     return found;
   }
 
-  private Cached parse(Registry registry, StoredSchema stored, Map<Integer, Cached> loaded) {
+  private Cached parse(
+      RegistrySnapshot registry, StoredSchema stored, Map<Integer, Cached> loaded) {
     var source = stored.getSchema();
     Map<String, Schema> references = new LinkedHashMap<>();
     long total = OVERHEAD_WEIGHT + source.getText().length();
@@ -64,7 +65,7 @@ final class ParsedSchemas {
           Schema.parse(type, source.getText(), references),
           Math.min(total, SchemaLimits.TOTAL_BYTES_MAX));
     } catch (InvalidSchemaException e) {
-      throw Candidate.invalid(String.valueOf(e.getMessage()));
+      throw SchemaCandidate.invalid(String.valueOf(e.getMessage()));
     }
   }
 

@@ -1,8 +1,8 @@
 package dev.funes.broker.schema;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.CatalogApi;
-import dev.funes.broker.Errors;
 import dev.funes.cluster.CatalogResult;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -30,13 +30,14 @@ final class RegistryChanges {
   }
 
   /** Call it on the executor, with a registry that is current. */
-  <R> CompletableFuture<R> commit(Registry registry, Function<Registry, Plan<R>> planner) {
-    Plan<R> plan = planner.apply(registry);
+  <R> CompletableFuture<R> commit(
+      RegistrySnapshot registry, Function<RegistrySnapshot, RegistryPlan<R>> planner) {
+    RegistryPlan<R> plan = planner.apply(registry);
     if (plan.change().steps().isEmpty()) {
       return CompletableFuture.completedFuture(plan.response());
     }
     long deadlineNanos = System.nanoTime() + WAIT_NANOS_MAX;
-    Function<Registry, Plan<R>> cached =
+    Function<RegistrySnapshot, RegistryPlan<R>> cached =
         now -> now.version() == registry.version() ? plan : planner.apply(now);
     synchronized (this) {
       CompletableFuture<R> result =
@@ -47,29 +48,29 @@ final class RegistryChanges {
   }
 
   private <R> CompletableFuture<R> attempt(
-      Function<Registry, Plan<R>> planner, long deadlineNanos) {
+      Function<RegistrySnapshot, RegistryPlan<R>> planner, long deadlineNanos) {
     if (System.nanoTime() - deadlineNanos > 0) {
       throw new BrokerException(
-          Errors.retry("the schema registry is busy with other changes", RETRY_MILLIS));
+          BrokerErrors.retry("the schema registry is busy with other changes", RETRY_MILLIS));
     }
-    Registry registry = new Registry(catalog.current());
-    Plan<R> plan = planner.apply(registry);
+    RegistrySnapshot registry = new RegistrySnapshot(catalog.current());
+    RegistryPlan<R> plan = planner.apply(registry);
     if (plan.change().steps().isEmpty()) {
       return CompletableFuture.completedFuture(plan.response());
     }
     long changeId = ThreadLocalRandom.current().nextLong();
     byte[] root = plan.root().toBuilder().setChangeId(changeId).build().toByteArray();
     return catalog
-        .change(plan.change().put(Registry.ROOT, registry.version(), root))
+        .change(plan.change().put(RegistrySnapshot.ROOT, registry.version(), root))
         .thenComposeAsync(
             result -> {
               if (result instanceof CatalogResult.Conflict(_, boolean retried)) {
                 if (!retried) {
                   return attempt(planner, deadlineNanos);
                 }
-                if (new Registry(catalog.current()).root().getChangeId() != changeId) {
+                if (new RegistrySnapshot(catalog.current()).root().getChangeId() != changeId) {
                   throw new BrokerException(
-                      Errors.unknownOutcome(
+                      BrokerErrors.unknownOutcome(
                           "a response was lost, and the registry has changed since"));
                 }
               }

@@ -1,10 +1,10 @@
 package dev.funes.broker.schema;
 
 import dev.funes.broker.Authorizer;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Capacity;
 import dev.funes.broker.CatalogApi;
-import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.SchemaApi;
 import dev.funes.broker.routing.Routing;
@@ -82,25 +82,27 @@ public final class SchemaOperations implements SchemaApi {
 
   public static void registerCapacity(MeterRegistry meters, Supplier<Catalog> catalogs) {
     Capacity.SUBJECT_VERSIONS.register(
-        meters, Registrations.VERSIONS_MAX, () -> new Registry(catalogs.get()).mostVersions());
+        meters,
+        SchemaRegistrations.VERSIONS_MAX,
+        () -> new RegistrySnapshot(catalogs.get()).mostVersions());
   }
 
   @Override
   public CompletableFuture<RegisterSchemaResponse> register(
       RequestContext context, RegisterSchemaRequest request) {
-    return change(registry -> Registrations.register(request, registry, schemas));
+    return change(registry -> SchemaRegistrations.register(request, registry, schemas));
   }
 
   @Override
   public CompletableFuture<DeleteSchemasResponse> delete(
       RequestContext context, DeleteSchemasRequest request) {
-    return change(registry -> Deletions.plan(request, registry, reader(context)));
+    return change(registry -> VersionDeletions.plan(request, registry, reader(context)));
   }
 
   @Override
   public CompletableFuture<SetCompatibilityResponse> setCompatibility(
       RequestContext context, SetCompatibilityRequest request) {
-    return change(registry -> Registrations.setCompatibility(request, registry));
+    return change(registry -> SchemaRegistrations.setCompatibility(request, registry));
   }
 
   @Override
@@ -161,22 +163,27 @@ public final class SchemaOperations implements SchemaApi {
 
   /** The mode that suits the latest version of a subject. Throws {@link BrokerException}. */
   public static boolean isFramedByDefault(Catalog catalog, String subject) {
-    Registry registry = new Registry(catalog);
-    int id = registry.subject(SubjectName.require(subject)).require(Versions.LATEST, false).getId();
+    RegistrySnapshot registry = new RegistrySnapshot(catalog);
+    int id =
+        registry
+            .subject(SubjectName.require(subject))
+            .require(SubjectHistory.LATEST, false)
+            .getId();
     SchemaType type = registry.stored(id).getSchema().getType();
     return type == SchemaType.SCHEMA_TYPE_AVRO || type == SchemaType.SCHEMA_TYPE_PROTOBUF;
   }
 
-  private <R> CompletableFuture<R> change(Function<Registry, Plan<R>> planner) {
+  private <R> CompletableFuture<R> change(Function<RegistrySnapshot, RegistryPlan<R>> planner) {
     return routing
         .features()
         .require(FeatureLevel.SCHEMAS, "the schema registry")
         .thenCompose(_ -> catalog.sync())
-        .thenComposeAsync(current -> changes.commit(new Registry(current), planner), executor);
+        .thenComposeAsync(
+            current -> changes.commit(new RegistrySnapshot(current), planner), executor);
   }
 
   private <R> CompletableFuture<R> convert(
-      RequestContext context, String name, Function<Conversions, R> conversion) {
+      RequestContext context, String name, Function<ValueConversions, R> conversion) {
     return routing
         .barriers()
         .viewOrStale()
@@ -191,15 +198,18 @@ public final class SchemaOperations implements SchemaApi {
               return allowed.thenApplyAsync(
                   _ ->
                       conversion.apply(
-                          new Conversions(
-                              new Registry(catalog.current()), schemas, reader(context), topic)),
+                          new ValueConversions(
+                              new RegistrySnapshot(catalog.current()),
+                              schemas,
+                              reader(context),
+                              topic)),
                   executor);
             });
   }
 
   /** Without current metadata, a node still serves what it has, but reports nothing as missing. */
   private <R> CompletableFuture<R> read(
-      RequestContext context, Executor on, Function<Queries, R> query) {
+      RequestContext context, Executor on, Function<RegistryQueries, R> query) {
     return routing
         .barriers()
         .view()
@@ -209,18 +219,19 @@ public final class SchemaOperations implements SchemaApi {
             isCurrent -> {
               try {
                 return query.apply(
-                    new Queries(new Registry(catalog.current()), schemas, reader(context)));
+                    new RegistryQueries(
+                        new RegistrySnapshot(catalog.current()), schemas, reader(context)));
               } catch (BrokerException e) {
                 throw isCurrent
                     ? e
                     : new BrokerException(
-                        Errors.unavailable("the cluster metadata cannot be read right now"));
+                        BrokerErrors.unavailable("the cluster metadata cannot be read right now"));
               }
             },
             on);
   }
 
-  private Reader reader(RequestContext context) {
-    return new Reader(authorizer, context, routing.replica().view());
+  private RegistryVisibility reader(RequestContext context) {
+    return new RegistryVisibility(authorizer, context, routing.replica().view());
   }
 }

@@ -1,7 +1,7 @@
 package dev.funes.broker.schema;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.GroupName;
 import java.nio.charset.StandardCharsets;
 
@@ -29,6 +29,6 @@ final class SubjectName {
   }
 
   private static BrokerException invalid(String message) {
-    return new BrokerException(Errors.invalid("subject", message));
+    return new BrokerException(BrokerErrors.invalid("subject", message));
   }
 }

@@ -2,7 +2,7 @@ package dev.funes.broker.schema;
 
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.Topic;
-import dev.funes.schema.Frame;
+import dev.funes.schema.FramedValue;
 import dev.funes.schema.InvalidValueException;
 import dev.funes.schema.Schema;
 import java.nio.ByteBuffer;
@@ -29,7 +29,7 @@ final class TopicFormat {
   }
 
   private final Topic topic;
-  private final Registry registry;
+  private final RegistrySnapshot registry;
   private final ParsedSchemas schemas;
   private final boolean framed;
 
@@ -38,7 +38,7 @@ final class TopicFormat {
 
   private final Set<Integer> deletedIds = new HashSet<>();
 
-  TopicFormat(Topic topic, Registry registry, ParsedSchemas schemas) {
+  TopicFormat(Topic topic, RegistrySnapshot registry, ParsedSchemas schemas) {
     this.topic = topic;
     this.registry = registry;
     this.schemas = schemas;
@@ -67,11 +67,11 @@ final class TopicFormat {
     requireVersions();
     try {
       if (framed) {
-        int id = Frame.schemaId(value);
+        int id = FramedValue.schemaId(value);
         if (!ids.contains(id)) {
           throw new MismatchException("schema id " + id + " is not a version of the subject");
         }
-        Frame frame = Frame.read(schemas.get(registry, id), value);
+        FramedValue frame = FramedValue.read(schemas.get(registry, id), value);
         frame.schema().validate(frame.payload());
       } else {
         schemas.get(registry, ids.getFirst()).validate(value);
@@ -90,11 +90,11 @@ final class TopicFormat {
       if (!framed) {
         return decodePlain(value, decoder);
       }
-      int id = Frame.schemaId(value);
+      int id = FramedValue.schemaId(value);
       if (!hasOrHad(id) && !readable.test(id)) {
         throw new MismatchException("schema " + id + " does not exist");
       }
-      Frame frame = Frame.read(schemas.get(registry, id), value);
+      FramedValue frame = FramedValue.read(schemas.get(registry, id), value);
       return new Decoded(id, decoder.decode(frame.schema(), frame.payload()));
     } catch (InvalidValueException e) {
       throw new MismatchException(e.getMessage());
@@ -131,7 +131,7 @@ final class TopicFormat {
   /** Returns 0 if the value has no frame. */
   static int idOrZero(ByteBuffer value) {
     try {
-      return Frame.schemaId(value);
+      return FramedValue.schemaId(value);
     } catch (InvalidValueException _) {
       return 0;
     }

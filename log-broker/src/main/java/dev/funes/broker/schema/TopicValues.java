@@ -1,11 +1,11 @@
 package dev.funes.broker.schema;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.SchemaCheck;
-import dev.funes.broker.routing.Barriers;
+import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.Topic;
 import dev.funes.filter.ValueDecoder;
@@ -39,7 +39,7 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
   private static final int IDS_AHEAD_MAX = 1_000;
 
   private final Replica replica;
-  private final Barriers barriers;
+  private final ReadBarriers barriers;
   private final SubjectQueues queues;
   private final ParsedSchemas schemas = new ParsedSchemas();
   private final Map<String, TopicFormat> formats = new ConcurrentHashMap<>();
@@ -88,7 +88,7 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
                 problem(format(current), value)
                     .map(
                         why ->
-                            Errors.of(
+                            BrokerErrors.of(
                                     ErrorCode.INVALID_RECORD,
                                     "the message does not match the schema of its destination: "
                                         + why)
@@ -187,7 +187,7 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
                 "validating the batch took more than %d s; send smaller batches"
                     .formatted(BATCH_SECONDS_MAX);
             errors.add(
-                Errors.overLimit(
+                BrokerErrors.overLimit(
                     ErrorCode.LIMIT_EXCEEDED, BATCH_FIELD, message, BATCH_SECONDS_MAX));
           } else {
             problem(format, record.value())
@@ -205,7 +205,7 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
     String message =
         "record %d of the batch does not match subject %s of topic %s: %s"
             .formatted(index, topic.schemaSubject(), topic.name(), why);
-    return Errors.of(ErrorCode.INVALID_RECORD, message).withField("records[" + index + "]");
+    return BrokerErrors.of(ErrorCode.INVALID_RECORD, message).withField("records[" + index + "]");
   }
 
   private static Optional<String> problem(TopicFormat format, byte @Nullable [] value) {
@@ -220,7 +220,7 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
   }
 
   private TopicFormat format(Topic topic) {
-    Registry registry = registry();
+    RegistrySnapshot registry = registry();
     TopicFormat format = formats.get(topic.name());
     if (format == null || !format.isFor(topic, registry.catalog())) {
       if (formats.size() >= FORMATS_MAX) {
@@ -232,7 +232,7 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
     return format;
   }
 
-  private Registry registry() {
-    return new Registry(replica.metadata().catalog());
+  private RegistrySnapshot registry() {
+    return new RegistrySnapshot(replica.metadata().catalog());
   }
 }

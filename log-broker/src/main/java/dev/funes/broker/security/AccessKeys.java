@@ -1,8 +1,8 @@
 package dev.funes.broker.security;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.FeatureLevel;
@@ -13,7 +13,7 @@ import dev.funes.proto.v1.DeleteAccessKeyRequest;
 import dev.funes.proto.v1.DeleteAccessKeyResponse;
 import dev.funes.proto.v1.ListAccessKeysRequest;
 import dev.funes.proto.v1.ListAccessKeysResponse;
-import dev.funes.replication.security.SecurityCommand;
+import dev.funes.replication.security.SecurityMetadataCommand;
 import dev.funes.security.AccessKey;
 import dev.funes.security.SecurityView;
 import java.time.InstantSource;
@@ -41,7 +41,8 @@ final class AccessKeys {
   /** If the request is forwarded, the leader generates its own key, and this one is never used. */
   CompletableFuture<CreateAccessKeyResponse> create(
       RequestContext context, CreateAccessKeyRequest request) {
-    AccessKey key = AccessKey.generate(Requests.name("user", request.getUser()), clock.millis());
+    AccessKey key =
+        AccessKey.generate(SecurityRequestChecks.name("user", request.getUser()), clock.millis());
     if (!context.forwarded()) {
       UserMessages.requireTls(context, "user", "the secret of an access key is sent");
     }
@@ -50,7 +51,7 @@ final class AccessKeys {
             _ ->
                 changes.commit(
                     context,
-                    new SecurityCommand.AddAccessKey(key, KEYS_PER_USER_MAX),
+                    new SecurityMetadataCommand.AddAccessKey(key, KEYS_PER_USER_MAX),
                     _ ->
                         CreateAccessKeyResponse.newBuilder()
                             .setKey(info(key))
@@ -62,33 +63,35 @@ final class AccessKeys {
 
   CompletableFuture<DeleteAccessKeyResponse> delete(
       RequestContext context, DeleteAccessKeyRequest request) {
-    String user = Requests.name("user", request.getUser());
+    String user = SecurityRequestChecks.name("user", request.getUser());
     long number =
         AccessKey.numberOf(request.getId())
             .orElseThrow(
                 () ->
-                    Requests.invalid(
+                    SecurityRequestChecks.invalid(
                         "id", "an access key id is FUNE and 16 hexadecimal digits in upper case"));
     return requireFeatureLevel()
         .thenCompose(
             _ ->
                 changes.commit(
                     context,
-                    new SecurityCommand.DeleteAccessKey(user, number),
+                    new SecurityMetadataCommand.DeleteAccessKey(user, number),
                     _ -> DeleteAccessKeyResponse.getDefaultInstance(),
                     request.toBuilder().setForwarded(true).build(),
                     DeleteAccessKeyResponse.class));
   }
 
   CompletableFuture<ListAccessKeysResponse> list(ListAccessKeysRequest request) {
-    String user = request.getUser().isEmpty() ? "" : Requests.name("user", request.getUser());
+    String user =
+        request.getUser().isEmpty() ? "" : SecurityRequestChecks.name("user", request.getUser());
     return routing.barriers().view().thenApply(view -> list(view.security(), user));
   }
 
   private static ListAccessKeysResponse list(SecurityView view, String user) {
     if (!user.isEmpty() && !view.users().containsKey(user)) {
       throw new BrokerException(
-          Errors.of(ErrorCode.UNKNOWN_USER, "user " + user + " does not exist").withField("user"));
+          BrokerErrors.of(ErrorCode.UNKNOWN_USER, "user " + user + " does not exist")
+              .withField("user"));
     }
     var response = ListAccessKeysResponse.newBuilder();
     view.accessKeys().values().stream()

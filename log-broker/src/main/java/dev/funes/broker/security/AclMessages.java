@@ -1,8 +1,8 @@
 package dev.funes.broker.security;
 
-import static dev.funes.broker.security.Requests.invalid;
-import static dev.funes.broker.security.Requests.known;
-import static dev.funes.broker.security.Requests.requireNoProblem;
+import static dev.funes.broker.security.SecurityRequestChecks.invalid;
+import static dev.funes.broker.security.SecurityRequestChecks.known;
+import static dev.funes.broker.security.SecurityRequestChecks.requireNoProblem;
 
 import dev.funes.broker.GroupName;
 import dev.funes.cluster.TopicName;
@@ -51,7 +51,7 @@ final class AclMessages {
     ResourceType type = known("resource_type", TYPES, rule.getResourceType());
     Acl.Pattern pattern = known("pattern", PATTERNS, rule.getPattern());
     return new Acl(
-        Requests.principalOrAny(rule.getPrincipal()),
+        SecurityRequestChecks.principalOrAny(rule.getPrincipal()),
         host(rule.getHost()),
         type,
         ruleName(type, pattern, rule.getResourceName()),

@@ -2,7 +2,7 @@ package dev.funes.broker.security;
 
 import dev.funes.proto.v1.AlterQuotaRequest;
 import dev.funes.proto.v1.PrincipalQuota;
-import dev.funes.replication.security.SecurityCommand.AlterQuota;
+import dev.funes.replication.security.SecurityMetadataCommand.AlterQuota;
 import dev.funes.security.Quota;
 
 /** Converts quotas. Throws {@code BrokerException} for an invalid request. */
@@ -21,7 +21,8 @@ final class QuotaMessages {
                 request.hasFetchBytesPerSecond(),
                 request.getFetchBytesPerSecond()),
             (int) limit("connections", request.hasConnections(), request.getConnections()));
-    return new AlterQuota(Requests.principalOrAny(request.getPrincipal()), values, quotasMax);
+    return new AlterQuota(
+        SecurityRequestChecks.principalOrAny(request.getPrincipal()), values, quotasMax);
   }
 
   static PrincipalQuota toProto(String principal, Quota quota) {
@@ -35,7 +36,8 @@ final class QuotaMessages {
 
   private static long limit(String field, boolean isPresent, long value) {
     if (value < 0) {
-      throw Requests.invalid(field, "%s must be 0 or more, was %d".formatted(field, value));
+      throw SecurityRequestChecks.invalid(
+          field, "%s must be 0 or more, was %d".formatted(field, value));
     }
     return isPresent ? value : AlterQuota.KEEP;
   }

@@ -4,13 +4,13 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.Message;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.routing.Barriers;
 import dev.funes.broker.routing.FeatureGate;
+import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
@@ -20,7 +20,7 @@ import dev.funes.proto.v1.ListAclsRequest;
 import dev.funes.proto.v1.ListAclsResponse;
 import dev.funes.replication.node.Replica;
 import dev.funes.replication.security.SecurityApplier;
-import dev.funes.replication.security.SecurityCommand;
+import dev.funes.replication.security.SecurityMetadataCommand;
 import dev.funes.replication.security.SecurityOutcome;
 import dev.funes.security.AccessKey;
 import dev.funes.security.Acl;
@@ -43,7 +43,7 @@ final class SecurityChanges {
       ListAclsRequest.newBuilder().setFilter(AclFilter.newBuilder().setPrincipal("")).build();
 
   private final Replica replica;
-  private final Barriers barriers;
+  private final ReadBarriers barriers;
   private final FeatureGate features;
   private final PeerClient peers;
   private final Executor executor;
@@ -64,7 +64,7 @@ final class SecurityChanges {
    */
   <R extends Message> CompletableFuture<R> commit(
       RequestContext context,
-      SecurityCommand command,
+      SecurityMetadataCommand command,
       Function<SecurityOutcome, R> respond,
       Message forwarded,
       Class<R> responseType) {
@@ -89,7 +89,7 @@ final class SecurityChanges {
   }
 
   /** Returns the outcome that the command would have now, and changes nothing. */
-  CompletableFuture<SecurityOutcome> predict(SecurityCommand command) {
+  CompletableFuture<SecurityOutcome> predict(SecurityMetadataCommand command) {
     return features
         .require(FeatureLevel.SECURITY, OPERATION)
         .thenCompose(_ -> barriers.view())
@@ -97,12 +97,12 @@ final class SecurityChanges {
         .thenApply(this::requireDone);
   }
 
-  private CompletableFuture<Void> requireSubjects(SecurityCommand command) {
+  private CompletableFuture<Void> requireSubjects(SecurityMetadataCommand command) {
     boolean namesSubjects =
         switch (command) {
-          case SecurityCommand.AddAcls(List<Acl> acls, _) ->
+          case SecurityMetadataCommand.AddAcls(List<Acl> acls, _) ->
               acls.stream().anyMatch(acl -> acl.resourceType() == ResourceType.SUBJECT);
-          case SecurityCommand.RemoveAcls(List<AclSelector> selectors) ->
+          case SecurityMetadataCommand.RemoveAcls(List<AclSelector> selectors) ->
               selectors.stream().anyMatch(each -> each.resourceType() == ResourceType.SUBJECT);
           default -> false;
         };
@@ -125,7 +125,11 @@ final class SecurityChanges {
         ? barriers.viewOrStale()
         : peers
             .call(
-                node, BARRIER, ListAclsResponse.class, PROPAGATION_MILLIS_MAX, Errors::unavailable)
+                node,
+                BARRIER,
+                ListAclsResponse.class,
+                PROPAGATION_MILLIS_MAX,
+                BrokerErrors::unavailable)
             .exceptionally(_ -> ListAclsResponse.getDefaultInstance());
   }
 
@@ -137,31 +141,32 @@ final class SecurityChanges {
               SecurityOutcome.QuotaChanged _ ->
               null;
           case SecurityOutcome.UserExists(String name) ->
-              Errors.of(ErrorCode.USER_EXISTS, "user " + name + " already exists")
+              BrokerErrors.of(ErrorCode.USER_EXISTS, "user " + name + " already exists")
                   .withField("name");
           case SecurityOutcome.UnknownUser(String name) ->
-              Errors.of(ErrorCode.UNKNOWN_USER, "user " + name + " does not exist")
+              BrokerErrors.of(ErrorCode.UNKNOWN_USER, "user " + name + " does not exist")
                   .withField("name");
           case SecurityOutcome.UnknownAccessKey(String user, long number) ->
-              Errors.of(
+              BrokerErrors.of(
                       ErrorCode.UNKNOWN_USER,
                       "user %s has no access key %s".formatted(user, AccessKey.idOf(number)))
                   .withField("id");
           case SecurityOutcome.UnknownCredential(String name, var mechanism) ->
-              Errors.of(
+              BrokerErrors.of(
                       ErrorCode.UNKNOWN_USER,
                       "user %s has no %s credential".formatted(name, mechanism.saslName()))
                   .withField("remove");
           case SecurityOutcome.LimitExceeded(String what, int limit) ->
-              Errors.of(
+              BrokerErrors.of(
                       ErrorCode.LIMIT_EXCEEDED,
                       "the cluster would have more than %d %s".formatted(limit, what))
                   .withLimit(limit);
           case SecurityOutcome.NotLeader(var leader) ->
-              Errors.notLeader(replica.placement(), leader);
+              BrokerErrors.notLeader(replica.placement(), leader);
           case SecurityOutcome.Busy(long retryAfterMillis) ->
-              Errors.retry("the cluster metadata cannot be changed right now", retryAfterMillis);
-          case SecurityOutcome.UnknownOutcome(String why) -> Errors.unknownOutcome(why);
+              BrokerErrors.retry(
+                  "the cluster metadata cannot be changed right now", retryAfterMillis);
+          case SecurityOutcome.UnknownOutcome(String why) -> BrokerErrors.unknownOutcome(why);
         };
     if (error != null) {
       throw new BrokerException(error);

@@ -1,7 +1,7 @@
 package dev.funes.broker.security;
 
-import static dev.funes.broker.security.Requests.invalid;
-import static dev.funes.broker.security.Requests.known;
+import static dev.funes.broker.security.SecurityRequestChecks.invalid;
+import static dev.funes.broker.security.SecurityRequestChecks.known;
 
 import com.google.protobuf.ByteString;
 import dev.funes.broker.RequestContext;
@@ -11,8 +11,8 @@ import dev.funes.proto.v1.CredentialMechanism;
 import dev.funes.proto.v1.HashedPassword;
 import dev.funes.proto.v1.UserCondition;
 import dev.funes.proto.v1.UserInfo;
-import dev.funes.replication.security.SecurityCommand;
-import dev.funes.replication.security.SecurityCommand.Condition;
+import dev.funes.replication.security.SecurityMetadataCommand;
+import dev.funes.replication.security.SecurityMetadataCommand.Condition;
 import dev.funes.security.Principal;
 import dev.funes.security.ScramCredential;
 import dev.funes.security.ScramMechanism;
@@ -46,9 +46,9 @@ final class UserMessages {
   private UserMessages() {}
 
   /** Validates a request and hashes its password, which takes milliseconds of CPU time. */
-  static SecurityCommand.AlterUser toCommand(
+  static SecurityMetadataCommand.AlterUser toCommand(
       RequestContext context, AlterUserRequest request, int usersMax) {
-    String name = Requests.name("name", request.getName());
+    String name = SecurityRequestChecks.name("name", request.getName());
     Condition condition = known("condition", CONDITIONS, request.getCondition());
     boolean hasPassword = !request.getPassword().isEmpty();
     if (hasPassword == (request.getSetCount() + request.getRemoveCount() > 0)) {
@@ -66,7 +66,7 @@ final class UserMessages {
         hasPassword
             ? hash(context, request.getPassword())
             : request.getSetList().stream().map(each -> toCredential(context, each)).toList();
-    return new SecurityCommand.AlterUser(name, condition, set, remove, usersMax);
+    return new SecurityMetadataCommand.AlterUser(name, condition, set, remove, usersMax);
   }
 
   /** Returns the request for the leader. It contains nothing that suffices to log in. */

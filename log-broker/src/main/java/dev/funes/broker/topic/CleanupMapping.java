@@ -6,8 +6,8 @@ import static dev.funes.cluster.TopicConfig.MAX_COMPACTION_LAG_MS;
 import static dev.funes.cluster.TopicConfig.MIN_CLEANABLE_DIRTY_RATIO;
 import static dev.funes.cluster.TopicConfig.MIN_COMPACTION_LAG_MS;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.CleanupPolicy;
 import dev.funes.proto.v1.CleanupSettings;
@@ -96,7 +96,7 @@ final class CleanupMapping {
 
   private static BrokerException invalid(String field, String expected, Number value) {
     return new BrokerException(
-        Errors.invalid(
+        BrokerErrors.invalid(
             "cleanup." + field, "cleanup.%s must be %s, was %s".formatted(field, expected, value)));
   }
 }

@@ -1,7 +1,7 @@
 package dev.funes.broker.topic;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.cluster.ConfigRule;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicConfig;
@@ -129,6 +129,6 @@ final class ConfigRequests {
   }
 
   private static BrokerException invalid(String message) {
-    return new BrokerException(Errors.invalid(FIELD, message));
+    return new BrokerException(BrokerErrors.invalid(FIELD, message));
   }
 }

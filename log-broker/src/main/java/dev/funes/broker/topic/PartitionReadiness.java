@@ -1,6 +1,6 @@
 package dev.funes.broker.topic;
 
-import dev.funes.broker.routing.Barriers;
+import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
@@ -17,9 +17,9 @@ public final class PartitionReadiness {
   private static final int WAIT_MILLIS_MAX = 3_000;
 
   private final Replica replica;
-  private final Barriers barriers;
+  private final ReadBarriers barriers;
 
-  public PartitionReadiness(Replica replica, Barriers barriers) {
+  public PartitionReadiness(Replica replica, ReadBarriers barriers) {
     this.replica = replica;
     this.barriers = barriers;
   }

@@ -1,7 +1,7 @@
 package dev.funes.broker.topic;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.schema.SchemaOperations;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.Topic;
@@ -77,6 +77,6 @@ final class SchemaMapping {
   }
 
   private static BrokerException invalid(String message) {
-    return new BrokerException(Errors.invalid("configs", message));
+    return new BrokerException(BrokerErrors.invalid("configs", message));
   }
 }

@@ -1,7 +1,7 @@
 package dev.funes.broker.topic;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.cluster.ConfigRule;
 import dev.funes.cluster.LocalRetention;
 import dev.funes.cluster.Topic;
@@ -48,7 +48,7 @@ final class TierMapping {
   static void requireStore(Replica replica) {
     if (replica.tieredStorage() == null) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "local_retention",
               "local retention requires an object store, but the configuration of node %s has no object-store"
                   .formatted(replica.self())));
@@ -93,12 +93,13 @@ final class TierMapping {
     if (value < LogSettings.UNLIMITED) {
       String name = "local_retention." + field;
       throw new BrokerException(
-          Errors.invalid(name, name + " must be at least 0, or -1 for no limit, was " + value));
+          BrokerErrors.invalid(
+              name, name + " must be at least 0, or -1 for no limit, was " + value));
     }
     return Long.toString(value);
   }
 
   private static BrokerException invalid(String message) {
-    return new BrokerException(Errors.invalid("configs", message));
+    return new BrokerException(BrokerErrors.invalid("configs", message));
   }
 }

@@ -1,15 +1,15 @@
 package dev.funes.broker.topic;
 
 import com.google.protobuf.Message;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.dependants.ChangeGuard;
-import dev.funes.broker.dependants.Suitability;
-import dev.funes.broker.routing.Barriers;
+import dev.funes.broker.dependants.TopicSuitability;
+import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Topic;
@@ -38,8 +38,8 @@ import java.util.function.Function;
 /** Implements {@link TopicApi}. The leader of the metadata Raft group makes all changes. */
 public final class TopicAdmin implements TopicApi {
   private final Replica replica;
-  private final Topics topics;
-  private final Barriers barriers;
+  private final TopicResolver topics;
+  private final ReadBarriers barriers;
   private final TopicDescriptions descriptions;
   private final PartitionReadiness readiness;
   private final TopicPropagation propagation;
@@ -65,11 +65,11 @@ public final class TopicAdmin implements TopicApi {
     int partitions = request.getPartitionCount() == 0 ? 1 : request.getPartitionCount();
     if (partitions < 0) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "partition_count", "partition_count must be 1 or more, was " + partitions));
     }
     Map<String, String> configs = ConfigRequests.of(request);
-    Suitability.requireForName(request.getName(), partitions, configs);
+    TopicSuitability.requireForName(request.getName(), partitions, configs);
     CreateTopicRequest.Builder forward = request.toBuilder().setForwarded(true);
     if (replica.view().featureLevel() < FeatureLevel.KAFKA) {
       // The leader may run an older build, which reads only the settings.
@@ -202,7 +202,7 @@ public final class TopicAdmin implements TopicApi {
   private static void requireName(String name) {
     String problem = TopicName.problem(name);
     if (problem != null) {
-      throw new BrokerException(Errors.invalid("name", problem));
+      throw new BrokerException(BrokerErrors.invalid("name", problem));
     }
   }
 

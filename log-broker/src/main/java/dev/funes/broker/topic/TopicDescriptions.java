@@ -1,8 +1,8 @@
 package dev.funes.broker.topic;
 
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.PeerClient;
-import dev.funes.broker.routing.Leaders;
+import dev.funes.broker.routing.LeaderTracker;
 import dev.funes.broker.routing.NodeAddresses;
 import dev.funes.broker.routing.RecordCounts;
 import dev.funes.cluster.NodeId;
@@ -24,9 +24,9 @@ final class TopicDescriptions {
   private static final int RESPONSE_MILLIS_MAX = 1_000;
 
   private final Replica replica;
-  private final Leaders leaders;
+  private final LeaderTracker leaders;
 
-  TopicDescriptions(Replica replica, Leaders leaders) {
+  TopicDescriptions(Replica replica, LeaderTracker leaders) {
     this.replica = replica;
     this.leaders = leaders;
   }
@@ -64,7 +64,7 @@ final class TopicDescriptions {
     DescribeTopicRequest request =
         DescribeTopicRequest.newBuilder().setName(name).setLocal(true).build();
     return peers
-        .call(node, request, DescribeTopicResponse.class, millisMax, Errors::unavailable)
+        .call(node, request, DescribeTopicResponse.class, millisMax, BrokerErrors::unavailable)
         .exceptionally(_ -> DescribeTopicResponse.getDefaultInstance());
   }
 

@@ -1,8 +1,8 @@
 package dev.funes.broker.topic;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.Topic;
 import dev.funes.replication.metadata.TopicOutcome;
@@ -17,30 +17,30 @@ public final class TopicOutcomes {
       case TopicOutcome.Created _, TopicOutcome.Altered _, TopicOutcome.Deleted _ -> {}
       case TopicOutcome.TopicExists(Topic topic) ->
           throw new BrokerException(
-              Errors.of(ErrorCode.TOPIC_EXISTS, "topic " + topic.name() + " already exists")
+              BrokerErrors.of(ErrorCode.TOPIC_EXISTS, "topic " + topic.name() + " already exists")
                   .withField("name"));
       case TopicOutcome.UnknownTopic(String name) ->
-          throw new BrokerException(Errors.unknownTopic(name));
+          throw new BrokerException(BrokerErrors.unknownTopic(name));
       case TopicOutcome.LimitExceeded(long partitionsMax) ->
           throw new BrokerException(
-              Errors.overLimit(
+              BrokerErrors.overLimit(
                   ErrorCode.LIMIT_EXCEEDED,
                   "partition_count",
                   "the cluster would have more than " + partitionsMax + " partitions",
                   partitionsMax));
       case TopicOutcome.Invalid(String field, String why) ->
-          throw new BrokerException(Errors.invalid(field, why));
+          throw new BrokerException(BrokerErrors.invalid(field, why));
       case TopicOutcome.NotLeader(var leader) ->
-          throw new BrokerException(Errors.notLeader(placement, leader));
+          throw new BrokerException(BrokerErrors.notLeader(placement, leader));
       case TopicOutcome.Busy(long retryAfterMillis) ->
           throw new BrokerException(
-              Errors.retry(
+              BrokerErrors.retry(
                   "the cluster metadata cannot be changed right now",
                   Math.max(1, retryAfterMillis)));
       case TopicOutcome.DiskFull(var shortage) ->
-          throw new BrokerException(Errors.diskFull(shortage));
+          throw new BrokerException(BrokerErrors.diskFull(shortage));
       case TopicOutcome.UnknownOutcome(String why) ->
-          throw new BrokerException(Errors.unknownOutcome(why));
+          throw new BrokerException(BrokerErrors.unknownOutcome(why));
     }
   }
 }

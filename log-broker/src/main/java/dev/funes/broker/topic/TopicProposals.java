@@ -4,10 +4,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.dependants.ChangeGuard;
-import dev.funes.broker.routing.Barriers;
 import dev.funes.broker.routing.FeatureGate;
+import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicConfigs;
@@ -31,8 +31,8 @@ import java.util.function.Function;
  */
 final class TopicProposals {
   private final Replica replica;
-  private final Topics topics;
-  private final Barriers barriers;
+  private final TopicResolver topics;
+  private final ReadBarriers barriers;
   private final FeatureGate features;
   private final ChangeGuard guard;
   private CompletableFuture<?> lastAlteration = completedFuture(0);

@@ -1,7 +1,7 @@
 package dev.funes.broker.topic;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicConfig;
 import dev.funes.log.LogSettings;
@@ -82,7 +82,7 @@ final class TopicSettingsMapping {
     if (value < min || value > max) {
       String range = max == Long.MAX_VALUE ? "at least " + min : min + " to " + max;
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "settings." + field, "settings." + field + " must be " + range + ", was " + value));
     }
     return Long.toString(value);

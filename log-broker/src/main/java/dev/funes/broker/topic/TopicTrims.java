@@ -6,12 +6,12 @@ import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.dependants.ChangeGuard;
-import dev.funes.broker.routing.Barriers;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.OffsetLookup;
 import dev.funes.broker.routing.OutcomeMapping;
+import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
@@ -41,8 +41,8 @@ final class TopicTrims {
   private static final int LOOKUPS = 3;
 
   private final Replica replica;
-  private final Topics topics;
-  private final Barriers barriers;
+  private final TopicResolver topics;
+  private final ReadBarriers barriers;
   private final GroupRouting routing;
   private final OffsetLookup lookup;
   private final ChangeGuard guard;

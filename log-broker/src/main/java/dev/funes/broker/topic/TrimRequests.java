@@ -1,9 +1,9 @@
 package dev.funes.broker.topic;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.PartitionTrim;
 import dev.funes.proto.v1.TrimPosition;
@@ -21,7 +21,7 @@ final class TrimRequests {
   static List<PartitionTrim> partitions(Topic topic, TrimTopicRequest request) {
     if (request.getTopicId() != 0 && request.getTopicId() != topic.topicId()) {
       throw new BrokerException(
-          Errors.of(
+          BrokerErrors.of(
                   ErrorCode.UNKNOWN_TOPIC,
                   "topic %s has id %d, not %d"
                       .formatted(topic.name(), topic.topicId(), request.getTopicId()))
@@ -39,7 +39,7 @@ final class TrimRequests {
     }
     Set<Integer> seen = new HashSet<>();
     for (PartitionTrim trim : request.getPartitionsList()) {
-      if (!seen.add(Topics.partition(topic, trim.getPartition()).partition())) {
+      if (!seen.add(TopicResolver.partition(topic, trim.getPartition()).partition())) {
         throw invalid("partitions", "partition " + trim.getPartition() + " is listed twice");
       }
       requirePosition("before", trim.getBefore());
@@ -50,7 +50,7 @@ final class TrimRequests {
   static void requireWithinLog(Topic topic, int partition, long offset, long endOffset) {
     if (offset > endOffset) {
       throw new BrokerException(
-          Errors.overLimit(
+          BrokerErrors.overLimit(
               ErrorCode.INVALID_ARGUMENT,
               "offset",
               "offset %d is beyond the end offset %d of partition %d of topic %s; nothing was deleted"
@@ -74,6 +74,6 @@ final class TrimRequests {
   }
 
   private static BrokerException invalid(String field, String message) {
-    return new BrokerException(Errors.invalid(field, message));
+    return new BrokerException(BrokerErrors.invalid(field, message));
   }
 }

@@ -1,7 +1,7 @@
 package dev.funes.broker.topology;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.NodeStorage;
@@ -10,7 +10,7 @@ import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.Topology;
 import dev.funes.broker.TopologyApi;
-import dev.funes.broker.routing.Barriers;
+import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.HostPort;
@@ -54,7 +54,7 @@ public final class NodeReports implements TopologyApi {
   private static final int UNKNOWN_TOPIC_BARRIER_MILLIS_MAX = 10_000;
 
   private final Replica replica;
-  private final Barriers barriers;
+  private final ReadBarriers barriers;
   private final PeerClient peers;
   private final Executor executor;
   private final OwnReport own;
@@ -168,13 +168,13 @@ public final class NodeReports implements TopologyApi {
             NodeReportRequest.getDefaultInstance(),
             NodeReportResponse.class,
             PeerReport.RESPONSE_MILLIS_MAX,
-            Errors::unavailable)
+            BrokerErrors::unavailable)
         .thenApply(
             report -> {
               if (report.getNodeId() != node.value()
                   || !report.getClusterId().equals(replica.placement().clusterId())) {
                 throw new BrokerException(
-                    Errors.unavailable("another node has the address of node " + node));
+                    BrokerErrors.unavailable("another node has the address of node " + node));
               }
               return report;
             });

@@ -1,11 +1,11 @@
 package dev.funes.broker.topology;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.PartitionTransaction;
 import dev.funes.broker.routing.Routing;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
@@ -27,7 +27,7 @@ final class PartitionTransactions {
     return routing
         .topics()
         .find(named.topic(), 0, named.partition())
-        .thenCompose(topic -> read(Topics.partition(topic, named.partition())));
+        .thenCompose(topic -> read(TopicResolver.partition(topic, named.partition())));
   }
 
   private CompletableFuture<List<PartitionTransaction>> read(PartitionId partition) {
@@ -35,7 +35,7 @@ final class PartitionTransactions {
     NodeId leader = routing.leaders().of(raftGroup);
     DataGroup data = routing.replica().dataGroup(raftGroup);
     if (data == null || leader == null || !routing.leaders().isSelf(leader)) {
-      throw new BrokerException(Errors.notLeader(routing.replica().placement(), leader));
+      throw new BrokerException(BrokerErrors.notLeader(routing.replica().placement(), leader));
     }
     return routing
         .barriers()

@@ -22,7 +22,7 @@ final class ListenerTraffic {
   private final Traffic traffic;
   private final MeterRegistry registry;
   private final String name;
-  private final Counts all = new Counts();
+  private final TrafficCounts all = new TrafficCounts();
   private final Map<String, TopicTraffic> topics = new ConcurrentHashMap<>();
   private final TopicMeters other;
 
@@ -38,11 +38,11 @@ final class ListenerTraffic {
     this.name = name;
     this.other = new TopicMeters(registry, name, Traffic.OTHER);
     this.unknown = new TopicTraffic(0, other, true);
-    this.produceTimer = timer(registry, name, Direction.PRODUCE);
-    this.fetchTimer = timer(registry, name, Direction.FETCH);
+    this.produceTimer = timer(registry, name, TrafficDirection.PRODUCE);
+    this.fetchTimer = timer(registry, name, TrafficDirection.FETCH);
   }
 
-  Counts all() {
+  TrafficCounts all() {
     return all;
   }
 
@@ -52,9 +52,9 @@ final class ListenerTraffic {
 
   void produced(String topic, int records, int bytes, long nanos) {
     TopicTraffic counted = topic(topic);
-    counted.add(Direction.PRODUCE, records, bytes);
-    counted.addLatency(Direction.PRODUCE, nanos);
-    all.add(Direction.PRODUCE, records, bytes);
+    counted.add(TrafficDirection.PRODUCE, records, bytes);
+    counted.addLatency(TrafficDirection.PRODUCE, nanos);
+    all.add(TrafficDirection.PRODUCE, records, bytes);
     produceTimer.record(nanos, TimeUnit.NANOSECONDS);
     traffic.produceLatencies().add(nanos);
   }
@@ -62,7 +62,7 @@ final class ListenerTraffic {
   /** Counts one result of a fetch or a poll. Returns true if it has records. */
   boolean fetched(FetchResult result) {
     if (result.content() instanceof FetchResult.Failed(BrokerError error)) {
-      failed(Direction.FETCH, result.topic(), error.code());
+      failed(TrafficDirection.FETCH, result.topic(), error.code());
       return false;
     }
     long records = FetchedSizes.records(result.content());
@@ -70,8 +70,8 @@ final class ListenerTraffic {
       return false;
     }
     long bytes = FetchedSizes.bytes(result.content());
-    topic(result.topic()).add(Direction.FETCH, records, bytes);
-    all.add(Direction.FETCH, records, bytes);
+    topic(result.topic()).add(TrafficDirection.FETCH, records, bytes);
+    all.add(TrafficDirection.FETCH, records, bytes);
     return true;
   }
 
@@ -80,10 +80,10 @@ final class ListenerTraffic {
   }
 
   void fetchLatency(String topic, long nanos) {
-    topic(topic).addLatency(Direction.FETCH, nanos);
+    topic(topic).addLatency(TrafficDirection.FETCH, nanos);
   }
 
-  void failed(Direction direction, String topic, ErrorCode code) {
+  void failed(TrafficDirection direction, String topic, ErrorCode code) {
     boolean routine = traffic.isRoutine(code);
     topic(topic).addError(direction, code, routine);
     if (!routine) {
@@ -139,7 +139,7 @@ final class ListenerTraffic {
     }
   }
 
-  private static Timer timer(MeterRegistry registry, String listener, Direction direction) {
+  private static Timer timer(MeterRegistry registry, String listener, TrafficDirection direction) {
     return LatencyBuckets.histogram("request")
         .description(
             "Time until an append is acknowledged, or until a fetch returns its first records")

@@ -81,7 +81,7 @@ final class MeasuredAppender implements Appender {
           listener.produced(request.topic(), isNew ? records : 0, isNew ? bytes : 0, nanos);
         }
         case AppendResult.Failed failed ->
-            listener.failed(Direction.PRODUCE, request.topic(), failed.error().code());
+            listener.failed(TrafficDirection.PRODUCE, request.topic(), failed.error().code());
       }
       return result;
     }

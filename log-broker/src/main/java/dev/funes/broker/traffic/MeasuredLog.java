@@ -1,9 +1,10 @@
 package dev.funes.broker.traffic;
 
 import dev.funes.broker.Appender;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
+import dev.funes.broker.FetchPoll;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.FetchSession;
 import dev.funes.broker.FetchSink;
@@ -11,7 +12,6 @@ import dev.funes.broker.FetchSpec;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
-import dev.funes.broker.Poll;
 import dev.funes.broker.PollSpec;
 import dev.funes.broker.ProducerGrant;
 import dev.funes.broker.RequestContext;
@@ -48,10 +48,10 @@ final class MeasuredLog implements LogApi {
   }
 
   @Override
-  public Poll poll(RequestContext context, PollSpec spec) {
+  public FetchPoll poll(RequestContext context, PollSpec spec) {
     ListenerTraffic listener = listener(context);
     long startNanos = System.nanoTime();
-    Poll poll = log.poll(context, spec);
+    FetchPoll poll = log.poll(context, spec);
     return new MeasuredPoll(
         poll,
         poll.results()
@@ -60,7 +60,7 @@ final class MeasuredLog implements LogApi {
                   if (failure == null) {
                     count(listener, results, System.nanoTime() - startNanos);
                   } else {
-                    listener.failed(Direction.FETCH, "", ErrorCode.INTERNAL);
+                    listener.failed(TrafficDirection.FETCH, "", ErrorCode.INTERNAL);
                   }
                 }));
   }
@@ -79,9 +79,9 @@ final class MeasuredLog implements LogApi {
             (_, failure) -> {
               if (failure != null
                   && !context.fromNode()
-                  && Errors.unwrap(failure) instanceof BrokerException e
+                  && BrokerErrors.unwrap(failure) instanceof BrokerException e
                   && e.error().code() == ErrorCode.PERMISSION_DENIED) {
-                listener(context).failed(Direction.PRODUCE, "", ErrorCode.PERMISSION_DENIED);
+                listener(context).failed(TrafficDirection.PRODUCE, "", ErrorCode.PERMISSION_DENIED);
               }
             });
   }
@@ -104,8 +104,8 @@ final class MeasuredLog implements LogApi {
     }
   }
 
-  private record MeasuredPoll(Poll poll, CompletableFuture<List<FetchResult>> results)
-      implements Poll {
+  private record MeasuredPoll(FetchPoll poll, CompletableFuture<List<FetchResult>> results)
+      implements FetchPoll {
     @Override
     public void close() {
       poll.close();

@@ -53,6 +53,7 @@ final class MeasuredSink implements FetchSink {
   void countFailure(BrokerError error) {
     List<String> topics =
         spec.ranges().stream().map(FetchRange::topic).distinct().limit(2).toList();
-    listener.failed(Direction.FETCH, topics.size() == 1 ? topics.getFirst() : "", error.code());
+    listener.failed(
+        TrafficDirection.FETCH, topics.size() == 1 ? topics.getFirst() : "", error.code());
   }
 }

@@ -19,11 +19,11 @@ import java.util.concurrent.atomic.AtomicLong;
  * use. Thread-safe.
  */
 final class TopicMeters {
-  private record ErrorKind(Direction direction, ErrorCode code) {}
+  private record ErrorKind(TrafficDirection direction, ErrorCode code) {}
 
   private final MeterRegistry registry;
   private final Tags tags;
-  private final Counts counts = new Counts();
+  private final TrafficCounts counts = new TrafficCounts();
   private final Map<ErrorKind, Counter> errors = new HashMap<>();
   private final List<Meter> meters = new ArrayList<>();
   private volatile int registeredDirections;
@@ -35,18 +35,18 @@ final class TopicMeters {
   }
 
   /** The counts that the meters report. */
-  Counts counts() {
+  TrafficCounts counts() {
     return counts;
   }
 
   /** Registers the meters of a direction, unless they exist. */
-  void use(Direction direction) {
+  void use(TrafficDirection direction) {
     if (!isRegistered(direction)) {
       register(direction);
     }
   }
 
-  synchronized void countError(Direction direction, ErrorCode code) {
+  synchronized void countError(TrafficDirection direction, ErrorCode code) {
     if (!removed) {
       errors.computeIfAbsent(new ErrorKind(direction, code), this::errorCounter).increment();
     }
@@ -58,19 +58,19 @@ final class TopicMeters {
     errors.values().forEach(registry::remove);
   }
 
-  private boolean isRegistered(Direction direction) {
+  private boolean isRegistered(TrafficDirection direction) {
     return (registeredDirections & bit(direction)) != 0;
   }
 
-  private static int bit(Direction direction) {
-    return direction == Direction.PRODUCE ? 1 : 2;
+  private static int bit(TrafficDirection direction) {
+    return direction == TrafficDirection.PRODUCE ? 1 : 2;
   }
 
-  private synchronized void register(Direction direction) {
+  private synchronized void register(TrafficDirection direction) {
     if (removed || isRegistered(direction)) {
       return;
     }
-    Counts.Flow flow = counts.flow(direction);
+    TrafficCounts.Flow flow = counts.flow(direction);
     meters.add(counter(direction, "records", flow.records));
     meters.add(counter(direction, "bytes", flow.bytes));
     meters.add(
@@ -86,7 +86,7 @@ final class TopicMeters {
     registeredDirections = registeredDirections | bit(direction);
   }
 
-  private Meter counter(Direction direction, String unit, AtomicLong total) {
+  private Meter counter(TrafficDirection direction, String unit, AtomicLong total) {
     return FunctionCounter.builder(direction.participle + "." + unit, total, AtomicLong::get)
         .description(
             "The %s that the clients of this node have %s".formatted(unit, direction.participle))

@@ -5,7 +5,7 @@ import dev.funes.broker.ErrorCode;
 /** The requests of one listener for one topic. Thread-safe. */
 final class TopicTraffic {
   private final long id;
-  private final Counts counts;
+  private final TrafficCounts counts;
   private final TopicMeters meters;
   private final boolean sharesMeters;
 
@@ -19,18 +19,18 @@ final class TopicTraffic {
     this.id = id;
     this.meters = meters;
     this.sharesMeters = sharesMeters;
-    this.counts = sharesMeters ? new Counts() : meters.counts();
+    this.counts = sharesMeters ? new TrafficCounts() : meters.counts();
   }
 
   long id() {
     return id;
   }
 
-  Counts counts() {
+  TrafficCounts counts() {
     return counts;
   }
 
-  void add(Direction direction, long records, long bytes) {
+  void add(TrafficDirection direction, long records, long bytes) {
     meters.use(direction);
     counts.add(direction, records, bytes);
     if (sharesMeters) {
@@ -38,12 +38,12 @@ final class TopicTraffic {
     }
   }
 
-  void addLatency(Direction direction, long nanos) {
+  void addLatency(TrafficDirection direction, long nanos) {
     meters.use(direction);
     meters.counts().addLatency(direction, nanos);
   }
 
-  void addError(Direction direction, ErrorCode code, boolean routine) {
+  void addError(TrafficDirection direction, ErrorCode code, boolean routine) {
     meters.countError(direction, code);
     if (!routine) {
       counts.addError();

@@ -1,8 +1,8 @@
 package dev.funes.broker.traffic;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.DeduplicationApi;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.quota.NodeLoad;
 import dev.funes.cluster.ClusterView;
@@ -33,7 +33,7 @@ public final class Traffic {
   private final Supplier<ClusterView> views;
   private final NodeLoad load;
   private final Map<String, ListenerTraffic> listeners = new ConcurrentHashMap<>();
-  private final Latencies produceLatencies = new Latencies();
+  private final LatencyCounter produceLatencies = new LatencyCounter();
   private volatile boolean leaderless;
 
   // Guarded by this.
@@ -79,7 +79,9 @@ public final class Traffic {
                       System.nanoTime() - startNanos);
                 } else {
                   listener.failed(
-                      Direction.PRODUCE, request.getTopic(), Errors.from(failure).code());
+                      TrafficDirection.PRODUCE,
+                      request.getTopic(),
+                      BrokerErrors.from(failure).code());
                 }
               });
     };
@@ -115,7 +117,7 @@ public final class Traffic {
     return totals;
   }
 
-  public Latencies produceLatencies() {
+  public LatencyCounter produceLatencies() {
     return produceLatencies;
   }
 

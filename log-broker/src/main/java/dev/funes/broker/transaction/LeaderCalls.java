@@ -1,9 +1,9 @@
 package dev.funes.broker.transaction;
 
 import com.google.protobuf.Message;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.Routing;
@@ -52,7 +52,7 @@ final class LeaderCalls {
           if (group == null || !group.leads()) {
             NodeId leader = routing.leaders().of(id);
             throw new BrokerException(
-                Errors.notLeader(
+                BrokerErrors.notLeader(
                     replica.placement(), routing.leaders().isSelf(leader) ? null : leader));
           }
           return operation.apply(group);
@@ -83,7 +83,8 @@ final class LeaderCalls {
         false,
         operation,
         leader ->
-            peers.call(leader, request.get(), response, CALL_MILLIS_MAX, Errors::unavailable));
+            peers.call(
+                leader, request.get(), response, CALL_MILLIS_MAX, BrokerErrors::unavailable));
   }
 
   /** Tries twice, because a node without a replica learns the leader from its first attempt. */
@@ -101,7 +102,7 @@ final class LeaderCalls {
         .exceptionallyCompose(
             failure ->
                 !forwarded
-                        && Errors.unwrap(failure) instanceof BrokerException rejection
+                        && BrokerErrors.unwrap(failure) instanceof BrokerException rejection
                         && rejection.error().code() == ErrorCode.NOT_LEADER
                     ? attempt.get()
                     : CompletableFuture.failedFuture(failure));

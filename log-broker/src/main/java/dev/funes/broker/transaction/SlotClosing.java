@@ -1,9 +1,9 @@
 package dev.funes.broker.transaction;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
-import dev.funes.broker.routing.Barriers;
 import dev.funes.broker.routing.OutcomeMapping;
+import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.Placement;
@@ -42,7 +42,7 @@ final class SlotClosing {
   private static final long RETRY_MILLIS_MAX = 500;
 
   private final Replica replica;
-  private final Barriers barriers;
+  private final ReadBarriers barriers;
   private final LeaderCalls calls;
   private final Executor executor;
 
@@ -103,7 +103,7 @@ final class SlotClosing {
         request.getParticipantsList().stream().map(TransactionRequests::participant).toList();
     if (participants.stream().anyMatch(each -> isElsewhere(each, raftGroup, view))) {
       throw new BrokerException(
-          Errors.invalid("participants", "a participant is not in Raft group " + raftGroup));
+          BrokerErrors.invalid("participants", "a participant is not in Raft group " + raftGroup));
     }
     TransactionEnd end =
         new TransactionEnd(
@@ -144,7 +144,7 @@ final class SlotClosing {
                         "Raft group {} has not stored {}: {}",
                         to.raftGroup,
                         end,
-                        Errors.from(failure).message());
+                        BrokerErrors.from(failure).message());
                     long next = Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
                     CompletableFuture.delayedExecutor(retryMillis, TimeUnit.MILLISECONDS, executor)
                         .execute(() -> attempt(end, to, wanted, next, done));

@@ -1,9 +1,9 @@
 package dev.funes.broker.transaction;
 
 import dev.funes.broker.Capacity;
-import dev.funes.broker.Enlister;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.TransactionApi;
+import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.TransactionPeerApi;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.routing.Routing;
@@ -30,8 +30,8 @@ public final class TransactionCoordinator implements TransactionPeerApi, AutoClo
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("funes-transactions").daemon().factory());
   private final SlotClosing slots;
-  private final Deliveries deliveries;
-  private final Enlistments enlistments;
+  private final DecisionDeliveries deliveries;
+  private final TransactionEnlistments enlistments;
   private final TransactionListing listing;
   private final TransactionOperations operations;
   private final TransactionDriver driver;
@@ -51,9 +51,10 @@ public final class TransactionCoordinator implements TransactionPeerApi, AutoClo
     LeaderCalls calls = new LeaderCalls(routing, peers);
     TransactionMeters meters = new TransactionMeters(registry);
     this.slots = new SlotClosing(routing, calls, executor);
-    this.deliveries = new Deliveries(slots, meters, executor);
-    Transitions transitions = new Transitions(replica::placement, deliveries, executor);
-    this.enlistments = new Enlistments(calls, routing.barriers(), transitions);
+    this.deliveries = new DecisionDeliveries(slots, meters, executor);
+    TransactionTransitions transitions =
+        new TransactionTransitions(replica::placement, deliveries, executor);
+    this.enlistments = new TransactionEnlistments(calls, routing.barriers(), transitions);
     this.listing = new TransactionListing(routing, calls, deliveries, clock);
     this.operations =
         new TransactionOperations(routing, calls, transitions, listing, limits.batchBytesMax());
@@ -79,7 +80,7 @@ public final class TransactionCoordinator implements TransactionPeerApi, AutoClo
     return operations;
   }
 
-  public Enlister enlister() {
+  public TransactionEnlister enlister() {
     return enlistments;
   }
 

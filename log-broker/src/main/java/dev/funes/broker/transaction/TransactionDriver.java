@@ -33,7 +33,7 @@ final class TransactionDriver implements Runnable {
   private static final long COMPLETE_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(ROUND_MILLIS);
 
   private final Replica replica;
-  private final Deliveries deliveries;
+  private final DecisionDeliveries deliveries;
   private final TransactionMeters meters;
   private final InstantSource clock;
   private final Set<Command> inFlight = ConcurrentHashMap.newKeySet();
@@ -47,7 +47,10 @@ final class TransactionDriver implements Runnable {
   }
 
   TransactionDriver(
-      Replica replica, Deliveries deliveries, TransactionMeters meters, InstantSource clock) {
+      Replica replica,
+      DecisionDeliveries deliveries,
+      TransactionMeters meters,
+      InstantSource clock) {
     this.replica = replica;
     this.deliveries = deliveries;
     this.meters = meters;

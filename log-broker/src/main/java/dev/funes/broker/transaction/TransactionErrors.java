@@ -1,9 +1,9 @@
 package dev.funes.broker.transaction;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.cluster.Placement;
 import dev.funes.replication.command.Outcome;
@@ -35,15 +35,17 @@ final class TransactionErrors {
       case UNKNOWN_ID ->
           unknown(subject + " is not initialized with this producer id; it may have expired");
       case FENCED ->
-          Errors.of(
+          BrokerErrors.of(
               ErrorCode.PRODUCER_FENCED,
               "the producer was fenced: "
                   + subject
                   + " has been initialized again, or is at another epoch");
       case TIMED_OUT ->
-          Errors.of(ErrorCode.TRANSACTION_ABORTED, transaction + " timed out and was aborted");
+          BrokerErrors.of(
+              ErrorCode.TRANSACTION_ABORTED, transaction + " timed out and was aborted");
       case ABORTED_BY_OPERATOR ->
-          Errors.of(ErrorCode.TRANSACTION_ABORTED, transaction + " was aborted by an operator");
+          BrokerErrors.of(
+              ErrorCode.TRANSACTION_ABORTED, transaction + " was aborted by an operator");
       case EPOCH_ENDED -> invalidState(transaction + " with this epoch has already ended");
       case NOT_OPEN -> invalidState(subject + " has no open transaction");
       case OTHER_DECISION ->
@@ -52,7 +54,7 @@ final class TransactionErrors {
           invalidState("the open transaction of " + subject + " has another number")
               .withField("number");
       case ENDING ->
-          Errors.of(
+          BrokerErrors.of(
                   ErrorCode.TRANSACTION_ENDING,
                   "the previous transaction of " + subject + " is still being completed")
               .withRetryAfterMillis(RETRY_MILLIS);
@@ -88,15 +90,15 @@ final class TransactionErrors {
   }
 
   private static BrokerError unknown(String message) {
-    return Errors.of(ErrorCode.UNKNOWN_TRANSACTIONAL_ID, message)
+    return BrokerErrors.of(ErrorCode.UNKNOWN_TRANSACTIONAL_ID, message)
         .withField(TransactionRequests.ID_FIELD);
   }
 
   private static BrokerError invalidState(String message) {
-    return Errors.of(ErrorCode.INVALID_TRANSACTION_STATE, message);
+    return BrokerErrors.of(ErrorCode.INVALID_TRANSACTION_STATE, message);
   }
 
   private static BrokerError overLimit(String field, String message, int limit) {
-    return Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, field, message, limit);
+    return BrokerErrors.overLimit(ErrorCode.LIMIT_EXCEEDED, field, message, limit);
   }
 }

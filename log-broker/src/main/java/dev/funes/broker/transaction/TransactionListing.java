@@ -2,11 +2,11 @@ package dev.funes.broker.transaction;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.GroupName;
 import dev.funes.broker.TransactionApi;
-import dev.funes.broker.routing.Barriers;
+import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
@@ -50,13 +50,13 @@ final class TransactionListing {
           summary -> summary.getTransactionalId().getBytes(UTF_8), Arrays::compareUnsigned);
 
   private final Replica replica;
-  private final Barriers barriers;
+  private final ReadBarriers barriers;
   private final LeaderCalls calls;
-  private final Deliveries deliveries;
+  private final DecisionDeliveries deliveries;
   private final InstantSource clock;
 
   TransactionListing(
-      Routing routing, LeaderCalls calls, Deliveries deliveries, InstantSource clock) {
+      Routing routing, LeaderCalls calls, DecisionDeliveries deliveries, InstantSource clock) {
     this.replica = routing.replica();
     this.barriers = routing.barriers();
     this.calls = calls;
@@ -122,7 +122,7 @@ final class TransactionListing {
           "producer_ids must have at most %d elements, has %d"
               .formatted(PRODUCER_IDS_MAX, request.getProducerIdsCount());
       throw new BrokerException(
-          Errors.invalid("producer_ids", message).withLimit(PRODUCER_IDS_MAX));
+          BrokerErrors.invalid("producer_ids", message).withLimit(PRODUCER_IDS_MAX));
     }
     if (!request.getIdPrefix().isEmpty()) {
       GroupName.require("id_prefix", request.getIdPrefix());

@@ -1,8 +1,8 @@
 package dev.funes.broker.transaction;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.GroupName;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.RequestContext;
@@ -38,14 +38,14 @@ import java.util.concurrent.CompletableFuture;
 final class TransactionOperations implements TransactionApi {
   private final Routing routing;
   private final LeaderCalls calls;
-  private final Transitions transitions;
+  private final TransactionTransitions transitions;
   private final TransactionListing listing;
   private final int batchBytesMax;
 
   TransactionOperations(
       Routing routing,
       LeaderCalls calls,
-      Transitions transitions,
+      TransactionTransitions transitions,
       TransactionListing listing,
       int batchBytesMax) {
     this.routing = routing;
@@ -126,7 +126,7 @@ final class TransactionOperations implements TransactionApi {
       RequestContext context, EndTransactionRequest request) {
     String id = TransactionRequests.id(request.getTransactionalId());
     if (!request.hasProducer()) {
-      throw new BrokerException(Errors.invalid("producer", "producer must be set"));
+      throw new BrokerException(BrokerErrors.invalid("producer", "producer must be set"));
     }
     ProducerPair producer = TransactionRequests.pair("producer", request.getProducer());
     return calls.forClient(
@@ -228,12 +228,12 @@ final class TransactionOperations implements TransactionApi {
         errors.put(
             named,
             problem == null
-                ? Errors.unknownTopic(named.topic())
-                : Errors.invalid("topic", problem));
+                ? BrokerErrors.unknownTopic(named.topic())
+                : BrokerErrors.invalid("topic", problem));
       } else if (!topic.hasPartition(named.partition())) {
         errors.put(
             named,
-            Errors.unknownPartition(topic.name(), named.partition(), topic.partitionCount()));
+            BrokerErrors.unknownPartition(topic.name(), named.partition(), topic.partitionCount()));
       }
     }
     return errors;

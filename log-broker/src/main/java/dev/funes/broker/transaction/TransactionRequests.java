@@ -1,7 +1,7 @@
 package dev.funes.broker.transaction;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.GroupName;
 import dev.funes.broker.TransactionalProducer;
 import dev.funes.cluster.PartitionId;
@@ -53,7 +53,7 @@ final class TransactionRequests {
   static RaftGroupId dataRaftGroup(Placement placement, int value) {
     if (value < 1 || value > placement.dataRaftGroupCount()) {
       throw new BrokerException(
-          Errors.invalid("raft_group", "there is no data Raft group " + value));
+          BrokerErrors.invalid("raft_group", "there is no data Raft group " + value));
     }
     return new RaftGroupId(value);
   }
@@ -61,7 +61,7 @@ final class TransactionRequests {
   static void requireNotNegative(String field, long value) {
     if (value < 0) {
       throw new BrokerException(
-          Errors.invalid(field, field + " must not be negative, was " + value));
+          BrokerErrors.invalid(field, field + " must not be negative, was " + value));
     }
   }
 
@@ -69,7 +69,7 @@ final class TransactionRequests {
     requireNotNegative(field, value);
     if (value > limit) {
       String message = "%s must be at most %d, was %d".formatted(field, limit, value);
-      throw new BrokerException(Errors.invalid(field, message).withLimit(limit));
+      throw new BrokerException(BrokerErrors.invalid(field, message).withLimit(limit));
     }
   }
 }

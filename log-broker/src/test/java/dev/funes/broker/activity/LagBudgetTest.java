@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.group.ClassicMember;
 import dev.funes.group.ClassicRecord;
 import dev.funes.group.OpaqueBytes;
-import dev.funes.state.Changes;
 import dev.funes.state.CommittedOffset;
 import dev.funes.state.KeyedState;
+import dev.funes.state.StateChanges;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -82,8 +82,8 @@ class LagBudgetTest {
     write(changes -> changes.putOffset(group, 1, 0, new CommittedOffset(1, -1, "", timeMillis)));
   }
 
-  private void write(Consumer<Changes> change) throws IOException {
-    Changes changes = state.changes();
+  private void write(Consumer<StateChanges> change) throws IOException {
+    StateChanges changes = state.changes();
     change.accept(changes);
     state.write(changes, state.appliedIndex() + 1);
   }

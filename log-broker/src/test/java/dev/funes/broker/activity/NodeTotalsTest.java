@@ -2,7 +2,7 @@ package dev.funes.broker.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.broker.traffic.Latencies;
+import dev.funes.broker.traffic.LatencyCounter;
 import dev.funes.proto.v1.SampleNodeResponse;
 import dev.funes.proto.v1.TrafficTotals;
 import java.util.List;
@@ -56,7 +56,7 @@ final class NodeTotalsTest {
 
   @Test
   void theLatencyCoversOnlyTheLastRound() {
-    Latencies latencies = new Latencies();
+    LatencyCounter latencies = new LatencyCounter();
     latencies.add(900_000_000);
     totals.responded(
         sample(1, 2, 0).toBuilder().addAllProduceLatencies(latencies.counts()).build());

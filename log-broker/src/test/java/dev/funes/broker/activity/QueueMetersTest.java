@@ -3,7 +3,7 @@ package dev.funes.broker.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.metrics.NodeRegistry;
-import dev.funes.broker.queue.engine.ShardFigures;
+import dev.funes.broker.queue.engine.QueueStateFigures;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueFigures;
@@ -40,7 +40,7 @@ final class QueueMetersTest {
           QueuePartition.newBuilder()
               .setFigures(QueueFigures.newBuilder().putDroppedTotal("purged", purged));
       meters.update(
-          List.of(new ShardFigures(queue, new RaftGroupId(1), List.of(partition.build()), 0)));
+          List.of(new QueueStateFigures(queue, new RaftGroupId(1), List.of(partition.build()), 0)));
 
       assertThat(registry.scrape())
           .contains(
@@ -53,9 +53,9 @@ final class QueueMetersTest {
     return "funes_queue_" + metric + "{queue=\"jobs\",topic=\"t\"} " + value;
   }
 
-  private static ShardFigures shard(int partition, long acked) {
+  private static QueueStateFigures shard(int partition, long acked) {
     QueueFigures.Builder figures = QueueFigures.newBuilder().setReady(3).setAckedTotal(acked);
-    return new ShardFigures(
+    return new QueueStateFigures(
         Queue.newBuilder().setName("jobs").setTopic("t").build(),
         new RaftGroupId(partition + 1),
         List.of(QueuePartition.newBuilder().setPartition(partition).setFigures(figures).build()),

@@ -2,7 +2,7 @@ package dev.funes.broker.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.proto.v1.LagSample;
@@ -174,13 +174,13 @@ final class TopicProgressTest {
   private OffsetResult result(OffsetQuery query) {
     if (query.position() instanceof OffsetQuery.Unread(long from, long _)) {
       return corrupt
-          ? new OffsetResult.Failed(Errors.unavailable("corrupt"))
+          ? new OffsetResult.Failed(BrokerErrors.unavailable("corrupt"))
           : new OffsetResult.Found(
               from, OptionalLong.of(1_000 + from), OptionalLong.of(unreadRecords));
     }
     long offset = ((OffsetQuery.AtOffset) query.position()).offset();
     return corrupt
-        ? new OffsetResult.Failed(Errors.unavailable("corrupt"))
+        ? new OffsetResult.Failed(BrokerErrors.unavailable("corrupt"))
         : new OffsetResult.Found(offset, OptionalLong.of(1_000 + offset));
   }
 }

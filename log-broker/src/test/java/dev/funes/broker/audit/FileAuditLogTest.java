@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import dev.funes.broker.Connection;
+import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.BrokerLimits;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FileAuditLogTest {
   private static final Principal ALICE =
       new Principal("alice", Principal.Kind.PASSWORD, Principal.NEVER, 1);
-  private static final Connection CONNECTION = connection("10.0.0.1");
+  private static final BrokerConnection CONNECTION = connection("10.0.0.1");
   private static final RequestContext CONTEXT = RequestContext.ofClient(ALICE, CONNECTION);
 
   @TempDir Path directory;
@@ -258,7 +258,7 @@ class FileAuditLogTest {
     return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
   }
 
-  private static Connection connection(String host) {
+  private static BrokerConnection connection(String host) {
     PeerClient unused =
         (PeerClient)
             Proxy.newProxyInstance(
@@ -268,6 +268,6 @@ class FileAuditLogTest {
                   throw new AssertionError(method);
                 });
     NodeLoad load = new NodeLoad(new BrokerLimits(1, 1, 1, 1, 1, 1));
-    return new Connection("grpc", host, new ConnectionQuota(load), unused);
+    return new BrokerConnection("grpc", host, new ConnectionQuota(load), unused);
   }
 }

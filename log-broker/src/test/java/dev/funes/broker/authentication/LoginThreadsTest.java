@@ -3,8 +3,8 @@ package dev.funes.broker.authentication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +35,7 @@ final class LoginThreadsTest {
 
   private static void assertRetriable(CompletableFuture<String> login) {
     assertThat(login).isCompletedExceptionally();
-    assertThat(Errors.from(catchThrowable(login::join)).code()).isEqualTo(ErrorCode.UNAVAILABLE);
+    assertThat(BrokerErrors.from(catchThrowable(login::join)).code())
+        .isEqualTo(ErrorCode.UNAVAILABLE);
   }
 }

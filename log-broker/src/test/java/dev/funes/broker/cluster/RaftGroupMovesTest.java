@@ -103,7 +103,7 @@ class RaftGroupMovesTest {
 
   @Test
   void aNodeIsRemovedOnlyWhenNoQuorumCountsOnIt() {
-    assertThatCode(() -> Removals.demandNoVote(FOUR, cluster(METADATA, SETTLED)))
+    assertThatCode(() -> NodeRemovalCheck.demandNoVote(FOUR, cluster(METADATA, SETTLED)))
         .doesNotThrowAnyException();
 
     assertNotYet(
@@ -128,7 +128,7 @@ class RaftGroupMovesTest {
     for (int node = 1; node <= 4; node++) {
       metadata.addReplicas(replica(node, node != 3));
     }
-    assertThatCode(() -> Removals.demandNoVote(FOUR, cluster(metadata.build(), SETTLED)))
+    assertThatCode(() -> NodeRemovalCheck.demandNoVote(FOUR, cluster(metadata.build(), SETTLED)))
         .doesNotThrowAnyException();
 
     metadata.setReplicas(0, replica(1, false));
@@ -144,7 +144,7 @@ class RaftGroupMovesTest {
   void aNodeOnWhichARaftGroupIsPlacedIsLeftToTheMetadata() {
     assertThatCode(
             () ->
-                Removals.demandNoVote(
+                NodeRemovalCheck.demandNoVote(
                     FOUR,
                     cluster(
                         raftGroup(0, List.of(1, 2, 3, 4), List.of()),
@@ -153,7 +153,7 @@ class RaftGroupMovesTest {
   }
 
   private static void assertNotYet(String message, RaftGroup... groups) {
-    assertThatThrownBy(() -> Removals.demandNoVote(FOUR, cluster(groups)))
+    assertThatThrownBy(() -> NodeRemovalCheck.demandNoVote(FOUR, cluster(groups)))
         .isInstanceOfSatisfying(
             BrokerException.class,
             problem -> {

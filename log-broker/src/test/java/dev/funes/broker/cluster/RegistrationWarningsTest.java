@@ -2,8 +2,8 @@ package dev.funes.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import java.util.concurrent.CompletionException;
@@ -21,7 +21,7 @@ class RegistrationWarningsTest {
   @Test
   void tellsTheFirstFailureWithItsReasonAndWhatToDo() {
     BrokerException refused =
-        new BrokerException(Errors.unavailable("node 1 did not respond: gone"));
+        new BrokerException(BrokerErrors.unavailable("node 1 did not respond: gone"));
 
     assertThat(warnings.failed(SELF, new CompletionException(refused)))
         .startsWith(

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.group.GroupRecord;
-import dev.funes.group.Held;
+import dev.funes.group.OwnedPartition;
 import dev.funes.replication.command.OffsetUpdate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,10 +43,10 @@ class GroupStepTest {
     group.take(new GroupEvent.Release("a", Set.of(one)));
     assertThat(group.granted("b")).containsExactly(one);
     assertThat(group.member("b").held().get(one))
-        .isEqualTo(new Held(group.record.generation(), false));
+        .isEqualTo(new OwnedPartition(group.record.generation(), false));
     group.settle();
     assertThat(group.granted("b")).isEqualTo(moving);
-    assertThat(group.member("a").held().values()).containsOnly(new Held(1, false));
+    assertThat(group.member("a").held().values()).containsOnly(new OwnedPartition(1, false));
     assertThat(topic.partitionCount()).isEqualTo(4);
   }
 
@@ -178,16 +178,16 @@ class GroupStepTest {
   void aResetGivesPartitionsBackToTheirReaders() {
     Topic topic = group.topic("t", 6);
     group.take(join("a", "t"), join("b", "t"), join("c", "t"));
-    Map<PartitionId, Map.Entry<String, Held>> before = group.holders();
+    Map<PartitionId, Map.Entry<String, OwnedPartition>> before = group.holders();
     group.take(reset(before.keySet()));
     assertThat(group.granted("a")).isEmpty();
     group.take(new GroupEvent.Release("a", group.revoking("a")));
     assertThat(group.member("a").held()).as("nothing before all have released").isEmpty();
     group.settle();
-    Map<PartitionId, Map.Entry<String, Held>> after = group.holders();
+    Map<PartitionId, Map.Entry<String, OwnedPartition>> after = group.holders();
     before.forEach(
         (each, holder) -> {
-          Map.Entry<String, Held> now = after.getOrDefault(each, holder);
+          Map.Entry<String, OwnedPartition> now = after.getOrDefault(each, holder);
           assertThat(now.getKey()).isEqualTo(holder.getKey());
           assertThat(now.getValue().grantedGeneration())
               .isGreaterThan(holder.getValue().grantedGeneration());
@@ -241,7 +241,7 @@ class GroupStepTest {
         names.add(group.topic("t" + i, random.nextInt(1, 9)).name());
       }
       for (int i = 0; i < 60; i++) {
-        Map<PartitionId, Map.Entry<String, Held>> before = group.holders();
+        Map<PartitionId, Map.Entry<String, OwnedPartition>> before = group.holders();
         GroupRecord was = group.record;
         if (random.nextInt(20) == 0) {
           group.changeCoordinator();
@@ -292,13 +292,13 @@ class GroupStepTest {
 
   /** Who had a partition has it still, or is gone, or has released it. */
   private static void requireTwoSteps(
-      StepGroup group, Map<PartitionId, Map.Entry<String, Held>> before, GroupStep step) {
-    Map<PartitionId, Map.Entry<String, Held>> now = group.holders();
+      StepGroup group, Map<PartitionId, Map.Entry<String, OwnedPartition>> before, GroupStep step) {
+    Map<PartitionId, Map.Entry<String, OwnedPartition>> now = group.holders();
     Set<String> ids = new HashSet<>();
     group.record.members().forEach(member -> ids.add(member.id()));
     before.forEach(
         (partition, holder) -> {
-          Map.Entry<String, Held> holds = now.get(partition);
+          Map.Entry<String, OwnedPartition> holds = now.get(partition);
           boolean same = holds != null && holds.getKey().equals(holder.getKey());
           if (!same && ids.contains(holder.getKey())) {
             assertThat(holder.getValue().revoking()).as("%s was marked", partition).isTrue();
@@ -312,8 +312,8 @@ class GroupStepTest {
   }
 
   private static void requireBalance(StepGroup group) {
-    Map<PartitionId, Map.Entry<String, Held>> holders = group.holders();
-    Subscriptions subscriptions = new Subscriptions(group.view);
+    Map<PartitionId, Map.Entry<String, OwnedPartition>> holders = group.holders();
+    MemberSubscriptions subscriptions = new MemberSubscriptions(group.view);
     assertThat(group.record.reset()).isNull();
     for (Topic topic : subscriptions.topics(group.record.members())) {
       for (int number = 0; number < topic.partitionCount(); number++) {

@@ -26,13 +26,14 @@ class PollingMembersTest {
   private static final Set<PartitionId> BOTH = Set.of(new PartitionId(1, 0), new PartitionId(1, 1));
 
   private final FakeGroupStore store = new FakeGroupStore();
-  private Coordinator coordinator;
+  private GroupCoordinator coordinator;
 
   @BeforeEach
   void start() {
     store.topic("t", 2);
     coordinator =
-        new Coordinator(store, InstantSource.system(), new Random(1), TopicVisibility.UNRESTRICTED);
+        new GroupCoordinator(
+            store, InstantSource.system(), new Random(1), TopicVisibility.UNRESTRICTED);
     coordinator.startTicking();
   }
 
@@ -150,7 +151,7 @@ class PollingMembersTest {
   private Accepted bothGoToB() throws InterruptedException {
     join("a");
     Accepted idle = join("b");
-    var left = send("a", Heartbeat.LEAVE, null, LONG_MILLIS, null);
+    var left = send("a", PollingHeartbeat.LEAVE, null, LONG_MILLIS, null);
     applyNext();
     assertThat(left.join()).isEqualTo(new HeartbeatResult.Left());
     return idle;
@@ -162,7 +163,7 @@ class PollingMembersTest {
 
   private Accepted join(String id, int sessionMillis, int rebalanceMillis)
       throws InterruptedException {
-    var response = send(id, Heartbeat.JOIN, Set.of(), sessionMillis, rebalanceMillis);
+    var response = send(id, PollingHeartbeat.JOIN, Set.of(), sessionMillis, rebalanceMillis);
     FakeGroupStore.Update update = store.next();
     assertThat(response).isNotDone();
     store.apply(update);
@@ -183,10 +184,11 @@ class PollingMembersTest {
       @Nullable Set<PartitionId> owned,
       int sessionMillis,
       @Nullable Integer rebalanceMillis) {
-    var topics = epoch == Heartbeat.JOIN ? new TreeSet<>(List.of("t")) : null;
+    var topics = epoch == PollingHeartbeat.JOIN ? new TreeSet<>(List.of("t")) : null;
     var settings =
-        new Heartbeat.Settings("", "", sessionMillis, rebalanceMillis, null, topics, null, null);
-    return coordinator.heartbeat(GROUP, new Heartbeat(id, "", epoch, settings, owned));
+        new PollingHeartbeat.Settings(
+            "", "", sessionMillis, rebalanceMillis, null, topics, null, null);
+    return coordinator.heartbeat(GROUP, new PollingHeartbeat(id, "", epoch, settings, owned));
   }
 
   private void applyNext() throws InterruptedException {

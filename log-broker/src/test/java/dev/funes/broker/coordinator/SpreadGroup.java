@@ -16,7 +16,7 @@ import java.util.Set;
 
 /** Members, topics, and who has what: something to be spread. */
 final class SpreadGroup {
-  final List<Subscriber> members = new ArrayList<>();
+  final List<AssignorMember> members = new ArrayList<>();
   final List<Topic> topics = new ArrayList<>();
   final Map<PartitionId, Set<String>> zones = new HashMap<>();
   Map<PartitionId, String> held = new HashMap<>();
@@ -58,7 +58,7 @@ final class SpreadGroup {
   }
 
   void add(String id, String zone, Set<Long> topicIds) {
-    members.add(new Subscriber(id, zone, topicIds));
+    members.add(new AssignorMember(id, zone, topicIds));
   }
 
   void changeByChance(Random random) {
@@ -66,8 +66,8 @@ final class SpreadGroup {
     switch (random.nextInt(3)) {
       case 0 -> add("n" + random.nextInt(1_000_000), zone(random), some(random));
       case 1 -> {
-        Subscriber one = members.get(index);
-        members.set(index, new Subscriber(one.memberId(), one.zone(), some(random)));
+        AssignorMember one = members.get(index);
+        members.set(index, new AssignorMember(one.memberId(), one.zone(), some(random)));
       }
       default -> {
         if (members.size() > 1) {
@@ -100,7 +100,7 @@ final class SpreadGroup {
   }
 
   Map<PartitionId, String> spread(Assignor assignor) {
-    return new Spread(members, topics, held, each -> zones.getOrDefault(each, Set.of()))
+    return new AssignorInput(members, topics, held, each -> zones.getOrDefault(each, Set.of()))
         .over(assignor);
   }
 
@@ -120,7 +120,7 @@ final class SpreadGroup {
 
   /** Each partition that somebody reads is with one who does. */
   void requireValid(Map<PartitionId, String> target) {
-    Map<String, Subscriber> byId = new HashMap<>();
+    Map<String, AssignorMember> byId = new HashMap<>();
     members.forEach(member -> byId.put(member.memberId(), member));
     for (PartitionId each : partitions()) {
       boolean read =
@@ -139,7 +139,7 @@ final class SpreadGroup {
     Map<String, Integer> loads = loads(target);
     target.forEach(
         (partition, owner) -> {
-          for (Subscriber other : members) {
+          for (AssignorMember other : members) {
             if (other.topicIds().contains(partition.topicId())) {
               assertThat(loads.getOrDefault(owner, 0) - loads.getOrDefault(other.memberId(), 0))
                   .as("what %s has more than %s of %s", owner, other, loads)

@@ -8,9 +8,9 @@ import dev.funes.cluster.Placement;
 import dev.funes.cluster.Topic;
 import dev.funes.group.Assignor;
 import dev.funes.group.GroupRecord;
-import dev.funes.group.Held;
 import dev.funes.group.Member;
 import dev.funes.group.OffsetTarget;
+import dev.funes.group.OwnedPartition;
 import dev.funes.log.LogSettings;
 import dev.funes.replication.command.OffsetUpdate;
 import dev.funes.state.OffsetCause;
@@ -77,7 +77,7 @@ final class StepGroup {
   GroupStep take(GroupEvent... events) {
     GroupStep step =
         GroupStep.of(
-            record, List.of(events), new Subscriptions(view), target, MEMBERS_MAX, nowMillis);
+            record, List.of(events), new MemberSubscriptions(view), target, MEMBERS_MAX, nowMillis);
     record = step.next();
     target = step.target();
     return step;
@@ -113,8 +113,8 @@ final class StepGroup {
     return revoking;
   }
 
-  Map<PartitionId, Map.Entry<String, Held>> holders() {
-    Map<PartitionId, Map.Entry<String, Held>> holders = new HashMap<>();
+  Map<PartitionId, Map.Entry<String, OwnedPartition>> holders() {
+    Map<PartitionId, Map.Entry<String, OwnedPartition>> holders = new HashMap<>();
     for (Member member : record.members()) {
       member.held().forEach((each, held) -> holders.put(each, Map.entry(member.id(), held)));
     }

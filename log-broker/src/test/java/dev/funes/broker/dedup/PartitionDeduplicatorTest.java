@@ -3,8 +3,8 @@ package dev.funes.broker.dedup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.dedup.FaultyPartition.Proposal;
 import dev.funes.proto.v1.AppendOnceResponse;
 import dev.funes.record.Compression;
@@ -132,7 +132,9 @@ class PartitionDeduplicatorTest {
     partition.term = 2;
     partition.apply(
         new Proposal(
-            Selection.ofNew(batch("a2"), new RecentIds(memory), 0).build(now.get()), 2, null));
+            DuplicateSelection.ofNew(batch("a2"), new RecentIds(memory), 0).build(now.get()),
+            2,
+            null));
     partition.term = 3;
     delayed.outcome().complete(partition.apply(delayed));
 
@@ -200,6 +202,6 @@ class PartitionDeduplicatorTest {
   }
 
   private static ErrorCode code(CompletableFuture<?> response) {
-    return response.handle((_, failure) -> Errors.from(failure).code()).join();
+    return response.handle((_, failure) -> BrokerErrors.from(failure).code()).join();
   }
 }

@@ -43,7 +43,7 @@ class RecentIdsTest {
     assertThat(new RecentIds(shared).hasRoom()).isTrue();
   }
 
-  private static Fingerprint id(int number) {
-    return new Fingerprint(new SplittableRandom(number).nextLong(), -number);
+  private static DeduplicationFingerprint id(int number) {
+    return new DeduplicationFingerprint(new SplittableRandom(number).nextLong(), -number);
   }
 }

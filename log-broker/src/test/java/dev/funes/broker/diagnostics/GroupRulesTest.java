@@ -35,7 +35,7 @@ class GroupRulesTest {
           .setState(GroupState.GROUP_STATE_STABLE)
           .setGeneration(3);
   private LogSettings settings = LogSettings.DEFAULTS;
-  private Recent recent = Recent.NONE;
+  private RecentActivity recent = RecentActivity.NONE;
   private TransactionFacts transactions = TransactionFacts.NONE;
 
   /** Members a and b are caught up on two partitions each, and commit 400 records per second. */
@@ -84,7 +84,7 @@ class GroupRulesTest {
       history.addTimeMillis(NOW + seconds * 1_000L);
       lag.addValues(seconds == -10 ? Double.NaN : 40_000 + seconds * recordsPerSecond);
     }
-    recent = new Recent(history.build());
+    recent = new RecentActivity(history.build());
   }
 
   private void removeMembers() {

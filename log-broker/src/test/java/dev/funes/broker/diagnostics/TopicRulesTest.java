@@ -24,7 +24,7 @@ class TopicRulesTest {
   private final DescribeTopicResponse.Builder topic = DescribeTopicResponse.newBuilder();
   private final List<GroupActivity> groups = new ArrayList<>();
   private TestCluster cluster = new TestCluster(3);
-  private Recent recent = Recent.NONE;
+  private RecentActivity recent = RecentActivity.NONE;
   private final List<CompactionReport> compaction = new ArrayList<>();
   private ClusterView view = TestTransactions.view("delete");
   private TransactionFacts transactions = TransactionFacts.NONE;
@@ -93,7 +93,7 @@ class TopicRulesTest {
   @Test
   void errorsLaggingGroupsAndSkewAreWarnings() {
     recent =
-        new Recent(
+        new RecentActivity(
             GetActivityHistoryResponse.newBuilder()
                 .addTimeMillis(1)
                 .addSeries(Series.newBuilder().setName("errors").addValues(7))

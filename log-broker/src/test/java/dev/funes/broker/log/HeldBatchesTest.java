@@ -3,10 +3,10 @@ package dev.funes.broker.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Enlister;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
+import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.TransactionalProducer;
 import dev.funes.cluster.PartitionId;
 import dev.funes.replication.command.Outcome;
@@ -28,7 +28,7 @@ class HeldBatchesTest {
   private final HeldBatches held = new HeldBatches(Runnable::run);
   private final SlotOpener slots = new SlotOpener(new PendingCoordinator(), Runnable::run);
 
-  private final class PendingCoordinator implements Enlister {
+  private final class PendingCoordinator implements TransactionEnlister {
     @Override
     public CompletableFuture<Long> enlist(
         TransactionalProducer producer, PartitionId partition, boolean adds) {
@@ -78,7 +78,7 @@ class HeldBatchesTest {
     CompletableFuture<Outcome> first = transactional(P, "p1");
     CompletableFuture<Outcome> second = transactional(P, "p2");
     var _ = held.hold(P, CompletableFuture.completedFuture(null), () -> propose("plain"));
-    BrokerError fenced = Errors.of(ErrorCode.PRODUCER_FENCED, "fenced");
+    BrokerError fenced = BrokerErrors.of(ErrorCode.PRODUCER_FENCED, "fenced");
 
     calls.getFirst().completeExceptionally(new BrokerException(fenced));
 
@@ -93,7 +93,7 @@ class HeldBatchesTest {
     calls
         .getFirst()
         .completeExceptionally(
-            new BrokerException(Errors.of(ErrorCode.TRANSACTION_ENDING, "ending")));
+            new BrokerException(BrokerErrors.of(ErrorCode.TRANSACTION_ENDING, "ending")));
 
     assertThat(error(batch).code()).isEqualTo(ErrorCode.RETRY);
   }
@@ -110,6 +110,6 @@ class HeldBatchesTest {
   }
 
   private static BrokerError error(CompletableFuture<Outcome> result) {
-    return Errors.from(result.exceptionNow());
+    return BrokerErrors.from(result.exceptionNow());
   }
 }

@@ -2,8 +2,8 @@ package dev.funes.broker.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -22,7 +22,7 @@ class ScrapeQueueTest {
       CompletableFuture<String> rejected = queue.submit(slow::join);
       slow.complete("metrics");
 
-      assertThat(Errors.from(rejected.exceptionNow()).code()).isEqualTo(ErrorCode.RETRY);
+      assertThat(BrokerErrors.from(rejected.exceptionNow()).code()).isEqualTo(ErrorCode.RETRY);
       assertThat(accepted).extracting(CompletableFuture::join).containsOnly("metrics");
     }
   }

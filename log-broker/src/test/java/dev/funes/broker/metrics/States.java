@@ -5,14 +5,14 @@ import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.ReplicaProgress;
 import dev.funes.replication.checkpoint.CopyProgress;
 import dev.funes.replication.node.ReplicaState;
-import dev.funes.replication.stall.Stalls;
+import dev.funes.replication.stall.ReplicaStalls;
 import java.util.List;
 import java.util.Map;
 
 /** States of the replica of Raft group 1 on node 1. */
 final class States {
   static final RaftGroupId GROUP = new RaftGroupId(1);
-  private static final Stalls NO_STALLS = new Stalls(null, Map.of());
+  private static final ReplicaStalls NO_STALLS = new ReplicaStalls(null, Map.of());
 
   private States() {}
 
@@ -47,6 +47,15 @@ final class States {
   static ReplicaState troubled(String stall, CopyProgress copy) {
     ReplicaProgress progress = following(2, 1, 5, 5).progress();
     return new ReplicaState(
-        GROUP, 1, 1, new NodeId(2), false, progress, new Stalls(stall, Map.of()), copy, 0, null);
+        GROUP,
+        1,
+        1,
+        new NodeId(2),
+        false,
+        progress,
+        new ReplicaStalls(stall, Map.of()),
+        copy,
+        0,
+        null);
   }
 }

@@ -5,8 +5,8 @@ import static dev.funes.broker.queue.ScriptedLeaders.layout;
 import static dev.funes.broker.queue.ScriptedLeaders.take;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.Retry;
 import dev.funes.proto.v1.PurgeQueueRequest;
 import dev.funes.proto.v1.RedriveRequest;
@@ -39,6 +39,7 @@ final class QueueChangesTest {
 
     eventually(() -> assertThat(result.isDone() || !calls.isEmpty()).isTrue());
     assertThat(calls).isEmpty();
-    assertThat(Errors.from(result.exceptionNow()).code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
+    assertThat(BrokerErrors.from(result.exceptionNow()).code())
+        .isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
   }
 }

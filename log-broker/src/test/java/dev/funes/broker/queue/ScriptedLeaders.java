@@ -3,9 +3,9 @@ package dev.funes.broker.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -56,7 +56,7 @@ final class ScriptedLeaders implements QueuePeerApi {
 
   record Call<Q, R>(Q request, CompletableFuture<R> response) {
     void fail(ErrorCode code) {
-      response.completeExceptionally(new BrokerException(Errors.of(code, "scripted")));
+      response.completeExceptionally(new BrokerException(BrokerErrors.of(code, "scripted")));
     }
   }
 

@@ -7,16 +7,16 @@ import static dev.funes.broker.queue.ScriptedLeaders.response;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.BrokerError;
-import dev.funes.broker.Connection;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
 import dev.funes.broker.Retry;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.ConnectionQuota;
+import dev.funes.broker.quota.ConnectionThrottle;
 import dev.funes.broker.quota.NodeLoad;
-import dev.funes.broker.quota.Throttle;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.HolderRenewal;
 import dev.funes.proto.v1.HolderRenewal.Kind;
@@ -37,10 +37,11 @@ import org.junit.jupiter.api.Timeout;
 final class SessionTest {
   private final ScriptedLeaders leaders = new ScriptedLeaders();
   private final NodeLoad load = new NodeLoad(new BrokerLimits(1, 1, 1, 1, 1, 1 << 20));
-  private final Connection connection = new Connection("", "", new ConnectionQuota(load), null);
-  private final Sessions sessions =
-      new Sessions(
-          new LiveSession.Shared(
+  private final BrokerConnection connection =
+      new BrokerConnection("", "", new ConnectionQuota(load), null);
+  private final NodeQueueSessions sessions =
+      new NodeQueueSessions(
+          new LiveQueueSession.Shared(
               leaders, Retry.forMillis(6_000), Runnable::run, InstantSource.system()));
   private final List<Receipt> delivered = new CopyOnWriteArrayList<>();
   private final List<ErrorCode> failures = new CopyOnWriteArrayList<>();
@@ -155,7 +156,7 @@ final class SessionTest {
 
   @Test
   void creditMovesWhenAPartitionIsAdded() {
-    LiveSession session = consume(1);
+    LiveQueueSession session = consume(1);
     session.grant(1);
     var waiting = leaders.takeLease(0);
 
@@ -198,7 +199,7 @@ final class SessionTest {
   @Test
   void aConnectionHasALimitedNumberOfSessions() {
     QueueSession first = consume(1);
-    for (int i = 1; i < Sessions.CONNECTION_SESSIONS_MAX; i++) {
+    for (int i = 1; i < NodeQueueSessions.CONNECTION_SESSIONS_MAX; i++) {
       add(1);
     }
     assertThatThrownBy(() -> add(1)).hasMessageContaining("at most 2048");
@@ -208,13 +209,13 @@ final class SessionTest {
     assertThat(add(1)).isNotNull();
   }
 
-  private LiveSession consume(int partitionCount) {
-    LiveSession session = add(partitionCount);
+  private LiveQueueSession consume(int partitionCount) {
+    LiveQueueSession session = add(partitionCount);
     session.start(true).join();
     return session;
   }
 
-  private LiveSession add(int partitionCount) {
+  private LiveQueueSession add(int partitionCount) {
     return sessions.add(
         connection,
         layout(partitionCount),
@@ -235,6 +236,6 @@ final class SessionTest {
             failures.add(error.code());
           }
         },
-        new FetchBudget(Throttle.NONE, load.fetches()));
+        new FetchBudget(ConnectionThrottle.NONE, load.fetches()));
   }
 }

@@ -30,7 +30,7 @@ class PrincipalQuotasTest {
   @Test
   void delaysWhatExceedsTheRateAndSavesUpForOneSecond() {
     set("alice", new Quota(1_000, 0, 0));
-    Throttle throttle = connect().produceThrottle(ALICE);
+    ConnectionThrottle throttle = connect().produceThrottle(ALICE);
     pass(3_600);
 
     throttle.charge(1_000);
@@ -46,8 +46,8 @@ class PrincipalQuotasTest {
   @Test
   void connectionsShareTheRateAndTakeTurns() {
     set("alice", new Quota(1_000, 0, 0));
-    Throttle first = connect().produceThrottle(ALICE);
-    Throttle second = connect().produceThrottle(ALICE);
+    ConnectionThrottle first = connect().produceThrottle(ALICE);
+    ConnectionThrottle second = connect().produceThrottle(ALICE);
 
     first.charge(3_000);
     second.charge(4_000);
@@ -74,7 +74,7 @@ class PrincipalQuotasTest {
 
   @Test
   void aChangeAppliesToAConnectionThatIsOpenOrWaiting() {
-    Throttle throttle = connect().produceThrottle(ALICE);
+    ConnectionThrottle throttle = connect().produceThrottle(ALICE);
     throttle.charge(1 << 30);
     set("alice", new Quota(1_000, 0, 0));
     throttle.charge(9_000);
@@ -93,7 +93,7 @@ class PrincipalQuotasTest {
   @Test
   void laterBytesDoNotExtendAWait() {
     set("alice", new Quota(1_000, 0, 0));
-    Throttle throttle = connect().produceThrottle(ALICE);
+    ConnectionThrottle throttle = connect().produceThrottle(ALICE);
     throttle.charge(2_000);
     CompletableFuture<Void> allowed = throttle.whenAllowed(() -> {});
 

@@ -8,7 +8,7 @@ import dev.funes.broker.GroupName;
 import dev.funes.proto.v1.AclFilter;
 import dev.funes.raft.RaftSettings;
 import dev.funes.replication.security.SecurityCodec;
-import dev.funes.replication.security.SecurityCommand;
+import dev.funes.replication.security.SecurityMetadataCommand;
 import dev.funes.security.AclSelector;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
@@ -39,9 +39,9 @@ class AclMessagesTest {
                 .setResourceName(LONGEST)
                 .setHost("ffff:".repeat(7) + "ffff")
                 .build());
-    SecurityCommand removal =
-        new SecurityCommand.RemoveAcls(
-            Collections.nCopies(SecurityAdmin.ACLS_PER_REQUEST_MAX, largest));
+    SecurityMetadataCommand removal =
+        new SecurityMetadataCommand.RemoveAcls(
+            Collections.nCopies(SecurityOperations.ACLS_PER_REQUEST_MAX, largest));
 
     assertThat(SecurityCodec.encode(removal).remaining())
         .isLessThan(RaftSettings.COMMAND_BYTES_MAX);

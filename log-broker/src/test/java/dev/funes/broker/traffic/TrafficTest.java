@@ -31,7 +31,7 @@ final class TrafficTest {
 
   @Test
   void theNameOfAMissingTopicIsNoLabel() {
-    kafka.failed(Direction.PRODUCE, "typo", ErrorCode.UNKNOWN_TOPIC);
+    kafka.failed(TrafficDirection.PRODUCE, "typo", ErrorCode.UNKNOWN_TOPIC);
 
     assertThat(registry.scrape())
         .doesNotContain("typo")
@@ -42,11 +42,11 @@ final class TrafficTest {
 
   @Test
   void aRedirectIsAnErrorOnlyWithoutALeader() {
-    kafka.failed(Direction.FETCH, "orders", ErrorCode.NOT_LEADER);
+    kafka.failed(TrafficDirection.FETCH, "orders", ErrorCode.NOT_LEADER);
     assertThat(traffic.totals().getErrors()).isZero();
 
     traffic.leaderless(true);
-    kafka.failed(Direction.FETCH, "orders", ErrorCode.NOT_LEADER);
+    kafka.failed(TrafficDirection.FETCH, "orders", ErrorCode.NOT_LEADER);
 
     assertThat(traffic.totals().getErrors()).isEqualTo(1);
     assertThat(traffic.topicTotals().get(1L).getErrors()).isEqualTo(1);

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.command.TransactionCommand.AbortTransaction;
 import dev.funes.replication.command.TransactionCommand.ExpireTransactions;
-import dev.funes.state.Changes;
 import dev.funes.state.KeyedState;
+import dev.funes.state.StateChanges;
 import dev.funes.transaction.ProducerPair;
 import dev.funes.transaction.Transaction.Result;
 import dev.funes.transaction.TransactionChanges;
@@ -70,7 +70,7 @@ class TransactionTimersTest {
     try (KeyedState state = KeyedState.open(directory)) {
       TransactionRows rows = new TransactionRows(state.rows());
       assertThat(timers.expiry(RAFT_GROUP, rows)).as("no ids").isNull();
-      Changes changes = state.changes();
+      StateChanges changes = state.changes();
       TransactionChanges ids = new TransactionChanges(changes::rows);
       ids.create("idle", IDLE);
       ids.create("open", IDLE.adding(1, 0, 0));
@@ -90,7 +90,7 @@ class TransactionTimersTest {
   void nearTheLimitTheLongestIdleIdsExpireEarly(@TempDir Path directory) throws IOException {
     try (KeyedState state = KeyedState.open(directory)) {
       TransactionRows rows = new TransactionRows(state.rows());
-      Changes changes = state.changes();
+      StateChanges changes = state.changes();
       TransactionChanges ids = new TransactionChanges(changes::rows);
       ids.create("open", IDLE.adding(1, 0, 0));
       for (int i = 1; i < TransactionLimits.IDS_MAX; i++) {

@@ -1,6 +1,6 @@
 package dev.funes.cli.access;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.client.AccessRule;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class AclAddCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
   @Mixin private ResourceOptions resources;
   @Mixin private RuleOptions options;
@@ -44,7 +44,7 @@ final class AclAddCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    List<AccessRule> rules = options.rules(Words.principal(principal), resources);
+    List<AccessRule> rules = options.rules(AccessSyntax.principal(principal), resources);
     rules.forEach(RuleOptions::requireMeaningful);
     List<AccessRule> added;
     try (Admin admin = connection.admin()) {
@@ -54,10 +54,10 @@ final class AclAddCommand implements Callable<Integer> {
       RuleOutput.print(spec, format.value(), added);
     }
     int existing = Set.copyOf(rules).size() - added.size();
-    Notes.print(
+    NotePrinter.print(
         spec,
         "added "
-            + Notes.rules(added.size())
+            + NotePrinter.rules(added.size())
             + (existing > 0 ? "; %d already existed".formatted(existing) : ""));
     return ExitCode.OK;
   }

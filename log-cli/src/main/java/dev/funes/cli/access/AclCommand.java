@@ -1,6 +1,6 @@
 package dev.funes.cli.access;
 
-import dev.funes.cli.console.Subcommands;
+import dev.funes.cli.console.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code funes acl}. */
@@ -22,4 +22,4 @@ import picocli.CommandLine.Command;
       "  funes acl test alice write --topic orders",
       "  funes acl remove alice --all"
     })
-public final class AclCommand extends Subcommands {}
+public final class AclCommand extends CommandGroup {}

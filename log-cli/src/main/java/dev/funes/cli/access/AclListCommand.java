@@ -1,6 +1,6 @@
 package dev.funes.cli.access;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.client.AccessRule;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class AclListCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
   @Mixin private ResourceOptions resources;
 
@@ -45,7 +45,7 @@ final class AclListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String wanted = principal == null ? null : Words.principal(principal);
+    String wanted = principal == null ? null : AccessSyntax.principal(principal);
     List<ResourceOptions.Resource> named = resources.resources();
     List<AccessRuleFilter> filters =
         named.isEmpty()

@@ -1,7 +1,7 @@
 package dev.funes.cli.access;
 
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.client.AccessRule;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class AclRemoveCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
   @Mixin private ResourceOptions resources;
   @Mixin private RuleOptions options;
@@ -61,8 +61,8 @@ final class AclRemoveCommand implements Callable<Integer> {
           ExitCode.NOT_FOUND, "no access rule matches", "funes acl list", null);
     }
     RuleOutput.print(spec, format.value(), removed);
-    Notes.print(
-        spec, (dryRun ? "dry run: would remove " : "removed ") + Notes.rules(removed.size()));
+    NotePrinter.print(
+        spec, (dryRun ? "dry run: would remove " : "removed ") + NotePrinter.rules(removed.size()));
     return ExitCode.OK;
   }
 

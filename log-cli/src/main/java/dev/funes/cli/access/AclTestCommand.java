@@ -2,7 +2,7 @@ package dev.funes.cli.access;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class AclTestCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
   @Parameters(index = "0", paramLabel = "PRINCIPAL", description = "The principal.")
@@ -50,8 +50,8 @@ final class AclTestCommand implements Callable<Integer> {
   @Parameters(
       index = "1",
       paramLabel = "OPERATION",
-      converter = Words.OperationConverter.class,
-      description = "One of " + Words.OPERATIONS + ".")
+      converter = AccessSyntax.OperationConverter.class,
+      description = "One of " + AccessSyntax.OPERATIONS + ".")
   private Operation operation;
 
   @Option(
@@ -104,7 +104,7 @@ final class AclTestCommand implements Callable<Integer> {
           admin
               .security()
               .testAccess(
-                  Words.principal(principal),
+                  AccessSyntax.principal(principal),
                   host,
                   operation,
                   resource.getKey(),
@@ -115,7 +115,7 @@ final class AclTestCommand implements Callable<Integer> {
       case TABLE -> explain(decision);
     }
     if (!decision.enforced()) {
-      Notes.print(
+      NotePrinter.print(
           spec, "warning: the node also serves plaintext clients, to which no rule applies");
     }
     return decision.allowed() ? ExitCode.OK : ExitCode.NOT_ALLOWED;

@@ -1,6 +1,6 @@
 package dev.funes.cli.access;
 
-import dev.funes.cli.console.Subcommands;
+import dev.funes.cli.console.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code funes user key}. */
@@ -15,4 +15,4 @@ import picocli.CommandLine.Command;
       "  funes user key list",
       "  funes user key delete billing FUNE0123456789ABCDEF"
     })
-final class KeyCommand extends Subcommands {}
+final class KeyCommand extends CommandGroup {}

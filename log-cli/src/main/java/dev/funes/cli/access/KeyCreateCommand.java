@@ -1,6 +1,6 @@
 package dev.funes.cli.access;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class KeyCreateCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
   @Parameters(paramLabel = "USER", description = "The user's name.")
@@ -50,7 +50,7 @@ final class KeyCreateCommand implements Callable<Integer> {
                 json.writeStringField("secret", created.secret());
               });
       case TABLE -> {
-        Notes.print(
+        NotePrinter.print(
             spec, "created an access key for " + user + "; the secret cannot be shown again");
         out.println("AWS_ACCESS_KEY_ID=" + created.key().id());
         out.println("AWS_SECRET_ACCESS_KEY=" + created.secret());

@@ -1,12 +1,12 @@
 package dev.funes.cli.access;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.Table;
-import dev.funes.cli.format.Times;
+import dev.funes.cli.console.TextTable;
+import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.AccessKeyDescription;
 import dev.funes.client.Admin;
 import java.io.IOException;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class KeyListCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
   @Parameters(paramLabel = "USER", arity = "0..1", description = "List only this user's keys.")
@@ -49,11 +49,11 @@ final class KeyListCommand implements Callable<Integer> {
     switch (format.value()) {
       case JSON -> keys.forEach(key -> JsonOut.print(out, json -> write(key, json)));
       case TABLE -> {
-        Table table = new Table("USER", "KEY", "CREATED");
+        TextTable table = new TextTable("USER", "KEY", "CREATED");
         keys.forEach(
             key ->
                 table.row(
-                    key.user(), key.id(), Times.printTimestamp(key.created().toEpochMilli())));
+                    key.user(), key.id(), TimeFormat.printTimestamp(key.created().toEpochMilli())));
         table.print(out);
       }
     }

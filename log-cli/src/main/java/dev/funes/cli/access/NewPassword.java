@@ -4,7 +4,7 @@ import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.Secrets;
+import dev.funes.cli.console.SecretReader;
 import dev.funes.cli.console.StandardStreams;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -41,15 +41,15 @@ final class NewPassword {
       return Base64.getUrlEncoder().encodeToString(random);
     }
     if (file != null) {
-      return Secrets.read(file, streams.in());
+      return SecretReader.read(file, streams.in());
     }
-    String typed = Secrets.prompt("New password for %s: ".formatted(user));
+    String typed = SecretReader.prompt("New password for %s: ".formatted(user));
     if (typed == null) {
       throw new CommandFailure(
           ExitCode.USAGE,
           "no password was entered; without a terminal, use --password-file or --generate");
     }
-    if (!typed.equals(Secrets.prompt("Repeat the password: "))) {
+    if (!typed.equals(SecretReader.prompt("Repeat the password: "))) {
       throw new CommandFailure(ExitCode.USAGE, "the passwords differ; nothing was changed");
     }
     return typed;
@@ -66,7 +66,7 @@ final class NewPassword {
             json.writeStringField("password", generate ? password : null);
           });
     } else if (generate) {
-      Notes.print(spec, message + "; the password cannot be shown again");
+      NotePrinter.print(spec, message + "; the password cannot be shown again");
       out.println(password);
     } else {
       out.println(message);

@@ -1,6 +1,6 @@
 package dev.funes.cli.access;
 
-import dev.funes.cli.console.Subcommands;
+import dev.funes.cli.console.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code funes quota}. */
@@ -16,4 +16,4 @@ import picocli.CommandLine.Command;
       "  funes quota list",
       "  funes quota remove alice"
     })
-public final class QuotaCommand extends Subcommands {}
+public final class QuotaCommand extends CommandGroup {}

@@ -3,8 +3,8 @@ package dev.funes.cli.access;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.Table;
-import dev.funes.cli.format.Sizes;
+import dev.funes.cli.console.TextTable;
+import dev.funes.cli.format.SizeFormat;
 import dev.funes.client.QuotaLimits;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,7 +23,7 @@ final class QuotaOutput {
       case JSON ->
           quotas.forEach((name, limits) -> JsonOut.print(out, json -> write(name, limits, json)));
       case TABLE -> {
-        Table table = new Table("PRINCIPAL", "PRODUCE/S", "FETCH/S", "CONNECTIONS");
+        TextTable table = new TextTable("PRINCIPAL", "PRODUCE/S", "FETCH/S", "CONNECTIONS");
         quotas.forEach(
             (name, limits) ->
                 table.row(
@@ -37,7 +37,7 @@ final class QuotaOutput {
   }
 
   private static String size(@Nullable Long bytes) {
-    return bytes == null ? "-" : Sizes.print(bytes);
+    return bytes == null ? "-" : SizeFormat.print(bytes);
   }
 
   private static void write(String principal, QuotaLimits limits, JsonGenerator json)

@@ -1,7 +1,7 @@
 package dev.funes.cli.access;
 
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.SizeConverter;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class QuotaSetCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
   @Parameters(
@@ -67,7 +67,7 @@ final class QuotaSetCommand implements Callable<Integer> {
     requirePositive("--connections", connections);
     QuotaLimits limits;
     try (Admin admin = connection.admin()) {
-      limits = admin.security().alterQuota(Words.principal(principal), changes);
+      limits = admin.security().alterQuota(AccessSyntax.principal(principal), changes);
     }
     QuotaOutput.print(spec, format.value(), Map.of(principal, limits));
     return ExitCode.OK;

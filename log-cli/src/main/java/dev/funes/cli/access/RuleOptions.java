@@ -75,8 +75,8 @@ final class RuleOptions {
       names = {"-o", "--operation"},
       paramLabel = "OPERATION",
       split = ",",
-      converter = Words.OperationConverter.class,
-      description = "Any of all, " + Words.OPERATIONS + ".")
+      converter = AccessSyntax.OperationConverter.class,
+      description = "Any of all, " + AccessSyntax.OPERATIONS + ".")
   private List<Operation> operations = new ArrayList<>();
 
   @Option(names = "--deny", description = "Rules that deny. Default: rules that allow.")
@@ -128,7 +128,7 @@ final class RuleOptions {
     if (!MEANINGFUL.getOrDefault(rule.resourceType(), Set.of()).contains(rule.operation())) {
       throw usage(
           "the operation %s does not apply to a %s"
-              .formatted(Words.of(rule.operation()), Words.of(rule.resourceType())));
+              .formatted(AccessSyntax.of(rule.operation()), AccessSyntax.of(rule.resourceType())));
     }
   }
 
@@ -158,7 +158,8 @@ final class RuleOptions {
       found.add(Operation.DESCRIBE);
     }
     if (found.isEmpty()) {
-      throw usage("this role has no operation on a %s; use --operation".formatted(Words.of(type)));
+      throw usage(
+          "this role has no operation on a %s; use --operation".formatted(AccessSyntax.of(type)));
     }
     return found;
   }

@@ -3,7 +3,7 @@ package dev.funes.cli.access;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.Table;
+import dev.funes.cli.console.TextTable;
 import dev.funes.client.AccessRule;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,16 +19,16 @@ final class RuleOutput {
     switch (format) {
       case JSON -> rules.forEach(rule -> JsonOut.print(out, json -> write(rule, json)));
       case TABLE -> {
-        Table table =
-            new Table("PRINCIPAL", "EFFECT", "OPERATION", "TYPE", "NAME", "PATTERN", "HOST");
+        TextTable table =
+            new TextTable("PRINCIPAL", "EFFECT", "OPERATION", "TYPE", "NAME", "PATTERN", "HOST");
         for (AccessRule rule : rules) {
           table.row(
               rule.principal(),
-              Words.of(rule.effect()),
-              Words.of(rule.operation()),
-              Words.of(rule.resourceType()),
+              AccessSyntax.of(rule.effect()),
+              AccessSyntax.of(rule.operation()),
+              AccessSyntax.of(rule.resourceType()),
               rule.resourceName(),
-              Words.of(rule.pattern()),
+              AccessSyntax.of(rule.pattern()),
               rule.host());
         }
         table.print(out);
@@ -38,11 +38,11 @@ final class RuleOutput {
 
   static void write(AccessRule rule, JsonGenerator json) throws IOException {
     json.writeStringField("principal", rule.principal());
-    json.writeStringField("effect", Words.of(rule.effect()));
-    json.writeStringField("operation", Words.of(rule.operation()));
-    json.writeStringField("resourceType", Words.of(rule.resourceType()));
+    json.writeStringField("effect", AccessSyntax.of(rule.effect()));
+    json.writeStringField("operation", AccessSyntax.of(rule.operation()));
+    json.writeStringField("resourceType", AccessSyntax.of(rule.resourceType()));
     json.writeStringField("resourceName", rule.resourceName());
-    json.writeStringField("pattern", Words.of(rule.pattern()));
+    json.writeStringField("pattern", AccessSyntax.of(rule.pattern()));
     json.writeStringField("host", rule.host());
   }
 }

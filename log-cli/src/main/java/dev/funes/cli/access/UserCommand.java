@@ -1,7 +1,7 @@
 package dev.funes.cli.access;
 
+import dev.funes.cli.console.CommandGroup;
 import dev.funes.cli.console.StandardStreams;
-import dev.funes.cli.console.Subcommands;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
       "  funes user key create alice",
       "  funes user delete alice"
     })
-public final class UserCommand extends Subcommands {
+public final class UserCommand extends CommandGroup {
   private UserCommand() {}
 
   /** Returns the command with its subcommands. */

@@ -1,7 +1,7 @@
 package dev.funes.cli.access;
 
-import dev.funes.cli.console.Connection;
-import dev.funes.cli.console.Deletion;
+import dev.funes.cli.console.ConnectionOptions;
+import dev.funes.cli.console.DeletionPrompt;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.Hints;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class UserDeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
   @Parameters(paramLabel = "USER", description = "The user's name.")
@@ -43,7 +43,7 @@ final class UserDeleteCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (!yes) {
-      Deletion.confirm(spec, "a user", name, "This deletes user '%s'.".formatted(name));
+      DeletionPrompt.confirm(spec, "a user", name, "This deletes user '%s'.".formatted(name));
     }
     int rules;
     try (Admin admin = connection.admin()) {
@@ -63,10 +63,10 @@ final class UserDeleteCommand implements Callable<Integer> {
       case TABLE -> out.println("deleted user " + name);
     }
     if (rules > 0) {
-      Notes.print(
+      NotePrinter.print(
           spec,
           "kept %s for this name; to remove them, run: funes acl remove %s --all"
-              .formatted(Notes.rules(rules), Hints.quoted(name)));
+              .formatted(NotePrinter.rules(rules), Hints.quoted(name)));
     }
     return ExitCode.OK;
   }

@@ -1,11 +1,11 @@
 package dev.funes.cli.access;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.Table;
+import dev.funes.cli.console.TextTable;
 import dev.funes.client.Admin;
 import dev.funes.client.UserDescription;
 import java.io.IOException;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class UserListCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
   @Override
@@ -41,7 +41,7 @@ final class UserListCommand implements Callable<Integer> {
     switch (format.value()) {
       case JSON -> users.forEach(user -> JsonOut.print(out, json -> write(user, json)));
       case TABLE -> {
-        Table table = new Table("USER", "SUPER-USER", "PASSWORD");
+        TextTable table = new TextTable("USER", "SUPER-USER", "PASSWORD");
         for (UserDescription user : users) {
           String mechanisms = String.join(", ", user.mechanisms());
           table.row(

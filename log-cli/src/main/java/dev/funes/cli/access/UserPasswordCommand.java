@@ -1,6 +1,6 @@
 package dev.funes.cli.access;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.StandardStreams;
@@ -25,7 +25,7 @@ final class UserPasswordCommand implements Callable<Integer> {
   private final StandardStreams streams;
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
   @Mixin private NewPassword source;
 

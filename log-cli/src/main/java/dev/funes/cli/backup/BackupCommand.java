@@ -1,6 +1,6 @@
 package dev.funes.cli.backup;
 
-import dev.funes.cli.console.Subcommands;
+import dev.funes.cli.console.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code funes backup}. */
@@ -8,10 +8,10 @@ import picocli.CommandLine.Command;
     name = "backup",
     description = "Create, list, verify and delete backups in an object store.",
     subcommands = {
-      CreateCommand.class,
-      ListCommand.class,
-      VerifyCommand.class,
-      DeleteCommand.class
+      BackupCreateCommand.class,
+      BackupListCommand.class,
+      BackupVerifyCommand.class,
+      BackupDeleteCommand.class
     },
     footer = {
       "%nExamples:",
@@ -20,4 +20,4 @@ import picocli.CommandLine.Command;
       "  funes backup verify latest --store /mnt/funes",
       "  funes backup delete --keep 7 --config cluster.yaml --yes"
     })
-public final class BackupCommand extends Subcommands {}
+public final class BackupCommand extends CommandGroup {}

@@ -1,7 +1,7 @@
 package dev.funes.cli.backup;
 
 import dev.funes.cli.console.Terminal;
-import dev.funes.cli.format.Sizes;
+import dev.funes.cli.format.SizeFormat;
 import java.io.PrintWriter;
 import java.time.Duration;
 
@@ -37,9 +37,9 @@ final class ByteProgress implements AutoCloseable {
     String line =
         activity
             + ": "
-            + Sizes.print(done)
+            + SizeFormat.print(done)
             + " of "
-            + Sizes.print(total)
+            + SizeFormat.print(total)
             + " ("
             + 100 * done / total
             + "%)";

@@ -3,13 +3,13 @@ package dev.funes.cli.backup;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.Table;
-import dev.funes.cli.format.Sizes;
+import dev.funes.cli.console.TextTable;
+import dev.funes.cli.format.SizeFormat;
 import dev.funes.replication.backup.StoreOwners;
 import dev.funes.replication.backup.StoreOwners.Namespace;
 import dev.funes.store.StoreException;
 import dev.funes.store.backup.BackupStore;
-import dev.funes.store.backup.Owner;
+import dev.funes.store.backup.StoreOwner;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
 final class NamespacesCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private StoreOptions store;
-  @Mixin private Choice choice;
+  @Mixin private BackupSelector choice;
   @Mixin private FormatOption format;
 
   @Override
@@ -50,22 +50,22 @@ final class NamespacesCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private static Table table(List<Namespace> namespaces) {
-    Table table = new Table("PREFIX", "CLUSTER", "CLUSTER UUID", "OBJECTS", "SIZE");
+  private static TextTable table(List<Namespace> namespaces) {
+    TextTable table = new TextTable("PREFIX", "CLUSTER", "CLUSTER UUID", "OBJECTS", "SIZE");
     for (Namespace each : namespaces) {
-      Owner owner = each.owner();
+      StoreOwner owner = each.owner();
       table.row(
           each.prefix(),
           owner == null ? "-" : owner.name(),
           owner == null ? "unknown" : owner.id(),
           each.objects(),
-          Sizes.print(each.sizeBytes()));
+          SizeFormat.print(each.sizeBytes()));
     }
     return table;
   }
 
   private static void json(Namespace namespace, PrintWriter out) {
-    Owner owner = namespace.owner();
+    StoreOwner owner = namespace.owner();
     JsonOut.print(
         out,
         json -> {

@@ -2,7 +2,7 @@ package dev.funes.cli.backup;
 
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.format.Sizes;
+import dev.funes.cli.format.SizeFormat;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.replication.backup.RestorePlan;
 import dev.funes.server.NodeConfig;
@@ -70,7 +70,7 @@ public final class RestoreCommand implements Callable<Integer> {
   private boolean noVerify;
 
   @Mixin private StoreOptions store;
-  @Mixin private Choice choice;
+  @Mixin private BackupSelector choice;
 
   @Override
   public Integer call() {
@@ -92,7 +92,7 @@ public final class RestoreCommand implements Callable<Integer> {
           "backup %s has feature level %s, but this version of Funes supports only levels up to %s"
               .formatted(backup.id(), backup.featureLevel(), FeatureLevel.SUPPORTED));
     }
-    if (id.equals(Choice.LATEST) && configs.size() < store.nodes().size()) {
+    if (id.equals(BackupSelector.LATEST) && configs.size() < store.nodes().size()) {
       // A backup that completes between two nodes would give them different data.
       throw StoreOptions.usage(
           "every node must get the same backup, so name it by its id; the latest is "
@@ -107,7 +107,7 @@ public final class RestoreCommand implements Callable<Integer> {
       begun |= nodes.getLast().check() != NodeRestore.Stage.EMPTY;
     }
     if (!begun && !noVerify) {
-      VerifyCommand.requireIntact(backups, backup, spec.commandLine().getErr());
+      BackupVerifyCommand.requireIntact(backups, backup, spec.commandLine().getErr());
     }
     for (NodeRestore each : nodes) {
       restore(each, backup.id());
@@ -129,7 +129,7 @@ public final class RestoreCommand implements Callable<Integer> {
       }
       out.println(
           "restored %s from backup %s: %s in %s"
-              .formatted(name, backupId, Sizes.print(sizeBytes), target.config().data()));
+              .formatted(name, backupId, SizeFormat.print(sizeBytes), target.config().data()));
     }
     out.flush();
   }
@@ -137,7 +137,7 @@ public final class RestoreCommand implements Callable<Integer> {
   /** A newer backup may have become the latest since the restore began. */
   private String resumedId(List<NodeConfig> configs) throws IOException {
     for (NodeConfig config : configs) {
-      String begun = id.equals(Choice.LATEST) ? NodeRestore.backupOf(config) : null;
+      String begun = id.equals(BackupSelector.LATEST) ? NodeRestore.backupOf(config) : null;
       if (begun != null) {
         return begun;
       }

@@ -12,7 +12,7 @@ import dev.funes.store.StoreSettings;
 import dev.funes.store.StoreSettings.S3;
 import dev.funes.store.backup.BackupLock;
 import dev.funes.store.backup.BackupStore;
-import dev.funes.store.backup.Owner;
+import dev.funes.store.backup.StoreOwner;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -86,7 +86,7 @@ final class StoreOptions {
   }
 
   /** Returns the clusters in the store that {@code --config} may describe. */
-  List<Owner> configured(StoreOwners owners) throws IOException {
+  List<StoreOwner> configured(StoreOwners owners) throws IOException {
     List<NodeConfig> nodes = nodes();
     List<String> dataIds = new ArrayList<>();
     for (NodeConfig node : nodes) {

@@ -1,6 +1,6 @@
 package dev.funes.cli.backup;
 
-import dev.funes.cli.console.Subcommands;
+import dev.funes.cli.console.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code funes tier}. */
@@ -9,4 +9,4 @@ import picocli.CommandLine.Command;
     description = "Inspect tiered storage in an object store.",
     subcommands = NamespacesCommand.class,
     footer = {"%nExamples:", "  funes tier namespaces --config cluster.yaml"})
-public final class TierCommand extends Subcommands {}
+public final class TierCommand extends CommandGroup {}

@@ -37,8 +37,9 @@ final class AddNodeCommand implements Callable<Integer> {
     ClusterNode node = options.node();
     try (Admin admin = change.admin()) {
       admin.addNode(node);
-      boolean done = change.await(spec, admin, cluster -> Placed.isIn(cluster, node.nodeId()));
-      Moves.print(
+      boolean done =
+          change.await(spec, admin, cluster -> NodePlacementSummary.isIn(cluster, node.nodeId()));
+      ReplicaMovePrinter.print(
           spec.commandLine().getOut(),
           format.value(),
           done

@@ -44,16 +44,19 @@ final class AddRaftGroupsCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     try (Admin admin = change.admin()) {
       List<RaftGroupMove> moves = admin.addRaftGroups(total, dryRun);
-      String added = Moves.raftGroups(moves.stream().filter(RaftGroupMove::addsRaftGroup).count());
+      String added =
+          ReplicaMovePrinter.raftGroups(
+              moves.stream().filter(RaftGroupMove::addsRaftGroup).count());
       boolean done = !dryRun && change.await(spec, admin, this::isDone);
       String verb = dryRun ? "would add " : done ? "added " : "adding ";
-      Moves.print(spec.commandLine().getOut(), format.value(), verb + added, done, moves);
+      ReplicaMovePrinter.print(
+          spec.commandLine().getOut(), format.value(), verb + added, done, moves);
     }
     return ExitCode.OK;
   }
 
   private boolean isDone(ClusterDescription cluster) {
-    return Placed.isSettled(cluster)
+    return NodePlacementSummary.isSettled(cluster)
         && cluster.raftGroups().stream().anyMatch(group -> group.raftGroup() == total);
   }
 }

@@ -51,16 +51,18 @@ final class BalanceCommand implements Callable<Integer> {
     try (Admin admin = change.admin()) {
       if (stop) {
         admin.stopBalancing();
-        Moves.print(out, format.value(), "stopped balancing", true, List.of());
+        ReplicaMovePrinter.print(out, format.value(), "stopped balancing", true, List.of());
         return ExitCode.OK;
       }
       List<RaftGroupMove> moves = admin.balance(dryRun);
       if (dryRun) {
-        Moves.print(out, format.value(), "would make " + Moves.count(moves), false, moves);
+        ReplicaMovePrinter.print(
+            out, format.value(), "would make " + ReplicaMovePrinter.count(moves), false, moves);
         return ExitCode.OK;
       }
-      boolean done = change.await(spec, admin, Placed::isSettled);
-      Moves.print(out, format.value(), done ? "the cluster is balanced" : "balancing", done, moves);
+      boolean done = change.await(spec, admin, NodePlacementSummary::isSettled);
+      ReplicaMovePrinter.print(
+          out, format.value(), done ? "the cluster is balanced" : "balancing", done, moves);
     }
     return ExitCode.OK;
   }

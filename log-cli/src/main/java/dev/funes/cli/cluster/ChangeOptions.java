@@ -1,10 +1,10 @@
 package dev.funes.cli.cluster;
 
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.CommandFailures;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Failures;
-import dev.funes.cli.console.Wait;
+import dev.funes.cli.console.WaitReason;
 import dev.funes.client.Admin;
 import dev.funes.client.ClusterDescription;
 import dev.funes.client.ErrorCode;
@@ -24,7 +24,7 @@ final class ChangeOptions {
   private static final Duration WAIT_DEFAULT = Duration.ofMinutes(30);
   private static final Duration ASK_EVERY = Duration.ofMillis(500);
 
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Option(
       names = "--no-wait",
@@ -42,7 +42,7 @@ final class ChangeOptions {
 
   Admin admin() {
     return Admin.open(
-        connection.config().requestTimeout(Connection.DEFAULT_TIMEOUT).build(),
+        connection.config().requestTimeout(ConnectionOptions.DEFAULT_TIMEOUT).build(),
         connection.waiting());
   }
 
@@ -57,7 +57,7 @@ final class ChangeOptions {
     if (noWait) {
       return false;
     }
-    try (Wait _ = connection.waiting().begin("the cluster to complete the change")) {
+    try (WaitReason _ = connection.waiting().begin("the cluster to complete the change")) {
       return follow(spec.commandLine().getErr(), admin, isDone);
     }
   }
@@ -126,7 +126,7 @@ final class ChangeOptions {
     try {
       return admin.describeCluster();
     } catch (FunesException e) {
-      if (Failures.explain(e).exitCode() != ExitCode.UNREACHABLE) {
+      if (CommandFailures.explain(e).exitCode() != ExitCode.UNREACHABLE) {
         throw e;
       }
       return null;

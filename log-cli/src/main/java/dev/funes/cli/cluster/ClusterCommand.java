@@ -1,6 +1,6 @@
 package dev.funes.cli.cluster;
 
-import dev.funes.cli.console.Subcommands;
+import dev.funes.cli.console.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code funes cluster}. */
@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
     },
     subcommands = {
       StatusCommand.class,
-      DescribeCommand.class,
+      ClusterDescribeCommand.class,
       ScrubCommand.class,
       AddNodeCommand.class,
       RemoveNodeCommand.class,
@@ -30,4 +30,4 @@ import picocli.CommandLine.Command;
       "  funes cluster add-node --id 4 --host node4 --port 7070 --raft-port 7080",
       "  funes cluster balance --dry-run"
     })
-public final class ClusterCommand extends Subcommands {}
+public final class ClusterCommand extends CommandGroup {}

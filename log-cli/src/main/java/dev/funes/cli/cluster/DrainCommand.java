@@ -57,7 +57,7 @@ final class DrainCommand implements Callable<Integer> {
     try (Admin admin = change.admin()) {
       if (undo) {
         admin.undrainNode(node);
-        Moves.print(
+        ReplicaMovePrinter.print(
             out,
             format.value(),
             "node %d can host raft groups again".formatted(node),
@@ -68,11 +68,13 @@ final class DrainCommand implements Callable<Integer> {
       }
       List<RaftGroupMove> moves = admin.drainNode(node, dryRun);
       if (dryRun) {
-        Moves.print(out, format.value(), "would make " + Moves.count(moves), false, moves);
+        ReplicaMovePrinter.print(
+            out, format.value(), "would make " + ReplicaMovePrinter.count(moves), false, moves);
         return ExitCode.OK;
       }
-      boolean done = change.await(spec, admin, cluster -> Placed.isEmpty(cluster, node));
-      Moves.print(
+      boolean done =
+          change.await(spec, admin, cluster -> NodePlacementSummary.isEmpty(cluster, node));
+      ReplicaMovePrinter.print(
           out,
           format.value(),
           (done ? "drained node %d" : "draining node %d").formatted(node),

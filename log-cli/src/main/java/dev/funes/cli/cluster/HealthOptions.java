@@ -1,10 +1,10 @@
 package dev.funes.cli.cluster;
 
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.CommandFailures;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Failures;
-import dev.funes.cli.console.Wait;
+import dev.funes.cli.console.WaitReason;
 import dev.funes.client.Admin;
 import dev.funes.client.ClusterDescription;
 import dev.funes.client.ClusterDetails;
@@ -27,7 +27,7 @@ final class HealthOptions {
   private static final String HEALTH = "the cluster to be healthy";
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Option(
       names = "--wait-healthy",
@@ -53,7 +53,7 @@ final class HealthOptions {
     try (Admin admin =
             Admin.open(
                 connection.config().requestTimeout(ASK_TIMEOUT).build(), connection.waiting());
-        Wait wait = connection.waiting().begin(HEALTH)) {
+        WaitReason wait = connection.waiting().begin(HEALTH)) {
       do {
         try {
           last = admin.describeClusterWithDetails();
@@ -77,7 +77,7 @@ final class HealthOptions {
   }
 
   private static FunesException retryable(FunesException failure) {
-    if (Failures.explain(failure).exitCode() != ExitCode.UNREACHABLE) {
+    if (CommandFailures.explain(failure).exitCode() != ExitCode.UNREACHABLE) {
       throw failure;
     }
     return failure;

@@ -46,11 +46,12 @@ final class RemoveNodeCommand implements Callable<Integer> {
     try (Admin admin = change.admin()) {
       if (drain) {
         admin.drainNode(node, false);
-        change.await(spec, admin, cluster -> Placed.isEmpty(cluster, node));
+        change.await(spec, admin, cluster -> NodePlacementSummary.isEmpty(cluster, node));
       }
       change.insist(spec, () -> admin.removeNode(node));
-      boolean done = change.await(spec, admin, cluster -> Placed.isGone(cluster, node));
-      Moves.print(
+      boolean done =
+          change.await(spec, admin, cluster -> NodePlacementSummary.isGone(cluster, node));
+      ReplicaMovePrinter.print(
           spec.commandLine().getOut(),
           format.value(),
           (done ? "removed node %d" : "removing node %d").formatted(node),

@@ -47,11 +47,13 @@ final class ReplaceNodeCommand implements Callable<Integer> {
     try (Admin admin = change.admin()) {
       List<RaftGroupMove> moves = admin.replaceNode(node, successor, dryRun);
       if (dryRun) {
-        Moves.print(out, format.value(), "would make " + Moves.count(moves), false, moves);
+        ReplicaMovePrinter.print(
+            out, format.value(), "would make " + ReplicaMovePrinter.count(moves), false, moves);
         return ExitCode.OK;
       }
-      boolean done = change.await(spec, admin, cluster -> Placed.isGone(cluster, node));
-      Moves.print(
+      boolean done =
+          change.await(spec, admin, cluster -> NodePlacementSummary.isGone(cluster, node));
+      ReplicaMovePrinter.print(
           out,
           format.value(),
           (done ? "replaced node %d with node %d" : "replacing node %d with node %d")

@@ -1,15 +1,15 @@
 package dev.funes.cli.cluster;
 
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.Hints;
 import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.Table;
 import dev.funes.cli.console.Terminal;
-import dev.funes.cli.console.Wait;
-import dev.funes.cli.format.Sizes;
+import dev.funes.cli.console.TextTable;
+import dev.funes.cli.console.WaitReason;
+import dev.funes.cli.format.SizeFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.NodeDescription;
 import dev.funes.client.NodeScrub;
@@ -43,7 +43,7 @@ final class ScrubCommand implements Callable<Integer> {
   private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Option(
       names = "--node",
@@ -63,7 +63,7 @@ final class ScrubCommand implements Callable<Integer> {
     }
     PrintWriter err = spec.commandLine().getErr();
     try (Admin admin = connection.admin();
-        Wait wait = Wait.open(connection.waiting())) {
+        WaitReason wait = WaitReason.open(connection.waiting())) {
       Map<Integer, NodeScrub> before = scrubs(admin);
       ScrubStart started = admin.startScrub(node);
       wait.on("nodes " + started.nodes() + " to finish the scrub");
@@ -95,7 +95,7 @@ final class ScrubCommand implements Callable<Integer> {
 
   private Map<Integer, NodeScrub> await(Admin admin, ScrubStart started, PrintWriter err)
       throws InterruptedException {
-    long patience = connection.timeout(Connection.DEFAULT_TIMEOUT).toNanos();
+    long patience = connection.timeout(ConnectionOptions.DEFAULT_TIMEOUT).toNanos();
     long answeredNanos = System.nanoTime();
     while (true) {
       Thread.sleep(LOOK_EVERY);
@@ -117,8 +117,8 @@ final class ScrubCommand implements Callable<Integer> {
                     "node %d: %s of %s"
                         .formatted(
                             id,
-                            Sizes.print(scrub.passDoneBytes()),
-                            Sizes.print(scrub.passTotalBytes()))));
+                            SizeFormat.print(scrub.passDoneBytes()),
+                            SizeFormat.print(scrub.passTotalBytes()))));
         err.flush();
       }
     }
@@ -155,16 +155,16 @@ final class ScrubCommand implements Callable<Integer> {
     }
   }
 
-  private static Table table(
+  private static TextTable table(
       ScrubStart started, Map<Integer, NodeScrub> before, Map<Integer, NodeScrub> after) {
-    Table table = new Table("NODE", "READ", "DAMAGED", "REPAIRED", "SEGMENTS LEFT DAMAGED");
+    TextTable table = new TextTable("NODE", "READ", "DAMAGED", "REPAIRED", "SEGMENTS LEFT DAMAGED");
     for (int id : started.nodes()) {
       NodeScrub then = before.get(id);
       NodeScrub now = after.get(id);
       if (now != null) {
         table.row(
             id,
-            Sizes.print(now.passDoneBytes()),
+            SizeFormat.print(now.passDoneBytes()),
             Math.max(0, now.corruptBatches() - (then == null ? 0 : then.corruptBatches())),
             Math.max(0, now.repairedBatches() - (then == null ? 0 : then.repairedBatches())),
             now.damagedSegments());

@@ -48,7 +48,7 @@ final class TransferLeaderCommand implements Callable<Integer> {
     try (Admin admin = change.admin()) {
       admin.transferLeader(raftGroup, node);
       boolean done = change.await(spec, admin, this::leads);
-      Moves.print(
+      ReplicaMovePrinter.print(
           spec.commandLine().getOut(),
           format.value(),
           (done

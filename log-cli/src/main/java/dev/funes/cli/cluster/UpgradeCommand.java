@@ -2,13 +2,13 @@ package dev.funes.cli.cluster;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Confirmation;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConfirmationPrompt;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.Table;
+import dev.funes.cli.console.TextTable;
 import dev.funes.client.Admin;
 import dev.funes.client.ClusterDetails;
 import dev.funes.client.ClusterUpgrade;
@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class UpgradeCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
   @Option(names = "--dry-run", description = "Check the nodes without raising the level.")
@@ -94,7 +94,7 @@ final class UpgradeCommand implements Callable<Integer> {
       throw new CommandFailure(
           ExitCode.USAGE,
           "cannot raise the feature level: upgrade %s %s first"
-              .formatted(old.size() == 1 ? "node" : "nodes", Moves.ids(old)));
+              .formatted(old.size() == 1 ? "node" : "nodes", ReplicaMovePrinter.ids(old)));
     }
   }
 
@@ -103,7 +103,7 @@ final class UpgradeCommand implements Callable<Integer> {
         "This raises cluster '%s' to feature level %d. Its nodes cannot be downgraded afterwards."
             .formatted(cluster.description().clusterId(), upgrade.featureLevel());
     if (!yes
-        && !Confirmation.ask(
+        && !ConfirmationPrompt.ask(
             spec, "raising the feature level", cluster.description().clusterId(), consequence)) {
       throw new CommandFailure(ExitCode.FAILED, "the name does not match; nothing was changed");
     }
@@ -119,8 +119,8 @@ final class UpgradeCommand implements Callable<Integer> {
         : "the cluster is already at feature level " + upgrade.featureLevel();
   }
 
-  private static Table nodes(ClusterDetails cluster) {
-    Table table = new Table("NODE", "ADDRESS", "VERSION", "SUPPORTED LEVEL");
+  private static TextTable nodes(ClusterDetails cluster) {
+    TextTable table = new TextTable("NODE", "ADDRESS", "VERSION", "SUPPORTED LEVEL");
     for (NodeDetails details : cluster.nodes()) {
       NodeDescription node = details.description();
       table.row(

@@ -1,6 +1,6 @@
 package dev.funes.cli.console;
 
-import dev.funes.cli.format.Times;
+import dev.funes.cli.format.TimeFormat;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -13,7 +13,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
   @Override
   public Duration convert(String text) {
     try {
-      Duration duration = Times.parseDuration(text);
+      Duration duration = TimeFormat.parseDuration(text);
       if (duration.compareTo(MAX) > 0) {
         throw new TypeConversionException(
             "'%s' is too long: the limit is %dd".formatted(text, MAX.toDays()));

@@ -24,7 +24,7 @@ public final class FilterOptions {
     @Option(
         names = "--key",
         paramLabel = "K",
-        converter = Arguments.AnyBytes.class,
+        converter = ArgumentRules.AnyBytes.class,
         description = "Read only records with this key.")
     private @Nullable String key;
   }

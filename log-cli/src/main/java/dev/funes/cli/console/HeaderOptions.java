@@ -13,7 +13,7 @@ public final class HeaderOptions {
   @Option(
       names = {"-H", "--header"},
       paramLabel = "NAME=VALUE",
-      converter = Arguments.AnyBytes.class,
+      converter = ArgumentRules.AnyBytes.class,
       description = "Add this header to every record. May be repeated.")
   private List<String> headers = new ArrayList<>();
 

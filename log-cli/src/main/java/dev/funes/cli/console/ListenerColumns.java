@@ -16,13 +16,13 @@ public final class ListenerColumns {
         nodes.stream().flatMap(node -> node.keySet().stream()).distinct().sorted().toList();
   }
 
-  public Table table(String... headers) {
-    return new Table(
+  public TextTable table(String... headers) {
+    return new TextTable(
         Stream.concat(Stream.of(headers), names.stream().map(name -> name.toUpperCase(Locale.ROOT)))
             .toArray(String[]::new));
   }
 
-  public void row(Table table, Map<String, ?> addresses, Object... cells) {
+  public void row(TextTable table, Map<String, ?> addresses, Object... cells) {
     table.row(
         Stream.concat(
                 Stream.of(cells),

@@ -1,6 +1,6 @@
 package dev.funes.cli.console;
 
-import dev.funes.cli.format.Place;
+import dev.funes.cli.format.PositionArgument;
 import java.time.Clock;
 import java.util.function.Function;
 
@@ -18,7 +18,7 @@ public final class OptionValues {
   }
 
   /** Parses a position in a log; a relative time counts back from now. */
-  public static Place place(String option, String text) {
-    return parse(option, text, typed -> Place.parse(typed, Clock.systemUTC()));
+  public static PositionArgument place(String option, String text) {
+    return parse(option, text, typed -> PositionArgument.parse(typed, Clock.systemUTC()));
   }
 }

@@ -94,7 +94,8 @@ public final class ProfileFile {
   }
 
   private void requirePrivate(Profiles profiles) throws IOException {
-    List<Setting> secrets = List.of(Setting.AUTH_PASSWORD, Setting.AUTH_TOKEN);
+    List<ConnectionSetting> secrets =
+        List.of(ConnectionSetting.AUTH_PASSWORD, ConnectionSetting.AUTH_TOKEN);
     if (profiles.byName().values().stream().anyMatch(profile -> profile.hasAny(secrets))
         && !Collections.disjoint(Files.getPosixFilePermissions(path()), SHARED)) {
       throw new CommandFailure(
@@ -104,7 +105,7 @@ public final class ProfileFile {
   }
 
   private Profiles parse(byte[] bytes) throws IOException {
-    SortedMap<String, Settings> byName = new TreeMap<>();
+    SortedMap<String, ConnectionSettings> byName = new TreeMap<>();
     String defaultName = null;
     try (JsonParser json = new JsonFactory().createParser(bytes)) {
       json.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
@@ -120,7 +121,7 @@ public final class ProfileFile {
         expect(key.equals("profiles"), json, "expected \"default\" or \"profiles\"");
         expect(json.nextToken() == JsonToken.START_OBJECT, json, "expected an object");
         for (String name; (name = json.nextFieldName()) != null; ) {
-          byName.put(name, Settings.ofProfile(name, profile(json)));
+          byName.put(name, ConnectionSettings.ofProfile(name, profile(json)));
         }
       }
       expect(json.nextToken() == null, json, "expected the end of the file");
@@ -131,18 +132,18 @@ public final class ProfileFile {
     return new Profiles(byName, defaultName);
   }
 
-  private Map<Setting, String> profile(JsonParser json) throws IOException {
+  private Map<ConnectionSetting, String> profile(JsonParser json) throws IOException {
     expect(json.nextToken() == JsonToken.START_OBJECT, json, "expected an object");
-    Map<Setting, String> values = new EnumMap<>(Setting.class);
+    Map<ConnectionSetting, String> values = new EnumMap<>(ConnectionSetting.class);
     for (String key; (key = json.nextFieldName()) != null; ) {
-      Setting setting =
-          Setting.ofKey(key)
+      ConnectionSetting setting =
+          ConnectionSetting.ofKey(key)
               .orElseThrow(() -> invalid(json.currentLocation().getLineNr(), "unknown setting"));
       String value = text(json);
       boolean isRelative = setting.isFile() && !value.startsWith("/");
       values.put(setting, isRelative ? PrivateFiles.directoryOf(path()) + "/" + value : value);
     }
-    expect(values.containsKey(Setting.SERVER), json, "the profile has no \"server\"");
+    expect(values.containsKey(ConnectionSetting.SERVER), json, "the profile has no \"server\"");
     return values;
   }
 
@@ -170,9 +171,9 @@ public final class ProfileFile {
         json.writeStringField("default", profiles.defaultName());
       }
       json.writeObjectFieldStart("profiles");
-      for (Map.Entry<String, Settings> profile : profiles.byName().entrySet()) {
+      for (Map.Entry<String, ConnectionSettings> profile : profiles.byName().entrySet()) {
         json.writeObjectFieldStart(profile.getKey());
-        for (Map.Entry<Setting, String> value : profile.getValue().values().entrySet()) {
+        for (Map.Entry<ConnectionSetting, String> value : profile.getValue().values().entrySet()) {
           json.writeStringField(value.getKey().key(), value.getValue());
         }
         json.writeEndObject();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param defaultName the profile that applies when none is named; null if there is none
  */
-public record Profiles(SortedMap<String, Settings> byName, @Nullable String defaultName) {
+public record Profiles(SortedMap<String, ConnectionSettings> byName, @Nullable String defaultName) {
   static final Profiles NONE = new Profiles(new TreeMap<>(), null);
 
   public Profiles {
@@ -19,8 +19,8 @@ public record Profiles(SortedMap<String, Settings> byName, @Nullable String defa
   }
 
   /** Fails with exit code 3 if there is no such profile. */
-  public Settings get(String name) {
-    Settings profile = byName.get(name);
+  public ConnectionSettings get(String name) {
+    ConnectionSettings profile = byName.get(name);
     if (profile == null) {
       throw new CommandFailure(
           ExitCode.NOT_FOUND, "profile '" + name + "' does not exist", "funes profile list", null);
@@ -28,19 +28,19 @@ public record Profiles(SortedMap<String, Settings> byName, @Nullable String defa
     return profile;
   }
 
-  public Profiles with(String name, Map<Setting, String> values) {
+  public Profiles with(String name, Map<ConnectionSetting, String> values) {
     if (!name.matches("[a-zA-Z0-9._@-]{1,100}")) {
       throw new CommandFailure(
           ExitCode.USAGE, "a profile name must be 1 to 100 characters from [a-zA-Z0-9._@-]");
     }
-    SortedMap<String, Settings> changed = new TreeMap<>(byName);
-    changed.put(name, Settings.ofProfile(name, values));
+    SortedMap<String, ConnectionSettings> changed = new TreeMap<>(byName);
+    changed.put(name, ConnectionSettings.ofProfile(name, values));
     return new Profiles(changed, defaultName);
   }
 
   public Profiles without(String name) {
     var _ = get(name);
-    SortedMap<String, Settings> changed = new TreeMap<>(byName);
+    SortedMap<String, ConnectionSettings> changed = new TreeMap<>(byName);
     changed.remove(name);
     return new Profiles(changed, name.equals(defaultName) ? null : defaultName);
   }

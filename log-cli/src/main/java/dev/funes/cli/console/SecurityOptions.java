@@ -3,7 +3,7 @@ package dev.funes.cli.console;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Declares the options for profiles, TLS and credentials. {@link Connection} reads them. */
+/** Declares the options for profiles, TLS and credentials. {@link ConnectionOptions} reads them. */
 @SuppressWarnings("UnusedVariable") // read by option name, at every level of the command
 final class SecurityOptions {
   @Option(

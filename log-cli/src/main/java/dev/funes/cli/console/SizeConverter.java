@@ -1,6 +1,6 @@
 package dev.funes.cli.console;
 
-import dev.funes.cli.format.Sizes;
+import dev.funes.cli.format.SizeFormat;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -9,7 +9,7 @@ public final class SizeConverter implements ITypeConverter<Long> {
   @Override
   public Long convert(String text) {
     try {
-      return Sizes.parse(text);
+      return SizeFormat.parse(text);
     } catch (IllegalArgumentException e) {
       throw new TypeConversionException(String.valueOf(e.getMessage()));
     }

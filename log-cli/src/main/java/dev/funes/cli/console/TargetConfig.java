@@ -10,46 +10,49 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a {@link Target} into a client configuration by reading its files and secrets. */
+/**
+ * Turns a {@link ConnectionTarget} into a client configuration by reading its files and secrets.
+ */
 public final class TargetConfig {
   private TargetConfig() {}
 
   /** Validates the addresses and certificates, and returns a builder that has them. */
-  public static ClientConfig.Builder withoutSecrets(Target target) {
+  public static ClientConfig.Builder withoutSecrets(ConnectionTarget target) {
     ClientConfig.Builder config = ClientConfig.builder().servers(target.servers());
-    Path ca = file(target, Setting.TLS_CA);
-    Path certificate = file(target, Setting.TLS_CERT);
-    Path key = file(target, Setting.TLS_KEY);
+    Path ca = file(target, ConnectionSetting.TLS_CA);
+    Path certificate = file(target, ConnectionSetting.TLS_CERT);
+    Path key = file(target, ConnectionSetting.TLS_KEY);
     if (ca != null) {
-      explained(target.origin(Setting.TLS_CA), () -> config.tls(ca));
-    } else if ("true".equals(target.get(Setting.TLS))) {
+      explained(target.origin(ConnectionSetting.TLS_CA), () -> config.tls(ca));
+    } else if ("true".equals(target.get(ConnectionSetting.TLS))) {
       config.tls();
     }
     if (certificate != null) {
       explained(
-          target.origin(Setting.TLS_CERT) + (key == null ? "" : " and its key"),
+          target.origin(ConnectionSetting.TLS_CERT) + (key == null ? "" : " and its key"),
           () -> config.certificate(certificate, Objects.requireNonNullElse(key, certificate)));
     }
     return config;
   }
 
   /** Can prompt for a password, or read it from standard input. */
-  static ClientConfig of(Target target, InputStream standardInput) {
+  static ClientConfig of(ConnectionTarget target, InputStream standardInput) {
     ClientConfig.Builder config = withoutSecrets(target);
-    String user = target.get(Setting.AUTH_USER);
-    String token = target.get(Setting.AUTH_TOKEN);
-    Path tokenFile = file(target, Setting.AUTH_TOKEN_FILE);
+    String user = target.get(ConnectionSetting.AUTH_USER);
+    String token = target.get(ConnectionSetting.AUTH_TOKEN);
+    Path tokenFile = file(target, ConnectionSetting.AUTH_TOKEN_FILE);
     try {
       if (user != null) {
         config.password(user, password(target, user, standardInput));
       } else if (token != null) {
         config.token(() -> token);
       } else if (tokenFile != null) {
-        config.token(Secrets.follow(tokenFile, standardInput));
+        config.token(SecretReader.follow(tokenFile, standardInput));
       }
     } catch (NoSuchFileException e) {
       // The name is not repeated, because it can be a secret that was mistaken for a file name.
-      Setting setting = user != null ? Setting.AUTH_PASSWORD_FILE : Setting.AUTH_TOKEN_FILE;
+      ConnectionSetting setting =
+          user != null ? ConnectionSetting.AUTH_PASSWORD_FILE : ConnectionSetting.AUTH_TOKEN_FILE;
       throw new CommandFailure(ExitCode.NOT_FOUND, target.origin(setting) + ": no such file");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -57,13 +60,15 @@ public final class TargetConfig {
     return config.build();
   }
 
-  private static String password(Target target, String user, InputStream standardInput)
+  private static String password(ConnectionTarget target, String user, InputStream standardInput)
       throws IOException {
-    Path file = file(target, Setting.AUTH_PASSWORD_FILE);
+    Path file = file(target, ConnectionSetting.AUTH_PASSWORD_FILE);
     String password =
-        file != null ? Secrets.read(file, standardInput) : target.get(Setting.AUTH_PASSWORD);
+        file != null
+            ? SecretReader.read(file, standardInput)
+            : target.get(ConnectionSetting.AUTH_PASSWORD);
     if (password == null) {
-      password = Secrets.prompt("Password of " + user + ": ");
+      password = SecretReader.prompt("Password of " + user + ": ");
     }
     if (password == null) {
       throw new CommandFailure(
@@ -74,7 +79,7 @@ public final class TargetConfig {
     return password;
   }
 
-  private static @Nullable Path file(Target target, Setting setting) {
+  private static @Nullable Path file(ConnectionTarget target, ConnectionSetting setting) {
     String name = target.get(setting);
     if (name != null && name.contains("-----BEGIN")) {
       throw new CommandFailure(

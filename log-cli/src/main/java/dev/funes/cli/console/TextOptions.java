@@ -3,7 +3,7 @@ package dev.funes.cli.console;
 import dev.funes.cli.format.LineEnds;
 import dev.funes.cli.format.LineSource;
 import dev.funes.cli.format.TextInput;
-import dev.funes.cli.format.Utf8;
+import dev.funes.cli.format.Utf8Detector;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,7 +66,7 @@ public final class TextOptions {
   public byte[] value(InputStream in, int bytesMax) throws IOException {
     byte[] bytes = (raw ? in : new TextInput(in, TextInput.Content.VALUE)).readNBytes(bytesMax + 1);
     // In binary data, CR LF is not a line end and deserves no warning.
-    if (bytes.length > bytesMax || (!crlf && !Utf8.isValid(bytes))) {
+    if (bytes.length > bytesMax || (!crlf && !Utf8Detector.isValid(bytes))) {
       return bytes;
     }
     LineEnds lineEnds = lineEnds();

@@ -60,7 +60,7 @@ public final class WatchOptions {
           spec.commandLine(), "--watch: the interval must be greater than 0");
     }
     CountDownLatch over = new CountDownLatch(1);
-    try (Interruption interruption = Interruption.listen(over::countDown)) {
+    try (InterruptHandler interruption = InterruptHandler.listen(over::countDown)) {
       return watch(spec, format, round, interval, over, interruption);
     }
   }
@@ -71,7 +71,7 @@ public final class WatchOptions {
       Round round,
       Duration every,
       CountDownLatch over,
-      Interruption interruption)
+      InterruptHandler interruption)
       throws InterruptedException {
     boolean redraws = format.value() == OutputFormat.TABLE && Terminal.onStandardOutput();
     PrintWriter out = spec.commandLine().getOut();
@@ -88,7 +88,7 @@ public final class WatchOptions {
       try {
         round.show();
       } catch (FunesException e) {
-        CommandFailure failure = Failures.explain(e);
+        CommandFailure failure = CommandFailures.explain(e);
         if (i == 0 || failure.exitCode() != ExitCode.UNREACHABLE) {
           throw e;
         }
@@ -98,6 +98,6 @@ public final class WatchOptions {
         break;
       }
     }
-    return interruption.isRequested() ? Interruption.EXIT_CODE : ExitCode.OK;
+    return interruption.isRequested() ? InterruptHandler.EXIT_CODE : ExitCode.OK;
   }
 }

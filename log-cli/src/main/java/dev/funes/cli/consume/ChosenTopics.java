@@ -2,7 +2,7 @@ package dev.funes.cli.consume;
 
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Topics;
+import dev.funes.cli.console.TopicFinder;
 import dev.funes.client.Admin;
 import dev.funes.client.Subscription;
 import dev.funes.client.TopicInfo;
@@ -43,7 +43,7 @@ record ChosenTopics(
     Pattern expression = pattern == null ? null : compile(pattern);
     SortedMap<String, Integer> counts = new TreeMap<>();
     for (String name : names) {
-      counts.put(name, Topics.find(admin, name).partitionCount());
+      counts.put(name, TopicFinder.find(admin, name).partitionCount());
     }
     if (expression != null) {
       for (TopicInfo topic : admin.listTopics()) {
@@ -85,7 +85,7 @@ record ChosenTopics(
     List<TopicPartition> partitions = new ArrayList<>();
     partitionCounts.forEach(
         (topic, count) -> {
-          numbers.forEach(number -> Topics.requirePartition(topic, count, number));
+          numbers.forEach(number -> TopicFinder.requirePartition(topic, count, number));
           for (int i = 0; i < count; i++) {
             if (numbers.isEmpty() || numbers.contains(i)) {
               partitions.add(new TopicPartition(topic, i));

@@ -1,18 +1,18 @@
 package dev.funes.cli.consume;
 
-import dev.funes.cli.console.Arguments;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ArgumentRules;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.DecodeOption;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FilterOptions;
 import dev.funes.cli.console.Hints;
-import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.InterruptHandler;
 import dev.funes.cli.console.IsolationOption;
 import dev.funes.cli.console.OptionValues;
-import dev.funes.cli.console.Progress;
+import dev.funes.cli.console.ProgressLine;
 import dev.funes.cli.console.StandardStreams;
 import dev.funes.cli.format.ByteSink;
-import dev.funes.cli.format.Place;
+import dev.funes.cli.format.PositionArgument;
 import dev.funes.cli.format.RecordFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
@@ -76,7 +76,7 @@ public final class ConsumeCommand implements Callable<Integer> {
   private final StandardStreams streams;
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FilterOptions filter;
   @Mixin private IsolationOption isolation;
   @Mixin private DecodeOption decode;
@@ -132,7 +132,7 @@ public final class ConsumeCommand implements Callable<Integer> {
   @Option(
       names = {"-f", "--format"},
       paramLabel = "FORMAT",
-      converter = Arguments.AnyBytes.class,
+      converter = ArgumentRules.AnyBytes.class,
       defaultValue = RecordFormat.DEFAULT,
       showDefaultValue = Visibility.NEVER,
       description =
@@ -152,7 +152,7 @@ public final class ConsumeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Place place = place();
+    PositionArgument place = place();
     if (partitionNumbers.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("-p")) {
       throw new ParameterException(spec.commandLine(), "--partition: name at least one partition");
     }
@@ -174,19 +174,20 @@ public final class ConsumeCommand implements Callable<Integer> {
     }
   }
 
-  private int read(ChosenTopics chosen, Place place, RecordFormat recordFormat, Admin admin)
+  private int read(
+      ChosenTopics chosen, PositionArgument place, RecordFormat recordFormat, Admin admin)
       throws IOException {
     List<TopicPartition> partitions = chosen.partitions(partitionNumbers);
     try (Consumer consumer = open()) {
-      Starting starting = new Starting(consumer, admin, group != null, place);
+      ConsumerPositioner starting = new ConsumerPositioner(consumer, admin, group != null, place);
       consumer.filter(filter.expression());
-      Written written =
-          new Written(consumer, group != null, !filter.expression().isEmpty(), starting);
-      Until until = null;
+      WrittenOffsets written =
+          new WrittenOffsets(consumer, group != null, !filter.expression().isEmpty(), starting);
+      StopCondition until = null;
       if (group != null && isMember()) {
         until = exitAtEnd ? new GroupEnd(consumer, admin, group, partitions) : null;
         consumer.subscribe(chosen.subscription(), written);
-        consumer.awaitJoined(connection.timeout(Connection.DEFAULT_TIMEOUT));
+        consumer.awaitJoined(connection.timeout(ConnectionOptions.DEFAULT_TIMEOUT));
       } else {
         starting.assign(partitions);
         if (exitAtEnd) {
@@ -195,8 +196,8 @@ public final class ConsumeCommand implements Callable<Integer> {
         }
       }
       PrintWriter err = spec.commandLine().getErr();
-      Reading reading =
-          new Reading(
+      ConsumeLoop reading =
+          new ConsumeLoop(
               consumer,
               written,
               until,
@@ -204,14 +205,14 @@ public final class ConsumeCommand implements Callable<Integer> {
               records -> decode.apply(admin, records),
               recordFormat,
               new ByteSink(streams.out()),
-              new Progress(err));
-      try (Interruption interruption = Interruption.listen(consumer::wakeup)) {
+              new ProgressLine(err));
+      try (InterruptHandler interruption = InterruptHandler.listen(consumer::wakeup)) {
         reading.run(interruption);
         consumer.unsubscribe(); // Before the process may end: a member leaves.
         if (interruption.isRequested()) {
           reading.printSummary(
               chosen.command() + " -g " + Hints.quoted(String.valueOf(group)), group != null, err);
-          return Interruption.EXIT_CODE;
+          return InterruptHandler.EXIT_CODE;
         }
       }
     }
@@ -233,7 +234,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         : Consumer.open(config, group, GroupOptions.DEFAULTS, connection.waiting());
   }
 
-  private Place place() {
+  private PositionArgument place() {
     if (tail != null && offset != null) {
       throw new ParameterException(spec.commandLine(), "use -o or --tail, not both");
     }
@@ -241,8 +242,8 @@ public final class ConsumeCommand implements Callable<Integer> {
       if (tail < 0) {
         throw new ParameterException(spec.commandLine(), "--tail must be at least 0, was " + tail);
       }
-      return new Place.BeforeEnd(tail);
+      return new PositionArgument.BeforeEnd(tail);
     }
-    return offset == null ? new Place.Start() : OptionValues.place("--offset", offset);
+    return offset == null ? new PositionArgument.Start() : OptionValues.place("--offset", offset);
   }
 }

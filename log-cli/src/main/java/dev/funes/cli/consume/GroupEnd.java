@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * every partition that it holds was read so far, and every other one is held by somebody else, or
  * was read so far before.
  */
-final class GroupEnd implements Until {
+final class GroupEnd implements StopCondition {
   private static final long ASK_EVERY_NANOS = Duration.ofMillis(300).toNanos();
 
   private final Consumer consumer;

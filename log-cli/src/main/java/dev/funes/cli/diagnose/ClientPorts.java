@@ -29,21 +29,21 @@ final class ClientPorts {
   }
 
   /** A failure is only a warning, because this machine may not be meant to reach every port. */
-  Item await() {
+  PrintedFinding await() {
     List<String> failed =
         failures.entrySet().stream()
             .filter(each -> !each.getValue().join().isEmpty())
             .map(each -> each.getKey() + " (" + each.getValue().join() + ")")
             .toList();
     if (failed.isEmpty()) {
-      return new Item(
+      return new PrintedFinding(
           Severity.OK,
           CODE,
           "This client reaches " + String.join(", ", failures.keySet()) + ".",
           "",
           List.of());
     }
-    return new Item(
+    return new PrintedFinding(
         Severity.WARNING,
         CODE,
         "This client cannot reach " + String.join(", ", failed) + ".",

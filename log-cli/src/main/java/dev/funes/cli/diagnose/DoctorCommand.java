@@ -1,7 +1,7 @@
 package dev.funes.cli.diagnose;
 
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 public final class DoctorCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
   @Option(
@@ -79,7 +79,7 @@ public final class DoctorCommand implements Callable<Integer> {
       case JSON -> JsonOut.print(out, report::write);
       case TABLE -> report.print(out);
     }
-    return Item.exitCode(report.severity());
+    return PrintedFinding.exitCode(report.severity());
   }
 
   private DoctorReport checkCluster() {
@@ -88,9 +88,10 @@ public final class DoctorCommand implements Callable<Integer> {
     List<DoctorReport.Section> sections = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
       NodeAddress address = nodes.get(i).address();
-      List<Item> checks =
+      List<PrintedFinding> checks =
           Stream.concat(
-                  nodes.get(i).checks().stream().map(Item::of), Stream.of(ports.get(i).await()))
+                  nodes.get(i).checks().stream().map(PrintedFinding::of),
+                  Stream.of(ports.get(i).await()))
               .toList();
       sections.add(new DoctorReport.Section(address.nodeId(), address.server().toString(), checks));
     }
@@ -123,7 +124,7 @@ public final class DoctorCommand implements Callable<Integer> {
     }
     try {
       NodeConfig loaded = NodeConfig.load(file, id, join);
-      List<Item> checks = HostCheck.run(loaded).stream().map(Item::of).toList();
+      List<PrintedFinding> checks = HostCheck.run(loaded).stream().map(PrintedFinding::of).toList();
       return new DoctorReport(
           List.of(new DoctorReport.Section(id, loaded.endpoint().clientAddress(), checks)));
     } catch (StartException e) {

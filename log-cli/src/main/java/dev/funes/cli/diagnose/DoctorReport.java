@@ -11,22 +11,25 @@ import java.util.stream.Stream;
 /** The results of {@code funes doctor}. */
 record DoctorReport(List<Section> nodes) {
 
-  record Section(int nodeId, String address, List<Item> checks) {}
+  record Section(int nodeId, String address, List<PrintedFinding> checks) {}
 
   Severity severity() {
-    return checks().map(Item::severity).max(Comparator.naturalOrder()).orElse(Severity.OK);
+    return checks()
+        .map(PrintedFinding::severity)
+        .max(Comparator.naturalOrder())
+        .orElse(Severity.OK);
   }
 
-  private Stream<Item> checks() {
+  private Stream<PrintedFinding> checks() {
     return nodes.stream().flatMap(node -> node.checks.stream());
   }
 
   void print(PrintWriter out) {
     for (Section node : nodes) {
       out.println("node %d at %s".formatted(node.nodeId, node.address));
-      for (Item check : node.checks) {
+      for (PrintedFinding check : node.checks) {
         String prefix = "  %s%-14s".formatted(check.label(), check.code());
-        Paragraph.print(prefix, check.text(), out);
+        ParagraphPrinter.print(prefix, check.text(), out);
         check.printAdvice(prefix.length(), out);
       }
       out.println();
@@ -37,17 +40,17 @@ record DoctorReport(List<Section> nodes) {
 
   private String count(Severity severity) {
     long count = checks().filter(check -> check.severity() == severity).count();
-    return count + " " + Item.name(severity) + (count == 1 ? "" : "s");
+    return count + " " + PrintedFinding.name(severity) + (count == 1 ? "" : "s");
   }
 
   void write(JsonGenerator json) throws IOException {
-    json.writeStringField("severity", Item.name(severity()));
+    json.writeStringField("severity", PrintedFinding.name(severity()));
     json.writeArrayFieldStart("nodes");
     for (Section node : nodes) {
       json.writeStartObject();
       json.writeNumberField("nodeId", node.nodeId);
       json.writeStringField("address", node.address);
-      Item.write("checks", node.checks, json);
+      PrintedFinding.write("checks", node.checks, json);
       json.writeEndObject();
     }
     json.writeEndArray();

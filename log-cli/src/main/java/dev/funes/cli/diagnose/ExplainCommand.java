@@ -1,12 +1,12 @@
 package dev.funes.cli.diagnose;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.CommandGroup;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.Groups;
+import dev.funes.cli.console.GroupFinder;
 import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.Queues;
-import dev.funes.cli.console.Subcommands;
-import dev.funes.cli.console.Topics;
+import dev.funes.cli.console.QueueSuggestions;
+import dev.funes.cli.console.TopicFinder;
 import dev.funes.client.Admin;
 import dev.funes.client.Explanation;
 import dev.funes.client.FunesException;
@@ -36,12 +36,12 @@ import picocli.CommandLine.Spec;
       "  funes explain topic orders",
       "  funes explain node 2"
     })
-public final class ExplainCommand extends Subcommands {
+public final class ExplainCommand extends CommandGroup {
 
   @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
   abstract static class OfSubject implements Callable<Integer> {
     @Spec private CommandSpec spec;
-    @Mixin private Connection connection;
+    @Mixin private ConnectionOptions connection;
     @Mixin private FormatOption format;
 
     abstract Explanation explain(Admin admin);
@@ -57,7 +57,7 @@ public final class ExplainCommand extends Subcommands {
         case JSON -> JsonOut.print(out, json -> ExplanationOutput.write(explanation, json));
         case TABLE -> ExplanationOutput.print(explanation, out);
       }
-      return Item.exitCode(explanation.severity());
+      return PrintedFinding.exitCode(explanation.severity());
     }
   }
 
@@ -79,7 +79,7 @@ public final class ExplainCommand extends Subcommands {
       try {
         return admin.diagnostics().explainGroup(group);
       } catch (FunesException e) {
-        throw Groups.explain(admin, group, e);
+        throw GroupFinder.explain(admin, group, e);
       }
     }
   }
@@ -98,7 +98,7 @@ public final class ExplainCommand extends Subcommands {
       try {
         return admin.diagnostics().explainQueue(queue);
       } catch (FunesException e) {
-        throw Queues.explain(admin, queue, e);
+        throw QueueSuggestions.explain(admin, queue, e);
       }
     }
   }
@@ -117,7 +117,7 @@ public final class ExplainCommand extends Subcommands {
       try {
         return admin.diagnostics().explainTopic(topic);
       } catch (FunesException e) {
-        throw Topics.explain(admin, topic, e);
+        throw TopicFinder.explain(admin, topic, e);
       }
     }
   }

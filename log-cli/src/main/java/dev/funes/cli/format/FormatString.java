@@ -66,7 +66,7 @@ final class FormatString implements RecordFormat {
         }
         at += 2;
       } else if (c == '\\') {
-        at = Escapes.parseOne(text, at, literal);
+        at = ByteEscapes.parseOne(text, at, literal);
       } else {
         literal.writeBytes(TypedBytes.encode(Character.toString(c)));
         at += Character.charCount(c);

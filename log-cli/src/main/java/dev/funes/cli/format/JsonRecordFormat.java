@@ -85,7 +85,7 @@ public final class JsonRecordFormat implements RecordFormat {
       throws IOException {
     if (bytes == null) {
       json.writeNullField(name);
-    } else if (Utf8.isValid(bytes)) {
+    } else if (Utf8Detector.isValid(bytes)) {
       json.writeFieldName(name);
       if (json.getOutputTarget() instanceof OutputStream) {
         json.writeUTF8String(bytes, 0, bytes.length);

@@ -24,7 +24,7 @@ public final class JsonSource implements RecordSource {
 
   /** Reads objects from the input, usually one a line. */
   public JsonSource(InputStream in) throws IOException {
-    json = JsonInput.open(in);
+    json = UserJson.open(in);
   }
 
   @Override
@@ -36,11 +36,11 @@ public final class JsonSource implements RecordSource {
       }
       line = json.currentTokenLocation().getLineNr();
       if (token != JsonToken.START_OBJECT) {
-        throw bad(JsonInput.notAnObject(json, "fields such as key and value"));
+        throw bad(UserJson.notAnObject(json, "fields such as key and value"));
       }
       return record();
     } catch (JsonProcessingException e) {
-      throw JsonInput.explain(e, json, line);
+      throw UserJson.explain(e, json, line);
     }
   }
 

@@ -27,7 +27,7 @@ final class TimeReadings {
 
     /** Such as {@code @1798240000s for epoch seconds (2026-12-25T23:06:40Z)}. */
     String describe() {
-      String time = Times.printTimestamp(millis);
+      String time = TimeFormat.printTimestamp(millis);
       return spelling + " for " + kind + (spelling.endsWith(time) ? "" : " (" + time + ")");
     }
 

@@ -1,6 +1,6 @@
 package dev.funes.cli.group;
 
-import dev.funes.cli.console.Subcommands;
+import dev.funes.cli.console.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code funes group}. */
@@ -8,12 +8,12 @@ import picocli.CommandLine.Command;
     name = "group",
     description = "List, describe, pause, resume and delete consumer groups; evict members.",
     subcommands = {
-      ListCommand.class,
-      DescribeCommand.class,
+      GroupListCommand.class,
+      GroupDescribeCommand.class,
       PauseCommand.class,
       ResumeCommand.class,
       KickCommand.class,
-      DeleteCommand.class
+      GroupDeleteCommand.class
     },
     footer = {
       "%nTo join a group, run 'funes consume TOPIC... -g GROUP'. To manage its offsets,"
@@ -24,4 +24,4 @@ import picocli.CommandLine.Command;
       "  funes group pause shipping",
       "  funes group kick shipping shipping-7"
     })
-public final class GroupCommand extends Subcommands {}
+public final class GroupCommand extends CommandGroup {}

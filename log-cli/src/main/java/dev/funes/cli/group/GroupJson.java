@@ -2,7 +2,7 @@ package dev.funes.cli.group;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.Lags;
+import dev.funes.cli.console.LagFormat;
 import dev.funes.client.ClassicProtocol;
 import dev.funes.client.GroupDescription;
 import dev.funes.client.GroupDetails;
@@ -113,7 +113,7 @@ final class GroupJson {
     json.writeNumberField("recordsPerSecond", partition.recordsPerSecond());
     JsonOut.number("commitTimeMillis", partition.commitTimeMillis(), json);
     json.writeStringField("metadata", partition.metadata());
-    Lags.writeOutOfRange(partition, json);
+    LagFormat.writeOutOfRange(partition, json);
     json.writeEndObject();
   }
 }

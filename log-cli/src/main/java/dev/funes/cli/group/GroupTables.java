@@ -1,9 +1,9 @@
 package dev.funes.cli.group;
 
-import dev.funes.cli.console.Lags;
-import dev.funes.cli.console.Table;
-import dev.funes.cli.format.Sizes;
-import dev.funes.cli.format.Times;
+import dev.funes.cli.console.LagFormat;
+import dev.funes.cli.console.TextTable;
+import dev.funes.cli.format.SizeFormat;
+import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.ClassicProtocol;
 import dev.funes.client.GroupDescription;
 import dev.funes.client.GroupDetails;
@@ -30,7 +30,7 @@ final class GroupTables {
     if (!group.partitions().isEmpty()) {
       out.println();
       printPartitions(group, out);
-      Lags.printOutOfRange(group.partitions(), out);
+      LagFormat.printOutOfRange(group.partitions(), out);
     }
     out.flush();
   }
@@ -54,9 +54,9 @@ final class GroupTables {
       out.println(
           "lag %s record%s, %s behind; %s records/s"
               .formatted(
-                  Sizes.count(lag.records()),
+                  SizeFormat.count(lag.records()),
                   lag.records() == 1 ? "" : "s",
-                  Lags.duration(lag.millis()),
+                  LagFormat.duration(lag.millis()),
                   rate(lag.recordsPerSecond())));
     }
   }
@@ -65,8 +65,9 @@ final class GroupTables {
     GroupDescription group = details.description();
     Map<String, Integer> held = new HashMap<>();
     group.partitions().forEach(partition -> held.merge(partition.memberId(), 1, Integer::sum));
-    Table table =
-        new Table("MEMBER", "INSTANCE", "CLIENT", "HOST", "ZONE", "JOINED", "STREAM", "PARTITIONS");
+    TextTable table =
+        new TextTable(
+            "MEMBER", "INSTANCE", "CLIENT", "HOST", "ZONE", "JOINED", "STREAM", "PARTITIONS");
     for (GroupMember member : group.members()) {
       table.row(
           member.id(),
@@ -74,7 +75,7 @@ final class GroupTables {
           orDash(member.clientId()),
           orDash(member.host()),
           orDash(member.zone()),
-          Times.printTimestamp(member.joinedMillis() / SECOND_MILLIS * SECOND_MILLIS),
+          TimeFormat.printTimestamp(member.joinedMillis() / SECOND_MILLIS * SECOND_MILLIS),
           details.classic() != null ? "-" : member.connected() ? "open" : "BROKEN",
           held.getOrDefault(member.id(), 0));
     }
@@ -82,14 +83,15 @@ final class GroupTables {
   }
 
   private static void printPartitions(GroupDescription group, PrintWriter out) {
-    Table table = new Table("PARTITION", "OFFSET", "END", "LAG", "BEHIND", "RATE", "MEMBER");
+    TextTable table =
+        new TextTable("PARTITION", "OFFSET", "END", "LAG", "BEHIND", "RATE", "MEMBER");
     for (GroupPartition each : group.partitions()) {
       table.row(
           each.partition().topic() + "/" + each.partition().partition(),
           each.storedOffset() == null ? "-" : each.storedOffset(),
           each.endOffset(),
           each.lagRecords() == null ? "-" : each.lagRecords(),
-          Lags.duration(each.lagMillis()),
+          LagFormat.duration(each.lagMillis()),
           rate(each.recordsPerSecond()),
           each.revoking() ? "(" + each.memberId() + ")" : orDash(each.memberId()));
     }

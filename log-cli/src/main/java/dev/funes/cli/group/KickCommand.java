@@ -1,8 +1,8 @@
 package dev.funes.cli.group;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Groups;
+import dev.funes.cli.console.GroupFinder;
 import dev.funes.cli.console.Hints;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class KickCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Parameters(index = "0", paramLabel = "GROUP", description = "The consumer group.")
   private String group;
@@ -43,7 +43,7 @@ final class KickCommand implements Callable<Integer> {
       try {
         admin.kickMember(group, member);
       } catch (FunesException e) {
-        throw Groups.explainMember(admin, group, member, e);
+        throw GroupFinder.explainMember(admin, group, member, e);
       }
     }
     PrintWriter out = spec.commandLine().getOut();

@@ -1,8 +1,8 @@
 package dev.funes.cli.group;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Groups;
+import dev.funes.cli.console.GroupFinder;
 import dev.funes.cli.console.Hints;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class ResumeCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Parameters(paramLabel = "GROUP", description = "The consumer group.")
   private String group;
@@ -32,7 +32,7 @@ final class ResumeCommand implements Callable<Integer> {
       try {
         admin.resumeGroup(group);
       } catch (FunesException e) {
-        throw Groups.explain(admin, group, e);
+        throw GroupFinder.explain(admin, group, e);
       }
     }
     PrintWriter out = spec.commandLine().getOut();

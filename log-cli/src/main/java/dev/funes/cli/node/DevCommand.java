@@ -2,10 +2,10 @@ package dev.funes.cli.node;
 
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.InterruptHandler;
 import dev.funes.cli.console.Invocation;
-import dev.funes.cli.console.Wait;
-import dev.funes.cli.console.Waiting;
+import dev.funes.cli.console.WaitMessages;
+import dev.funes.cli.console.WaitReason;
 import dev.funes.security.tls.TlsMode;
 import dev.funes.server.DevCluster;
 import dev.funes.server.DevSecurity;
@@ -80,7 +80,7 @@ public final class DevCommand implements Callable<Integer> {
     }
     CountDownLatch ended = new CountDownLatch(1);
     // Listens before the start and until the folder is gone, so that Ctrl-C leaves none behind.
-    try (Interruption interruption = Interruption.listen(ended::countDown)) {
+    try (InterruptHandler interruption = InterruptHandler.listen(ended::countDown)) {
       Path directory = data == null ? Files.createTempDirectory("funes-dev") : data;
       try {
         run(directory, interruption, ended);
@@ -93,7 +93,7 @@ public final class DevCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private void run(Path directory, Interruption interruption, CountDownLatch ended)
+  private void run(Path directory, InterruptHandler interruption, CountDownLatch ended)
       throws IOException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     try (DevCluster cluster = start(directory)) {
@@ -110,7 +110,8 @@ public final class DevCommand implements Callable<Integer> {
   }
 
   private boolean awaitLeaders(DevCluster cluster) throws InterruptedException {
-    try (Wait _ = new Waiting(spec.commandLine().getErr()).begin("the nodes to elect leaders")) {
+    try (WaitReason _ =
+        new WaitMessages(spec.commandLine().getErr()).begin("the nodes to elect leaders")) {
       return cluster.awaitReady(LEADERS_MILLIS_MAX);
     }
   }

@@ -1,10 +1,10 @@
 package dev.funes.cli.node;
 
 import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.ConnectionSetting;
+import dev.funes.cli.console.ConnectionTarget;
 import dev.funes.cli.console.Hints;
 import dev.funes.cli.console.ProfileFile;
-import dev.funes.cli.console.Setting;
-import dev.funes.cli.console.Target;
 import dev.funes.cli.security.UserFiles;
 import dev.funes.server.DevSecurity;
 import java.io.IOException;
@@ -51,7 +51,7 @@ final class DevProfile {
   /** Returns the shell command that directs clients to a secure cluster. */
   static String export(DevSecurity security, Map<String, String> environment) {
     String unset =
-        Stream.of(Setting.SERVER.variable(), Target.PROFILE_VARIABLE)
+        Stream.of(ConnectionSetting.SERVER.variable(), ConnectionTarget.PROFILE_VARIABLE)
             .filter(environment::containsKey)
             .map(variable -> "; unset " + variable)
             .collect(Collectors.joining());
@@ -68,7 +68,7 @@ final class DevProfile {
 
   private static boolean hasProfile(Map<String, String> environment) {
     try {
-      return environment.containsKey(Target.PROFILE_VARIABLE)
+      return environment.containsKey(ConnectionTarget.PROFILE_VARIABLE)
           || ProfileFile.of(environment).read().defaultName() != null;
     } catch (CommandFailure | UncheckedIOException e) {
       return true; // Client commands would fail on the same file.

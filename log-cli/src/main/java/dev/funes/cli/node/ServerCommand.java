@@ -3,9 +3,9 @@ package dev.funes.cli.node;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.InterruptHandler;
 import dev.funes.cli.console.ListenerColumns;
-import dev.funes.cli.console.Table;
+import dev.funes.cli.console.TextTable;
 import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.raft.FatalErrors;
@@ -173,7 +173,8 @@ public final class ServerCommand implements Callable<Integer> {
   private void print(List<NodeConfig> nodes) {
     ListenerColumns listeners =
         new ListenerColumns(nodes.stream().map(ServerCommand::listeners).toList());
-    Table table = listeners.table("NODE", "ADDRESS", "ADVERTISED", "RAFT", "BIND", "ZONE", "DATA");
+    TextTable table =
+        listeners.table("NODE", "ADDRESS", "ADVERTISED", "RAFT", "BIND", "ZONE", "DATA");
     for (NodeConfig each : nodes) {
       NodeEndpoint endpoint = each.endpoint();
       listeners.row(
@@ -208,7 +209,7 @@ public final class ServerCommand implements Callable<Integer> {
     FatalHandler halt = FatalHandler.halt();
     Thread.setDefaultUncaughtExceptionHandler(new FatalErrors(halt));
     FunesNode running = FunesNode.start(config, halt);
-    try (Interruption _ = Interruption.listen(running::close)) {
+    try (InterruptHandler _ = InterruptHandler.listen(running::close)) {
       running.awaitTermination();
     }
   }

@@ -7,7 +7,7 @@ import dev.funes.cli.console.OutputFormat;
 import dev.funes.cli.console.StandardStreams;
 import dev.funes.cli.format.ByteSink;
 import dev.funes.cli.format.RecordFormat;
-import dev.funes.cli.format.Times;
+import dev.funes.cli.format.TimeFormat;
 import dev.funes.log.SegmentDump;
 import dev.funes.log.SegmentDump.Finding;
 import dev.funes.record.Filler;
@@ -201,7 +201,7 @@ public final class DumpCommand implements Callable<Integer> {
                                       batch.producerId(),
                                       batch.producerEpoch(),
                                       batch.baseSequence()),
-                      Filler.is(batch) ? "-" : Times.printTimestamp(batch.maxTimestamp()),
+                      Filler.is(batch) ? "-" : TimeFormat.printTimestamp(batch.maxTimestamp()),
                       notes(whole, batch)));
     }
   }

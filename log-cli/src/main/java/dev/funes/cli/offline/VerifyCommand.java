@@ -4,7 +4,7 @@ import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.format.Sizes;
+import dev.funes.cli.format.SizeFormat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -68,7 +68,7 @@ public final class VerifyCommand implements Callable<Integer> {
     long records = 0;
     long bytes = 0;
     for (Path partition : PartitionDirectories.below(directory)) {
-      Verification result = Verification.of(partition, every);
+      PartitionVerification result = PartitionVerification.of(partition, every);
       print(result, out);
       partitions++;
       damaged += result.isIntact() ? 0 : 1;
@@ -82,14 +82,14 @@ public final class VerifyCommand implements Callable<Integer> {
                   partitions,
                   partitions == 1 ? "" : "s",
                   damaged,
-                  Sizes.count(records),
-                  Sizes.print(bytes)));
+                  SizeFormat.count(records),
+                  SizeFormat.print(bytes)));
     }
     out.flush();
     return damaged == 0 ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private void print(Verification result, PrintWriter out) {
+  private void print(PartitionVerification result, PrintWriter out) {
     switch (format.value()) {
       case JSON ->
           JsonOut.print(
@@ -137,21 +137,21 @@ public final class VerifyCommand implements Callable<Integer> {
                     result.batches(),
                     result.segments(),
                     result.segments() == 1 ? "" : "s",
-                    Sizes.print(result.bytes()),
+                    SizeFormat.print(result.bytes()),
                     result.digest()));
         if (result.rewrittenSegments() > 0 || result.markers() > 0) {
           out.println(
               "        records: %s, compacted segments: %d, fillers: %s, transaction markers: %s"
                   .formatted(
-                      Sizes.count(result.records()),
+                      SizeFormat.count(result.records()),
                       result.rewrittenSegments(),
-                      Sizes.count(result.fillers()),
-                      Sizes.count(result.markers())));
+                      SizeFormat.count(result.fillers()),
+                      SizeFormat.count(result.markers())));
         }
         if (result.laterRecords() > 0) {
           out.println(
               "        skipped %s records after the latest checkpoint; they may be uncommitted"
-                  .formatted(Sizes.count(result.laterRecords())));
+                  .formatted(SizeFormat.count(result.laterRecords())));
         }
         result.problems().forEach(problem -> out.println("        " + problem));
       }

@@ -1,15 +1,15 @@
 package dev.funes.cli.offsets;
 
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.Table;
-import dev.funes.cli.console.Topics;
-import dev.funes.cli.format.Place;
-import dev.funes.cli.format.Times;
+import dev.funes.cli.console.TextTable;
+import dev.funes.cli.console.TopicFinder;
+import dev.funes.cli.format.PositionArgument;
+import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.ListedOffset;
 import dev.funes.client.LogPosition;
@@ -44,7 +44,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class AtCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Parameters(
       index = "0",
@@ -78,11 +78,11 @@ final class AtCommand implements Callable<Integer> {
   }
 
   private LogPosition position() {
-    return switch (Place.parse(where, Clock.systemUTC())) {
-      case Place.Start start -> new LogPosition.Start();
-      case Place.End end -> new LogPosition.End();
-      case Place.AtTime(long millis) -> new LogPosition.Timestamp(millis);
-      case Place.At _, Place.BeforeEnd _ ->
+    return switch (PositionArgument.parse(where, Clock.systemUTC())) {
+      case PositionArgument.Start start -> new LogPosition.Start();
+      case PositionArgument.End end -> new LogPosition.End();
+      case PositionArgument.AtTime(long millis) -> new LogPosition.Timestamp(millis);
+      case PositionArgument.At _, PositionArgument.BeforeEnd _ ->
           throw new CommandFailure(
               ExitCode.USAGE,
               "'" + where + "' is an offset, not a time: use @timestamp, start or end");
@@ -90,8 +90,8 @@ final class AtCommand implements Callable<Integer> {
   }
 
   private static List<TopicPartition> partitions(Admin admin, ResetTopic part) {
-    int count = Topics.find(admin, part.topic()).partitionCount();
-    part.partitions().forEach(number -> Topics.requirePartition(part.topic(), count, number));
+    int count = TopicFinder.find(admin, part.topic()).partitionCount();
+    part.partitions().forEach(number -> TopicFinder.requirePartition(part.topic(), count, number));
     List<Integer> numbers =
         part.partitions().isEmpty()
             ? IntStream.range(0, count).boxed().toList()
@@ -101,7 +101,7 @@ final class AtCommand implements Callable<Integer> {
 
   private void print(SortedMap<TopicPartition, ListedOffset> cut) {
     PrintWriter out = spec.commandLine().getOut();
-    Table table = new Table("PARTITION", "OFFSET", "TIMESTAMP");
+    TextTable table = new TextTable("PARTITION", "OFFSET", "TIMESTAMP");
     cut.forEach(
         (partition, listed) -> {
           Long timestamp = listed.timestampMillis();
@@ -119,7 +119,7 @@ final class AtCommand implements Callable<Integer> {
                 table.row(
                     PartitionName.print(partition),
                     listed.offset(),
-                    timestamp == null ? "-" : Times.printTimestamp(timestamp));
+                    timestamp == null ? "-" : TimeFormat.printTimestamp(timestamp));
           }
         });
     if (format.value() == OutputFormat.TABLE) {

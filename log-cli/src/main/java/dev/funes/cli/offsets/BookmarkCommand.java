@@ -1,6 +1,6 @@
 package dev.funes.cli.offsets;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.Hints;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class BookmarkCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Parameters(index = "0", paramLabel = "GROUP", description = "The consumer group.")
   private String group;
@@ -46,7 +46,7 @@ final class BookmarkCommand implements Callable<Integer> {
   public Integer call() {
     OffsetBookmark made;
     try (Admin admin = connection.admin()) {
-      made = new GroupCalls(admin, group).ask(() -> admin.putBookmark(group, name, replace));
+      made = new GroupQueries(admin, group).ask(() -> admin.putBookmark(group, name, replace));
     }
     BookmarksCommand.print(group, List.of(made), format.value(), spec.commandLine().getOut());
     Hints.say(spec, "funes offsets reset %s --to bookmark:%s".formatted(Hints.quoted(group), name));

@@ -1,13 +1,13 @@
 package dev.funes.cli.offsets;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.Hints;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.Table;
-import dev.funes.cli.format.Times;
+import dev.funes.cli.console.TextTable;
+import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.CommittedOffset;
 import dev.funes.client.OffsetBookmark;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class BookmarksCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Parameters(paramLabel = "GROUP", description = "The consumer group.")
   private String group;
@@ -46,7 +46,7 @@ final class BookmarksCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try (Admin admin = connection.admin()) {
-      GroupCalls calls = new GroupCalls(admin, group);
+      GroupQueries calls = new GroupQueries(admin, group);
       String name = delete;
       if (name != null) {
         calls.ask(
@@ -71,14 +71,14 @@ final class BookmarksCommand implements Callable<Integer> {
 
   static void print(
       String group, List<OffsetBookmark> bookmarks, OutputFormat format, PrintWriter out) {
-    Table table = new Table("NAME", "TIME", "PARTITIONS");
+    TextTable table = new TextTable("NAME", "TIME", "PARTITIONS");
     for (OffsetBookmark bookmark : bookmarks) {
       switch (format) {
         case JSON -> printJson(group, bookmark, out);
         case TABLE ->
             table.row(
                 bookmark.name(),
-                Times.printTimestamp(bookmark.timeMillis()),
+                TimeFormat.printTimestamp(bookmark.timeMillis()),
                 bookmark.offsets().size());
       }
     }

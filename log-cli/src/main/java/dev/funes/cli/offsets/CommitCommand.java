@@ -1,6 +1,6 @@
 package dev.funes.cli.offsets;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.client.Admin;
 import dev.funes.client.CommittedOffset;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class CommitCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Parameters(index = "0", paramLabel = "GROUP", description = "The consumer group.")
   private String group;
@@ -40,7 +40,7 @@ final class CommitCommand implements Callable<Integer> {
   public Integer call() {
     List<CommittedOffset> parsed = offsets.stream().map(PartitionName::parseCommit).toList();
     try (Admin admin = connection.admin()) {
-      new GroupCalls(admin, group)
+      new GroupQueries(admin, group)
           .ask(
               parsed.getFirst().partition().topic(),
               null,

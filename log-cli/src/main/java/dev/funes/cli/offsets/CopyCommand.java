@@ -1,6 +1,6 @@
 package dev.funes.cli.offsets;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.client.Admin;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class CopyCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Parameters(index = "0", paramLabel = "FROM", description = "The source group.")
   private String from;
@@ -50,12 +50,12 @@ final class CopyCommand implements Callable<Integer> {
     try (Admin admin = connection.admin()) {
       List<CommittedOffset> offsets = admin.committedOffsets(from);
       if (offsets.isEmpty()) {
-        throw new GroupCalls(admin, from).unknown();
+        throw new GroupQueries(admin, from).unknown();
       }
       List<OffsetTarget> targets = offsets.stream().map(OffsetTarget::of).toList();
       result = exact.move(admin, to, targets, OffsetCause.COPY, dryRun);
     }
-    new Moves(spec, to, result, dryRun).print(format.value(), Map.of());
+    new OffsetChangePrinter(spec, to, result, dryRun).print(format.value(), Map.of());
     return ExitCode.OK;
   }
 }

@@ -1,11 +1,11 @@
 package dev.funes.cli.offsets;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.Table;
+import dev.funes.cli.console.TextTable;
 import dev.funes.client.Admin;
 import dev.funes.client.CommittedOffset;
 import dev.funes.client.TopicPartition;
@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class DiffCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Parameters(index = "0", paramLabel = "GROUP", description = "The consumer group.")
   private String group;
@@ -65,8 +65,8 @@ final class DiffCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Clock clock = Clock.systemUTC();
-    Moment a = Moment.parse(first, clock);
-    Moment b = Moment.parse(second, clock);
+    HistoryMoment a = HistoryMoment.parse(first, clock);
+    HistoryMoment b = HistoryMoment.parse(second, clock);
     try (Admin admin = connection.admin()) {
       SortedMap<TopicPartition, Long> then = byPartition(a.offsets(admin, group));
       SortedMap<TopicPartition, Long> later = byPartition(b.offsets(admin, group));
@@ -83,7 +83,7 @@ final class DiffCommand implements Callable<Integer> {
 
   private void print(SortedMap<TopicPartition, Long> then, SortedMap<TopicPartition, Long> later) {
     PrintWriter out = spec.commandLine().getOut();
-    Table table = new Table("PARTITION", first, second, "DIFFERENCE");
+    TextTable table = new TextTable("PARTITION", first, second, "DIFFERENCE");
     SortedSet<TopicPartition> partitions = new TreeSet<>(then.keySet());
     partitions.addAll(later.keySet());
     for (TopicPartition partition : partitions) {
@@ -108,8 +108,8 @@ final class DiffCommand implements Callable<Integer> {
         case TABLE ->
             table.row(
                 PartitionName.print(partition),
-                Moves.orDash(a),
-                Moves.orDash(b),
+                OffsetChangePrinter.orDash(a),
+                OffsetChangePrinter.orDash(b),
                 difference == null ? "-" : difference > 0 ? "+" + difference : difference);
       }
     }

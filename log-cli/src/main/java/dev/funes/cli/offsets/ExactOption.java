@@ -35,7 +35,7 @@ final class ExactOption {
         }
       }
     }
-    return new GroupCalls(admin, group)
+    return new GroupQueries(admin, group)
         .ask(() -> admin.resetOffsets(group, List.of(), new ResetTo.Targets(all, cause), dryRun));
   }
 }

@@ -2,7 +2,7 @@ package dev.funes.cli.offsets;
 
 import dev.funes.cli.console.CheckedOutput;
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.Hints;
 import dev.funes.client.Admin;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class ExportCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Parameters(index = "0", paramLabel = "GROUP", description = "The consumer group.")
   private String group;
@@ -57,13 +57,13 @@ final class ExportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Moment moment = Moment.parse(at, Clock.systemUTC());
+    HistoryMoment moment = HistoryMoment.parse(at, Clock.systemUTC());
     List<CommittedOffset> offsets;
     try (Admin admin = connection.admin()) {
       offsets = moment.offsets(admin, group);
       if (offsets.isEmpty()) {
         throw moment.at() == null
-            ? new GroupCalls(admin, group).unknown()
+            ? new GroupQueries(admin, group).unknown()
             : new CommandFailure(
                 ExitCode.NOT_FOUND,
                 "group '%s' had no committed offsets at %s".formatted(group, at));

@@ -1,14 +1,14 @@
 package dev.funes.cli.offsets;
 
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.Hints;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.Table;
-import dev.funes.cli.format.Times;
+import dev.funes.cli.console.TextTable;
+import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.OffsetChange;
 import dev.funes.client.OffsetHistoryEntry;
@@ -45,7 +45,7 @@ final class HistoryCommand implements Callable<Integer> {
   private static final int CHANGES_SHOWN_MAX = 3;
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Parameters(paramLabel = "GROUP", description = "The consumer group.")
   private String group;
@@ -89,7 +89,7 @@ final class HistoryCommand implements Callable<Integer> {
   private boolean print(Admin admin) {
     PrintWriter out = spec.commandLine().getOut();
     List<OffsetHistoryEntry> found = new ArrayList<>();
-    GroupCalls calls = new GroupCalls(admin, group);
+    GroupQueries calls = new GroupQueries(admin, group);
     long from = before;
     boolean more = true;
     int left = count;
@@ -116,11 +116,11 @@ final class HistoryCommand implements Callable<Integer> {
   }
 
   private static void printTable(List<OffsetHistoryEntry> entries, PrintWriter out) {
-    Table table = new Table("ID", "TIME", "CAUSE", "MEMBER", "PARTITIONS", "CHANGES");
+    TextTable table = new TextTable("ID", "TIME", "CAUSE", "MEMBER", "PARTITIONS", "CHANGES");
     for (OffsetHistoryEntry entry : entries) {
       table.row(
           entry.id(),
-          Times.printTimestamp(entry.timeMillis()),
+          TimeFormat.printTimestamp(entry.timeMillis()),
           cause(entry) + (entry.undoneId() == 0 ? "" : " of " + entry.undoneId()),
           entry.memberId().isEmpty() ? "-" : entry.memberId(),
           entry.changes().size(),
@@ -139,8 +139,8 @@ final class HistoryCommand implements Callable<Integer> {
                         .formatted(
                             change.topic(),
                             change.partition(),
-                            Moves.orDash(change.from()),
-                            Moves.orDash(change.to())))
+                            OffsetChangePrinter.orDash(change.from()),
+                            OffsetChangePrinter.orDash(change.to())))
             .collect(Collectors.joining(", "));
     return changes.size() > CHANGES_SHOWN_MAX ? shown + ", ..." : shown;
   }

@@ -1,8 +1,8 @@
 package dev.funes.cli.offsets;
 
-import dev.funes.cli.console.Arguments;
+import dev.funes.cli.console.ArgumentRules;
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.InputFiles;
@@ -47,7 +47,7 @@ final class ImportCommand implements Callable<Integer> {
   private final StandardStreams streams;
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Parameters(index = "0", paramLabel = "GROUP", description = "The consumer group.")
   private String group;
@@ -56,7 +56,7 @@ final class ImportCommand implements Callable<Integer> {
       index = "1",
       arity = "0..1",
       paramLabel = "FILE",
-      converter = Arguments.AnyBytes.class,
+      converter = ArgumentRules.AnyBytes.class,
       defaultValue = STDIN,
       description = "Input file. Default: standard input.")
   private String file;
@@ -77,7 +77,7 @@ final class ImportCommand implements Callable<Integer> {
     try (Admin admin = connection.admin()) {
       result = exact.move(admin, group, targets, OffsetCause.IMPORT, dryRun);
     }
-    new Moves(spec, group, result, dryRun).print(format.value(), Map.of());
+    new OffsetChangePrinter(spec, group, result, dryRun).print(format.value(), Map.of());
     return ExitCode.OK;
   }
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.format.BadInputException;
-import dev.funes.cli.format.JsonInput;
+import dev.funes.cli.format.UserJson;
 import dev.funes.client.OffsetTarget;
 import dev.funes.client.TopicPartition;
 import java.io.IOException;
@@ -56,7 +56,7 @@ final class OffsetLines {
    * @throws BadInputException naming the line and the field
    */
   static List<OffsetTarget> read(InputStream in) throws IOException {
-    try (JsonParser json = JsonInput.open(in)) {
+    try (JsonParser json = UserJson.open(in)) {
       json.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
       return new OffsetLines(json).all();
     }
@@ -69,7 +69,7 @@ final class OffsetLines {
       while (json.nextToken() != null) {
         line = json.currentTokenLocation().getLineNr();
         if (json.currentToken() != JsonToken.START_OBJECT) {
-          throw bad(JsonInput.notAnObject(json, "topic, partition and offset"));
+          throw bad(UserJson.notAnObject(json, "topic, partition and offset"));
         }
         OffsetTarget target = target();
         if (!seen.add(target.partition())) {
@@ -78,7 +78,7 @@ final class OffsetLines {
         targets.add(target);
       }
     } catch (JsonProcessingException e) {
-      throw JsonInput.explain(e, json, line);
+      throw UserJson.explain(e, json, line);
     }
     return targets;
   }

@@ -1,7 +1,7 @@
 package dev.funes.cli.offsets;
 
+import dev.funes.cli.console.CommandGroup;
 import dev.funes.cli.console.StandardStreams;
-import dev.funes.cli.console.Subcommands;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
     name = "offsets",
     description = "Show, commit and reset the offsets of consumer groups, and view their history.",
     subcommands = {
-      ShowCommand.class,
+      OffsetsShowCommand.class,
       CommitCommand.class,
       ResetCommand.class,
       UndoCommand.class,
@@ -30,7 +30,7 @@ import picocli.CommandLine.Command;
       "  funes offsets undo shipping --yes",
       "  funes offsets history shipping"
     })
-public final class OffsetsCommand extends Subcommands {
+public final class OffsetsCommand extends CommandGroup {
   /** The command with all that belongs to it. */
   public static CommandLine create(StandardStreams streams) {
     return new CommandLine(new OffsetsCommand())

@@ -1,13 +1,13 @@
 package dev.funes.cli.offsets;
 
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.DurationConverter;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.OptionValues;
-import dev.funes.cli.format.Place;
-import dev.funes.cli.format.Times;
+import dev.funes.cli.format.PositionArgument;
+import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.ResetResult;
 import dev.funes.client.ResetTo;
@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class ResetCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Parameters(paramLabel = "GROUP", description = "The consumer group.")
   private String group;
@@ -105,18 +105,18 @@ final class ResetCommand implements Callable<Integer> {
     try (Admin admin = connection.admin()) {
       String topic = parts.isEmpty() ? null : parts.getFirst().topic();
       String bookmark = to instanceof ResetTo.Bookmark(String name) ? name : null;
-      GroupCalls calls = new GroupCalls(admin, group);
+      GroupQueries calls = new GroupQueries(admin, group);
       if (to instanceof ResetTo.Offset(long offset)) {
         // The reset would move such an offset to the end, and the group would skip everything.
         ResetResult preview =
             calls.ask(topic, null, () -> admin.resetOffsets(group, parts, to, true));
         if (preview.offsets().stream().allMatch(each -> each.logEndOffset() < offset)) {
-          new Place.At(offset).requireNotATime(Clock.systemUTC());
+          new PositionArgument.At(offset).requireNotATime(Clock.systemUTC());
         }
       }
       result = calls.ask(topic, bookmark, () -> admin.resetOffsets(group, parts, to, dryRun));
     }
-    new Moves(spec, group, result, dryRun).print(format.value(), fixed(to));
+    new OffsetChangePrinter(spec, group, result, dryRun).print(format.value(), fixed(to));
     return ExitCode.OK;
   }
 
@@ -129,15 +129,15 @@ final class ResetCommand implements Callable<Integer> {
           Math.max(0, Clock.systemUTC().millis() - target.byDuration.toMillis()));
     }
     String to = String.valueOf(target.to);
-    if (to.startsWith(Moment.BOOKMARK)) {
-      return new ResetTo.Bookmark(to.substring(Moment.BOOKMARK.length()));
+    if (to.startsWith(HistoryMoment.BOOKMARK)) {
+      return new ResetTo.Bookmark(to.substring(HistoryMoment.BOOKMARK.length()));
     }
     return switch (OptionValues.place("--to", to)) {
-      case Place.Start start -> new ResetTo.Start();
-      case Place.End end -> new ResetTo.End();
-      case Place.At(long offset) -> new ResetTo.Offset(offset);
-      case Place.AtTime(long millis) -> new ResetTo.Timestamp(millis);
-      case Place.BeforeEnd before ->
+      case PositionArgument.Start start -> new ResetTo.Start();
+      case PositionArgument.End end -> new ResetTo.End();
+      case PositionArgument.At(long offset) -> new ResetTo.Offset(offset);
+      case PositionArgument.AtTime(long millis) -> new ResetTo.Timestamp(millis);
+      case PositionArgument.BeforeEnd before ->
           throw new CommandFailure(
               ExitCode.USAGE,
               "--to "
@@ -152,7 +152,7 @@ final class ResetCommand implements Callable<Integer> {
     if (!(to instanceof ResetTo.Timestamp(long millis))) {
       return Map.of();
     }
-    String instant = "@" + Times.printTimestamp(millis);
+    String instant = "@" + TimeFormat.printTimestamp(millis);
     Map<String, String> fixed = new HashMap<>();
     if (target.to != null) {
       fixed.put(target.to, instant);

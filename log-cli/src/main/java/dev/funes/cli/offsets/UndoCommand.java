@@ -1,6 +1,6 @@
 package dev.funes.cli.offsets;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.client.Admin;
@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class UndoCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Parameters(paramLabel = "GROUP", description = "The consumer group.")
   private String group;
@@ -43,9 +43,9 @@ final class UndoCommand implements Callable<Integer> {
     boolean dryRun = apply.isDryRun();
     ResetResult result;
     try (Admin admin = connection.admin()) {
-      result = new GroupCalls(admin, group).ask(() -> admin.undoReset(group, dryRun));
+      result = new GroupQueries(admin, group).ask(() -> admin.undoReset(group, dryRun));
     }
-    new Moves(spec, group, result, dryRun).print(format.value(), Map.of());
+    new OffsetChangePrinter(spec, group, result, dryRun).print(format.value(), Map.of());
     return ExitCode.OK;
   }
 }

@@ -1,7 +1,7 @@
 package dev.funes.cli.perf;
 
-import dev.funes.cli.consume.Starting;
-import dev.funes.cli.format.Place;
+import dev.funes.cli.consume.ConsumerPositioner;
+import dev.funes.cli.format.PositionArgument;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.ConsumedRecord;
@@ -17,17 +17,20 @@ import org.jspecify.annotations.Nullable;
  * A consumer that reads some partitions to where they ended when it began. Each phase has a new
  * one, which has nothing ready when the clock starts; a warm-up reads over and over.
  */
-final class ConsumeWorker implements Worker {
+final class ConsumeWorker implements PerfWorker {
   private static final Duration POLL = Duration.ofMillis(500);
 
   private final ClientConfig config;
   private final WaitListener waits;
   private final List<TopicPartition> partitions;
-  private final Place from;
+  private final PositionArgument from;
   private @Nullable Consumer consumer;
 
   ConsumeWorker(
-      ClientConfig config, WaitListener waits, List<TopicPartition> partitions, Place from) {
+      ClientConfig config,
+      WaitListener waits,
+      List<TopicPartition> partitions,
+      PositionArgument from) {
     this.config = config;
     this.waits = waits;
     this.partitions = partitions;
@@ -44,15 +47,15 @@ final class ConsumeWorker implements Worker {
     Consumer opened = Consumer.open(config, null, GroupOptions.DEFAULTS, waits);
     consumer = opened;
     try (Admin admin = Admin.open(config, waits)) {
-      new Starting(opened, admin, false, from).assign(partitions);
+      new ConsumerPositioner(opened, admin, false, from).assign(partitions);
     }
     var _ = opened.stopAtEnd();
     return opened;
   }
 
   @Override
-  public void run(Phase phase) {
-    Recorder recorder = phase.recording().recorder();
+  public void run(PerfPhase phase) {
+    WorkerRecorder recorder = phase.recording().recorder();
     Consumer reading = consumer;
     if (reading == null) {
       throw new IllegalStateException("ready() must be called before run()");
@@ -64,7 +67,7 @@ final class ConsumeWorker implements Worker {
     }
   }
 
-  private static void read(Consumer reading, Phase phase, Recorder recorder) {
+  private static void read(Consumer reading, PerfPhase phase, WorkerRecorder recorder) {
     while (!reading.atEnd() && goesOn(phase)) {
       List<ConsumedRecord> polled = reading.poll(POLL);
       long now = phase.clock().nanoTime();
@@ -79,7 +82,7 @@ final class ConsumeWorker implements Worker {
     }
   }
 
-  private static boolean goesOn(Phase phase) {
+  private static boolean goesOn(PerfPhase phase) {
     return !phase.isStopped() && !phase.isComplete() && !phase.isOver(phase.clock().nanoTime());
   }
 

@@ -1,6 +1,6 @@
 package dev.funes.cli.perf;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Consumer;
 import dev.funes.client.GroupOptions;
@@ -39,9 +39,9 @@ final class EndToEndCommand implements Callable<Integer> {
   private static final long RATE_DEFAULT = 1_000;
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private LoadOptions load;
-  @Mixin private RecordOptions record;
+  @Mixin private PerfRecordOptions record;
   @Mixin private OutputOptions output;
   @Mixin private LatencyOptions latency;
 
@@ -69,21 +69,20 @@ final class EndToEndCommand implements Callable<Integer> {
     load.require(rate == null || !oneAtATime, "use --rate or --one-at-a-time, not both");
     load.require(load.clients() == 1 || !oneAtATime, "--one-at-a-time requires a single client");
     ClientConfig config = record.configure(connection.config());
-    Payload.Source payload = record.payload();
-    return new Experiment(spec, connection, load, output, latency)
-        .run(new Passing(config, payload));
+    PayloadGenerator.Source payload = record.payload();
+    return new PerfRun(spec, connection, load, output, latency).run(new Passing(config, payload));
   }
 
   private long ratePerSecond() {
     return oneAtATime ? 0 : rate == null ? RATE_DEFAULT : rate;
   }
 
-  private final class Passing implements Scenario {
+  private final class Passing implements PerfScenario {
     private final ClientConfig config;
-    private final Payload.Source payload;
-    private final Map<Phase, Exchange> exchanges = new ConcurrentHashMap<>();
+    private final PayloadGenerator.Source payload;
+    private final Map<PerfPhase, EndToEndProgress> exchanges = new ConcurrentHashMap<>();
 
-    Passing(ClientConfig config, Payload.Source payload) {
+    Passing(ClientConfig config, PayloadGenerator.Source payload) {
       this.config = config;
       this.payload = payload;
     }
@@ -94,22 +93,22 @@ final class EndToEndCommand implements Callable<Integer> {
     }
 
     @Override
-    public List<Worker> open(LoadTopic topic) {
+    public List<PerfWorker> open(LoadTopic topic) {
       int clients = load.clients();
-      Function<Phase, Exchange> ofPhase =
+      Function<PerfPhase, EndToEndProgress> ofPhase =
           phase ->
               exchanges.computeIfAbsent(
-                  phase, started -> new Exchange(clients, started.startNanos()));
-      List<Worker> workers = new ArrayList<>(receivers(topic, ofPhase));
+                  phase, started -> new EndToEndProgress(clients, started.startNanos()));
+      List<PerfWorker> workers = new ArrayList<>(receivers(topic, ofPhase));
       byte[][] keys = record.keys();
-      Pacing pacing = new Pacing(ratePerSecond(), clients);
+      RateShare pacing = new RateShare(ratePerSecond(), clients);
       for (int i = 0; i < clients; i++) {
         workers.add(
             new SendWorker(
                 Producer.open(config, connection.waiting()),
                 topic.name(),
                 payload.of(i, clients),
-                Keys.of(keys, record.seed(), i),
+                KeyGenerator.of(keys, record.seed(), i),
                 pacing.ofClient(i),
                 ofPhase,
                 oneAtATime));
@@ -117,9 +116,10 @@ final class EndToEndCommand implements Callable<Integer> {
       return workers;
     }
 
-    private List<Worker> receivers(LoadTopic topic, Function<Phase, Exchange> ofPhase) {
+    private List<PerfWorker> receivers(
+        LoadTopic topic, Function<PerfPhase, EndToEndProgress> ofPhase) {
       int receivers = Math.min(load.clients(), topic.partitionCount());
-      List<Worker> workers = new ArrayList<>();
+      List<PerfWorker> workers = new ArrayList<>();
       for (int i = 0; i < receivers; i++) {
         workers.add(
             new ReceiveWorker(

@@ -40,7 +40,7 @@ final class HistogramLog implements AutoCloseable {
     }
   }
 
-  void write(Interval interval, Histogram latency) {
+  void write(PhaseInterval interval, Histogram latency) {
     if (writer != null) {
       writer.outputIntervalHistogram(
           interval.fromSeconds(), interval.toSeconds(), latency, NANOS_PER_MILLI);

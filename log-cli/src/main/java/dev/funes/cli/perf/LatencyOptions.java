@@ -1,6 +1,6 @@
 package dev.funes.cli.perf;
 
-import dev.funes.cli.console.Arguments;
+import dev.funes.cli.console.ArgumentRules;
 import dev.funes.cli.console.CheckedOutput;
 import dev.funes.cli.console.OutputFormat;
 import dev.funes.cli.format.TypedBytes;
@@ -40,7 +40,7 @@ final class LatencyOptions {
   @Option(
       names = "--plot",
       paramLabel = "FILE.svg",
-      converter = Arguments.AnyBytes.class,
+      converter = ArgumentRules.AnyBytes.class,
       description =
           "Plot latencies to this SVG file. Use - to print a text plot after the summary.")
   private @Nullable String plot;
@@ -85,7 +85,7 @@ final class LatencyOptions {
   }
 
   /** Writes what was asked for and is not written yet. */
-  void write(Result result, PrintWriter out) throws IOException {
+  void write(PerfResult result, PrintWriter out) throws IOException {
     if (hist != null && !isLog(hist)) {
       try (OutputStream file = CheckedOutput.create(hist);
           PrintStream text = new PrintStream(file, false, StandardCharsets.UTF_8)) {

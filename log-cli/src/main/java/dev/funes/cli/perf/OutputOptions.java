@@ -28,7 +28,7 @@ final class OutputOptions {
   }
 
   /** The run to compare with; null when none was named. */
-  @Nullable Earlier earlier(String scenario) throws IOException {
-    return earlier == null ? null : Earlier.read(earlier, scenario);
+  @Nullable BaselineRun earlier(String scenario) throws IOException {
+    return earlier == null ? null : BaselineRun.read(earlier, scenario);
   }
 }

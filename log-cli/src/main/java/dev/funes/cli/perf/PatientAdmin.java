@@ -1,6 +1,6 @@
 package dev.funes.cli.perf;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.client.Admin;
 import java.time.Duration;
 
@@ -11,7 +11,7 @@ final class PatientAdmin {
   private PatientAdmin() {}
 
   /** Fails as soon as any other command would when the cluster cannot be reached. */
-  static Admin open(Connection connection) {
+  static Admin open(ConnectionOptions connection) {
     try (Admin probe = connection.admin()) {
       var _ = probe.listTopics(); // It needs no permission.
     }

@@ -7,7 +7,7 @@ import dev.funes.cli.console.TextOptions;
 import dev.funes.cli.format.BadInputException;
 import dev.funes.cli.format.InputRecord;
 import dev.funes.cli.format.RecordSource;
-import dev.funes.cli.format.Sizes;
+import dev.funes.cli.format.SizeFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ final class PayloadFile {
     if (bytes > BYTES_MAX) {
       throw new CommandFailure(
           ExitCode.USAGE,
-          "--payload-file: %s is larger than %s".formatted(file, Sizes.print(BYTES_MAX)));
+          "--payload-file: %s is larger than %s".formatted(file, SizeFormat.print(BYTES_MAX)));
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.funes.cli.perf;
 
-import dev.funes.cli.console.Subcommands;
+import dev.funes.cli.console.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code funes perf}. */
@@ -8,8 +8,8 @@ import picocli.CommandLine.Command;
     name = "perf",
     description = "Measure the throughput, latency and CPU usage of a running cluster.",
     subcommands = {
-      ProduceCommand.class,
-      ConsumeCommand.class,
+      PerfProduceCommand.class,
+      PerfConsumeCommand.class,
       EndToEndCommand.class,
       TopicsCommand.class
     },
@@ -23,4 +23,4 @@ import picocli.CommandLine.Command;
       "  funes perf produce -f json > before.json",
       "  funes perf produce --compare before.json"
     })
-public final class PerfCommand extends Subcommands {}
+public final class PerfCommand extends CommandGroup {}

@@ -7,17 +7,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A producer that sends at its pace; latency ends with the acknowledgement. */
-final class ProduceWorker implements Worker {
+final class ProduceWorker implements PerfWorker {
   static final Duration CLOSE_MAX = Duration.ofMillis(500);
 
   private final Producer producer;
   private final String topic;
-  private final Payload payload;
-  private final Keys keys;
-  private final Function<Phase, Pacer> pacers;
+  private final PayloadGenerator payload;
+  private final KeyGenerator keys;
+  private final Function<PerfPhase, SendPacer> pacers;
 
   ProduceWorker(
-      Producer producer, String topic, Payload payload, Keys keys, Function<Phase, Pacer> pacers) {
+      Producer producer,
+      String topic,
+      PayloadGenerator payload,
+      KeyGenerator keys,
+      Function<PerfPhase, SendPacer> pacers) {
     this.producer = producer;
     this.topic = topic;
     this.payload = payload;
@@ -26,9 +30,9 @@ final class ProduceWorker implements Worker {
   }
 
   @Override
-  public void run(Phase phase) {
-    Recorder recorder = phase.recording().recorder();
-    Pacer pacer = pacers.apply(phase);
+  public void run(PerfPhase phase) {
+    WorkerRecorder recorder = phase.recording().recorder();
+    SendPacer pacer = pacers.apply(phase);
     while (pacer.next()) {
       byte[] key = keys.next();
       byte[] value = payload.next();

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /** A consumer at the end of some partitions; latency ends when it has a record. */
-final class ReceiveWorker implements Worker {
+final class ReceiveWorker implements PerfWorker {
   private static final Duration POLL = Duration.ofMillis(100);
 
   private final Consumer consumer;
-  private final Function<Phase, Exchange> exchanges;
+  private final Function<PerfPhase, EndToEndProgress> exchanges;
   private final boolean tellsMissing;
 
   /**
@@ -26,7 +26,7 @@ final class ReceiveWorker implements Worker {
   ReceiveWorker(
       Consumer consumer,
       Collection<TopicPartition> partitions,
-      Function<Phase, Exchange> exchanges,
+      Function<PerfPhase, EndToEndProgress> exchanges,
       boolean tellsMissing) {
     this.consumer = consumer;
     this.exchanges = exchanges;
@@ -36,16 +36,16 @@ final class ReceiveWorker implements Worker {
   }
 
   @Override
-  public void run(Phase phase) {
-    Exchange exchange = exchanges.apply(phase);
-    Recorder recorder = phase.recording().recorder();
+  public void run(PerfPhase phase) {
+    EndToEndProgress exchange = exchanges.apply(phase);
+    WorkerRecorder recorder = phase.recording().recorder();
     while (!exchange.isOver(phase.clock().nanoTime())) {
       List<ConsumedRecord> polled = consumer.poll(POLL);
       long now = phase.clock().nanoTime();
       int received = 0;
       for (ConsumedRecord consumed : polled) {
-        long since = Stamp.sinceNanos(phase, consumed.record());
-        if (since != Stamp.NONE) {
+        long since = TimingHeader.sinceNanos(phase, consumed.record());
+        if (since != TimingHeader.NONE) {
           recorder.arrived(since, now, ConsumeWorker.bytes(consumed));
           received++;
         }

@@ -14,7 +14,7 @@ final class ResultJson {
   private ResultJson() {}
 
   /** Writes the fields of a load's result into an open object. */
-  static void write(Result result, JsonGenerator json) throws IOException {
+  static void write(PerfResult result, JsonGenerator json) throws IOException {
     json.writeStringField("scenario", result.scenario());
     json.writeStringField("topic", result.topic());
     json.writeNumberField("records", result.records());

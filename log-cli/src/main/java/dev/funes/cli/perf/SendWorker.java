@@ -6,22 +6,22 @@ import java.util.List;
 import java.util.function.Function;
 
 /** A producer whose records say since when they wait; the receivers record the latency. */
-final class SendWorker implements Worker {
+final class SendWorker implements PerfWorker {
   private final Producer producer;
   private final String topic;
-  private final Payload payload;
-  private final Keys keys;
-  private final Function<Phase, Pacer> pacers;
-  private final Function<Phase, Exchange> exchanges;
+  private final PayloadGenerator payload;
+  private final KeyGenerator keys;
+  private final Function<PerfPhase, SendPacer> pacers;
+  private final Function<PerfPhase, EndToEndProgress> exchanges;
   private final boolean oneAtATime;
 
   SendWorker(
       Producer producer,
       String topic,
-      Payload payload,
-      Keys keys,
-      Function<Phase, Pacer> pacers,
-      Function<Phase, Exchange> exchanges,
+      PayloadGenerator payload,
+      KeyGenerator keys,
+      Function<PerfPhase, SendPacer> pacers,
+      Function<PerfPhase, EndToEndProgress> exchanges,
       boolean oneAtATime) {
     this.producer = producer;
     this.topic = topic;
@@ -33,8 +33,8 @@ final class SendWorker implements Worker {
   }
 
   @Override
-  public void run(Phase phase) {
-    Exchange exchange = exchanges.apply(phase);
+  public void run(PerfPhase phase) {
+    EndToEndProgress exchange = exchanges.apply(phase);
     try {
       send(phase, exchange);
       producer.flush();
@@ -43,9 +43,9 @@ final class SendWorker implements Worker {
     }
   }
 
-  private void send(Phase phase, Exchange exchange) {
-    Recorder recorder = phase.recording().recorder();
-    Pacer pacer = pacers.apply(phase);
+  private void send(PerfPhase phase, EndToEndProgress exchange) {
+    WorkerRecorder recorder = phase.recording().recorder();
+    SendPacer pacer = pacers.apply(phase);
     while (pacer.next()) {
       byte[] key = keys.next();
       byte[] value = payload.next();
@@ -55,7 +55,7 @@ final class SendWorker implements Worker {
               null,
               key,
               value,
-              List.of(Stamp.of(phase, pacer.dueNanos())),
+              List.of(TimingHeader.of(phase, pacer.dueNanos())),
               ProducerRecord.NOW),
           (position, failure) -> {
             if (failure != null) {

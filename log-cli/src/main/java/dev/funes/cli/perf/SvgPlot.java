@@ -26,7 +26,7 @@ final class SvgPlot {
   private SvgPlot() {}
 
   /** The text of the file. The result has latencies. */
-  static String of(Result result) {
+  static String of(PerfResult result) {
     SvgPlot plot = new SvgPlot();
     plot.add(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\""
@@ -40,7 +40,7 @@ final class SvgPlot {
     return plot.svg.toString();
   }
 
-  private static String title(Result result) {
+  private static String title(PerfResult result) {
     return String.format(
         Locale.ROOT,
         "funes perf %s: %,d records, %,.0f records/s, %.1f MiB/s, %s",
@@ -51,7 +51,7 @@ final class SvgPlot {
         result.started());
   }
 
-  private void byPercentile(Result result) {
+  private void byPercentile(PerfResult result) {
     PercentileCurve curve = PercentileCurve.of(result.latency());
     LogScale scale = curve.scale();
     frame(FIRST_TOP, "latency in ms by percentile", scale);
@@ -67,8 +67,8 @@ final class SvgPlot {
     polyline(points, P50);
   }
 
-  private void byTime(List<Interval> all) {
-    List<Interval> intervals = all.stream().filter(i -> i.latency().max() > 0).toList();
+  private void byTime(List<PhaseInterval> all) {
+    List<PhaseInterval> intervals = all.stream().filter(i -> i.latency().max() > 0).toList();
     if (intervals.isEmpty()) {
       return;
     }
@@ -94,13 +94,13 @@ final class SvgPlot {
   }
 
   private void series(
-      List<Interval> intervals,
-      ToDoubleFunction<Interval> millis,
+      List<PhaseInterval> intervals,
+      ToDoubleFunction<PhaseInterval> millis,
       double end,
       LogScale scale,
       String colour) {
     StringBuilder points = new StringBuilder();
-    for (Interval interval : intervals) {
+    for (PhaseInterval interval : intervals) {
       double middle = (interval.fromSeconds() + interval.toSeconds()) / 2;
       point(points, x(middle / end), y(SECOND_TOP, scale, millis.applyAsDouble(interval)));
     }

@@ -1,9 +1,9 @@
 package dev.funes.cli.perf;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.InterruptHandler;
 import dev.funes.client.Admin;
 import dev.funes.client.TopicSettings;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class TopicsCommand implements Callable<Integer> {
   private static final String SCENARIO = "topics";
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private OutputOptions output;
 
   @Option(
@@ -76,8 +76,8 @@ final class TopicsCommand implements Callable<Integer> {
     require(partitions >= 1, "--partitions must be at least 1, was " + partitions);
     CpuMeter cpu = new CpuMeter(pids);
     PrintWriter out = spec.commandLine().getOut();
-    Report report = new Report(out, output, SCENARIO);
-    try (Interruption interruption = Interruption.listen(() -> {});
+    PerfReport report = new PerfReport(out, output, SCENARIO);
+    try (InterruptHandler interruption = InterruptHandler.listen(() -> {});
         Admin admin = PatientAdmin.open(connection)) {
       Instant started = Instant.now().truncatedTo(ChronoUnit.MILLIS);
       cpu.start();
@@ -85,7 +85,7 @@ final class TopicsCommand implements Callable<Integer> {
       cpu.sample();
       if (interruption.isRequested()) {
         spec.commandLine().getErr().println("interrupted: the created topics were deleted");
-        return Interruption.EXIT_CODE;
+        return InterruptHandler.EXIT_CODE;
       }
       report.print(
           json -> write(times, cpu.used(), started, json), () -> print(times, cpu.used(), out));
@@ -99,7 +99,7 @@ final class TopicsCommand implements Callable<Integer> {
     }
   }
 
-  private Times run(Admin admin, Interruption interruption) {
+  private Times run(Admin admin, InterruptHandler interruption) {
     String prefix = LoadTopic.newName();
     List<String> created = new ArrayList<>();
     double deleteMillis = 0;
@@ -128,7 +128,7 @@ final class TopicsCommand implements Callable<Integer> {
   }
 
   private static double millisOf(
-      List<String> names, Interruption interruption, Consumer<String> action) {
+      List<String> names, InterruptHandler interruption, Consumer<String> action) {
     long start = System.nanoTime();
     for (String name : names) {
       if (!interruption.isRequested()) {
@@ -162,7 +162,7 @@ final class TopicsCommand implements Callable<Integer> {
             times.createMillis(),
             times.describeMillis(),
             times.deleteMillis()));
-    new Summary(out).cpu(cpu, 0);
+    new PerfSummary(out).cpu(cpu, 0);
     out.flush();
   }
 }

@@ -1,8 +1,8 @@
 package dev.funes.cli.produce;
 
 import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.CommandFailures;
 import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Failures;
 import dev.funes.cli.format.BadInputException;
 import dev.funes.cli.format.InputRecord;
 import dev.funes.cli.format.RecordSource;
@@ -42,7 +42,7 @@ final class AtomicDelivery {
   }
 
   private final Producer producer;
-  private final Outgoing outgoing;
+  private final RecordTemplate outgoing;
   private final @Nullable Long expectedOffset;
   private final String unit;
   private final OffsetReport offsets;
@@ -51,7 +51,7 @@ final class AtomicDelivery {
   /** The expected offset is null when the batch goes wherever the partition ends. */
   AtomicDelivery(
       Producer producer,
-      Outgoing outgoing,
+      RecordTemplate outgoing,
       @Nullable Long expectedOffset,
       String unit,
       OffsetReport offsets) {
@@ -63,8 +63,8 @@ final class AtomicDelivery {
   }
 
   /** Reads all, appends all; returns how many records and bytes it wrote. */
-  Acknowledgements deliver(RecordSource source) throws IOException {
-    Acknowledgements done = new Acknowledgements(outgoing.topic().partitionCount());
+  AcknowledgementCounter deliver(RecordSource source) throws IOException {
+    AcknowledgementCounter done = new AcknowledgementCounter(outgoing.topic().partitionCount());
     List<InputRecord> input;
     int partition;
     try {
@@ -87,7 +87,7 @@ final class AtomicDelivery {
           new RecordPosition(
               first.topic(), partition, first.offset() + i, record.timestampMillis());
       offsets.add(record.lineNumber(), CompletableFuture.completedFuture(position));
-      done.completed(record.lineNumber(), Outgoing.bytes(record), position, null);
+      done.completed(record.lineNumber(), RecordTemplate.bytes(record), position, null);
     }
     return done;
   }
@@ -97,7 +97,7 @@ final class AtomicDelivery {
     long bytes = 0;
     for (InputRecord record = source.next(); record != null; record = source.next()) {
       input.add(record);
-      bytes += RECORD_BYTES_MIN + Outgoing.bytes(record);
+      bytes += RECORD_BYTES_MIN + RecordTemplate.bytes(record);
       if (bytes > Producer.ATOMIC_BYTES_MAX) {
         throw new CommandFailure(
             ExitCode.FAILED,
@@ -167,7 +167,8 @@ final class AtomicDelivery {
         throw new CommandFailure(
             ExitCode.FAILED,
             "%s %d: %s; nothing was written"
-                .formatted(unit, invalid.lineNumber(), Failures.explain(failure).getMessage()),
+                .formatted(
+                    unit, invalid.lineNumber(), CommandFailures.explain(failure).getMessage()),
             null,
             failure);
       }

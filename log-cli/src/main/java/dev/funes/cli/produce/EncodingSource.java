@@ -6,7 +6,7 @@ import dev.funes.cli.console.Terminal;
 import dev.funes.cli.format.BadInputException;
 import dev.funes.cli.format.InputRecord;
 import dev.funes.cli.format.RecordSource;
-import dev.funes.cli.format.Utf8;
+import dev.funes.cli.format.Utf8Detector;
 import dev.funes.client.ConvertedValue;
 import dev.funes.client.FunesException;
 import java.io.IOException;
@@ -102,7 +102,7 @@ final class EncodingSource implements RecordSource {
     if (text.equals("[") || text.startsWith("[{")) {
       return " (to write each item of an array as a record, convert it with jq -c '.[]')";
     }
-    return Utf8.isValid(document) && text.chars().noneMatch(c -> c < '\t')
+    return Utf8Detector.isValid(document) && text.chars().noneMatch(c -> c < '\t')
         ? ""
         : " (the value is not UTF-8 text; if it is already encoded, use --no-encode)";
   }

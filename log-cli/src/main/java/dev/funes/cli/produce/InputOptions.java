@@ -1,10 +1,10 @@
 package dev.funes.cli.produce;
 
-import dev.funes.cli.console.Arguments;
+import dev.funes.cli.console.ArgumentRules;
 import dev.funes.cli.console.InputFiles;
 import dev.funes.cli.console.Terminal;
 import dev.funes.cli.console.TextOptions;
-import dev.funes.cli.format.Escapes;
+import dev.funes.cli.format.ByteEscapes;
 import dev.funes.cli.format.InputRecord;
 import dev.funes.cli.format.JsonSource;
 import dev.funes.cli.format.RecordSource;
@@ -43,14 +43,14 @@ final class InputOptions {
   @Option(
       names = "--file",
       paramLabel = "FILE",
-      converter = Arguments.AnyBytes.class,
+      converter = ArgumentRules.AnyBytes.class,
       description = "Read records from this file. Use - for standard input.")
   private @Nullable String file;
 
   @Option(
       names = {"-K", "--key-separator"},
       paramLabel = "SEP",
-      converter = Arguments.AnyBytes.class,
+      converter = ArgumentRules.AnyBytes.class,
       description =
           "Split each line into key and value at the first SEP. Use \\t for a tab. A line"
               + " without SEP has no key.")
@@ -68,7 +68,7 @@ final class InputOptions {
   @Option(
       names = {"-k", "--key"},
       paramLabel = "KEY",
-      converter = Arguments.AnyBytes.class,
+      converter = ArgumentRules.AnyBytes.class,
       description = "Key for records that have no key of their own.")
   private @Nullable String key;
 
@@ -112,7 +112,7 @@ final class InputOptions {
   }
 
   private RecordSource source(List<String> values, InputStream standardInput) throws IOException {
-    byte[] separator = keySeparator == null ? null : Escapes.parse(keySeparator);
+    byte[] separator = keySeparator == null ? null : ByteEscapes.parse(keySeparator);
     reject(separator != null && separator.length == 0, "-K: the key separator is empty");
     if (!values.isEmpty()) {
       return switch (format) {

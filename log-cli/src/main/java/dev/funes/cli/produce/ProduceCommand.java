@@ -1,15 +1,15 @@
 package dev.funes.cli.produce;
 
-import dev.funes.cli.console.Arguments;
+import dev.funes.cli.console.ArgumentRules;
 import dev.funes.cli.console.CheckedOutput;
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.HeaderOptions;
-import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.InterruptHandler;
 import dev.funes.cli.console.StandardStreams;
 import dev.funes.cli.console.Terminal;
-import dev.funes.cli.console.Topics;
+import dev.funes.cli.console.TopicFinder;
 import dev.funes.cli.format.RecordSource;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
@@ -80,7 +80,7 @@ public final class ProduceCommand implements Callable<Integer> {
   private final StandardStreams streams;
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private HeaderOptions headers;
 
   @Parameters(index = "0", paramLabel = "TOPIC", description = "Topic to write to.")
@@ -90,7 +90,7 @@ public final class ProduceCommand implements Callable<Integer> {
       index = "1..*",
       arity = "0..*",
       paramLabel = "VALUE",
-      converter = Arguments.AnyBytes.class,
+      converter = ArgumentRules.AnyBytes.class,
       description = "Record values. If omitted, records are read from standard input or --file.")
   private List<String> values = new ArrayList<>();
 
@@ -150,15 +150,15 @@ public final class ProduceCommand implements Callable<Integer> {
     Compression codec = Compression.ofName(compression);
     try (RecordSource read = input.open(values, streams.in());
         Admin admin = connection.admin()) {
-      TopicDetails details = Topics.findDetails(admin, topic);
+      TopicDetails details = TopicFinder.findDetails(admin, topic);
       TopicInfo info = details.info();
       if (partition != null) {
-        Topics.requirePartition(topic, info.partitionCount(), partition);
+        TopicFinder.requirePartition(topic, info.partitionCount(), partition);
       }
       if (input.isTypedLines(values)) {
         say("enter one record per line; press Ctrl-D to finish");
       }
-      Outgoing outgoing = new Outgoing(info, partition, recordHeaders, timing);
+      RecordTemplate outgoing = new RecordTemplate(info, partition, recordHeaders, timing);
       ClientConfig config =
           connection
               .config()
@@ -167,14 +167,15 @@ public final class ProduceCommand implements Callable<Integer> {
               // Only a quota can keep the buffer full for longer than the delivery timeout.
               .maxBlock(Duration.ofMillis(Long.MAX_VALUE))
               .build();
-      Report report = new Report(topic, input.file(), spec.commandLine().getErr());
+      ProduceReport report = new ProduceReport(topic, input.file(), spec.commandLine().getErr());
       try (RecordSource source = encoding.apply(read, input, values, details, admin)) {
         return write(config, source, outgoing, report);
       }
     }
   }
 
-  private int write(ClientConfig config, RecordSource source, Outgoing outgoing, Report report)
+  private int write(
+      ClientConfig config, RecordSource source, RecordTemplate outgoing, ProduceReport report)
       throws IOException {
     if (transaction.isRequested()) {
       return deliverInTransaction(config, source, outgoing, report);
@@ -207,16 +208,16 @@ public final class ProduceCommand implements Callable<Integer> {
   private int deliver(
       Producer producer,
       RecordSource source,
-      Outgoing outgoing,
-      Report report,
+      RecordTemplate outgoing,
+      ProduceReport report,
       OffsetReport offsets)
       throws IOException {
-    Delivery delivery = new Delivery(producer, outgoing, report, offsets);
-    try (Interruption interruption = Interruption.listenUntil(delivery::interrupt)) {
+    SourceSender delivery = new SourceSender(producer, outgoing, report, offsets);
+    try (InterruptHandler interruption = InterruptHandler.listenUntil(delivery::interrupt)) {
       delivery.sendAll(source);
       delivery.finish();
       if (interruption.isRequested()) {
-        return Interruption.EXIT_CODE;
+        return InterruptHandler.EXIT_CODE;
       }
     }
     CommandFailure failure = delivery.failure(input.unit(values));
@@ -230,15 +231,15 @@ public final class ProduceCommand implements Callable<Integer> {
   private int deliverAtomically(
       Producer producer,
       RecordSource source,
-      Outgoing outgoing,
-      Report report,
+      RecordTemplate outgoing,
+      ProduceReport report,
       OffsetReport offsets)
       throws IOException {
     AtomicDelivery delivery =
         new AtomicDelivery(producer, outgoing, expectedOffset, input.unit(values), offsets);
     try (producer;
-        Interruption _ =
-            Interruption.listenUntil(
+        InterruptHandler _ =
+            InterruptHandler.listenUntil(
                 () -> {
                   boolean nothing = delivery.interrupt();
                   if (nothing) {
@@ -246,7 +247,7 @@ public final class ProduceCommand implements Callable<Integer> {
                   }
                   return nothing;
                 })) {
-      Acknowledgements done = delivery.deliver(source);
+      AcknowledgementCounter done = delivery.deliver(source);
       offsets.close();
       report.done(done, done.records());
       requireReport(done.written());
@@ -255,7 +256,7 @@ public final class ProduceCommand implements Callable<Integer> {
   }
 
   private int deliverInTransaction(
-      ClientConfig config, RecordSource source, Outgoing outgoing, Report report)
+      ClientConfig config, RecordSource source, RecordTemplate outgoing, ProduceReport report)
       throws IOException {
     try (HeldReport held = new HeldReport(reportFormat != null)) {
       TransactionalProducer producer =
@@ -263,10 +264,10 @@ public final class ProduceCommand implements Callable<Integer> {
               config, transaction.chooseId(), transaction.timeout(), connection.waiting());
       TransactionDelivery delivery =
           new TransactionDelivery(producer, outgoing, input.unit(values), report, held);
-      try (Interruption interruption = Interruption.listenUntil(delivery::interrupt)) {
-        Acknowledgements done = delivery.deliver(source, values.isEmpty());
+      try (InterruptHandler interruption = InterruptHandler.listenUntil(delivery::interrupt)) {
+        AcknowledgementCounter done = delivery.deliver(source, values.isEmpty());
         if (done == null) {
-          return Interruption.EXIT_CODE;
+          return InterruptHandler.EXIT_CODE;
         }
         report.committed(done, interruption.isRequested());
         try {

@@ -58,7 +58,7 @@ final class ReadAhead implements AutoCloseable {
 
   private synchronized boolean add(InputRecord record) throws IOException {
     records.add(record);
-    bytes += Outgoing.bytes(record);
+    bytes += RecordTemplate.bytes(record);
     notifyAll();
     while (!ended && (records.size() >= RECORDS_MAX || bytes >= BYTES_MAX)) {
       await();

@@ -1,8 +1,8 @@
 package dev.funes.cli.produce;
 
 import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.CommandFailures;
 import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Failures;
 import dev.funes.cli.console.Hints;
 import dev.funes.cli.format.BadInputException;
 import dev.funes.cli.format.InputRecord;
@@ -36,19 +36,19 @@ final class TransactionDelivery {
 
   private final TransactionalProducer producer;
   private final Transaction transaction;
-  private final Outgoing outgoing;
+  private final RecordTemplate outgoing;
   private final String unit;
-  private final Report report;
+  private final ProduceReport report;
   private final HeldReport held;
-  private final Acknowledgements acknowledgements;
+  private final AcknowledgementCounter acknowledgements;
   private final AtomicBoolean ending = new AtomicBoolean();
   private volatile boolean failed;
 
   TransactionDelivery(
       TransactionalProducer producer,
-      Outgoing outgoing,
+      RecordTemplate outgoing,
       String unit,
-      Report report,
+      ProduceReport report,
       HeldReport held) {
     this.producer = producer;
     this.transaction = producer.begin();
@@ -56,7 +56,7 @@ final class TransactionDelivery {
     this.unit = unit;
     this.report = report;
     this.held = held;
-    this.acknowledgements = new Acknowledgements(outgoing.topic().partitionCount());
+    this.acknowledgements = new AcknowledgementCounter(outgoing.topic().partitionCount());
   }
 
   /**
@@ -65,7 +65,7 @@ final class TransactionDelivery {
    * @param mayBePipe whether another process may be writing the input
    * @return what was committed, or null if {@link #interrupt} aborted the transaction
    */
-  @Nullable Acknowledgements deliver(RecordSource source, boolean mayBePipe) {
+  @Nullable AcknowledgementCounter deliver(RecordSource source, boolean mayBePipe) {
     RuntimeException failure = null;
     try {
       sendAll(source, mayBePipe);
@@ -111,7 +111,7 @@ final class TransactionDelivery {
 
   private void send(InputRecord record) throws BadInputException {
     long line = record.lineNumber();
-    int bytes = Outgoing.bytes(record);
+    int bytes = RecordTemplate.bytes(record);
     CompletableFuture<RecordPosition> sent =
         transaction.send(outgoing.recordToSend(record, outgoing.target(record)));
     var _ =
@@ -161,13 +161,13 @@ final class TransactionDelivery {
           "if the input needs more time, set --transaction-timeout",
           aborted);
     }
-    Acknowledgements.Failed first = acknowledgements.firstFailure();
+    AcknowledgementCounter.Failed first = acknowledgements.firstFailure();
     String where =
         first == null || aborted.code() == ErrorCode.PRODUCER_FENCED
             ? ""
             : "%s %d: ".formatted(unit, first.lineNumber());
     CommandFailure cause =
-        Failures.explain(aborted.getCause() == null ? aborted : aborted.getCause());
+        CommandFailures.explain(aborted.getCause() == null ? aborted : aborted.getCause());
     return new CommandFailure(
         cause.exitCode(), where + cause.getMessage() + ABORTED, cause.hint(), aborted);
   }

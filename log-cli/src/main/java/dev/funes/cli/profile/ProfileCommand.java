@@ -1,8 +1,8 @@
 package dev.funes.cli.profile;
 
+import dev.funes.cli.console.CommandGroup;
 import dev.funes.cli.console.Invocation;
 import dev.funes.cli.console.ProfileFile;
-import dev.funes.cli.console.Subcommands;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -19,8 +19,8 @@ import picocli.CommandLine.Model.CommandSpec;
     },
     subcommands = {
       SetCommand.class,
-      ListCommand.class,
-      ShowCommand.class,
+      ProfileListCommand.class,
+      ProfileShowCommand.class,
       UseCommand.class,
       RemoveCommand.class
     },
@@ -31,7 +31,7 @@ import picocli.CommandLine.Model.CommandSpec;
       "  funes profile use prod",
       "  funes profile show"
     })
-public final class ProfileCommand extends Subcommands {
+public final class ProfileCommand extends CommandGroup {
   static ProfileFile file(CommandSpec command) {
     return ProfileFile.of(Invocation.of(command).environment());
   }

@@ -1,16 +1,16 @@
 package dev.funes.cli.profile;
 
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
+import dev.funes.cli.console.ConnectionSetting;
+import dev.funes.cli.console.ConnectionSettings;
+import dev.funes.cli.console.ConnectionTarget;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.Hints;
 import dev.funes.cli.console.Invocation;
 import dev.funes.cli.console.ProfileFile;
 import dev.funes.cli.console.Profiles;
-import dev.funes.cli.console.Secrets;
-import dev.funes.cli.console.Setting;
-import dev.funes.cli.console.Settings;
-import dev.funes.cli.console.Target;
+import dev.funes.cli.console.SecretReader;
 import dev.funes.cli.console.TargetConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class SetCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Parameters(paramLabel = "NAME", description = "The profile's name.")
   private String name;
@@ -72,8 +72,8 @@ final class SetCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     ProfileFile file = ProfileCommand.file(spec);
-    Map<Setting, String> checked = values(file.read(), null);
-    String password = savePassword ? password(checked.get(Setting.AUTH_USER)) : null;
+    Map<ConnectionSetting, String> checked = values(file.read(), null);
+    String password = savePassword ? password(checked.get(ConnectionSetting.AUTH_USER)) : null;
     Profiles saved = file.update(profiles -> profiles.with(name, values(profiles, password)));
     PrintWriter out = spec.commandLine().getOut();
     out.printf("saved profile %s in %s%n", name, file.path());
@@ -84,43 +84,48 @@ final class SetCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private Map<Setting, String> values(Profiles profiles, @Nullable String password) {
-    Map<Setting, String> values = new EnumMap<>(Setting.class);
+  private Map<ConnectionSetting, String> values(Profiles profiles, @Nullable String password) {
+    Map<ConnectionSetting, String> values = new EnumMap<>(ConnectionSetting.class);
     if (profiles.byName().containsKey(name)) {
       values.putAll(profiles.get(name).values());
     }
     if (from != null) {
-      Settings other = profiles.get(from);
-      for (Setting setting : List.of(Setting.SERVER, Setting.TLS, Setting.TLS_CA)) {
+      ConnectionSettings other = profiles.get(from);
+      for (ConnectionSetting setting :
+          List.of(ConnectionSetting.SERVER, ConnectionSetting.TLS, ConnectionSetting.TLS_CA)) {
         values.compute(setting, (_, _) -> other.get(setting));
       }
     }
-    Settings given = connection.options();
-    if (given.hasAny(Setting.IDENTITY)) {
-      Setting.IDENTITY.forEach(values::remove);
+    ConnectionSettings given = connection.options();
+    if (given.hasAny(ConnectionSetting.IDENTITY)) {
+      ConnectionSetting.IDENTITY.forEach(values::remove);
     }
-    if (given.hasAny(Setting.IDENTITY) || given.hasAny(Setting.PASSWORD) || password != null) {
-      Setting.PASSWORD.forEach(values::remove);
+    if (given.hasAny(ConnectionSetting.IDENTITY)
+        || given.hasAny(ConnectionSetting.PASSWORD)
+        || password != null) {
+      ConnectionSetting.PASSWORD.forEach(values::remove);
     }
     unset.forEach(key -> values.remove(setting(key)));
     given.values().forEach((key, text) -> values.put(key, key.isFile() ? file(key, text) : text));
     if (password != null) {
-      values.put(Setting.AUTH_PASSWORD, password);
+      values.put(ConnectionSetting.AUTH_PASSWORD, password);
     }
-    if (!values.containsKey(Setting.SERVER)) {
+    if (!values.containsKey(ConnectionSetting.SERVER)) {
       throw new CommandFailure(ExitCode.USAGE, "a profile needs --server or --from");
     }
-    var _ = TargetConfig.withoutSecrets(Target.of(Settings.ofProfile(name, values)));
+    var _ =
+        TargetConfig.withoutSecrets(
+            ConnectionTarget.of(ConnectionSettings.ofProfile(name, values)));
     return values;
   }
 
-  private static Setting setting(String key) {
-    return Setting.ofKey(key)
+  private static ConnectionSetting setting(String key) {
+    return ConnectionSetting.ofKey(key)
         .orElseThrow(
             () -> new CommandFailure(ExitCode.USAGE, "--unset: unknown setting '" + key + "'"));
   }
 
-  private static String file(Setting setting, String name) {
+  private static String file(ConnectionSetting setting, String name) {
     Path file = Path.of(name).toAbsolutePath();
     if (!Files.isRegularFile(file)) {
       throw new CommandFailure(ExitCode.NOT_FOUND, setting.option() + ": no such file");
@@ -132,12 +137,12 @@ final class SetCommand implements Callable<Integer> {
     if (user == null) {
       throw new CommandFailure(ExitCode.USAGE, "--save-password needs a user; set --auth-user");
     }
-    String typed = Secrets.prompt("Password of " + user + ": ");
+    String typed = SecretReader.prompt("Password of " + user + ": ");
     if ("".equals(typed)) {
       throw new CommandFailure(ExitCode.USAGE, "the password is empty");
     }
     return typed != null
         ? typed
-        : Secrets.firstLine(Invocation.of(spec).standardInput(), "standard input");
+        : SecretReader.firstLine(Invocation.of(spec).standardInput(), "standard input");
   }
 }

@@ -1,12 +1,12 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.DecodeOption;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.Table;
+import dev.funes.cli.console.TextTable;
 import dev.funes.client.Admin;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.DeadLetter;
@@ -45,7 +45,7 @@ final class DeadLettersCommand implements Callable<Integer> {
   private static final int TABLE_ROWS = 100;
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
   @Mixin private DecodeOption decode;
 
@@ -78,8 +78,9 @@ final class DeadLettersCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     boolean asJson = format.value() == OutputFormat.JSON;
     String topic = asJson || decode.isGiven() ? queues.describe(name).summary().info().topic() : "";
-    Table table =
-        new Table("PARTITION", "OFFSET", "TIME", "REASON", "DELIVERIES", "KEY", "VALUE", "DETAIL");
+    TextTable table =
+        new TextTable(
+            "PARTITION", "OFFSET", "TIME", "REASON", "DELIVERIES", "KEY", "VALUE", "DETAIL");
     long left = count != null ? count : asJson ? Long.MAX_VALUE : TABLE_ROWS;
     QueuePosition next = QueuePosition.FIRST;
     while (next != null && left > 0) {
@@ -113,7 +114,7 @@ final class DeadLettersCommand implements Callable<Integer> {
     return records;
   }
 
-  private static void addRow(Table table, DeadLetter letter, @Nullable LogRecord record) {
+  private static void addRow(TextTable table, DeadLetter letter, @Nullable LogRecord record) {
     table.row(
         letter.position().partition(),
         letter.position().offset(),

@@ -1,9 +1,9 @@
 package dev.funes.cli.queue;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.Subcommands;
-import dev.funes.cli.console.Table;
+import dev.funes.cli.console.CommandGroup;
 import dev.funes.cli.console.Terminal;
+import dev.funes.cli.console.TextTable;
 import dev.funes.client.ExchangeInfo;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
       "  funes exchange list",
       "  funes exchange describe logs"
     })
-public final class ExchangeCommand extends Subcommands {
+public final class ExchangeCommand extends CommandGroup {
   static void write(ExchangeInfo exchange, JsonGenerator json) throws IOException {
     json.writeStringField("vhost", exchange.virtualHost());
     json.writeStringField("name", exchange.name());
@@ -37,7 +37,7 @@ public final class ExchangeCommand extends Subcommands {
   }
 
   static void print(List<ExchangeInfo> exchanges, PrintWriter out) {
-    Table table = new Table("VHOST", "EXCHANGE", "TYPE", "TOPIC", "BINDINGS", "OPTIONS");
+    TextTable table = new TextTable("VHOST", "EXCHANGE", "TYPE", "TOPIC", "BINDINGS", "OPTIONS");
     for (ExchangeInfo each : exchanges) {
       table.row(
           cell(each.virtualHost()),

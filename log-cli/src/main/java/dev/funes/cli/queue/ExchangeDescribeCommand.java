@@ -2,13 +2,13 @@ package dev.funes.cli.queue;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.Suggestions;
-import dev.funes.cli.console.Table;
 import dev.funes.cli.console.Terminal;
+import dev.funes.cli.console.TextTable;
 import dev.funes.client.Admin;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.ExchangeBinding;
@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
 final class ExchangeDescribeCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
   @Parameters(paramLabel = "EXCHANGE", description = "The exchange.")
@@ -119,7 +119,7 @@ final class ExchangeDescribeCommand implements Callable<Integer> {
       return;
     }
     out.println();
-    Table table = new Table("DESTINATION", "TYPE", "ROUTING KEY", "ARGUMENTS");
+    TextTable table = new TextTable("DESTINATION", "TYPE", "ROUTING KEY", "ARGUMENTS");
     for (ExchangeBinding binding : exchange.bindings()) {
       String arguments =
           Stream.concat(
@@ -139,7 +139,7 @@ final class ExchangeDescribeCommand implements Callable<Integer> {
   private static void printCounts(ExchangeDescription exchange, PrintWriter out) {
     if (exchange.waiting() > 0 || !exchange.droppedTotal().isEmpty()) {
       out.println();
-      Table table = new Table("MESSAGES", "COUNT");
+      TextTable table = new TextTable("MESSAGES", "COUNT");
       table.row("waiting", Long.toString(exchange.waiting()));
       exchange
           .droppedTotal()

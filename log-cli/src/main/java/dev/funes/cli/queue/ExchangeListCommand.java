@@ -1,6 +1,6 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 final class ExchangeListCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
   @Override

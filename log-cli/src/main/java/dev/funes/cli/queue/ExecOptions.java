@@ -1,6 +1,6 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.Arguments;
+import dev.funes.cli.console.ArgumentRules;
 import dev.funes.cli.console.DurationConverter;
 import dev.funes.client.QueueRecord;
 import java.time.Duration;
@@ -19,7 +19,7 @@ final class ExecOptions {
   @Option(
       names = "--exec",
       paramLabel = "COMMAND",
-      converter = Arguments.AnyBytes.class,
+      converter = ArgumentRules.AnyBytes.class,
       description =
           "Run this shell command for each record. Exit code 0 acknowledges it; after any other, it is delivered again.")
   private @Nullable String command;

@@ -1,14 +1,14 @@
 package dev.funes.cli.queue;
 
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Confirmation;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConfirmationPrompt;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.Queues;
+import dev.funes.cli.console.QueueSuggestions;
 import dev.funes.cli.console.Terminal;
-import dev.funes.cli.format.Sizes;
+import dev.funes.cli.format.SizeFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;
 import dev.funes.client.QueueAdmin;
@@ -22,24 +22,24 @@ final class QueueActions {
   private QueueActions() {}
 
   /** Makes calls about one queue, and suggests a name if it does not exist. */
-  static <T> T call(Connection connection, String name, Function<QueueAdmin, T> calls) {
+  static <T> T call(ConnectionOptions connection, String name, Function<QueueAdmin, T> calls) {
     return administer(connection, name, admin -> calls.apply(admin.queues()));
   }
 
   /** Like {@link #call}, for calls that need more than {@link QueueAdmin}. */
-  static <T> T administer(Connection connection, String name, Function<Admin, T> calls) {
+  static <T> T administer(ConnectionOptions connection, String name, Function<Admin, T> calls) {
     try (Admin admin = connection.admin()) {
       try {
         return calls.apply(admin);
       } catch (FunesException e) {
-        throw Queues.explain(admin, name, e);
+        throw QueueSuggestions.explain(admin, name, e);
       }
     }
   }
 
   static void confirm(CommandSpec spec, String action, String name, String consequence)
       throws IOException {
-    if (!Confirmation.ask(spec, action, name, consequence)) {
+    if (!ConfirmationPrompt.ask(spec, action, name, consequence)) {
       throw new CommandFailure(ExitCode.FAILED, "the name does not match; nothing was changed");
     }
   }
@@ -55,6 +55,6 @@ final class QueueActions {
   }
 
   static String count(long count, String noun) {
-    return Sizes.count(count) + " " + noun + (count == 1 ? "" : "s");
+    return SizeFormat.count(count) + " " + noun + (count == 1 ? "" : "s");
   }
 }

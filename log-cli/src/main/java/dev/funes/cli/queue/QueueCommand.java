@@ -1,7 +1,7 @@
 package dev.funes.cli.queue;
 
+import dev.funes.cli.console.CommandGroup;
 import dev.funes.cli.console.StandardStreams;
-import dev.funes.cli.console.Subcommands;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -10,15 +10,15 @@ import picocli.CommandLine.Command;
     name = "queue",
     description = "Create, consume and manage work queues.",
     subcommands = {
-      CreateCommand.class,
-      AlterCommand.class,
-      ListCommand.class,
-      DescribeCommand.class,
+      QueueCreateCommand.class,
+      QueueAlterCommand.class,
+      QueueListCommand.class,
+      QueueDescribeCommand.class,
       DeadLettersCommand.class,
       RedriveCommand.class,
       PurgeCommand.class,
       RewindCommand.class,
-      DeleteCommand.class
+      QueueDeleteCommand.class
     },
     footer = {
       "%nA queue leases each record of a topic to one consumer at a time, until it is",
@@ -29,10 +29,10 @@ import picocli.CommandLine.Command;
       "  funes queue consume jobs --exec ./work.sh",
       "  funes queue dead-letters jobs"
     })
-public final class QueueCommand extends Subcommands {
+public final class QueueCommand extends CommandGroup {
   /** Returns the command with its subcommands. */
   public static CommandLine create(StandardStreams streams) {
     return new CommandLine(new QueueCommand())
-        .addSubcommand("consume", new ConsumeCommand(streams));
+        .addSubcommand("consume", new QueueConsumeCommand(streams));
   }
 }

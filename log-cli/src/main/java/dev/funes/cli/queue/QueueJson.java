@@ -42,7 +42,7 @@ final class QueueJson {
     json.writeObjectField("orderedByKey", settings.orderedByKey());
     json.writeObjectField("singleActiveConsumer", settings.singleActiveConsumer());
     json.writeStringField("filter", settings.filter());
-    json.writeStringField("deadLetters", SettingOptions.describe(policy));
+    json.writeStringField("deadLetters", QueueSettingOptions.describe(policy));
     json.writeStringField("deadLetterRoutingKey", policy.routingKey());
     writeMap("attributes", queue.attributes(), json);
   }

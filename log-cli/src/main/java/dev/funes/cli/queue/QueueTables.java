@@ -1,10 +1,10 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.Table;
 import dev.funes.cli.console.Terminal;
-import dev.funes.cli.format.Sizes;
-import dev.funes.cli.format.Times;
-import dev.funes.cli.format.Utf8;
+import dev.funes.cli.console.TextTable;
+import dev.funes.cli.format.SizeFormat;
+import dev.funes.cli.format.TimeFormat;
+import dev.funes.cli.format.Utf8Detector;
 import dev.funes.client.QueueDescription;
 import dev.funes.client.QueueFigures;
 import dev.funes.client.QueueInfo;
@@ -24,17 +24,18 @@ final class QueueTables {
   private QueueTables() {}
 
   static void printList(List<QueueSummary> queues, PrintWriter out) {
-    Table table =
-        new Table("QUEUE", "TOPIC", "READY", "LEASED", "DELAYED", "DEAD", "OLDEST", "CONSUMERS");
+    TextTable table =
+        new TextTable(
+            "QUEUE", "TOPIC", "READY", "LEASED", "DELAYED", "DEAD", "OLDEST", "CONSUMERS");
     for (QueueSummary queue : queues) {
       QueueFigures figures = queue.figures();
       table.row(
           queue.info().name() + (queue.incomplete() ? "*" : ""),
           queue.info().topic(),
-          Sizes.count(figures.ready()),
-          Sizes.count(figures.leased()),
-          Sizes.count(figures.delayed()),
-          Sizes.count(figures.dead()),
+          SizeFormat.count(figures.ready()),
+          SizeFormat.count(figures.leased()),
+          SizeFormat.count(figures.delayed()),
+          SizeFormat.count(figures.dead()),
           age(figures),
           queue.consumerCount());
     }
@@ -50,46 +51,48 @@ final class QueueTables {
     QueueFigures total = queue.summary().figures();
     out.println("queue:    " + info.name());
     out.println("topic:    " + info.topic() + (info.ownsTopic() ? " (created for the queue)" : ""));
-    out.println("settings: " + Terminal.printable(SettingOptions.describe(info.settings())));
+    out.println("settings: " + Terminal.printable(QueueSettingOptions.describe(info.settings())));
     out.println(
         "records:  %s ready, %s leased, %s delayed, %s dead%s"
             .formatted(
-                Sizes.count(total.ready()),
-                Sizes.count(total.leased()),
-                Sizes.count(total.delayed()),
-                Sizes.count(total.dead()),
+                SizeFormat.count(total.ready()),
+                SizeFormat.count(total.leased()),
+                SizeFormat.count(total.delayed()),
+                SizeFormat.count(total.dead()),
                 queue.summary().incomplete() ? " (incomplete)" : ""));
     out.println(
         "totals:   %s delivered, %s acknowledged, %s dead, %s removed before they were settled"
             .formatted(
-                Sizes.count(total.deliveredTotal()),
-                Sizes.count(total.ackedTotal()),
-                Sizes.count(total.deadTotal()),
-                Sizes.count(total.lostTotal())));
+                SizeFormat.count(total.deliveredTotal()),
+                SizeFormat.count(total.ackedTotal()),
+                SizeFormat.count(total.deadTotal()),
+                SizeFormat.count(total.lostTotal())));
     if (!total.droppedTotal().isEmpty()) {
       out.println(
           total.droppedTotal().entrySet().stream()
-              .map(each -> Sizes.count(each.getValue()) + " " + Terminal.printable(each.getKey()))
+              .map(
+                  each ->
+                      SizeFormat.count(each.getValue()) + " " + Terminal.printable(each.getKey()))
               .collect(Collectors.joining(", ", "dropped:  ", "")));
     }
     if (total.behindTransaction() > 0) {
       out.println(
           "waiting:  "
-              + Sizes.count(total.behindTransaction())
+              + SizeFormat.count(total.behindTransaction())
               + " in or behind an open transaction");
     }
     out.println();
     printPartitions(queue.partitions(), out);
     if (!queue.consumers().isEmpty()) {
       out.println();
-      Table table = new Table("CONSUMER", "LEASED", "STATE");
+      TextTable table = new TextTable("CONSUMER", "LEASED", "STATE");
       queue
           .consumers()
           .forEach(
               each ->
                   table.row(
                       Terminal.printable(each.id()),
-                      Sizes.count(each.leased()),
+                      SizeFormat.count(each.leased()),
                       each.active() ? "active" : "standby"));
       table.print(out);
     }
@@ -97,8 +100,8 @@ final class QueueTables {
   }
 
   private static void printPartitions(List<QueuePartition> partitions, PrintWriter out) {
-    Table table =
-        new Table(
+    TextTable table =
+        new TextTable(
             "PARTITION",
             "LEADER",
             "NEXT",
@@ -117,12 +120,12 @@ final class QueueTables {
           each.leaderNodeId() > 0 ? each.leaderNodeId() : "-",
           each.nextOffset(),
           each.endOffset(),
-          Sizes.count(figures.ready()),
-          Sizes.count(figures.leased()),
-          Sizes.count(figures.delayed()),
-          Sizes.count(figures.dead()),
+          SizeFormat.count(figures.ready()),
+          SizeFormat.count(figures.leased()),
+          SizeFormat.count(figures.delayed()),
+          SizeFormat.count(figures.dead()),
           age(figures),
-          Sizes.print(figures.retainedBytes()));
+          SizeFormat.print(figures.retainedBytes()));
       if (each.problem() != null) {
         notes.add("partition %d: %s".formatted(each.partition(), each.problem()));
       }
@@ -139,16 +142,16 @@ final class QueueTables {
   private static String age(QueueFigures figures) {
     return figures.oldestAge().isZero()
         ? "-"
-        : Times.printDuration(figures.oldestAge().toSeconds() * 1_000);
+        : TimeFormat.printDuration(figures.oldestAge().toSeconds() * 1_000);
   }
 
   static String excerpt(byte @Nullable [] bytes) {
     if (bytes == null) {
       return "-";
     }
-    return Utf8.isValid(bytes)
+    return Utf8Detector.isValid(bytes)
         ? excerpt(new String(bytes, StandardCharsets.UTF_8))
-        : "(binary, " + Sizes.print(bytes.length) + ")";
+        : "(binary, " + SizeFormat.print(bytes.length) + ")";
   }
 
   static String excerpt(String text) {

@@ -1,7 +1,7 @@
 package dev.funes.cli.queue;
 
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.client.QueueAdmin;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
 final class RedriveCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
   @Parameters(index = "0", paramLabel = "QUEUE", description = "The queue.")

@@ -1,10 +1,10 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.OptionValues;
-import dev.funes.cli.format.Place;
+import dev.funes.cli.format.PositionArgument;
 import dev.funes.client.QueueAdmin;
 import dev.funes.client.QueuePosition;
 import java.io.IOException;
@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
 final class RewindCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
   @Parameters(index = "0", paramLabel = "QUEUE", description = "The queue.")
@@ -65,18 +65,18 @@ final class RewindCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Place place = OptionValues.place("--to", to);
-    if (partition != null && !(place instanceof Place.At)) {
+    PositionArgument place = OptionValues.place("--to", to);
+    if (partition != null && !(place instanceof PositionArgument.At)) {
       throw new ParameterException(spec.commandLine(), "-p requires an offset for --to");
     }
     Function<QueueAdmin, List<QueuePosition>> rewind =
         switch (place) {
-          case Place.Start() -> queues -> queues.rewind(name);
-          case Place.AtTime(long millis) ->
+          case PositionArgument.Start() -> queues -> queues.rewind(name);
+          case PositionArgument.AtTime(long millis) ->
               queues -> queues.rewind(name, Instant.ofEpochMilli(millis));
-          case Place.At(long offset) ->
+          case PositionArgument.At(long offset) ->
               queues -> queues.rewind(name, new QueuePosition(partition(queues), offset));
-          case Place.End _, Place.BeforeEnd _ ->
+          case PositionArgument.End _, PositionArgument.BeforeEnd _ ->
               throw new ParameterException(
                   spec.commandLine(),
                   "--to: use start, a time or an offset; 'funes queue purge' skips to the end");

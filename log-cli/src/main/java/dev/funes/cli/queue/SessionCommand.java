@@ -1,6 +1,6 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.Subcommands;
+import dev.funes.cli.console.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code funes session}. */
@@ -14,4 +14,4 @@ import picocli.CommandLine.Command;
       "  funes session list",
       "  funes session delete sensor-17"
     })
-public final class SessionCommand extends Subcommands {}
+public final class SessionCommand extends CommandGroup {}

@@ -1,8 +1,8 @@
 package dev.funes.cli.queue;
 
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
-import dev.funes.cli.console.Deletion;
+import dev.funes.cli.console.ConnectionOptions;
+import dev.funes.cli.console.DeletionPrompt;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.Terminal;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
 final class SessionDeleteCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
   @Parameters(arity = "1..*", paramLabel = "CLIENT", description = "The client ids.")
@@ -51,7 +51,7 @@ final class SessionDeleteCommand implements Callable<Integer> {
     try (Admin admin = connection.admin()) {
       for (String id : clientIds) {
         if (!yes) {
-          Deletion.confirm(
+          DeletionPrompt.confirm(
               spec,
               "a session",
               id,

@@ -1,11 +1,11 @@
 package dev.funes.cli.queue;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.Table;
+import dev.funes.cli.console.TextTable;
 import dev.funes.client.Admin;
 import dev.funes.client.SessionInfo;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class SessionListCommand implements Callable<Integer> {
   private static final int TABLE_ROWS = 1_000;
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
   @Option(
@@ -62,7 +62,7 @@ final class SessionListCommand implements Callable<Integer> {
   }
 
   private void print(List<SessionInfo> sessions, PrintWriter out) {
-    Table table = new Table("CLIENT", "USER", "NODE", "DISCONNECTED", "EXPIRES", "WILL");
+    TextTable table = new TextTable("CLIENT", "USER", "NODE", "DISCONNECTED", "EXPIRES", "WILL");
     for (SessionInfo each : sessions.subList(0, Math.min(sessions.size(), TABLE_ROWS))) {
       Integer node = each.node();
       Instant left = each.disconnected();

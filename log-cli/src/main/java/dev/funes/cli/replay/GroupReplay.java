@@ -3,13 +3,13 @@ package dev.funes.cli.replay;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.Hints;
-import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.InterruptHandler;
 import dev.funes.cli.console.OutputFormat;
 import dev.funes.cli.console.Terminal;
-import dev.funes.cli.console.Wait;
-import dev.funes.cli.console.Waiting;
-import dev.funes.cli.format.Sizes;
-import dev.funes.cli.offsets.Moves;
+import dev.funes.cli.console.WaitMessages;
+import dev.funes.cli.console.WaitReason;
+import dev.funes.cli.format.SizeFormat;
+import dev.funes.cli.offsets.OffsetChangePrinter;
 import dev.funes.client.Admin;
 import dev.funes.client.CommittedOffset;
 import dev.funes.client.Cut;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Model.CommandSpec;
  * range begins, and waits until they have passed where it ends.
  */
 record GroupReplay(
-    CommandSpec spec, Admin admin, String group, ReplayRange range, Waiting waiting) {
+    CommandSpec spec, Admin admin, String group, ReplayRange range, WaitMessages waiting) {
   private static final long POLL_NANOS = Duration.ofMillis(300).toNanos();
   private static final int LOOKS_A_DESCRIPTION = 10;
 
@@ -53,7 +53,7 @@ record GroupReplay(
     ResetResult result =
         admin.resetOffsets(
             group, List.of(), new ResetTo.Targets(targets, OffsetCause.RESET), dryRun);
-    new Moves(spec, group, result, dryRun).print(OutputFormat.TABLE, Map.of());
+    new OffsetChangePrinter(spec, group, result, dryRun).print(OutputFormat.TABLE, Map.of());
     if (dryRun) {
       return true;
     }
@@ -69,8 +69,8 @@ record GroupReplay(
   }
 
   private boolean awaitTheEnd(PrintWriter err) {
-    try (Interruption interruption = Interruption.listen(() -> {});
-        Wait wait = Wait.open(waiting)) {
+    try (InterruptHandler interruption = InterruptHandler.listen(() -> {});
+        WaitReason wait = WaitReason.open(waiting)) {
       long all = distance(range.from());
       long left = distance(position());
       int unread = 0;
@@ -81,7 +81,7 @@ record GroupReplay(
             throw new CommandFailure(
                 ExitCode.FAILED,
                 "%s records of the range are left, but no member of '%s' is assigned their partitions"
-                    .formatted(Sizes.count(left), group),
+                    .formatted(SizeFormat.count(left), group),
                 "funes group describe " + Hints.quoted(group),
                 null);
           }
@@ -90,11 +90,12 @@ record GroupReplay(
           err.print(
               ERASE_LINE
                   + "%s of %s records replayed by %s"
-                      .formatted(Sizes.count(all - left), Sizes.count(all), group));
+                      .formatted(SizeFormat.count(all - left), SizeFormat.count(all), group));
           err.flush();
         } else {
           wait.on(
-              "group '%s' to read the range: %s records left".formatted(group, Sizes.count(left)));
+              "group '%s' to read the range: %s records left"
+                  .formatted(group, SizeFormat.count(left)));
         }
         LockSupport.parkNanos(POLL_NANOS);
         left = distance(position());
@@ -106,8 +107,8 @@ record GroupReplay(
       err.println(
           interruption.isRequested()
               ? "interrupted: '%s' continues the replay; %s records of the range are left"
-                  .formatted(group, Sizes.count(left))
-              : "'%s' has replayed %s records".formatted(group, Sizes.count(all)));
+                  .formatted(group, SizeFormat.count(left))
+              : "'%s' has replayed %s records".formatted(group, SizeFormat.count(all)));
       err.flush();
       return left == 0;
     }

@@ -1,9 +1,9 @@
 package dev.funes.cli.replay;
 
 import dev.funes.cli.console.OptionValues;
-import dev.funes.cli.console.Topics;
-import dev.funes.cli.format.Place;
-import dev.funes.cli.format.Times;
+import dev.funes.cli.console.TopicFinder;
+import dev.funes.cli.format.PositionArgument;
+import dev.funes.cli.format.TimeFormat;
 import dev.funes.cli.offsets.PartitionName;
 import dev.funes.client.Admin;
 import dev.funes.client.CommittedOffset;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * TOPIC/PARTITION=OFFSET}.
  */
 record RangeBound(String option, String text, InstantSource clock) {
-  static final String LANGUAGE = Place.LANGUAGE + ", or TOPIC/PARTITION=OFFSET,...";
+  static final String LANGUAGE = PositionArgument.LANGUAGE + ", or TOPIC/PARTITION=OFFSET,...";
 
   /** True for each partition by its own offset. */
   boolean isExplicit() {
@@ -45,14 +45,14 @@ record RangeBound(String option, String text, InstantSource clock) {
         .toList();
   }
 
-  Place place() {
-    return OptionValues.parse(option, text, typed -> Place.parse(typed, clock));
+  PositionArgument place() {
+    return OptionValues.parse(option, text, typed -> PositionArgument.parse(typed, clock));
   }
 
   /** True when the same text means something else a moment later. */
   boolean isRelative() {
-    return (text.startsWith("@") && Times.isRelative(text.substring(1)))
-        || (!isExplicit() && place() instanceof Place.BeforeEnd);
+    return (text.startsWith("@") && TimeFormat.isRelative(text.substring(1)))
+        || (!isExplicit() && place() instanceof PositionArgument.BeforeEnd);
   }
 
   Cut resolve(Admin admin, List<String> topics) {
@@ -60,24 +60,25 @@ record RangeBound(String option, String text, InstantSource clock) {
       return explicit(admin, topics);
     }
     return switch (place()) {
-      case Place.Start _ -> cut(admin, topics, new LogPosition.Start());
-      case Place.End _ -> cut(admin, topics, new LogPosition.End());
-      case Place.AtTime(long millis) -> cut(admin, topics, new LogPosition.Timestamp(millis));
-      case Place.At at -> {
+      case PositionArgument.Start _ -> cut(admin, topics, new LogPosition.Start());
+      case PositionArgument.End _ -> cut(admin, topics, new LogPosition.End());
+      case PositionArgument.AtTime(long millis) ->
+          cut(admin, topics, new LogPosition.Timestamp(millis));
+      case PositionArgument.At at -> {
         Cut cut = within(admin, topics, at.offset());
         if (cut.offsets().values().stream().allMatch(offset -> offset < at.offset())) {
           at.requireNotATime(clock);
         }
         yield cut;
       }
-      case Place.BeforeEnd(long count) ->
+      case PositionArgument.BeforeEnd(long count) ->
           admin.cutBefore(cut(admin, topics, new LogPosition.End()), count);
     };
   }
 
   private static Cut cut(Admin admin, List<String> topics, LogPosition position) {
     for (String topic : topics) {
-      var _ = Topics.find(admin, topic);
+      var _ = TopicFinder.find(admin, topic);
     }
     return admin.cut(topics, position);
   }
@@ -100,8 +101,8 @@ record RangeBound(String option, String text, InstantSource clock) {
         throw new IllegalArgumentException(
             option + ": '" + topic + "' is not one of the replayed topics");
       }
-      int count = Topics.find(admin, topic).partitionCount();
-      Topics.requirePartition(topic, count, offset.partition().partition());
+      int count = TopicFinder.find(admin, topic).partitionCount();
+      TopicFinder.requirePartition(topic, count, offset.partition().partition());
       offsets.put(offset.partition(), offset.offset());
     }
     Cut end = admin.cut(topics, new LogPosition.End());

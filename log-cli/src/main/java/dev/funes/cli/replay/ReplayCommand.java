@@ -1,21 +1,21 @@
 package dev.funes.cli.replay;
 
-import dev.funes.cli.console.Arguments;
+import dev.funes.cli.console.ArgumentRules;
 import dev.funes.cli.console.CheckedOutput;
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.DecodeOption;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FilterOptions;
-import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.InterruptHandler;
 import dev.funes.cli.console.IsolationOption;
 import dev.funes.cli.console.OptionValues;
 import dev.funes.cli.console.StandardStreams;
-import dev.funes.cli.console.Topics;
+import dev.funes.cli.console.TopicFinder;
 import dev.funes.cli.format.ByteSink;
-import dev.funes.cli.format.Place;
+import dev.funes.cli.format.PositionArgument;
 import dev.funes.cli.format.RecordFormat;
-import dev.funes.cli.format.Times;
+import dev.funes.cli.format.TimeFormat;
 import dev.funes.cli.offsets.ApplyOptions;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
@@ -67,7 +67,7 @@ public final class ReplayCommand implements Callable<Integer> {
   private final StandardStreams streams;
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "Topics to replay.")
   private List<String> topics;
@@ -132,7 +132,7 @@ public final class ReplayCommand implements Callable<Integer> {
   @Option(
       names = {"-f", "--format"},
       paramLabel = "FORMAT",
-      converter = Arguments.AnyBytes.class,
+      converter = ArgumentRules.AnyBytes.class,
       defaultValue = RecordFormat.DEFAULT,
       showDefaultValue = Visibility.NEVER,
       description =
@@ -168,7 +168,7 @@ public final class ReplayCommand implements Callable<Integer> {
     @Option(
         names = "--exec",
         paramLabel = "CMD",
-        converter = Arguments.AnyBytes.class,
+        converter = ArgumentRules.AnyBytes.class,
         description =
             "Run this shell command for each record, with the value on standard input and"
                 + " FUNES_TOPIC, FUNES_PARTITION, FUNES_OFFSET, FUNES_KEY and FUNES_TIMESTAMP in"
@@ -185,7 +185,7 @@ public final class ReplayCommand implements Callable<Integer> {
     begin.check();
     end.check();
     requireFit(where, begin, end);
-    Speed pace = OptionValues.parse("--speed", speed, Speed::parse);
+    ReplaySpeed pace = OptionValues.parse("--speed", speed, ReplaySpeed::parse);
     RecordFormat recordFormat = RecordFormat.parse(format);
     Filter stop = until();
     ClientConfig config = connection.config().isolation(isolation.value()).build();
@@ -195,7 +195,7 @@ public final class ReplayCommand implements Callable<Integer> {
         return new GroupReplay(spec, admin, where.group, range, connection.waiting())
                 .run(apply.isDryRun())
             ? ExitCode.OK
-            : Interruption.EXIT_CODE;
+            : InterruptHandler.EXIT_CODE;
       }
       if (where.into != null) {
         return copy(config, admin, where.into, range, pace, stop);
@@ -241,8 +241,8 @@ public final class ReplayCommand implements Callable<Integer> {
   private static void requireFixed(RangeBound text) {
     if (text.isRelative()) {
       String fixed =
-          text.place() instanceof Place.AtTime(long millis)
-              ? ", such as " + text.option() + " @" + Times.printTimestamp(millis)
+          text.place() instanceof PositionArgument.AtTime(long millis)
+              ? ", such as " + text.option() + " @" + TimeFormat.printTimestamp(millis)
               : "";
       throw new CommandFailure(
           ExitCode.USAGE,
@@ -270,11 +270,15 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   private int run(
-      ClientConfig config, ReplayRange range, RecordSink sink, Speed pace, @Nullable Filter stop)
+      ClientConfig config,
+      ReplayRange range,
+      RecordSink sink,
+      ReplaySpeed pace,
+      @Nullable Filter stop)
       throws IOException {
     PrintWriter err = spec.commandLine().getErr();
     try (Replay replay = Replay.open(config, range, connection.waiting());
-        Interruption interruption = Interruption.listen(replay::stop)) {
+        InterruptHandler interruption = InterruptHandler.listen(replay::stop)) {
       ReplayRun run = new ReplayRun(replay, sink, pace, stop, step ? streams.in() : null, err);
       try {
         run.run(interruption, connection.waiting());
@@ -282,7 +286,7 @@ public final class ReplayCommand implements Callable<Integer> {
         if (!interruption.isRequested()) { // Ctrl-C ends the command of --exec, too
           sink.flush();
           if (e instanceof CommandFailure || run.records() > 0) { // Else it was typed wrongly.
-            err.println("to resume: " + new Typed(spec).from(run.position()));
+            err.println("to resume: " + new ResumeCommandLine(spec).from(run.position()));
           }
           throw e;
         }
@@ -294,9 +298,9 @@ public final class ReplayCommand implements Callable<Integer> {
       }
       if (interruption.isRequested()) {
         err.println("interrupted: " + run.summary() + " replayed");
-        err.println("to resume: " + new Typed(spec).from(run.position()));
+        err.println("to resume: " + new ResumeCommandLine(spec).from(run.position()));
         err.flush();
-        return Interruption.EXIT_CODE;
+        return InterruptHandler.EXIT_CODE;
       }
     }
     return ExitCode.OK;
@@ -307,10 +311,10 @@ public final class ReplayCommand implements Callable<Integer> {
       Admin admin,
       String into,
       ReplayRange range,
-      Speed pace,
+      ReplaySpeed pace,
       @Nullable Filter stop)
       throws IOException {
-    var _ = Topics.find(admin, into);
+    var _ = TopicFinder.find(admin, into);
     String name =
         id == null
             ? CopyId.of(into, topics, from, to, range.filter(), until, config.isolation())
@@ -320,7 +324,7 @@ public final class ReplayCommand implements Callable<Integer> {
       // Where to stop depends on all records from the first one on.
       ReplayRange rest = stop == null ? copy.remaining(range) : range;
       try (Replay replay = Replay.open(config, rest, connection.waiting());
-          Interruption interruption = Interruption.listen(replay::stop)) {
+          InterruptHandler interruption = InterruptHandler.listen(replay::stop)) {
         new ReplayRun(replay, new CopySink(copy), pace, stop, step ? streams.in() : null, err)
             .run(interruption, connection.waiting());
         err.println(
@@ -338,7 +342,7 @@ public final class ReplayCommand implements Callable<Integer> {
                     name));
         if (interruption.isRequested()) {
           err.println("to resume, run the same command again");
-          return Interruption.EXIT_CODE;
+          return InterruptHandler.EXIT_CODE;
         }
       } finally {
         err.flush();

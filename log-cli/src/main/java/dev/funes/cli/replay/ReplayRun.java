@@ -2,12 +2,12 @@ package dev.funes.cli.replay;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.funes.cli.console.Interruption;
-import dev.funes.cli.console.Progress;
+import dev.funes.cli.console.InterruptHandler;
+import dev.funes.cli.console.ProgressLine;
 import dev.funes.cli.console.Terminal;
-import dev.funes.cli.console.Wait;
-import dev.funes.cli.console.Waiting;
-import dev.funes.cli.format.Times;
+import dev.funes.cli.console.WaitMessages;
+import dev.funes.cli.console.WaitReason;
+import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.Cut;
 import dev.funes.client.Replay;
@@ -33,11 +33,11 @@ final class ReplayRun {
 
   private final Replay replay;
   private final RecordSink sink;
-  private final Speed speed;
+  private final ReplaySpeed speed;
   private final @Nullable Filter until;
   private final @Nullable BufferedReader steps;
   private final PrintWriter err;
-  private final Progress progress;
+  private final ProgressLine progress;
   private long records;
   private long bytes;
   private long firstMillis;
@@ -52,7 +52,7 @@ final class ReplayRun {
   ReplayRun(
       Replay replay,
       RecordSink sink,
-      Speed speed,
+      ReplaySpeed speed,
       @Nullable Filter until,
       @Nullable InputStream steps,
       PrintWriter err) {
@@ -62,24 +62,24 @@ final class ReplayRun {
     this.until = until;
     this.steps = steps == null ? null : new BufferedReader(new InputStreamReader(steps, UTF_8));
     this.err = err;
-    this.progress = new Progress(err);
+    this.progress = new ProgressLine(err);
   }
 
   /** Returns at the end, after the record that {@code --until} is true for, or when told to end. */
-  void run(Interruption interruption, Waiting waiting) throws IOException {
-    try (Wait wait = Wait.open(waiting)) {
+  void run(InterruptHandler interruption, WaitMessages waiting) throws IOException {
+    try (WaitReason wait = WaitReason.open(waiting)) {
       run(interruption, wait);
     }
   }
 
-  private boolean hasNext(Wait wait) {
+  private boolean hasNext(WaitReason wait) {
     wait.on("the next record of the range");
     boolean found = replay.hasNext();
     wait.over();
     return found;
   }
 
-  private void run(Interruption interruption, Wait wait) throws IOException {
+  private void run(InterruptHandler interruption, WaitReason wait) throws IOException {
     while (!interruption.isRequested() && hasNext(wait)) {
       ConsumedRecord record = replay.next();
       current = record;
@@ -120,7 +120,7 @@ final class ReplayRun {
     return records;
   }
 
-  private void await(ConsumedRecord record, Interruption interruption, Wait wait)
+  private void await(ConsumedRecord record, InterruptHandler interruption, WaitReason wait)
       throws IOException {
     LogRecord content = record.record();
     if (records == 0) {
@@ -138,16 +138,16 @@ final class ReplayRun {
     if (!shown) {
       wait.on(
           "the next record to be due: its timestamp is "
-              + Times.printTimestamp(content.timestampMillis()));
+              + TimeFormat.printTimestamp(content.timestampMillis()));
     }
     while (left > 0 && !interruption.isRequested()) {
       if (shown) {
         err.print(
             ERASE_LINE
                 + "next record in "
-                + Times.printDuration(Duration.ofNanos(left).toSeconds() * 1_000)
+                + TimeFormat.printDuration(Duration.ofNanos(left).toSeconds() * 1_000)
                 + ", timestamp "
-                + Times.printTimestamp(content.timestampMillis()));
+                + TimeFormat.printTimestamp(content.timestampMillis()));
         err.flush();
       }
       LockSupport.parkNanos(Math.min(left, NAP_NANOS));

@@ -1,12 +1,12 @@
 package dev.funes.cli.request;
 
-import dev.funes.cli.console.Arguments;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ArgumentRules;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.DurationConverter;
 import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.InterruptHandler;
 import dev.funes.cli.console.Terminal;
-import dev.funes.cli.console.Topics;
+import dev.funes.cli.console.TopicFinder;
 import dev.funes.client.Admin;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.GroupOptions;
@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 public final class ReplyCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Parameters(paramLabel = "TOPIC", description = "Request topic.")
   private String topic;
@@ -63,7 +63,7 @@ public final class ReplyCommand implements Callable<Integer> {
       names = "--exec",
       required = true,
       paramLabel = "CMD",
-      converter = Arguments.AnyBytes.class,
+      converter = ArgumentRules.AnyBytes.class,
       description = "Shell command that produces the reply, run with sh -c.")
   private String command;
 
@@ -88,7 +88,7 @@ public final class ReplyCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "-n must be at least 1, was " + count);
     }
     try (Admin admin = connection.admin()) {
-      var _ = Topics.find(admin, topic);
+      var _ = TopicFinder.find(admin, topic);
     }
     String name = group == null ? Replier.defaultGroup(topic) : group;
     PrintWriter err = spec.commandLine().getErr();
@@ -105,8 +105,8 @@ public final class ReplyCommand implements Callable<Integer> {
                 handler,
                 new ErrorLines(err),
                 connection.waiting());
-        Interruption interruption =
-            Interruption.listen(
+        InterruptHandler interruption =
+            InterruptHandler.listen(
                 () -> {
                   handler.stop();
                   replier.stop();
@@ -114,7 +114,7 @@ public final class ReplyCommand implements Callable<Integer> {
       long answered = replier.run(count == null ? Long.MAX_VALUE : count);
       if (interruption.isRequested()) {
         say(err, "interrupted: " + answered + " requests handled");
-        return Interruption.EXIT_CODE;
+        return InterruptHandler.EXIT_CODE;
       }
     }
     return ExitCode.OK;

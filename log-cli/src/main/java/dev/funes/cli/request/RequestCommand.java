@@ -1,17 +1,17 @@
 package dev.funes.cli.request;
 
-import dev.funes.cli.console.Arguments;
+import dev.funes.cli.console.ArgumentRules;
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.HeaderOptions;
 import dev.funes.cli.console.InputFiles;
-import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.InterruptHandler;
 import dev.funes.cli.console.StandardStreams;
 import dev.funes.cli.console.Terminal;
 import dev.funes.cli.console.TextOptions;
-import dev.funes.cli.console.Topics;
-import dev.funes.cli.console.Wait;
+import dev.funes.cli.console.TopicFinder;
+import dev.funes.cli.console.WaitReason;
 import dev.funes.cli.format.BadInputException;
 import dev.funes.cli.format.ByteSink;
 import dev.funes.cli.format.RecordFormat;
@@ -69,7 +69,7 @@ public final class RequestCommand implements Callable<Integer> {
   private final StandardStreams streams;
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private HeaderOptions headers;
   @Mixin private TextOptions text;
 
@@ -80,14 +80,14 @@ public final class RequestCommand implements Callable<Integer> {
       index = "1",
       arity = "0..1",
       paramLabel = "BODY",
-      converter = Arguments.AnyBytes.class,
+      converter = ArgumentRules.AnyBytes.class,
       description = "Request body. If omitted, the body is read from standard input.")
   private @Nullable String body;
 
   @Option(
       names = {"-k", "--key"},
       paramLabel = "KEY",
-      converter = Arguments.AnyBytes.class,
+      converter = ArgumentRules.AnyBytes.class,
       description = "Request key, which determines the partition.")
   private @Nullable String key;
 
@@ -100,7 +100,7 @@ public final class RequestCommand implements Callable<Integer> {
   @Option(
       names = {"-f", "--format"},
       paramLabel = "FORMAT",
-      converter = Arguments.AnyBytes.class,
+      converter = ArgumentRules.AnyBytes.class,
       description =
           "Output format: json, raw or a format string, as in 'funes consume'. Default: the"
               + " reply value, with a trailing newline added if it is missing.")
@@ -121,20 +121,21 @@ public final class RequestCommand implements Callable<Integer> {
           "--await cannot be used with BODY, -k or -H, because it sends no request");
     }
     try (Admin admin = connection.admin()) {
-      var _ = Topics.find(admin, topic);
+      var _ = TopicFinder.find(admin, topic);
     }
     String id = awaited == null ? Requester.newCorrelationId() : awaited;
     Duration timeout = connection.timeout(DEFAULT_TIMEOUT);
     try (Requester requester = Requester.open(connection.config().build(), connection.waiting());
-        Interruption interruption = Interruption.listenUntil(() -> sayHowToGoOn(id))) {
+        InterruptHandler interruption = InterruptHandler.listenUntil(() -> sayHowToGoOn(id))) {
       CompletableFuture<Reply> reply =
           awaited == null ? send(requester, id, timeout) : requester.await(topic, id, timeout);
       Reply answer;
-      try (Wait _ = connection.waiting().begin("a reply to the request on topic '" + topic + "'")) {
+      try (WaitReason _ =
+          connection.waiting().begin("a reply to the request on topic '" + topic + "'")) {
         answer = reply.join();
       }
       if (interruption.isRequested()) {
-        return Interruption.EXIT_CODE;
+        return InterruptHandler.EXIT_CODE;
       }
       return print(answer, recordFormat);
     } catch (CompletionException e) {
@@ -196,7 +197,7 @@ public final class RequestCommand implements Callable<Integer> {
   }
 
   private CommandFailure noReply(RequestTimeoutException timedOut) {
-    String repliers = Repliers.describe(connection, topic, timedOut.request());
+    String repliers = ReplierDiagnosis.describe(connection, topic, timedOut.request());
     return new CommandFailure(
         ExitCode.NO_REPLY,
         timedOut.getMessage() + repliers,

@@ -1,7 +1,7 @@
 package dev.funes.cli.schema;
 
-import dev.funes.cli.console.Choices;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
+import dev.funes.cli.console.EnumChoices;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.client.Admin;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class CompatibilityCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
   @Parameters(
@@ -58,12 +58,13 @@ final class CompatibilityCommand implements Callable<Integer> {
     if ("".equals(subject)) { // An unset shell variable must not change the default.
       throw new ParameterException(spec.commandLine(), "the subject is empty");
     }
-    Compatibility wanted = mode == null ? null : Choices.parse("--set", mode, Compatibility.class);
+    Compatibility wanted =
+        mode == null ? null : EnumChoices.parse("--set", mode, Compatibility.class);
     String name = subject == null ? "" : subject;
     String current;
     try (Admin admin = connection.admin()) {
       current =
-          Choices.word(
+          EnumChoices.word(
               reset || wanted != null
                   ? admin.schemas().setCompatibility(name, wanted)
                   : admin.schemas().compatibility(name));

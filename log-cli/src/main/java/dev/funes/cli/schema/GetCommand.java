@@ -1,8 +1,8 @@
 package dev.funes.cli.schema;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.Choices;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
+import dev.funes.cli.console.EnumChoices;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class GetCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
   @Parameters(index = "0", arity = "0..1", paramLabel = "SUBJECT", description = "The subject.")
@@ -94,7 +94,7 @@ final class GetCommand implements Callable<Integer> {
   }
 
   private static void write(Schema schema, JsonGenerator json) throws IOException {
-    json.writeStringField("type", Choices.word(schema.type()));
+    json.writeStringField("type", EnumChoices.word(schema.type()));
     json.writeArrayFieldStart("references");
     for (SchemaReference reference : schema.references()) {
       json.writeStartObject();

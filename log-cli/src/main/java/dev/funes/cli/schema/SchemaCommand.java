@@ -2,10 +2,10 @@ package dev.funes.cli.schema;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.CommandGroup;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.Subcommands;
 import dev.funes.cli.console.Terminal;
 import dev.funes.client.SchemaAdmin;
 import dev.funes.client.SubjectVersion;
@@ -20,11 +20,11 @@ import picocli.CommandLine.Model.CommandSpec;
     description = "Register and inspect Avro, Protobuf, JSON and XML schemas.",
     subcommands = {
       RegisterCommand.class,
-      ListCommand.class,
+      SchemaListCommand.class,
       GetCommand.class,
-      CheckCommand.class,
+      SchemaCheckCommand.class,
       CompatibilityCommand.class,
-      DeleteCommand.class
+      SchemaDeleteCommand.class
     },
     footer = {
       "%nA subject is a named sequence of schema versions. See docs/guide/schemas.md.",
@@ -33,7 +33,7 @@ import picocli.CommandLine.Model.CommandSpec;
       "  funes topic create orders --schema order",
       "  funes schema list"
     })
-public final class SchemaCommand extends Subcommands {
+public final class SchemaCommand extends CommandGroup {
   /** Parses a version number, or "latest". */
   static int version(String option, String text) {
     if (text.equals("latest")) {

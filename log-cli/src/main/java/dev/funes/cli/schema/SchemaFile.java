@@ -1,9 +1,9 @@
 package dev.funes.cli.schema;
 
-import dev.funes.cli.console.Choices;
 import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.CommandFailures;
+import dev.funes.cli.console.EnumChoices;
 import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Failures;
 import dev.funes.cli.console.InputFiles;
 import dev.funes.cli.console.Invocation;
 import dev.funes.cli.console.Terminal;
@@ -73,7 +73,7 @@ final class SchemaFile {
 
   Schema read(CommandSpec spec) throws IOException {
     SchemaType chosen =
-        type == null ? typeByExtension() : Choices.parse("--type", type, SchemaType.class);
+        type == null ? typeByExtension() : EnumChoices.parse("--type", type, SchemaType.class);
     List<SchemaReference> parsed = references.stream().map(SchemaFile::reference).toList();
     byte[] content;
     try (InputStream in =
@@ -98,7 +98,8 @@ final class SchemaFile {
     return new CommandFailure(
         ExitCode.FAILED,
         "invalid %s schema: %s"
-            .formatted(Choices.word(schema.type()), Failures.explain(failure).getMessage()),
+            .formatted(
+                EnumChoices.word(schema.type()), CommandFailures.explain(failure).getMessage()),
         type == null ? "the type follows from the file's extension; --type overrides it" : null,
         failure);
   }

@@ -10,30 +10,33 @@ import java.util.List;
 record InitReport(PrintWriter out, Path config, List<NodeFiles> nodes) {
 
   void created(boolean addedSection, Instant expiry) {
-    out.printf("Created a CA, and certificates that expire on %s.%n", Shown.date(expiry));
+    out.printf("Created a CA, and certificates that expire on %s.%n", SecurityFormat.date(expiry));
     if (addedSection) {
-      out.printf("Added the security section to %s.%n", Shown.path(config));
+      out.printf("Added the security section to %s.%n", SecurityFormat.path(config));
     }
   }
 
   void files(Path caKey, String user, UserFiles admin) {
     out.printf("%nCopy these files to the nodes, and keep their relative paths:%n");
-    out.printf("  every node: %s%n", Shown.paths(config, admin.ca()));
+    out.printf("  every node: %s%n", SecurityFormat.paths(config, admin.ca()));
     for (NodeFiles node : nodes) {
-      out.printf("  node %d only: %s%n", node.id(), Shown.paths(node.certificate(), node.key()));
+      out.printf(
+          "  node %d only: %s%n", node.id(), SecurityFormat.paths(node.certificate(), node.key()));
     }
     out.printf("%nKeep these private, and copy them to no node:%n");
-    out.printf("  the CA key, which can issue any certificate: %s%n", Shown.path(caKey));
-    out.printf("  the super-user %s: %s%n", user, Shown.paths(admin.certificate(), admin.key()));
+    out.printf("  the CA key, which can issue any certificate: %s%n", SecurityFormat.path(caKey));
+    out.printf(
+        "  the super-user %s: %s%n", user, SecurityFormat.paths(admin.certificate(), admin.key()));
     if (!NodeFiles.kafkaServers(nodes).isEmpty()) {
-      out.printf("  the same for Kafka clients: %s%n", Shown.path(admin.kafkaProperties()));
+      out.printf(
+          "  the same for Kafka clients: %s%n", SecurityFormat.path(admin.kafkaProperties()));
     }
   }
 
   void nextSteps(String profile, boolean isDefault, Path profiles) {
     out.printf(
         "%nSaved the %sprofile %s in %s.%n",
-        isDefault ? "default " : "", profile, Shown.path(profiles));
+        isDefault ? "default " : "", profile, SecurityFormat.path(profiles));
     if (nodes.getFirst().security().tls().mode() != TlsMode.REQUIRED) {
       out.printf(
           """
@@ -55,7 +58,7 @@ record InitReport(PrintWriter out, Path config, List<NodeFiles> nodes) {
           funes user create alice
           funes acl add alice --producer --topic orders
         """,
-        Shown.path(config),
+        SecurityFormat.path(config),
         nodes.getFirst().id(),
         isDefault ? "" : "  funes profile use " + profile + "\n");
   }

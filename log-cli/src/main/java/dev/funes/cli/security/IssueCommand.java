@@ -114,9 +114,9 @@ final class IssueCommand implements Callable<Integer> {
             """,
             id,
             String.join(", ", hosts),
-            Shown.date(expiry),
-            Shown.paths(node.certificate(), node.key()),
-            Shown.paths(options.config, node.ca()));
+            SecurityFormat.date(expiry),
+            SecurityFormat.paths(node.certificate(), node.key()),
+            SecurityFormat.paths(options.config, node.ca()));
   }
 
   private void issueUser(String user, List<NodeFiles> nodes) throws IOException {
@@ -134,15 +134,15 @@ final class IssueCommand implements Callable<Integer> {
           funes profile set NAME --server %s --tls-ca %s --tls-cert %s --tls-key %s
         """,
         user,
-        Shown.date(expiry),
+        SecurityFormat.date(expiry),
         Hints.quoted(NodeFiles.servers(nodes)),
-        Shown.path(files.ca()),
-        Shown.path(files.certificate()),
-        Shown.path(files.key()));
+        SecurityFormat.path(files.ca()),
+        SecurityFormat.path(files.certificate()),
+        SecurityFormat.path(files.key()));
     String kafka = NodeFiles.kafkaServers(nodes);
     if (!kafka.isEmpty()) {
       files.writeKafkaProperties(kafka);
-      out.printf("Settings for Kafka clients: %s%n", Shown.path(files.kafkaProperties()));
+      out.printf("Settings for Kafka clients: %s%n", SecurityFormat.path(files.kafkaProperties()));
     }
   }
 
@@ -152,7 +152,7 @@ final class IssueCommand implements Callable<Integer> {
       throw new CommandFailure(
           ExitCode.NOT_FOUND,
           "the CA key %s does not exist; name its directory with --admin-dir"
-              .formatted(Shown.path(key)));
+              .formatted(SecurityFormat.path(key)));
     }
     return CertificateAuthority.read(node.ca(), key);
   }
@@ -161,7 +161,7 @@ final class IssueCommand implements Callable<Integer> {
   private Instant expiry(CertificateAuthority authority) {
     Instant limit = authority.own().certificate().getNotAfter().toInstant();
     if (limit.isBefore(Instant.now())) {
-      throw new CommandFailure(ExitCode.FAILED, "the CA expired on " + Shown.date(limit));
+      throw new CommandFailure(ExitCode.FAILED, "the CA expired on " + SecurityFormat.date(limit));
     }
     return Collections.min(List.of(options.expiry(), limit));
   }

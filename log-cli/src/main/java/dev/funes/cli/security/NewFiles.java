@@ -24,7 +24,7 @@ final class NewFiles implements AutoCloseable {
       if (!seen.add(file.toAbsolutePath().normalize())) {
         throw new CommandFailure(
             ExitCode.USAGE,
-            Shown.path(file)
+            SecurityFormat.path(file)
                 + " would be written twice; in the security section, certificate and key must"
                 + " differ and contain {id}");
       }
@@ -33,7 +33,7 @@ final class NewFiles implements AutoCloseable {
       if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
         throw new CommandFailure(
             ExitCode.CONFLICT,
-            Shown.path(file) + " already exists; nothing was changed",
+            SecurityFormat.path(file) + " already exists; nothing was changed",
             "'funes security issue' adds or renews a certificate",
             null);
       }
@@ -58,7 +58,8 @@ final class NewFiles implements AutoCloseable {
       return;
     }
     if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
-      throw new CommandFailure(ExitCode.USAGE, Shown.path(directory) + " is not a directory");
+      throw new CommandFailure(
+          ExitCode.USAGE, SecurityFormat.path(directory) + " is not a directory");
     }
     createDirectories(PrivateFiles.directoryOf(directory));
     created.push(Files.createDirectory(directory));

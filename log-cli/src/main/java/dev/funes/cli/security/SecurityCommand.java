@@ -1,6 +1,6 @@
 package dev.funes.cli.security;
 
-import dev.funes.cli.console.Subcommands;
+import dev.funes.cli.console.CommandGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -24,6 +24,6 @@ public final class SecurityCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "missing command: use " + String.join(", ", Subcommands.names(spec)));
+        spec.commandLine(), "missing command: use " + String.join(", ", CommandGroup.names(spec)));
   }
 }

@@ -1,7 +1,7 @@
 package dev.funes.cli.security;
 
+import dev.funes.cli.console.ConnectionSetting;
 import dev.funes.cli.console.PrivateFiles;
-import dev.funes.cli.console.Setting;
 import dev.funes.security.tls.Pem;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -22,12 +22,12 @@ public record UserFiles(Path ca, Path certificate, Path key) {
     return Path.of(key.toString().replaceFirst("\\.key$", "") + ".properties");
   }
 
-  public Map<Setting, String> profile(String servers) {
+  public Map<ConnectionSetting, String> profile(String servers) {
     return Map.of(
-        Setting.SERVER, servers,
-        Setting.TLS_CA, absolute(ca),
-        Setting.TLS_CERT, absolute(certificate),
-        Setting.TLS_KEY, absolute(key));
+        ConnectionSetting.SERVER, servers,
+        ConnectionSetting.TLS_CA, absolute(ca),
+        ConnectionSetting.TLS_CERT, absolute(certificate),
+        ConnectionSetting.TLS_KEY, absolute(key));
   }
 
   /** Writes settings for Kafka's Java client and tools. They include the key and need no file. */

@@ -1,7 +1,7 @@
 package dev.funes.cli.top;
 
 import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.InterruptHandler;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -20,19 +20,19 @@ final class LiveView {
   private static final int CTRL_C = 3;
   private static final int CTRL_D = 4;
 
-  private final Feed feed;
+  private final ActivityPoller feed;
   private final boolean unicode =
       StandardCharsets.UTF_8.name().equals(System.getProperty("native.encoding"));
-  private final Set<Trend> shown = new HashSet<>();
-  private final Screen screen = new Screen(this::sparkline);
+  private final Set<SparklineSeries> shown = new HashSet<>();
+  private final ScreenLayout screen = new ScreenLayout(this::sparkline);
 
-  private LiveView(Feed feed) {
+  private LiveView(ActivityPoller feed) {
     this.feed = feed;
   }
 
   /** Returns the exit code. The terminal is restored also if a signal ends the process. */
-  static int run(Feed feed, PrintWriter out) throws IOException {
-    try (Interruption interruption = Interruption.listen(() -> {});
+  static int run(ActivityPoller feed, PrintWriter out) throws IOException {
+    try (InterruptHandler interruption = InterruptHandler.listen(() -> {});
         Terminal terminal =
             TerminalBuilder.builder()
                 .system(true)
@@ -41,7 +41,7 @@ final class LiveView {
                 .graphemeCluster(false)
                 .dumb(false)
                 .build();
-        Painter painter = new Painter(out)) {
+        ScreenPainter painter = new ScreenPainter(out)) {
       terminal.enterRawMode(); // Closing the terminal restores its attributes.
       Attributes attributes = terminal.getAttributes();
       attributes.setLocalFlag(Attributes.LocalFlag.ISIG, false); // Ctrl-Z would leave it raw.
@@ -50,14 +50,14 @@ final class LiveView {
         return new LiveView(feed).loop(terminal, painter, interruption);
       } catch (IOException | IllegalStateException e) {
         if (interruption.isRequested()) {
-          return Interruption.EXIT_CODE; // JLine's own shutdown hook has closed the terminal.
+          return InterruptHandler.EXIT_CODE; // JLine's own shutdown hook has closed the terminal.
         }
         throw e;
       }
     }
   }
 
-  private int loop(Terminal terminal, Painter painter, Interruption interruption)
+  private int loop(Terminal terminal, ScreenPainter painter, InterruptHandler interruption)
       throws IOException {
     while (!interruption.isRequested() && paint(terminal.getSize(), painter)) {
       switch (terminal.reader().read(KEY_WAIT_MILLIS)) {
@@ -65,28 +65,28 @@ final class LiveView {
           return ExitCode.OK;
         }
         case CTRL_C -> {
-          return Interruption.EXIT_CODE;
+          return InterruptHandler.EXIT_CODE;
         }
         case 't' -> screen.nextTopicOrder();
         case 'g' -> screen.nextGroupOrder();
         default -> {}
       }
     }
-    return interruption.isRequested() ? Interruption.EXIT_CODE : ExitCode.OK;
+    return interruption.isRequested() ? InterruptHandler.EXIT_CODE : ExitCode.OK;
   }
 
-  private boolean paint(Size size, Painter painter) {
+  private boolean paint(Size size, ScreenPainter painter) {
     // A serial line or a new pseudo-terminal reports no size.
     int width = size.getColumns() > 0 ? size.getColumns() : 80;
     int height = size.getRows() > 0 ? size.getRows() : 24;
     shown.clear();
-    List<Screen.Line> frame = screen.frame(feed.latest(), feed.staleness(), width, height);
+    List<ScreenLayout.Line> frame = screen.frame(feed.latest(), feed.staleness(), width, height);
     feed.want(Set.copyOf(shown));
     return painter.paint(frame, width);
   }
 
-  private String sparkline(Trend trend) {
+  private String sparkline(SparklineSeries trend) {
     shown.add(trend);
-    return Trend.sparkline(feed.values(trend), unicode);
+    return SparklineSeries.sparkline(feed.values(trend), unicode);
   }
 }

@@ -1,7 +1,7 @@
 package dev.funes.cli.top;
 
 import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ConnectionOptions;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.Invocation;
@@ -37,7 +37,7 @@ public final class TopCommand implements Callable<Integer> {
   private static final int FIRST_SAMPLE_PAUSE_MILLIS = 200;
 
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
   @Option(names = "--once", description = "Print one snapshot of all topics and groups, and exit.")
@@ -49,7 +49,7 @@ public final class TopCommand implements Callable<Integer> {
     if (isLive()) {
       // Without the messages about waiting, which would be written across the screen.
       try (Admin admin = Admin.open(connection.config().build());
-          Feed feed = Feed.start(admin.activity(), firstSample(admin))) {
+          ActivityPoller feed = ActivityPoller.start(admin.activity(), firstSample(admin))) {
         return LiveView.run(feed, out);
       }
     }
@@ -57,7 +57,7 @@ public final class TopCommand implements Callable<Integer> {
       Activity activity = firstSample(admin);
       switch (format.value()) {
         case JSON -> JsonOut.print(out, json -> ActivityJson.write(activity, json));
-        case TABLE -> Screen.snapshot(activity).forEach(out::println);
+        case TABLE -> ScreenLayout.snapshot(activity).forEach(out::println);
       }
     }
     out.flush();

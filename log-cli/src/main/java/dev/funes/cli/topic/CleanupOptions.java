@@ -60,23 +60,24 @@ final class CleanupOptions {
     if (compact) {
       cleanup =
           cleanup.withPolicy(
-              SettingOptions.limitsRetention(given)
+              TopicSettingOptions.limitsRetention(given)
                   ? CleanupPolicy.COMPACT_AND_DELETE
                   : CleanupPolicy.COMPACT);
     }
     if (tombstoneRetention != null) {
       cleanup =
           cleanup.withTombstoneRetentionMillis(
-              SettingOptions.millis("--tombstone-retention", tombstoneRetention));
+              TopicSettingOptions.millis("--tombstone-retention", tombstoneRetention));
     }
     if (minLag != null) {
       cleanup =
-          cleanup.withMinCompactionLagMillis(SettingOptions.millis("--min-compaction-lag", minLag));
+          cleanup.withMinCompactionLagMillis(
+              TopicSettingOptions.millis("--min-compaction-lag", minLag));
     }
     if (maxLag != null) {
       cleanup =
           cleanup.withMaxCompactionLagMillis(
-              SettingOptions.millisOrForever("--max-compaction-lag", maxLag));
+              TopicSettingOptions.millisOrForever("--max-compaction-lag", maxLag));
     }
     if (minDirtyRatio != null) {
       if (!(minDirtyRatio >= 0 && minDirtyRatio <= 1)) {
@@ -92,8 +93,8 @@ final class CleanupOptions {
    * The settings for {@link #cleanup}: with {@code --compact}, an omitted retention limit is off.
    */
   TopicSettings settings(TopicSettings given) {
-    return compact && SettingOptions.limitsRetention(given)
-        ? SettingOptions.withoutOtherLimits(given)
+    return compact && TopicSettingOptions.limitsRetention(given)
+        ? TopicSettingOptions.withoutOtherLimits(given)
         : given;
   }
 }

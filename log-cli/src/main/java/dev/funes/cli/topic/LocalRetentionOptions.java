@@ -24,10 +24,11 @@ final class LocalRetentionOptions {
   LocalRetention given() {
     LocalRetention local = LocalRetention.DEFAULTS;
     if (time != null) {
-      local = local.withMillis(SettingOptions.millisOrForever("--local-retention", time));
+      local = local.withMillis(TopicSettingOptions.millisOrForever("--local-retention", time));
     }
     if (size != null) {
-      local = local.withBytes(SettingOptions.bytesOrUnbounded("--local-retention-bytes", size));
+      local =
+          local.withBytes(TopicSettingOptions.bytesOrUnbounded("--local-retention-bytes", size));
     }
     return local;
   }

@@ -1,6 +1,6 @@
 package dev.funes.cli.topic;
 
-import dev.funes.cli.console.Choices;
+import dev.funes.cli.console.EnumChoices;
 import dev.funes.client.SchemaMode;
 import dev.funes.client.TopicSchema;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +26,6 @@ final class SchemaOptions {
     TopicSchema schema = subject == null ? TopicSchema.UNCHANGED : TopicSchema.of(subject);
     return mode == null
         ? schema
-        : schema.withMode(Choices.parse("--schema-mode", mode, SchemaMode.class));
+        : schema.withMode(EnumChoices.parse("--schema-mode", mode, SchemaMode.class));
   }
 }

@@ -1,6 +1,6 @@
 package dev.funes.cli.topic;
 
-import dev.funes.cli.console.Subcommands;
+import dev.funes.cli.console.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code funes topic}. */
@@ -8,12 +8,12 @@ import picocli.CommandLine.Command;
     name = "topic",
     description = "Create, list, describe, alter, trim and delete topics.",
     subcommands = {
-      CreateCommand.class,
-      ListCommand.class,
-      DescribeCommand.class,
-      AlterCommand.class,
+      TopicCreateCommand.class,
+      TopicListCommand.class,
+      TopicDescribeCommand.class,
+      TopicAlterCommand.class,
       TrimCommand.class,
-      DeleteCommand.class
+      TopicDeleteCommand.class
     },
     footer = {
       "%nExamples:",
@@ -24,4 +24,4 @@ import picocli.CommandLine.Command;
       "  funes topic trim orders --to @-7d",
       "  funes topic delete orders"
     })
-public final class TopicCommand extends Subcommands {}
+public final class TopicCommand extends CommandGroup {}

@@ -1,7 +1,7 @@
 package dev.funes.cli.topic;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.Choices;
+import dev.funes.cli.console.EnumChoices;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.client.CleanupSettings;
 import dev.funes.client.SchemaMode;
@@ -31,7 +31,7 @@ final class TopicJson {
     if (mode != null) {
       json.writeObjectFieldStart("schema");
       json.writeStringField("subject", details.schema().subject());
-      json.writeStringField("mode", Choices.word(mode));
+      json.writeStringField("mode", EnumChoices.word(mode));
       json.writeEndObject();
     }
     json.writeObjectFieldStart("configs");

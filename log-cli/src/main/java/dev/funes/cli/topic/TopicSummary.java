@@ -1,6 +1,6 @@
 package dev.funes.cli.topic;
 
-import dev.funes.cli.console.Choices;
+import dev.funes.cli.console.EnumChoices;
 import dev.funes.cli.console.Terminal;
 import dev.funes.client.CleanupPolicy;
 import dev.funes.client.CleanupSettings;
@@ -40,7 +40,7 @@ final class TopicSummary {
     TopicSettings settings = topic.info().settings();
     StringBuilder line = new StringBuilder(isCompacted(topic) ? "compacted, " : "");
     line.append(
-        SettingOptions.describe(
+        TopicSettingOptions.describe(
             hasRetention(topic)
                 ? settings
                 : settings.withRetentionMillis(-1).withRetentionBytes(-1)));
@@ -51,7 +51,8 @@ final class TopicSummary {
       line.append(
           ", local-retention %s, local-retention-bytes %s"
               .formatted(
-                  SettingOptions.duration(local.millis()), SettingOptions.size(local.bytes())));
+                  TopicSettingOptions.duration(local.millis()),
+                  TopicSettingOptions.size(local.bytes())));
     }
     if (!isCompacted(topic)) {
       others.keySet().removeAll(SHOWN_IF_TIERED);
@@ -71,7 +72,7 @@ final class TopicSummary {
     return mode == null
         ? ""
         : Terminal.printable(
-            ", schema %s (%s)".formatted(topic.schema().subject(), Choices.word(mode)));
+            ", schema %s (%s)".formatted(topic.schema().subject(), EnumChoices.word(mode)));
   }
 
   static boolean isCompacted(TopicDetails topic) {
@@ -87,9 +88,9 @@ final class TopicSummary {
   private static String compaction(CleanupSettings cleanup) {
     return ", tombstone-retention %s, min-compaction-lag %s, max-compaction-lag %s, min-dirty-ratio %s"
         .formatted(
-            SettingOptions.duration(cleanup.tombstoneRetentionMillis()),
-            SettingOptions.duration(cleanup.minCompactionLagMillis()),
-            SettingOptions.duration(cleanup.maxCompactionLagMillis()),
+            TopicSettingOptions.duration(cleanup.tombstoneRetentionMillis()),
+            TopicSettingOptions.duration(cleanup.minCompactionLagMillis()),
+            TopicSettingOptions.duration(cleanup.maxCompactionLagMillis()),
             cleanup.minDirtyRatio());
   }
 }

@@ -1,15 +1,15 @@
 package dev.funes.cli.topic;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.Connection;
-import dev.funes.cli.console.Deletion;
+import dev.funes.cli.console.ConnectionOptions;
+import dev.funes.cli.console.DeletionPrompt;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.Table;
 import dev.funes.cli.console.Terminal;
-import dev.funes.cli.console.Topics;
-import dev.funes.cli.format.Place;
+import dev.funes.cli.console.TextTable;
+import dev.funes.cli.console.TopicFinder;
+import dev.funes.cli.format.PositionArgument;
 import dev.funes.client.Admin;
 import dev.funes.client.Cut;
 import dev.funes.client.LogPosition;
@@ -52,7 +52,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class TrimCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private Connection connection;
+  @Mixin private ConnectionOptions connection;
 
   @Parameters(paramLabel = "TOPIC", description = "The topic.")
   private String name;
@@ -85,7 +85,7 @@ final class TrimCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Place place = Place.parse(to, Clock.systemUTC());
+    PositionArgument place = PositionArgument.parse(to, Clock.systemUTC());
     if (partitions.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("-p")) {
       throw new ParameterException(spec.commandLine(), "--partition: name at least one partition");
     }
@@ -102,17 +102,18 @@ final class TrimCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private List<TrimmedPartition> plan(Admin admin, Place place) {
-    int count = Topics.find(admin, name).partitionCount();
-    partitions.forEach(partition -> Topics.requirePartition(name, count, partition));
+  private List<TrimmedPartition> plan(Admin admin, PositionArgument place) {
+    int count = TopicFinder.find(admin, name).partitionCount();
+    partitions.forEach(partition -> TopicFinder.requirePartition(name, count, partition));
     List<Integer> chosen =
         partitions.isEmpty() ? IntStream.range(0, count).boxed().toList() : partitions;
     return switch (place) {
-      case Place.Start _ -> plan(admin, chosen, new LogPosition.Start());
-      case Place.End _ -> plan(admin, chosen, new LogPosition.End());
-      case Place.At(long offset) -> plan(admin, chosen, new LogPosition.At(offset));
-      case Place.AtTime(long millis) -> plan(admin, chosen, new LogPosition.Timestamp(millis));
-      case Place.BeforeEnd(long kept) -> {
+      case PositionArgument.Start _ -> plan(admin, chosen, new LogPosition.Start());
+      case PositionArgument.End _ -> plan(admin, chosen, new LogPosition.End());
+      case PositionArgument.At(long offset) -> plan(admin, chosen, new LogPosition.At(offset));
+      case PositionArgument.AtTime(long millis) ->
+          plan(admin, chosen, new LogPosition.Timestamp(millis));
+      case PositionArgument.BeforeEnd(long kept) -> {
         Map<TopicPartition, Long> ends = new HashMap<>();
         plan(admin, chosen, new LogPosition.End())
             .forEach(end -> ends.put(new TopicPartition(name, end.partition()), end.endOffset()));
@@ -148,7 +149,7 @@ final class TrimCommand implements Callable<Integer> {
     if (Terminal.onStandardInput()) {
       printTable(planned, spec.commandLine().getErr());
     }
-    Deletion.confirm(
+    DeletionPrompt.confirm(
         spec,
         "records",
         name,
@@ -170,7 +171,7 @@ final class TrimCommand implements Callable<Integer> {
   }
 
   private static void printTable(List<TrimmedPartition> trimmed, PrintWriter out) {
-    Table table = new Table("PARTITION", "OLD START", "NEW START", "END", "RECORDS");
+    TextTable table = new TextTable("PARTITION", "OLD START", "NEW START", "END", "RECORDS");
     for (TrimmedPartition each : trimmed) {
       table.row(
           each.partition(),

@@ -1,17 +1,21 @@
 package dev.funes.cli.transaction;
 
-import dev.funes.cli.console.Subcommands;
+import dev.funes.cli.console.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code funes transaction}. */
 @Command(
     name = "transaction",
     description = "List, describe and abort transactions.",
-    subcommands = {ListCommand.class, DescribeCommand.class, AbortCommand.class},
+    subcommands = {
+      TransactionListCommand.class,
+      TransactionDescribeCommand.class,
+      AbortCommand.class
+    },
     footer = {
       "%nExamples:",
       "  funes transaction list --state open",
       "  funes transaction describe billing-1",
       "  funes transaction abort billing-1"
     })
-public final class TransactionCommand extends Subcommands {}
+public final class TransactionCommand extends CommandGroup {}

@@ -4,10 +4,10 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 
-import dev.funes.cli.console.Lags;
-import dev.funes.cli.console.Table;
+import dev.funes.cli.console.LagFormat;
 import dev.funes.cli.console.Terminal;
-import dev.funes.cli.format.Times;
+import dev.funes.cli.console.TextTable;
+import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.TopicPartition;
 import dev.funes.client.TransactionDetails;
 import dev.funes.client.TransactionInfo;
@@ -21,7 +21,7 @@ final class TransactionTables {
   private TransactionTables() {}
 
   static void printList(List<TransactionInfo> transactions, PrintWriter out) {
-    Table table = new Table("ID", "STATE", "NUMBER", "STARTED", "OPEN-FOR", "TIMEOUT");
+    TextTable table = new TextTable("ID", "STATE", "NUMBER", "STARTED", "OPEN-FOR", "TIMEOUT");
     for (TransactionInfo each : transactions) {
       table.row(
           Terminal.printable(each.transactionalId()),
@@ -66,7 +66,7 @@ final class TransactionTables {
   }
 
   private static void printPartitions(List<TopicPartition> partitions, PrintWriter out) {
-    Table table = new Table("TOPIC", "PARTITIONS");
+    TextTable table = new TextTable("TOPIC", "PARTITIONS");
     partitions.stream()
         .collect(
             groupingBy(
@@ -83,14 +83,14 @@ final class TransactionTables {
   }
 
   private static String started(TransactionInfo info) {
-    return info.startTime().map(time -> Times.printTimestamp(time.toEpochMilli())).orElse("-");
+    return info.startTime().map(time -> TimeFormat.printTimestamp(time.toEpochMilli())).orElse("-");
   }
 
   private static String openFor(TransactionInfo info) {
-    return Lags.duration(info.openFor().map(Duration::toMillis).orElse(null));
+    return LagFormat.duration(info.openFor().map(Duration::toMillis).orElse(null));
   }
 
   private static String timeout(TransactionInfo info) {
-    return Times.printDuration(info.timeout().toMillis());
+    return TimeFormat.printDuration(info.timeout().toMillis());
   }
 }

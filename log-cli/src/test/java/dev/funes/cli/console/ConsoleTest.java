@@ -28,7 +28,7 @@ class ConsoleTest {
   void tablesAreAsWideAsTheyNeedToBeAndNumbersStandToTheRight() {
     StringWriter text = new StringWriter();
 
-    new Table("NAME", "COUNT", "NOTE")
+    new TextTable("NAME", "COUNT", "NOTE")
         .row("a", 5, "first")
         .row("long name", 12_345, "")
         .row("none", "-", "x")
@@ -44,25 +44,25 @@ class ConsoleTest {
 
   @Test
   void aRowHasACellForEachHeading() {
-    assertThatThrownBy(() -> new Table("A", "B").row(1))
+    assertThatThrownBy(() -> new TextTable("A", "B").row(1))
         .hasMessageContaining("expected 2 cells, was 1");
   }
 
   @Test
   void everyFailureHasAnExitCodeAndOneLine() {
-    assertThat(Failures.explain(new NoSuchFileException("f")).exitCode())
+    assertThat(CommandFailures.explain(new NoSuchFileException("f")).exitCode())
         .isEqualTo(ExitCode.NOT_FOUND);
-    assertThat(Failures.explain(new IllegalArgumentException("bad\nmore")))
+    assertThat(CommandFailures.explain(new IllegalArgumentException("bad\nmore")))
         .hasMessage("bad")
         .extracting(CommandFailure::exitCode)
         .isEqualTo(ExitCode.USAGE);
     assertThat(
-            Failures.explain(
+            CommandFailures.explain(
                 new CompletionException(new UncheckedIOException(new IOException("disk")))))
         .hasMessage("disk")
         .extracting(CommandFailure::exitCode)
         .isEqualTo(ExitCode.FAILED);
-    assertThat(Failures.explain(new IllegalStateException("expected 1, was 2")).getMessage())
+    assertThat(CommandFailures.explain(new IllegalStateException("expected 1, was 2")).getMessage())
         .isEqualTo("internal error: IllegalStateException: expected 1, was 2");
   }
 }

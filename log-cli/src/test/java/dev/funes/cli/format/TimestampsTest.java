@@ -39,7 +39,7 @@ class TimestampsTest {
         "-90s | 2026-12-25T11:58:30Z",
       })
   void readsTimes(String text, Instant expected) {
-    assertThat(Times.parseTimestamp(text, CLOCK)).isEqualTo(expected.toEpochMilli());
+    assertThat(TimeFormat.parseTimestamp(text, CLOCK)).isEqualTo(expected.toEpochMilli());
   }
 
   @ParameterizedTest
@@ -55,7 +55,7 @@ class TimestampsTest {
   })
   void rejectsAnAmbiguousNumberAndNamesItsReadings(long number, String reading) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> Times.parseTimestamp(Long.toString(number), CLOCK))
+        .isThrownBy(() -> TimeFormat.parseTimestamp(Long.toString(number), CLOCK))
         .withMessageContaining(reading)
         .withMessageContaining(
             "@%dms for epoch milliseconds (%s)", number, Instant.ofEpochMilli(number));
@@ -79,7 +79,7 @@ class TimestampsTest {
       })
   void rejectsWhatIsNotATime(String text) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> Times.parseTimestamp(text, CLOCK))
+        .isThrownBy(() -> TimeFormat.parseTimestamp(text, CLOCK))
         .withMessageStartingWith("'%s' is not a valid time: use", text);
   }
 }

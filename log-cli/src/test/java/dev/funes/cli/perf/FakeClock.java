@@ -1,7 +1,7 @@
 package dev.funes.cli.perf;
 
 /** A clock that stands still unless it is waited for or told to go on. One thread. */
-final class FakeClock implements Clock {
+final class FakeClock implements PerfClock {
   private final long oversleepNanos;
   private long nowNanos;
 

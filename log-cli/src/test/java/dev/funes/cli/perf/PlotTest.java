@@ -18,9 +18,9 @@ import org.w3c.dom.NodeList;
 class PlotTest {
   private static final long MILLI = 1_000_000;
 
-  private static Recording recording() {
-    Recording recording = new Recording(0);
-    Recorder recorder = recording.recorder();
+  private static PhaseRecording recording() {
+    PhaseRecording recording = new PhaseRecording(0);
+    WorkerRecorder recorder = recording.recorder();
     for (int second = 0; second < 3; second++) {
       for (int i = 1; i <= 1_000; i++) {
         recorder.arrived(0, (i == 1_000 ? 900 : 1 + i % 10) * MILLI, 100);
@@ -30,8 +30,8 @@ class PlotTest {
     return recording;
   }
 
-  private static Result result() {
-    return Result.of(
+  private static PerfResult result() {
+    return PerfResult.of(
         "produce",
         "t",
         recording(),

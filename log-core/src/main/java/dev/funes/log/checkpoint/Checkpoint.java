@@ -8,4 +8,4 @@ import java.nio.file.Path;
  * @param manifest what it holds
  * @param directory where it lies; whatever the caller put in beside the manifest is there too
  */
-public record Checkpoint(Manifest manifest, Path directory) {}
+public record Checkpoint(CheckpointManifest manifest, Path directory) {}

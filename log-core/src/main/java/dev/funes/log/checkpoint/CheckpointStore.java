@@ -64,7 +64,7 @@ public final class CheckpointStore {
    * Makes the checkpoint that was prepared durable, together with everything that lies in its
    * directory.
    */
-  public void commit(long index, Manifest manifest) throws IOException {
+  public void commit(long index, CheckpointManifest manifest) throws IOException {
     if (manifest.index() != index) {
       throw new IllegalArgumentException(
           "expected a manifest of index " + index + ", was " + manifest.index());
@@ -114,12 +114,12 @@ public final class CheckpointStore {
    *
    * @throws dev.funes.log.CorruptLogException when it is damaged or missing
    */
-  public static Manifest manifest(Path file) throws IOException {
+  public static CheckpointManifest manifest(Path file) throws IOException {
     return ManifestFile.read(file);
   }
 
   /** Decodes the content of a manifest file, like {@link #manifest(Path)}. */
-  public static Manifest manifest(byte[] content) throws IOException {
+  public static CheckpointManifest manifest(byte[] content) throws IOException {
     return ManifestFile.decode(content, Path.of(MANIFEST));
   }
 

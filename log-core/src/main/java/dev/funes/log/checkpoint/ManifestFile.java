@@ -33,7 +33,7 @@ final class ManifestFile {
 
   private ManifestFile() {}
 
-  static ByteBuffer encode(Manifest manifest) {
+  static ByteBuffer encode(CheckpointManifest manifest) {
     try {
       var bytes = new ByteArrayOutputStream();
       var out = new DataOutputStream(bytes);
@@ -84,7 +84,7 @@ final class ManifestFile {
   }
 
   /** Throws CorruptLogException when the file is not there or not as it was written. */
-  static Manifest read(Path file) throws IOException {
+  static CheckpointManifest read(Path file) throws IOException {
     try {
       return decode(Files.readAllBytes(file), file);
     } catch (NoSuchFileException e) {
@@ -93,7 +93,7 @@ final class ManifestFile {
   }
 
   /** The file is for the messages. */
-  static Manifest decode(byte[] bytes, Path file) throws IOException {
+  static CheckpointManifest decode(byte[] bytes, Path file) throws IOException {
     if (bytes.length < BYTES_MIN) {
       throw new CorruptLogException(file, bytes.length, "the file is truncated");
     }
@@ -118,7 +118,8 @@ final class ManifestFile {
     }
   }
 
-  private static Manifest readContent(DataInputStream in, boolean generations) throws IOException {
+  private static CheckpointManifest readContent(DataInputStream in, boolean generations)
+      throws IOException {
     long term = in.readLong();
     long index = in.readLong();
     long timeMillis = in.readLong();
@@ -127,7 +128,7 @@ final class ManifestFile {
     for (int i = 0; i < count; i++) {
       partitions.add(readPartition(in, generations));
     }
-    return new Manifest(term, index, timeMillis, partitions);
+    return new CheckpointManifest(term, index, timeMillis, partitions);
   }
 
   private static ManifestPartition readPartition(DataInputStream in, boolean generations)

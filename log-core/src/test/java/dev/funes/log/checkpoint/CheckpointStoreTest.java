@@ -152,7 +152,7 @@ class CheckpointStoreTest {
     return newest;
   }
 
-  private static Manifest manifest(long index) {
+  private static CheckpointManifest manifest(long index) {
     PartitionCheckpoint checkpoint =
         new PartitionCheckpoint(
             5,
@@ -160,7 +160,7 @@ class CheckpointStoreTest {
             List.of(
                 new SegmentPosition(0, 1000, 0x12345678, 1, 2, 0),
                 new SegmentPosition(15, 77, -1, 3, Long.MAX_VALUE, 0)));
-    return new Manifest(
+    return new CheckpointManifest(
         3,
         index,
         1_700_000_000_000L,

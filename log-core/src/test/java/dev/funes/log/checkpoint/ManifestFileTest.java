@@ -26,19 +26,19 @@ class ManifestFileTest {
     assertThat(decode(compacted)).isEqualTo(manifest(1L << 40));
   }
 
-  private static Manifest decode(ByteBuffer encoded) throws IOException {
+  private static CheckpointManifest decode(ByteBuffer encoded) throws IOException {
     byte[] bytes = new byte[encoded.limit()];
     encoded.get(0, bytes);
     return ManifestFile.decode(bytes, Path.of("manifest"));
   }
 
-  private static Manifest manifest(long generation) {
+  private static CheckpointManifest manifest(long generation) {
     List<SegmentPosition> segments =
         List.of(
             new SegmentPosition(0, 100, 1, 2, 3, generation),
             new SegmentPosition(10, 200, 4, 5, 6, 0));
     PartitionCheckpoint checkpoint = new PartitionCheckpoint(0, 20, segments);
-    return new Manifest(
+    return new CheckpointManifest(
         1, 2, 3, List.of(new ManifestPartition(4, 0, "orders", LogSettings.DEFAULTS, checkpoint)));
   }
 }

@@ -2,12 +2,12 @@ package dev.funes.gateway.consume;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.Futures;
+import dev.funes.gateway.GetResult;
 import dev.funes.gateway.MessageSink;
-import dev.funes.gateway.Received;
-import dev.funes.gateway.Subscription;
-import dev.funes.gateway.Taken;
+import dev.funes.gateway.ReceivedMessage;
 import dev.funes.gateway.declare.QueueHandle;
 import dev.funes.proto.v1.Settlement;
 import java.util.Collections;
@@ -30,22 +30,22 @@ public final class ClientConsumers {
   private final Executor executor;
 
   // Guarded by this.
-  private final Set<Holder> holders = new HashSet<>();
-  private final Map<QueueHandle, Holder> getters = new LinkedHashMap<>();
+  private final Set<ConsumerHolder> holders = new HashSet<>();
+  private final Map<QueueHandle, ConsumerHolder> getters = new LinkedHashMap<>();
 
   public ClientConsumers(Executor executor) {
     this.executor = executor;
   }
 
-  public CompletableFuture<Subscription> subscribe(
+  public CompletableFuture<ConsumerSubscription> subscribe(
       QueueHandle queue, boolean exclusive, MessageSink sink) {
-    Holder holder = add(queue, sink);
+    ConsumerHolder holder = add(queue, sink);
     return holder.open(exclusive).thenApply(_ -> holder);
   }
 
-  public CompletableFuture<Optional<Taken>> get(QueueHandle queue) {
-    Holder getter;
-    Holder evicted = null;
+  public CompletableFuture<Optional<GetResult>> get(QueueHandle queue) {
+    ConsumerHolder getter;
+    ConsumerHolder evicted = null;
     boolean isNew;
     synchronized (this) {
       getter = getters.remove(queue);
@@ -72,10 +72,10 @@ public final class ClientConsumers {
                     ? completedFuture(Optional.empty())
                     : Futures.call(queue::remaining)
                         .exceptionally(_ -> 0L)
-                        .thenApply(ready -> Optional.of(new Taken(received.get(), ready))));
+                        .thenApply(ready -> Optional.of(new GetResult(received.get(), ready))));
   }
 
-  public CompletableFuture<Void> settle(List<Received> messages, Disposition disposition) {
+  public CompletableFuture<Void> settle(List<ReceivedMessage> messages, Disposition disposition) {
     Settlement.Action action =
         switch (disposition) {
           case ACK -> Settlement.Action.ACK;
@@ -84,8 +84,8 @@ public final class ClientConsumers {
           case RETURN -> Settlement.Action.RETURN;
         };
     Set<CompletableFuture<Void>> requests = Collections.newSetFromMap(new IdentityHashMap<>(1));
-    for (Received message : messages) {
-      Lease lease = (Lease) message;
+    for (ReceivedMessage message : messages) {
+      UnsettledDelivery lease = (UnsettledDelivery) message;
       requests.add(lease.holder.settle(lease.receipt, action));
     }
     return Futures.all(requests);
@@ -93,20 +93,20 @@ public final class ClientConsumers {
 
   /** Never fails. */
   public CompletableFuture<Void> close() {
-    List<Holder> all;
+    List<ConsumerHolder> all;
     synchronized (this) {
       all = List.copyOf(holders);
     }
-    return Futures.all(all.stream().map(Holder::close).toList());
+    return Futures.all(all.stream().map(ConsumerHolder::close).toList());
   }
 
-  private synchronized Holder add(QueueHandle queue, @Nullable MessageSink sink) {
-    Holder holder = new Holder(queue, sink, executor, this::remove);
+  private synchronized ConsumerHolder add(QueueHandle queue, @Nullable MessageSink sink) {
+    ConsumerHolder holder = new ConsumerHolder(queue, sink, executor, this::remove);
     holders.add(holder);
     return holder;
   }
 
-  private synchronized void remove(Holder holder) {
+  private synchronized void remove(ConsumerHolder holder) {
     holders.remove(holder);
     getters.remove(holder.handle(), holder);
   }

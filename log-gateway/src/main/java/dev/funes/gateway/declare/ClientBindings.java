@@ -10,12 +10,12 @@ import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.gateway.BindingSpec;
-import dev.funes.gateway.Caller;
 import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayLimits;
-import dev.funes.gateway.route.Authors;
-import dev.funes.gateway.route.Router;
-import dev.funes.gateway.route.Routes;
+import dev.funes.gateway.route.BindingRouter;
+import dev.funes.gateway.route.DeclarationAuthors;
+import dev.funes.gateway.route.RoutingTable;
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.Binding.DestinationType;
 import dev.funes.proto.v1.Exchange;
@@ -34,20 +34,20 @@ import java.util.stream.Stream;
  * topic of the destination unless that is one of the client's taps. Thread-safe.
  */
 public final class ClientBindings {
-  private final Caller caller;
-  private final Routes routes;
-  private final Definitions definitions;
-  private final Removals removals;
+  private final GatewayCaller caller;
+  private final RoutingTable routes;
+  private final DefinitionWriter definitions;
+  private final DefinitionRemover removals;
   private final ClientQueues queues;
 
   /** An authorized destination. The id is that of its catalog entry, or 0 if any will do. */
   private record Destination(DestinationType type, String resource, long id) {}
 
   public ClientBindings(
-      Caller caller,
-      Routes routes,
-      Definitions definitions,
-      Removals removals,
+      GatewayCaller caller,
+      RoutingTable routes,
+      DefinitionWriter definitions,
+      DefinitionRemover removals,
       ClientQueues queues) {
     this.caller = caller;
     this.routes = routes;
@@ -65,7 +65,7 @@ public final class ClientBindings {
                         use(spec.exchange())
                             .thenCompose(
                                 source -> {
-                                  Router.validate(source.getType(), spec.arguments());
+                                  BindingRouter.validate(source.getType(), spec.arguments());
                                   return add(stored(spec, destination), destination.id());
                                 })));
   }
@@ -118,7 +118,7 @@ public final class ClientBindings {
     CatalogEntry existing = catalog.get(key);
     // Repeating a binding whose author has lost a permission replaces the author.
     if (existing != null
-        && new Authors(caller.broker(), caller.context()::connection)
+        && new DeclarationAuthors(caller.broker(), caller.context()::connection)
             .allows(ExchangeEntries.binding(existing))) {
       return completedFuture(null);
     }

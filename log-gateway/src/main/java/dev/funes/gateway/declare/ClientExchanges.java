@@ -6,13 +6,13 @@ import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
-import dev.funes.gateway.Caller;
 import dev.funes.gateway.ExchangeSpec;
 import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayException.Kind;
 import dev.funes.gateway.GatewayLimits;
-import dev.funes.gateway.route.Routes;
+import dev.funes.gateway.route.RoutingTable;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.ExchangeType;
 import dev.funes.security.Operation;
@@ -22,12 +22,16 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** One client's operations on exchanges. Thread-safe. */
 public final class ClientExchanges {
-  private final Caller caller;
-  private final Routes routes;
-  private final Definitions definitions;
-  private final Removals removals;
+  private final GatewayCaller caller;
+  private final RoutingTable routes;
+  private final DefinitionWriter definitions;
+  private final DefinitionRemover removals;
 
-  public ClientExchanges(Caller caller, Routes routes, Definitions definitions, Removals removals) {
+  public ClientExchanges(
+      GatewayCaller caller,
+      RoutingTable routes,
+      DefinitionWriter definitions,
+      DefinitionRemover removals) {
     this.caller = caller;
     this.routes = routes;
     this.definitions = definitions;
@@ -41,10 +45,10 @@ public final class ClientExchanges {
     return findOrCreate(wanted)
         .thenAccept(
             current ->
-                Equivalence.require(
+                DeclarationEquivalence.require(
                     caller.exchange(spec.name()),
-                    Equivalence.settings(wanted),
-                    Equivalence.settings(current)));
+                    DeclarationEquivalence.settings(wanted),
+                    DeclarationEquivalence.settings(current)));
   }
 
   CompletableFuture<Exchange> findOrCreate(Exchange wanted) {
@@ -138,7 +142,7 @@ public final class ClientExchanges {
   }
 
   private void requireNotReserved(String name) {
-    if (name.startsWith(Definitions.RESERVED_PREFIX)) {
+    if (name.startsWith(DefinitionWriter.RESERVED_PREFIX)) {
       throw new GatewayException(
           Kind.ACCESS_DENIED, caller.exchange(name) + " has the reserved prefix 'amq.'");
     }

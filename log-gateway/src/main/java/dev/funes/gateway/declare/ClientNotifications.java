@@ -6,14 +6,14 @@ import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ShownBindings;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
-import dev.funes.gateway.Caller;
 import dev.funes.gateway.ExchangeSpec;
 import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayException.Kind;
-import dev.funes.gateway.Notifications;
-import dev.funes.gateway.route.Routes;
-import dev.funes.gateway.route.Subscribed;
+import dev.funes.gateway.NotificationApi;
+import dev.funes.gateway.route.RoutingTable;
+import dev.funes.gateway.route.SubscriberBinding;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.ExchangeType;
 import dev.funes.proto.v1.Queue;
@@ -34,19 +34,19 @@ import java.util.stream.Stream;
  * the permissions of a binding. That of a URL can be changed by its owner, or with ALTER on the
  * exchange. Thread-safe.
  */
-public final class ClientNotifications implements Notifications {
-  private final Caller caller;
-  private final Routes routes;
-  private final Definitions definitions;
-  private final Subscribers subscribers;
+public final class ClientNotifications implements NotificationApi {
+  private final GatewayCaller caller;
+  private final RoutingTable routes;
+  private final DefinitionWriter definitions;
+  private final SubscriberDefinitions subscribers;
   private final ClientExchanges exchanges;
   private final ClientQueues queues;
 
   public ClientNotifications(
-      Caller caller,
-      Routes routes,
-      Definitions definitions,
-      Subscribers subscribers,
+      GatewayCaller caller,
+      RoutingTable routes,
+      DefinitionWriter definitions,
+      SubscriberDefinitions subscribers,
       ClientExchanges exchanges,
       ClientQueues queues) {
     this.caller = caller;
@@ -66,7 +66,7 @@ public final class ClientNotifications implements Notifications {
     return Futures.call(
             () -> {
               ClientExchanges.requireNotDefault(name);
-              Subscribers.requireSize(attributes);
+              SubscriberDefinitions.requireSize(attributes);
               return exchanges.findOrCreate(
                   exchanges.exchange(spec).toBuilder()
                       .setOrdered(ordered)
@@ -121,7 +121,7 @@ public final class ClientNotifications implements Notifications {
                         return definitions.conflict();
                       }
                       Map<String, String> changed = attributes.apply(exchange);
-                      Subscribers.requireSize(changed);
+                      SubscriberDefinitions.requireSize(changed);
                       byte[] value =
                           exchange.toBuilder()
                               .clearAttributes()
@@ -239,11 +239,11 @@ public final class ClientNotifications implements Notifications {
                     .orElseThrow(() -> caller.noExchange(name)));
   }
 
-  private CompletableFuture<Subscribed> authorizeChange(String name, String id) {
+  private CompletableFuture<SubscriberBinding> authorizeChange(String name, String id) {
     return use(Operation.READ, name, true)
         .thenCompose(
             _ -> {
-              Subscribed current = find(name, id);
+              SubscriberBinding current = find(name, id);
               Subscriber subscriber = current.subscriber();
               CompletableFuture<?> allowed =
                   subscriber.hasQueue()
@@ -280,8 +280,8 @@ public final class ClientNotifications implements Notifications {
             });
   }
 
-  private Subscribed find(String name, String id) {
-    Subscribed found = routes.subscribers(caller.exchangeTopic(name)).get(id);
+  private SubscriberBinding find(String name, String id) {
+    SubscriberBinding found = routes.subscribers(caller.exchangeTopic(name)).get(id);
     if (found == null || !isVisible(found)) {
       throw new GatewayException(
           Kind.NOT_FOUND, "no subscription '%s'".formatted(GatewayException.shown(id)));
@@ -292,12 +292,12 @@ public final class ClientNotifications implements Notifications {
   private Stream<Listed> visibleSubscribers(Exchange exchange) {
     return routes.subscribers(exchange.getTopic()).values().stream()
         .filter(this::isVisible)
-        .map(Subscribed::subscriber)
+        .map(SubscriberBinding::subscriber)
         .sorted(Comparator.comparing(Subscriber::getId))
         .map(subscriber -> new Listed(exchange, subscriber));
   }
 
-  private boolean isVisible(Subscribed subscribed) {
+  private boolean isVisible(SubscriberBinding subscribed) {
     return ShownBindings.isVisible(
         caller.broker().authorizer(), caller.context(), subscribed.stored().getBinding());
   }

@@ -4,8 +4,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.broker.ErrorCode;
-import dev.funes.gateway.Caller;
 import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayException.Kind;
 import dev.funes.gateway.GatewayException.Setting;
@@ -14,8 +14,8 @@ import dev.funes.gateway.QueueArguments;
 import dev.funes.gateway.QueueSpec;
 import dev.funes.gateway.QueueStatus;
 import dev.funes.gateway.route.DeclaredQueue;
-import dev.funes.gateway.route.Routes;
-import dev.funes.gateway.tap.TapAddress;
+import dev.funes.gateway.route.RoutingTable;
+import dev.funes.gateway.tap.TransientQueueAddress;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.StoredTap;
@@ -35,17 +35,17 @@ public final class ClientQueues {
   private static final int GENERATED_BYTES = 16;
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  private final Caller caller;
-  private final Routes routes;
-  private final Definitions definitions;
-  private final Removals removals;
+  private final GatewayCaller caller;
+  private final RoutingTable routes;
+  private final DefinitionWriter definitions;
+  private final DefinitionRemover removals;
   private final ExclusiveQueues exclusive;
 
   public ClientQueues(
-      Caller caller,
-      Routes routes,
-      Definitions definitions,
-      Removals removals,
+      GatewayCaller caller,
+      RoutingTable routes,
+      DefinitionWriter definitions,
+      DefinitionRemover removals,
       ExclusiveQueues exclusive) {
     this.caller = caller;
     this.routes = routes;
@@ -80,7 +80,7 @@ public final class ClientQueues {
 
   public CompletableFuture<QueueStatus> check(String name) {
     // Servers ask this before they reply. Only the requester's node knows the answer.
-    return TapAddress.ofReplyName(name) != null
+    return TransientQueueAddress.ofReplyName(name) != null
         ? completedFuture(new QueueStatus(name, 0, 1))
         : open(name).thenCompose(ClientQueues::use);
   }
@@ -145,7 +145,7 @@ public final class ClientQueues {
     if (isExclusive != spec.exclusive()) {
       throw locked(spec.name());
     }
-    Equivalence.require(
+    DeclarationEquivalence.require(
         caller.queue(spec.name()),
         received,
         switch (queue) {
@@ -158,7 +158,7 @@ public final class ClientQueues {
   }
 
   private CompletableFuture<QueueStatus> create(QueueSpec spec, boolean generated) {
-    if (!generated && spec.name().startsWith(Definitions.RESERVED_PREFIX)) {
+    if (!generated && spec.name().startsWith(DefinitionWriter.RESERVED_PREFIX)) {
       throw new GatewayException(
           Kind.ACCESS_DENIED, caller.queue(spec.name()) + " has the reserved prefix 'amq.'");
     }

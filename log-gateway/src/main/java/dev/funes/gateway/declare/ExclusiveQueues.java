@@ -8,15 +8,15 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
-import dev.funes.gateway.Caller;
 import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.QueueArguments;
 import dev.funes.gateway.QueueSpec;
 import dev.funes.gateway.route.DeclaredQueue;
-import dev.funes.gateway.route.Routes;
-import dev.funes.gateway.tap.Tap;
-import dev.funes.gateway.tap.Taps;
+import dev.funes.gateway.route.RoutingTable;
+import dev.funes.gateway.tap.TransientQueue;
+import dev.funes.gateway.tap.TransientQueues;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.StoredTap;
 import dev.funes.security.Operation;
@@ -33,12 +33,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The queues that belong to one client and end with it. Thread-safe. */
 public final class ExclusiveQueues {
-  private final Caller caller;
+  private final GatewayCaller caller;
   private final DeclaredQueue.Owner owner;
-  private final Taps taps;
-  private final Routes routes;
-  private final Definitions definitions;
-  private final Removals removals;
+  private final TransientQueues taps;
+  private final RoutingTable routes;
+  private final DefinitionWriter definitions;
+  private final DefinitionRemover removals;
 
   /** By tap id. */
   private final Map<String, TapQueue> open = new ConcurrentHashMap<>();
@@ -47,12 +47,12 @@ public final class ExclusiveQueues {
   private final Set<String> stored = ConcurrentHashMap.newKeySet();
 
   public ExclusiveQueues(
-      Caller caller,
+      GatewayCaller caller,
       DeclaredQueue.Owner owner,
-      Taps taps,
-      Routes routes,
-      Definitions definitions,
-      Removals removals) {
+      TransientQueues taps,
+      RoutingTable routes,
+      DefinitionWriter definitions,
+      DefinitionRemover removals) {
     this.caller = caller;
     this.owner = owner;
     this.taps = taps;
@@ -116,7 +116,7 @@ public final class ExclusiveQueues {
         .thenCompose(tap -> register(tap, spec, resource));
   }
 
-  private CompletableFuture<Boolean> register(Tap tap, QueueSpec spec, String resource) {
+  private CompletableFuture<Boolean> register(TransientQueue tap, QueueSpec spec, String resource) {
     StoredTap entry =
         StoredTap.newBuilder()
             .setVirtualHost(caller.virtualHost())
@@ -152,7 +152,8 @@ public final class ExclusiveQueues {
         .thenApply(_ -> true);
   }
 
-  private TapQueue add(Tap tap, QueueSpec spec, Supplier<CompletableFuture<Void>> unregister) {
+  private TapQueue add(
+      TransientQueue tap, QueueSpec spec, Supplier<CompletableFuture<Void>> unregister) {
     String id = tap.address().id();
     TapQueue queue =
         new TapQueue(

@@ -8,8 +8,8 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
-import dev.funes.gateway.Caller;
 import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.QueueStatus;
 import dev.funes.gateway.route.DeclaredQueue;
@@ -48,13 +48,13 @@ final class StoredQueue implements QueueHandle {
         public void fail(BrokerError error) {}
       };
 
-  private final Caller caller;
-  private final Removals removals;
+  private final GatewayCaller caller;
+  private final DefinitionRemover removals;
   private final DeclaredQueue declared;
   private final QueueApi queues;
   private final String resource;
 
-  StoredQueue(Caller caller, Removals removals, Queue queue) {
+  StoredQueue(GatewayCaller caller, DefinitionRemover removals, Queue queue) {
     this.caller = caller;
     this.removals = removals;
     this.declared = DeclaredQueue.of(queue);

@@ -6,7 +6,7 @@ import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
 import dev.funes.gateway.QueueSpec;
 import dev.funes.gateway.QueueStatus;
-import dev.funes.gateway.tap.Tap;
+import dev.funes.gateway.tap.TransientQueue;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  *
  * @param onDelete removes its catalog entry
  */
-record TapQueue(Tap tap, QueueSpec spec, Supplier<CompletableFuture<Void>> onDelete)
+record TapQueue(TransientQueue tap, QueueSpec spec, Supplier<CompletableFuture<Void>> onDelete)
     implements QueueHandle {
   @Override
   public String name() {
@@ -48,7 +48,7 @@ record TapQueue(Tap tap, QueueSpec spec, Supplier<CompletableFuture<Void>> onDel
 
   @Override
   public CompletableFuture<Long> remaining() {
-    return tap.recentCounts().thenApply(Tap.Counts::ready);
+    return tap.recentCounts().thenApply(TransientQueue.Counts::ready);
   }
 
   @Override

@@ -1,8 +1,8 @@
 package dev.funes.gateway.forward;
 
-import static dev.funes.gateway.forward.Calls.await;
+import static dev.funes.gateway.forward.BlockingCalls.await;
 
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
@@ -73,7 +73,7 @@ final class AbandonedQueues {
         String id = ExchangeEntries.tap(before).getTapId();
         if (node.taps().isOpen(id)) {
           String cause = "the cluster deleted it while node " + node.self() + " did not respond";
-          node.taps().lose(id, Errors.unavailable(cause));
+          node.taps().lose(id, BrokerErrors.unavailable(cause));
         }
       }
     }

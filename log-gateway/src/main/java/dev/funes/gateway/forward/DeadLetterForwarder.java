@@ -1,6 +1,6 @@
 package dev.funes.gateway.forward;
 
-import static dev.funes.gateway.forward.Calls.await;
+import static dev.funes.gateway.forward.BlockingCalls.await;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.InternalNames;
@@ -13,7 +13,7 @@ import dev.funes.gateway.Message;
 import dev.funes.gateway.forward.ForwardMeters.DeadLetterResult;
 import dev.funes.gateway.route.DeclaredQueue;
 import dev.funes.gateway.route.DeclaredQueue.ExchangeName;
-import dev.funes.gateway.route.Targets;
+import dev.funes.gateway.route.RouteTargets;
 import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.DeadLetterPolicy;
@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * all of its copies are committed. A dead letter stays while its target is missing or no queue
  * accepts it, and the queue then reports the cause. Not thread-safe.
  */
-final class DeadLetterForwarder implements Workers.Task {
+final class DeadLetterForwarder implements ForwardingWorkers.Task {
   private static final Logger LOG = LoggerFactory.getLogger(DeadLetterForwarder.class);
   private static final int PAGE_RECORDS_MAX = 1_000;
   private static final int KEPT_MAX = 1_000;
@@ -177,7 +177,7 @@ final class DeadLetterForwarder implements Workers.Task {
         meters.count(result);
         done.computeIfAbsent(discardReason(result), _ -> new ArrayList<>()).add(position);
       } catch (GatewayException e) {
-        if (Calls.isPermanent(e)) {
+        if (BlockingCalls.isPermanent(e)) {
           kept.add(position.getOffset());
           meters.count(DeadLetterResult.KEPT);
           warn(source, e.getMessage());
@@ -241,7 +241,7 @@ final class DeadLetterForwarder implements Workers.Task {
       Author author, ExchangeName exchange, Message message, Set<String> cycles) {
     Set<String> skipped = new HashSet<>();
     Predicate<String> skip = queue -> returnsTo(cycles, queue) && skipped.add(queue);
-    Targets targets = node.dispatcher().route(exchange.virtualHost(), message, author);
+    RouteTargets targets = node.dispatcher().route(exchange.virtualHost(), message, author);
     targets.queues().keySet().removeIf(skip);
     targets.notified().removeIf(each -> skip.test(each.queue()));
     return node.dispatcher()
@@ -278,18 +278,18 @@ final class DeadLetterForwarder implements Workers.Task {
   private static <T> CompletableFuture<T> explained(Throwable failure, Supplier<String> text) {
     GatewayException cause = GatewayException.from(failure);
     return CompletableFuture.failedFuture(
-        Calls.isPermanent(cause) && cause.kind() != GatewayException.Kind.ACCESS_DENIED
+        BlockingCalls.isPermanent(cause) && cause.kind() != GatewayException.Kind.ACCESS_DENIED
             ? new GatewayException(cause.kind(), text.get())
             : cause);
   }
 
-  private String rejection(Targets targets, Author author) {
+  private String rejection(RouteTargets targets, Author author) {
     if (targets.refusals().isEmpty()) {
       return targets.storedCount() > GatewayLimits.COPIES_MAX
           ? "they match more than " + GatewayLimits.COPIES_MAX + " queues"
           : "a target of the exchange rejects them";
     }
-    Targets.Refusal first = targets.refusals().getFirst();
+    RouteTargets.Refusal first = targets.refusals().getFirst();
     boolean isNamed =
         !first.queue().isEmpty()
             && !InternalNames.isRouter(first.queue())

@@ -18,13 +18,13 @@ final class DeadLetterForwarders {
 
   private final ForwardContext node;
   private final ForwardMeters meters;
-  private final Workers workers;
+  private final ForwardingWorkers workers;
   private final Semaphore pages = new Semaphore(PAGES_IN_FLIGHT_MAX, true);
 
   /** The parts that have a forwarder, each with the reports that it has not seen. */
   private final Map<Part, Semaphore> reports = new HashMap<>();
 
-  DeadLetterForwarders(ForwardContext node, ForwardMeters meters, Workers workers) {
+  DeadLetterForwarders(ForwardContext node, ForwardMeters meters, ForwardingWorkers workers) {
     this.node = node;
     this.meters = meters;
     this.workers = workers;
@@ -43,8 +43,8 @@ final class DeadLetterForwarders {
             "forward dead letters",
             () -> {
               while (awaitReport(part, unseen)) {
-                if (!Workers.attempt("forward dead letters", forwarder)) {
-                  Thread.sleep(Workers.INTERVAL_MILLIS);
+                if (!ForwardingWorkers.attempt("forward dead letters", forwarder)) {
+                  Thread.sleep(ForwardingWorkers.INTERVAL_MILLIS);
                 }
               }
             });
@@ -53,7 +53,7 @@ final class DeadLetterForwarders {
 
   /** Returns false, and forgets the part, once the engine has stopped reporting it. */
   private boolean awaitReport(Part part, Semaphore unseen) throws InterruptedException {
-    if (!unseen.tryAcquire(5 * Workers.INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
+    if (!unseen.tryAcquire(5 * ForwardingWorkers.INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
       synchronized (this) {
         if (unseen.availablePermits() == 0) {
           reports.remove(part);

@@ -1,6 +1,6 @@
 package dev.funes.gateway.forward;
 
-import static dev.funes.gateway.forward.Calls.await;
+import static dev.funes.gateway.forward.BlockingCalls.await;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.exchange.ExchangeEntries;
@@ -15,7 +15,7 @@ import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.declare.InternalQueues;
 import dev.funes.gateway.forward.ForwardMeters.RecordResult;
-import dev.funes.gateway.route.Targets;
+import dev.funes.gateway.route.RouteTargets;
 import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Exchange;
@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * <p>For an ordered exchange it routes every record. The queue is then ordered by key, so a new
  * leader cannot overtake the records that the old one has leased.
  */
-final class ExchangeRouter implements Workers.Task {
+final class ExchangeRouter implements ForwardingWorkers.Task {
   private static final Logger LOG = LoggerFactory.getLogger(ExchangeRouter.class);
   private static final String UNROUTED = "!('" + MessageHeaders.EXCHANGE + "' in headers)";
   private static final int RECORDS_MAX = 1_000;
@@ -150,7 +150,7 @@ final class ExchangeRouter implements Workers.Task {
     List<CompletableFuture<Settlement.Builder>> results = new ArrayList<>();
     for (Delivery delivery : deliveries) {
       Message message = StoredMessages.toRoute(exchange, delivery);
-      Targets targets = targets(message);
+      RouteTargets targets = targets(message);
       results.add(publish(delivery, message, targets));
       if (targets.storedCount() > GatewayLimits.COPIES_MAX) {
         await(Futures.ended(results.getLast())); // Bounds the copies in memory.
@@ -163,7 +163,7 @@ final class ExchangeRouter implements Workers.Task {
       try {
         settled.addSettlements(await(results.get(i)));
       } catch (GatewayException e) {
-        if (Calls.isPermanent(e) && delivery.getDeliveryCount() >= REJECTED_ATTEMPTS_MAX) {
+        if (BlockingCalls.isPermanent(e) && delivery.getDeliveryCount() >= REJECTED_ATTEMPTS_MAX) {
           dropped(delivery, e.getMessage());
           settled.addSettlements(settlement(delivery, Settlement.Action.REJECT));
         } else {
@@ -180,14 +180,14 @@ final class ExchangeRouter implements Workers.Task {
   }
 
   /** Only other exchanges may publish to an internal one. */
-  private Targets targets(Message message) {
+  private RouteTargets targets(Message message) {
     return exchange.getInternal()
-        ? new Targets(queue)
+        ? new RouteTargets(queue)
         : node.dispatcher().route(exchange.getVirtualHost(), message, Author.getDefaultInstance());
   }
 
   private CompletableFuture<Settlement.Builder> publish(
-      Delivery delivery, Message message, Targets targets) {
+      Delivery delivery, Message message, RouteTargets targets) {
     // Stored queues delay their copies themselves, but taps cannot.
     long delayMillis = targets.taps().isEmpty() ? 0 : delayMillis(delivery, message);
     var receipt = delivery.getReceipt();
@@ -229,7 +229,7 @@ final class ExchangeRouter implements Workers.Task {
               if (targets.refusals().isEmpty()) {
                 meters.count(routed ? RecordResult.ROUTED : RecordResult.UNROUTABLE);
               } else {
-                Targets.Refusal first = targets.refusals().getFirst();
+                RouteTargets.Refusal first = targets.refusals().getFirst();
                 dropped(delivery, "queue " + first.queue() + ": " + first.cause().getMessage());
               }
               return settlement(delivery, Settlement.Action.ACK);

@@ -2,12 +2,12 @@ package dev.funes.gateway.forward;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.RequestContext;
-import dev.funes.gateway.declare.Definitions;
-import dev.funes.gateway.declare.Removals;
-import dev.funes.gateway.publish.Dispatcher;
+import dev.funes.gateway.declare.DefinitionRemover;
+import dev.funes.gateway.declare.DefinitionWriter;
+import dev.funes.gateway.publish.MessageDispatcher;
 import dev.funes.gateway.route.DeclaredQueue;
-import dev.funes.gateway.route.Routes;
-import dev.funes.gateway.tap.Taps;
+import dev.funes.gateway.route.RoutingTable;
+import dev.funes.gateway.tap.TransientQueues;
 import java.util.function.Predicate;
 
 /**
@@ -20,9 +20,9 @@ public record ForwardContext(
     Broker broker,
     RequestContext own,
     int self,
-    Routes routes,
-    Definitions definitions,
-    Dispatcher dispatcher,
-    Removals removals,
-    Taps taps,
+    RoutingTable routes,
+    DefinitionWriter definitions,
+    MessageDispatcher dispatcher,
+    DefinitionRemover removals,
+    TransientQueues taps,
     Predicate<DeclaredQueue.Owner> isConnected) {}

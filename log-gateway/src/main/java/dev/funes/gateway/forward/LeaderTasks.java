@@ -12,20 +12,20 @@ import java.util.function.Supplier;
  * Keeps a task running for each job whose topic's first partition this node leads. A task that has
  * ended starts again at the next run. Not thread-safe.
  */
-public final class LeaderTasks implements Workers.Task {
+public final class LeaderTasks implements ForwardingWorkers.Task {
   /**
    * The work on one topic.
    *
    * @param id that of the job's catalog entry
    */
-  public record Job(long id, String topic, Supplier<Workers.Task> task) {}
+  public record Job(long id, String topic, Supplier<ForwardingWorkers.Task> task) {}
 
   private final ForwardContext node;
-  private final Workers workers;
+  private final ForwardingWorkers workers;
   private final Supplier<List<Job>> jobs;
   private Map<Long, Future<?>> running = Map.of();
 
-  public LeaderTasks(ForwardContext node, Workers workers, Supplier<List<Job>> jobs) {
+  public LeaderTasks(ForwardContext node, ForwardingWorkers workers, Supplier<List<Job>> jobs) {
     this.node = node;
     this.workers = workers;
     this.jobs = jobs;
@@ -36,7 +36,7 @@ public final class LeaderTasks implements Workers.Task {
     List<Job> all = jobs.get();
     Map<Long, Future<?>> led = new HashMap<>();
     if (!all.isEmpty()) {
-      Topology topology = Calls.await(node.broker().topology().describe(node.own()));
+      Topology topology = BlockingCalls.await(node.broker().topology().describe(node.own()));
       for (Job job : all) {
         if (leads(node, topology, job.topic())) {
           Future<?> task = running.get(job.id());

@@ -1,6 +1,6 @@
 package dev.funes.gateway.forward;
 
-import static dev.funes.gateway.forward.Calls.await;
+import static dev.funes.gateway.forward.BlockingCalls.await;
 
 import com.google.protobuf.ByteString;
 import dev.funes.cluster.CatalogChange;

@@ -4,8 +4,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
@@ -125,7 +125,7 @@ public final class MoveTasks {
       Catalog catalog, Queue source, UnaryOperator<List<Task>> change) {
     CatalogEntry queue = catalog.get(CatalogKind.QUEUE, source.getName());
     if (queue == null || queue.id() != source.getQueueId()) {
-      throw new BrokerException(Errors.unknownQueue(source.getName()));
+      throw new BrokerException(BrokerErrors.unknownQueue(source.getName()));
     }
     CatalogEntry entry = catalog.get(key(source));
     List<Task> before = tasks(entry);

@@ -3,21 +3,21 @@ package dev.funes.gateway.node;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.gateway.BindingSpec;
+import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.ExchangeSpec;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GetResult;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageSink;
-import dev.funes.gateway.Notifications;
-import dev.funes.gateway.Published;
+import dev.funes.gateway.NotificationApi;
+import dev.funes.gateway.PublishResult;
 import dev.funes.gateway.QueueSpec;
 import dev.funes.gateway.QueueStatus;
-import dev.funes.gateway.Received;
+import dev.funes.gateway.ReceivedMessage;
 import dev.funes.gateway.SessionSpec;
-import dev.funes.gateway.Subscription;
-import dev.funes.gateway.Taken;
 import dev.funes.gateway.TopicAddress;
 import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.TopicSink;
@@ -41,7 +41,7 @@ import java.util.function.Supplier;
  */
 final class LocalClient implements GatewayClient {
   private final ClientExchanges exchanges;
-  private final Notifications notifications;
+  private final NotificationApi notifications;
   private final ClientQueues queues;
   private final ExclusiveQueues exclusive;
   private final ClientBindings bindings;
@@ -57,7 +57,7 @@ final class LocalClient implements GatewayClient {
 
   LocalClient(
       ClientExchanges exchanges,
-      Notifications notifications,
+      NotificationApi notifications,
       ClientQueues queues,
       ExclusiveQueues exclusive,
       ClientBindings bindings,
@@ -92,7 +92,7 @@ final class LocalClient implements GatewayClient {
   }
 
   @Override
-  public Notifications notifications() {
+  public NotificationApi notifications() {
     return notifications;
   }
 
@@ -139,7 +139,7 @@ final class LocalClient implements GatewayClient {
   }
 
   @Override
-  public CompletableFuture<Published> publishAndLocate(
+  public CompletableFuture<PublishResult> publishAndLocate(
       Message message, List<String> moreRoutingKeys) {
     return closing
         ? isClosed()
@@ -152,7 +152,7 @@ final class LocalClient implements GatewayClient {
   }
 
   @Override
-  public CompletableFuture<Subscription> subscribe(
+  public CompletableFuture<ConsumerSubscription> subscribe(
       String queue, boolean isExclusive, MessageSink sink) {
     return run(
         () ->
@@ -162,7 +162,7 @@ final class LocalClient implements GatewayClient {
   }
 
   @Override
-  public CompletableFuture<Subscription> subscribeToReplies(MessageSink sink) {
+  public CompletableFuture<ConsumerSubscription> subscribeToReplies(MessageSink sink) {
     return run(
         () -> exclusive.openReplies().thenCompose(tap -> consumers.subscribe(tap, true, sink)));
   }
@@ -173,12 +173,12 @@ final class LocalClient implements GatewayClient {
   }
 
   @Override
-  public CompletableFuture<Optional<Taken>> get(String queue) {
+  public CompletableFuture<Optional<GetResult>> get(String queue) {
     return run(() -> queues.open(queue).thenCompose(consumers::get));
   }
 
   @Override
-  public CompletableFuture<Void> settle(List<Received> messages, Disposition disposition) {
+  public CompletableFuture<Void> settle(List<ReceivedMessage> messages, Disposition disposition) {
     return Futures.call(() -> consumers.settle(messages, disposition));
   }
 

@@ -7,9 +7,9 @@ import dev.funes.broker.NodeService;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.NodeId;
 import dev.funes.gateway.AllowedUrls;
-import dev.funes.gateway.Caller;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.Gateway;
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
@@ -18,17 +18,17 @@ import dev.funes.gateway.declare.ClientBindings;
 import dev.funes.gateway.declare.ClientExchanges;
 import dev.funes.gateway.declare.ClientNotifications;
 import dev.funes.gateway.declare.ClientQueues;
-import dev.funes.gateway.declare.Definitions;
+import dev.funes.gateway.declare.DefinitionRemover;
+import dev.funes.gateway.declare.DefinitionWriter;
 import dev.funes.gateway.declare.ExclusiveQueues;
-import dev.funes.gateway.declare.Removals;
-import dev.funes.gateway.declare.Subscribers;
+import dev.funes.gateway.declare.SubscriberDefinitions;
 import dev.funes.gateway.forward.ForwardContext;
-import dev.funes.gateway.forward.Forwarding;
-import dev.funes.gateway.publish.Dispatcher;
+import dev.funes.gateway.forward.ForwardingService;
+import dev.funes.gateway.publish.MessageDispatcher;
 import dev.funes.gateway.route.DeclaredQueue;
-import dev.funes.gateway.route.Routes;
-import dev.funes.gateway.session.Sessions;
-import dev.funes.gateway.tap.Taps;
+import dev.funes.gateway.route.RoutingTable;
+import dev.funes.gateway.session.NodeTopicSessions;
+import dev.funes.gateway.tap.TransientQueues;
 import dev.funes.gateway.webhook.Webhooks;
 import dev.funes.security.Principal;
 import io.micrometer.core.instrument.Gauge;
@@ -50,14 +50,14 @@ final class NodeGateway implements Gateway, NodeService.Running {
   private final Broker broker;
   private final int self;
   private final RequestContext own;
-  private final Routes routes;
-  private final Definitions definitions;
-  private final Removals removals;
-  private final Dispatcher dispatcher;
-  private final Taps taps;
-  private final Forwarding forwarding;
-  private final Sessions sessions;
-  private final Subscribers subscribers;
+  private final RoutingTable routes;
+  private final DefinitionWriter definitions;
+  private final DefinitionRemover removals;
+  private final MessageDispatcher dispatcher;
+  private final TransientQueues taps;
+  private final ForwardingService forwarding;
+  private final NodeTopicSessions sessions;
+  private final SubscriberDefinitions subscribers;
   private final Webhooks webhooks;
   private final AtomicLong connected = new AtomicLong();
   private final Set<DeclaredQueue.Owner> clients = ConcurrentHashMap.newKeySet();
@@ -66,12 +66,12 @@ final class NodeGateway implements Gateway, NodeService.Running {
     this.node = node;
     this.broker = node.broker();
     this.self = self.value();
-    this.own = ownContext(Dispatcher.LISTENER);
-    this.routes = new Routes(broker.catalog());
-    this.definitions = new Definitions(broker, routes);
-    this.removals = new Removals(broker, own, routes, definitions);
-    this.dispatcher = new Dispatcher(node, this::ownContext, routes, definitions);
-    this.taps = new Taps(broker, own, this.self, node.clock());
+    this.own = ownContext(MessageDispatcher.LISTENER);
+    this.routes = new RoutingTable(broker.catalog());
+    this.definitions = new DefinitionWriter(broker, routes);
+    this.removals = new DefinitionRemover(broker, own, routes, definitions);
+    this.dispatcher = new MessageDispatcher(node, this::ownContext, routes, definitions);
+    this.taps = new TransientQueues(broker, own, this.self, node.clock());
     var background =
         new ForwardContext(
             broker,
@@ -83,16 +83,17 @@ final class NodeGateway implements Gateway, NodeService.Running {
             removals,
             taps,
             clients::contains);
-    this.forwarding = new Forwarding(background, node.clock());
-    this.sessions = new Sessions(background, node.clock());
+    this.forwarding = new ForwardingService(background, node.clock());
+    this.sessions = new NodeTopicSessions(background, node.clock());
     AllowedUrls allowed = AllowedUrls.of(node);
-    this.subscribers = new Subscribers(broker, own, node.clock(), routes, definitions, allowed);
+    this.subscribers =
+        new SubscriberDefinitions(broker, own, node.clock(), routes, definitions, allowed);
     this.webhooks = new Webhooks(background, node.clock(), subscribers, allowed);
     MeterRegistry registry = broker.metrics().registry();
     Capacity.EXCHANGES.register(registry, GatewayLimits.EXCHANGES_MAX, routes::exchangeCount);
     Capacity.BINDINGS.register(registry, GatewayLimits.BINDINGS_MAX, routes::bindingCount);
     Capacity.SUBSCRIBED_URLS.register(registry, GatewayLimits.URLS_MAX, () -> routes.urls().size());
-    Gauge.builder("gateway.exchanges", routes, Routes::exchangeCount)
+    Gauge.builder("gateway.exchanges", routes, RoutingTable::exchangeCount)
         .description("Exchanges in the cluster")
         .register(registry);
     Gauge.builder("gateway.bindings", routes, all -> all.bindingCount())
@@ -110,7 +111,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
           }
           GatewayLimits.requireName("a virtual host", virtualHost);
           return Futures.retryIdempotent(broker.catalog()::requireFeatureLevel)
-              .thenApply(_ -> client(new Caller(broker, context, virtualHost)));
+              .thenApply(_ -> client(new GatewayCaller(broker, context, virtualHost)));
         });
   }
 
@@ -124,7 +125,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
     own.connection().close();
   }
 
-  private GatewayClient client(Caller caller) {
+  private GatewayClient client(GatewayCaller caller) {
     int number = (int) (connected.getAndIncrement() % CLIENT_NUMBERS);
     var owner = new DeclaredQueue.Owner(self, taps.incarnation(), number);
     var exclusive = new ExclusiveQueues(caller, owner, taps, routes, definitions, removals);

@@ -147,7 +147,7 @@ public final class FilterPolicy {
   }
 
   private static Rule condition(String shownKey, JsonNode condition) {
-    Predicate<JsonNode> test = Conditions.parse(shownKey, condition);
+    Predicate<JsonNode> test = PolicyConditions.parse(shownKey, condition);
     long operands = operands(condition);
     boolean searches = condition.findValue("wildcard") != null;
     return new Rule(

@@ -3,20 +3,20 @@ package dev.funes.gateway.publish;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.quota.ConnectionQuota;
-import dev.funes.broker.quota.Throttle;
+import dev.funes.broker.quota.ConnectionThrottle;
 import dev.funes.cluster.Topic;
-import dev.funes.gateway.Caller;
 import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
-import dev.funes.gateway.Published;
-import dev.funes.gateway.declare.Definitions;
-import dev.funes.gateway.route.Router;
-import dev.funes.gateway.route.Routes;
-import dev.funes.gateway.route.Targets;
+import dev.funes.gateway.PublishResult;
+import dev.funes.gateway.declare.DefinitionWriter;
+import dev.funes.gateway.route.BindingRouter;
+import dev.funes.gateway.route.RouteTargets;
+import dev.funes.gateway.route.RoutingTable;
 import dev.funes.gateway.tap.ReplyAddress;
-import dev.funes.gateway.tap.TapAddress;
+import dev.funes.gateway.tap.TransientQueueAddress;
 import dev.funes.proto.v1.Author;
 import dev.funes.record.MessageHeaders;
 import dev.funes.security.Operation;
@@ -39,13 +39,13 @@ public final class ClientPublisher {
   private static final int COPY_OVERHEAD_BYTES = 128;
   private static final CompletableFuture<Void> DONE = completedFuture(null);
 
-  private final Caller caller;
-  private final Dispatcher dispatcher;
-  private final Routes routes;
-  private final Router router;
-  private final Definitions definitions;
+  private final GatewayCaller caller;
+  private final MessageDispatcher dispatcher;
+  private final RoutingTable routes;
+  private final BindingRouter router;
+  private final DefinitionWriter definitions;
   private final ConnectionQuota quota;
-  private final Sender sender;
+  private final PublishSource sender;
 
   /** The messages without a result, and one more until {@link #drain} is called. */
   private final AtomicLong pending = new AtomicLong(1);
@@ -59,12 +59,12 @@ public final class ClientPublisher {
   private volatile long lastBytes;
 
   ClientPublisher(
-      Caller caller,
+      GatewayCaller caller,
       int number,
-      Dispatcher dispatcher,
-      Routes routes,
-      Router router,
-      Definitions definitions) {
+      MessageDispatcher dispatcher,
+      RoutingTable routes,
+      BindingRouter router,
+      DefinitionWriter definitions) {
     this.caller = caller;
     this.dispatcher = dispatcher;
     this.routes = routes;
@@ -72,7 +72,7 @@ public final class ClientPublisher {
     this.definitions = definitions;
     this.quota = caller.context().connection().quota();
     this.sender =
-        new Sender() {
+        new PublishSource() {
           @Override
           public int number() {
             return number;
@@ -90,8 +90,8 @@ public final class ClientPublisher {
         message,
         moreKeys,
         Author.getDefaultInstance(),
-        Acceptance.ALL,
-        Dispatcher.Dispatched::committed);
+        AcceptanceRule.ALL,
+        MessageDispatcher.Dispatched::committed);
   }
 
   /**
@@ -104,27 +104,28 @@ public final class ClientPublisher {
 
   /** Also applies the rules of the message's author, for a publisher with the node's authority. */
   public CompletableFuture<Boolean> publishToEach(Message message, Author author) {
-    Acceptance acceptance = message.exchange().isEmpty() ? Acceptance.ALL : Acceptance.EACH;
-    return publish(message, List.of(), author, acceptance, Dispatcher.Dispatched::committed);
+    AcceptanceRule acceptance =
+        message.exchange().isEmpty() ? AcceptanceRule.ALL : AcceptanceRule.EACH;
+    return publish(message, List.of(), author, acceptance, MessageDispatcher.Dispatched::committed);
   }
 
-  public CompletableFuture<Published> publishAndLocate(Message message, List<String> moreKeys) {
+  public CompletableFuture<PublishResult> publishAndLocate(Message message, List<String> moreKeys) {
     return publish(
         message,
         moreKeys,
         Author.getDefaultInstance(),
-        Acceptance.ALL,
-        Dispatcher.Dispatched::located);
+        AcceptanceRule.ALL,
+        MessageDispatcher.Dispatched::located);
   }
 
   private synchronized <T> CompletableFuture<T> publish(
       Message message,
       List<String> moreKeys,
       Author author,
-      Acceptance acceptance,
-      Function<Dispatcher.Dispatched, CompletableFuture<T>> result) {
+      AcceptanceRule acceptance,
+      Function<MessageDispatcher.Dispatched, CompletableFuture<T>> result) {
     List<String> keys = keys(message, moreKeys);
-    Outgoing record = dispatcher.record(message);
+    PublishRecord record = dispatcher.record(message);
     long held = record.bytes() + MESSAGE_OVERHEAD_BYTES;
     lastBytes = held;
     pending.incrementAndGet();
@@ -133,7 +134,7 @@ public final class ClientPublisher {
         message.exchange().isEmpty() && keys.size() == 1
             ? ReplyAddress.parse(message.routingKey())
             : null;
-    CompletableFuture<Dispatcher.Dispatched> dispatched =
+    CompletableFuture<MessageDispatcher.Dispatched> dispatched =
         requester != null
             ? queued.thenCompose(_ -> reply(requester, message, record))
             : queued
@@ -174,14 +175,14 @@ public final class ClientPublisher {
     }
   }
 
-  private CompletableFuture<Targets> route(Message message, List<String> keys, Author author) {
-    Supplier<Targets> lookup = () -> router.route(caller.virtualHost(), message, keys, author);
+  private CompletableFuture<RouteTargets> route(Message message, List<String> keys, Author author) {
+    Supplier<RouteTargets> lookup = () -> router.route(caller.virtualHost(), message, keys, author);
     boolean byName = message.exchange().isEmpty();
-    CompletableFuture<Targets> found =
+    CompletableFuture<RouteTargets> found =
         (byName ? routes.ready() : authorizeExchange(message.exchange()))
             .thenCompose(
                 _ -> {
-                  Targets targets = lookup.get();
+                  RouteTargets targets = lookup.get();
                   return !targets.isEmpty() || routes.hasSyncedRecently()
                       ? completedFuture(targets)
                       : Futures.retryIdempotent(routes::sync).thenApply(_ -> lookup.get());
@@ -206,11 +207,11 @@ public final class ClientPublisher {
   }
 
   /** Also for queues that do not exist, so that the result does not reveal which ones do. */
-  private CompletableFuture<Void> authorizeQueues(List<String> names, Targets targets) {
+  private CompletableFuture<Void> authorizeQueues(List<String> names, RouteTargets targets) {
     // A reply address cannot be guessed, so knowing it is the permission.
     CompletableFuture<Void> allowed = caller.broker().authorizer().ready(caller.context());
     for (String name : names) {
-      if (!name.startsWith(TapAddress.REPLY_PREFIX)) {
+      if (!name.startsWith(TransientQueueAddress.REPLY_PREFIX)) {
         String resource = caller.queueResource(name);
         Topic topic = targets.queues().get(resource);
         String written = topic == null ? resource : topic.name();
@@ -220,8 +221,8 @@ public final class ClientPublisher {
     return allowed;
   }
 
-  private Dispatcher.Dispatched dispatch(
-      Message message, Outgoing record, Targets targets, Acceptance acceptance) {
+  private MessageDispatcher.Dispatched dispatch(
+      Message message, PublishRecord record, RouteTargets targets, AcceptanceRule acceptance) {
     if (!targets.taps().isEmpty()) {
       requireNoDelay(message);
     }
@@ -231,8 +232,8 @@ public final class ClientPublisher {
         record, dispatcher.dispatch(listener(), sender, record, topic, targets, acceptance));
   }
 
-  private CompletableFuture<Dispatcher.Dispatched> reply(
-      ReplyAddress to, Message message, Outgoing record) {
+  private CompletableFuture<MessageDispatcher.Dispatched> reply(
+      ReplyAddress to, Message message, PublishRecord record) {
     requireNoDelay(message);
     // A requester creates its reply topic just before its first request.
     return caller
@@ -245,8 +246,9 @@ public final class ClientPublisher {
     return caller.context().connection().listener();
   }
 
-  private Dispatcher.Dispatched charge(Outgoing record, Dispatcher.Dispatched dispatched) {
-    Throttle throttle = caller.context().produceThrottle();
+  private MessageDispatcher.Dispatched charge(
+      PublishRecord record, MessageDispatcher.Dispatched dispatched) {
+    ConnectionThrottle throttle = caller.context().produceThrottle();
     if (throttle.isLimited()) {
       throttle.charge(record.bytes() * Math.max(1, dispatched.copies()));
     }

@@ -6,7 +6,7 @@ import dev.funes.broker.InternalNames;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.gateway.Futures;
-import dev.funes.gateway.route.Drop;
+import dev.funes.gateway.route.RoutingDropReason;
 import dev.funes.proto.v1.ForwardingReport;
 import dev.funes.proto.v1.Queue;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public final class DropCounts {
   }
 
   /** Does nothing if the queue does not exist, unless it is the future router of an exchange. */
-  public void count(String queue, Drop reason) {
+  public void count(String queue, RoutingDropReason reason) {
     Queue known = broker.queueLookup().byName(queue);
     if (known != null) {
       add(known.getQueueId(), reason.label(), 1);

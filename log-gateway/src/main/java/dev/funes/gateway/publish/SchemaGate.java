@@ -3,7 +3,7 @@ package dev.funes.gateway.publish;
 import dev.funes.broker.SchemaCheck;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
-import dev.funes.gateway.route.Drop;
+import dev.funes.gateway.route.RoutingDropReason;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +24,7 @@ final class SchemaGate {
   private final Executor executor;
 
   /** For each sender, completes when its last held message has passed or failed. */
-  private final Map<Sender, CompletableFuture<?>> last = new ConcurrentHashMap<>();
+  private final Map<PublishSource, CompletableFuture<?>> last = new ConcurrentHashMap<>();
 
   SchemaGate(SchemaCheck schemas, Executor executor) {
     this.schemas = schemas;
@@ -32,8 +32,8 @@ final class SchemaGate {
   }
 
   /** True if the message must go through {@link #hold}. */
-  boolean holds(Sender sender, List<Copy> copies) {
-    for (Copy copy : copies) {
+  boolean holds(PublishSource sender, List<MessageCopy> copies) {
+    for (MessageCopy copy : copies) {
       if (copy.hasSchema()) {
         return true;
       }
@@ -42,8 +42,9 @@ final class SchemaGate {
   }
 
   /** Rejects the invalid copies, and then runs the append, in the sender's order. */
-  synchronized <T> CompletableFuture<T> hold(Sender sender, Copies copies, Supplier<T> append) {
-    List<Copy> checked = copies.remaining().stream().filter(Copy::hasSchema).toList();
+  synchronized <T> CompletableFuture<T> hold(
+      PublishSource sender, MessageCopies copies, Supplier<T> append) {
+    List<MessageCopy> checked = copies.remaining().stream().filter(MessageCopy::hasSchema).toList();
     List<CompletableFuture<Void>> checks =
         checked.stream().map(copy -> schemas.message(copy.topic(), copy.record().value())).toList();
     // The executor keeps a long chain from overflowing the stack, and the append from this lock.
@@ -59,7 +60,7 @@ final class SchemaGate {
                           && cause.kind() != GatewayException.Kind.LIMIT) {
                         throw cause;
                       }
-                      copies.reject(checked.get(i), Drop.SCHEMA_MISMATCH, cause);
+                      copies.reject(checked.get(i), RoutingDropReason.SCHEMA_MISMATCH, cause);
                     }
                   }
                   return append.get();

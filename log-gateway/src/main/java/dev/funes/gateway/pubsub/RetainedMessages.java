@@ -43,7 +43,7 @@ public final class RetainedMessages {
    */
   record Found(List<TopicRecord> records, @Nullable ByteString next) {}
 
-  final Rows rows;
+  final RowTableClient rows;
   private final SharedCall<RetainedPosition> position = new SharedCall<>(this::readPosition);
   private final RetainedProgress progress;
   private volatile long knownBytes;
@@ -51,7 +51,7 @@ public final class RetainedMessages {
 
   RetainedMessages(RowApi api, Supplier<@Nullable TopicLog> log) {
     this.progress = new RetainedProgress(position::call, log);
-    this.rows = new Rows(api, RowTable.ROW_TABLE_RETAINED);
+    this.rows = new RowTableClient(api, RowTable.ROW_TABLE_RETAINED);
   }
 
   static ByteString key(String routingKey) {
@@ -92,10 +92,16 @@ public final class RetainedMessages {
     List<String> literal =
         pattern.stream().takeWhile(word -> !PatternTrie.isWildcard(word)).toList();
     ByteString prefix = key(String.join(".", literal));
-    ByteString to = literal.size() == pattern.size() ? Rows.after(prefix) : Rows.endOf(prefix);
+    ByteString to =
+        literal.size() == pattern.size()
+            ? RowTableClient.after(prefix)
+            : RowTableClient.endOf(prefix);
     return Futures.retryIdempotent(() -> progress.require(topicId, offset))
         .thenCompose(
-            _ -> rows.scan(SHARD, Rows.range(from.isEmpty() ? prefix : from, to, PAGE_BYTES_MAX)))
+            _ ->
+                rows.scan(
+                    SHARD,
+                    RowTableClient.range(from.isEmpty() ? prefix : from, to, PAGE_BYTES_MAX)))
         .thenApply(RetainedMessages::found);
   }
 
@@ -104,7 +110,7 @@ public final class RetainedMessages {
         .thenApply(
             response -> {
               knownBytes = response.getShardBytes();
-              return Rows.parse(RetainedPosition.parser(), response.getRows(0));
+              return RowTableClient.parse(RetainedPosition.parser(), response.getRows(0));
             });
   }
 
@@ -112,7 +118,7 @@ public final class RetainedMessages {
     return new Found(
         response.getRowsList().stream()
             .filter(TableRow::hasValue)
-            .map(row -> TopicRecord.of(Rows.parse(Record.parser(), row)))
+            .map(row -> TopicRecord.of(RowTableClient.parse(Record.parser(), row)))
             .toList(),
         response.hasNext() ? response.getNext() : null);
   }

@@ -76,7 +76,7 @@ final class RetainedProgress {
       return completedFuture(from);
     }
     return log.read(from, null)
-        .completeOnTimeout(new Page(from, from, List.of()), READ_SECONDS_MAX, TimeUnit.SECONDS)
+        .completeOnTimeout(new FeedPage(from, from, List.of()), READ_SECONDS_MAX, TimeUnit.SECONDS)
         .thenCompose(
             page ->
                 page.records().stream()

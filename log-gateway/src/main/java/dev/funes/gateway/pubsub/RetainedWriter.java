@@ -1,12 +1,12 @@
 package dev.funes.gateway.pubsub;
 
-import static dev.funes.gateway.forward.Calls.await;
+import static dev.funes.gateway.forward.BlockingCalls.await;
 import static dev.funes.gateway.pubsub.RetainedMessages.SHARD;
 
 import com.google.protobuf.ByteString;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.GatewayException;
-import dev.funes.gateway.forward.Workers;
+import dev.funes.gateway.forward.ForwardingWorkers;
 import dev.funes.proto.v1.AccessRowsResponse.Result;
 import dev.funes.proto.v1.RetainedPosition;
 import dev.funes.proto.v1.TableRow;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * together with its offset. Each change expects the previous offset, so two writers cannot
  * interfere. Not thread-safe.
  */
-final class RetainedWriter implements Workers.Task {
+final class RetainedWriter implements ForwardingWorkers.Task {
   /** Above the limit for clients, so that the messages that were accepted meanwhile still fit. */
   private static final long SHARD_BYTES_MAX = RetainedMessages.BYTES_MAX + (256 << 20);
 
@@ -43,8 +43,8 @@ final class RetainedWriter implements Workers.Task {
 
   private static final long EXPIRY_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-  private final Feeds node;
-  private final Rows rows;
+  private final SharedFeeds node;
+  private final RowTableClient rows;
   private RetainedPosition stored = RetainedPosition.getDefaultInstance();
 
   /** The next record to read. Those between the stored offset and this one are not retained. */
@@ -54,7 +54,7 @@ final class RetainedWriter implements Workers.Task {
   private long skippedSinceMillis;
   private long expiredNanos = System.nanoTime();
 
-  RetainedWriter(Feeds node) {
+  RetainedWriter(SharedFeeds node) {
     this.node = node;
     this.rows = node.retained.rows;
   }
@@ -72,7 +72,7 @@ final class RetainedWriter implements Workers.Task {
       write(stored.toBuilder().setTopicId(topicId).setOffset(0), List.of());
     }
     offset = stored.getOffset();
-    for (Page page = next(log); page != null; page = next(log)) {
+    for (FeedPage page = next(log); page != null; page = next(log)) {
       List<TopicRecord> retained = page.records().stream().filter(TopicRecord::retain).toList();
       if (offset == stored.getOffset()) {
         skippedBytes = 0;
@@ -94,8 +94,8 @@ final class RetainedWriter implements Workers.Task {
   }
 
   /** Returns null if this node no longer leads. */
-  private @Nullable Page next(TopicLog log) throws InterruptedException {
-    CompletableFuture<Page> read = log.read(offset, node.meters.skipped);
+  private @Nullable FeedPage next(TopicLog log) throws InterruptedException {
+    CompletableFuture<FeedPage> read = log.read(offset, node.meters.skipped);
     try {
       while (leads()) {
         if (offset > stored.getOffset()
@@ -135,7 +135,9 @@ final class RetainedWriter implements Workers.Task {
       } else if (count == 1) {
         node.meters.retainedDropped.increment();
         // The previous message of that key must not be delivered in its place.
-        write(stored.toBuilder().setOffset(next), List.of(Rows.delete(key(records.getFirst()))));
+        write(
+            stored.toBuilder().setOffset(next),
+            List.of(RowTableClient.delete(key(records.getFirst()))));
       }
     }
   }
@@ -147,12 +149,16 @@ final class RetainedWriter implements Workers.Task {
 
   private void deleteIf(Predicate<TopicRecord> obsolete) throws InterruptedException {
     ByteString from = RetainedMessages.key("");
-    ByteString to = Rows.endOf(from);
+    ByteString to = RowTableClient.endOf(from);
     while (from != null) {
       var page =
-          RetainedMessages.found(await(rows.scan(SHARD, Rows.range(from, to, CHANGE_BYTES_MAX))));
+          RetainedMessages.found(
+              await(rows.scan(SHARD, RowTableClient.range(from, to, CHANGE_BYTES_MAX))));
       List<TableRow> deletes =
-          page.records().stream().filter(obsolete).map(record -> Rows.delete(key(record))).toList();
+          page.records().stream()
+              .filter(obsolete)
+              .map(record -> RowTableClient.delete(key(record)))
+              .toList();
       if (!deletes.isEmpty()) {
         write(stored.toBuilder(), deletes);
       }
@@ -168,7 +174,7 @@ final class RetainedWriter implements Workers.Task {
     RetainedPosition next =
         position.setSequence(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE)).build();
     List<TableRow> all = new ArrayList<>(messages);
-    all.addFirst(Rows.put(RetainedMessages.POSITION_KEY, next.toByteString()));
+    all.addFirst(RowTableClient.put(RetainedMessages.POSITION_KEY, next.toByteString()));
     long bytesMax =
         messages.stream().anyMatch(TableRow::hasValue) ? SHARD_BYTES_MAX : Long.MAX_VALUE;
     Result result =
@@ -185,8 +191,8 @@ final class RetainedWriter implements Workers.Task {
 
   private static TableRow row(TopicRecord record) {
     return TopicRecord.isEmpty(record.message())
-        ? Rows.delete(key(record))
-        : Rows.put(
+        ? RowTableClient.delete(key(record))
+        : RowTableClient.put(
             key(record),
             TopicRecord.encode(record.message())
                 .setOffset(record.offset())

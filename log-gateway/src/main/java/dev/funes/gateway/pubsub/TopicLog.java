@@ -2,8 +2,8 @@ package dev.funes.gateway.pubsub;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.RequestContext;
@@ -45,8 +45,8 @@ record TopicLog(
    * @param skipped counts the offsets that retention has removed, for which the page is empty; null
    *     if their removal loses nothing
    */
-  CompletableFuture<Page> read(long offset, @Nullable Counter skipped) {
-    CompletableFuture<Page> page = new CompletableFuture<>();
+  CompletableFuture<FeedPage> read(long offset, @Nullable Counter skipped) {
+    CompletableFuture<FeedPage> page = new CompletableFuture<>();
     PartitionFollower follower =
         follow(
             offset,
@@ -54,7 +54,7 @@ record TopicLog(
               @Override
               public void read(List<LogRecord> records, long nextOffset) {
                 if (nextOffset > offset && !page.isDone()) {
-                  page.complete(Page.of(offset, nextOffset, records));
+                  page.complete(FeedPage.of(offset, nextOffset, records));
                 }
               }
 
@@ -69,14 +69,14 @@ record TopicLog(
   }
 
   private void skip(
-      long offset, BrokerError error, @Nullable Counter skipped, CompletableFuture<Page> page) {
+      long offset, BrokerError error, @Nullable Counter skipped, CompletableFuture<FeedPage> page) {
     var _ =
         offset(OffsetQuery.earliest(topic.name(), 0))
             .whenCompleteAsync(
                 (start, failure) -> {
                   if (failure != null || start <= offset) {
                     page.completeExceptionally(
-                        new BrokerException(Errors.unavailable(error.message())));
+                        new BrokerException(BrokerErrors.unavailable(error.message())));
                     return;
                   }
                   if (skipped != null) {
@@ -87,7 +87,7 @@ record TopicLog(
                         topic.name());
                     skipped.increment((double) (start - offset));
                   }
-                  page.complete(new Page(offset, start, List.of()));
+                  page.complete(new FeedPage(offset, start, List.of()));
                 },
                 thread);
   }

@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.PatternTrie;
 import dev.funes.gateway.TopicSession;
-import dev.funes.gateway.tap.TapRecord;
+import dev.funes.gateway.tap.TransientQueueRecord;
 import dev.funes.proto.v1.Record;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
@@ -68,9 +68,9 @@ public record TopicRecord(
         PatternTrie.words(key.substring(0, Math.min(key.length(), KEY_LENGTH_MAX))),
         qos,
         isRetained(headers) && key.length() <= KEY_LENGTH_MAX,
-        TapRecord.expiresAtMillis(headers),
+        TransientQueueRecord.expiresAtMillis(headers),
         publisher,
-        TapRecord.sizeBytes(record));
+        TransientQueueRecord.sizeBytes(record));
   }
 
   static TopicRecord of(Record stored) {

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** Matches for headers exchanges. It compares values as UTF-8 text, and tries every binding. */
-final class HeadersMatcher implements Matcher {
+final class HeadersMatcher implements BindingMatcher {
   static final String MODE = "x-match";
   static final List<String> MODES = List.of("all", "any", "all-with-x", "any-with-x");
 

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Matches for direct exchanges, and for fanout exchanges, which treat all keys as equal. */
-final class KeyMatcher implements Matcher {
+final class KeyMatcher implements BindingMatcher {
   private final UnaryOperator<String> normalize;
   private final Map<String, Set<StoredBinding>> byKey = new ConcurrentHashMap<>();
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Matches patterns, in which {@code *} stands for one word and {@code #} for any number. */
-final class TopicMatcher implements Matcher {
+final class TopicMatcher implements BindingMatcher {
   private final PatternTrie<StoredBinding> trie = new PatternTrie<>();
 
   @Override

@@ -14,12 +14,12 @@ import java.util.function.BooleanSupplier;
 /** The open sessions of one client. Thread-safe. */
 public final class ClientSessions {
   interface Opener {
-    CompletableFuture<LiveSession> open(
+    CompletableFuture<ConnectedTopicSession> open(
         SessionSpec spec, TopicSink sink, BooleanSupplier abandoned);
   }
 
   private final Opener opener;
-  private final Set<LiveSession> sessions = ConcurrentHashMap.newKeySet(1);
+  private final Set<ConnectedTopicSession> sessions = ConcurrentHashMap.newKeySet(1);
   private final AtomicInteger count = new AtomicInteger();
   private volatile boolean abandoned;
 

@@ -3,15 +3,15 @@ package dev.funes.gateway.session;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.funes.gateway.Caller;
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.publish.ClientPublisher;
+import dev.funes.gateway.pubsub.FeedSubscriber;
 import dev.funes.gateway.pubsub.RetainedMessages;
-import dev.funes.gateway.pubsub.Subscriber;
 import dev.funes.gateway.pubsub.TopicRecord;
 import dev.funes.proto.v1.StoredProgress.Unreleased;
 import dev.funes.record.Header;
@@ -40,10 +40,10 @@ final class SessionPublisher {
   /** A message that has its place in the order. */
   private record Started(CompletableFuture<Boolean> routed) {}
 
-  private final Caller caller;
+  private final GatewayCaller caller;
   private final ClientPublisher publisher;
   private final RetainedMessages retained;
-  private final Subscriber.Owner session;
+  private final FeedSubscriber.Owner session;
   private final boolean isPersistent;
 
   // Guarded by this.
@@ -62,10 +62,10 @@ final class SessionPublisher {
   private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
   SessionPublisher(
-      Caller caller,
+      GatewayCaller caller,
       ClientPublisher publisher,
       RetainedMessages retained,
-      Subscriber.Owner session,
+      FeedSubscriber.Owner session,
       boolean isPersistent) {
     this.caller = caller;
     this.publisher = publisher;

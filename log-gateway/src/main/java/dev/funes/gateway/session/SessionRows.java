@@ -14,7 +14,7 @@ import com.google.protobuf.ByteString;
 import dev.funes.broker.RowApi;
 import dev.funes.broker.SessionKeys;
 import dev.funes.gateway.GatewayException;
-import dev.funes.gateway.pubsub.Rows;
+import dev.funes.gateway.pubsub.RowTableClient;
 import dev.funes.proto.v1.AccessRowsResponse;
 import dev.funes.proto.v1.AccessRowsResponse.Result;
 import dev.funes.proto.v1.RowTable;
@@ -63,7 +63,7 @@ final class SessionRows {
     }
   }
 
-  private final Rows rows;
+  private final RowTableClient rows;
   private final long userBytesMax;
 
   SessionRows(RowApi api) {
@@ -72,7 +72,7 @@ final class SessionRows {
 
   SessionRows(RowApi api, long userBytesMax) {
     this.userBytesMax = userBytesMax;
-    this.rows = new Rows(api, RowTable.ROW_TABLE_SESSIONS);
+    this.rows = new RowTableClient(api, RowTable.ROW_TABLE_SESSIONS);
   }
 
   static TableRow subscriptions(String name, StoredSubscriptions value) {
@@ -97,10 +97,10 @@ final class SessionRows {
                     ? Optional.of(
                         new Stored(
                             name,
-                            Rows.parse(StoredSession.parser(), found.getRows(0)),
-                            Rows.parse(StoredSubscriptions.parser(), found.getRows(1)),
-                            Rows.parse(StoredProgress.parser(), found.getRows(2)),
-                            Rows.parse(StoredWill.parser(), found.getRows(3))))
+                            RowTableClient.parse(StoredSession.parser(), found.getRows(0)),
+                            RowTableClient.parse(StoredSubscriptions.parser(), found.getRows(1)),
+                            RowTableClient.parse(StoredProgress.parser(), found.getRows(2)),
+                            RowTableClient.parse(StoredWill.parser(), found.getRows(3))))
                     : Optional.empty());
   }
 
@@ -145,7 +145,7 @@ final class SessionRows {
   CompletableFuture<AccessRowsResponse> scanNode(int shard, int node, @Nullable ByteString from) {
     return rows.scan(
         shard,
-        Rows.range(
+        RowTableClient.range(
             from == null ? prefix(BY_NODE, node) : from,
             prefix(BY_NODE, node + 1L),
             PAGE_BYTES_MAX));
@@ -171,10 +171,12 @@ final class SessionRows {
   }
 
   private List<TableRow> peek(int shard, ByteString from, ByteString to, int bytesMax) {
-    return rows.api().peek(rows.table(), shard, Rows.range(from, to, bytesMax));
+    return rows.api().peek(rows.table(), shard, RowTableClient.range(from, to, bytesMax));
   }
 
   private static TableRow row(char kind, String name, ByteString value) {
-    return value.isEmpty() ? Rows.delete(key(kind, name)) : Rows.put(key(kind, name), value);
+    return value.isEmpty()
+        ? RowTableClient.delete(key(kind, name))
+        : RowTableClient.put(key(kind, name), value);
   }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.SessionSpec;
-import dev.funes.gateway.pubsub.Subscriber;
+import dev.funes.gateway.pubsub.FeedSubscriber;
 import dev.funes.proto.v1.StoredProgress;
 import dev.funes.proto.v1.StoredSubscriptions;
 import dev.funes.proto.v1.TableRow;
@@ -24,7 +24,7 @@ final class SessionState {
   private static final int NOTE_BYTES_MAX = 512;
 
   private final String name;
-  private final Subscriber subscriber;
+  private final FeedSubscriber subscriber;
   private final SessionPublisher publisher;
   private final AtomicBoolean subscriptionsChanged = new AtomicBoolean();
   private volatile Set<String> notes = Set.of();
@@ -32,7 +32,7 @@ final class SessionState {
   private volatile long savedPosition;
   private int ticks = ThreadLocalRandom.current().nextInt(IDLE_TICKS);
 
-  SessionState(String name, Subscriber subscriber, SessionPublisher publisher) {
+  SessionState(String name, FeedSubscriber subscriber, SessionPublisher publisher) {
     this.name = name;
     this.subscriber = subscriber;
     this.publisher = publisher;

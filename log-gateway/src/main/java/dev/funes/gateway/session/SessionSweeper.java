@@ -1,6 +1,6 @@
 package dev.funes.gateway.session;
 
-import static dev.funes.gateway.forward.Calls.await;
+import static dev.funes.gateway.forward.BlockingCalls.await;
 
 import com.google.protobuf.ByteString;
 import dev.funes.broker.Broker;
@@ -9,7 +9,7 @@ import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
-import dev.funes.gateway.forward.Absences;
+import dev.funes.gateway.forward.NodeAbsences;
 import dev.funes.gateway.session.SessionRows.Indexed;
 import dev.funes.proto.v1.AccessRowsResponse;
 import java.util.ArrayList;
@@ -35,10 +35,10 @@ final class SessionSweeper {
   private final Broker broker;
   private final RequestContext own;
   private final int self;
-  private final Departures departures;
+  private final SessionDepartures departures;
   private final SessionRows rows;
-  private final Map<String, LiveSession> held;
-  private final Absences absences;
+  private final Map<String, ConnectedTopicSession> held;
+  private final NodeAbsences absences;
   private long observedNanos = System.nanoTime();
   private volatile boolean hasHadSessions;
   private boolean hasChecked;
@@ -48,8 +48,8 @@ final class SessionSweeper {
       Broker broker,
       RequestContext own,
       int self,
-      Departures departures,
-      Map<String, LiveSession> held,
+      SessionDepartures departures,
+      Map<String, ConnectedTopicSession> held,
       long goneMillis) {
     this.broker = broker;
     this.own = own;
@@ -57,7 +57,7 @@ final class SessionSweeper {
     this.departures = departures;
     this.rows = departures.rows();
     this.held = held;
-    this.absences = new Absences(self, goneMillis);
+    this.absences = new NodeAbsences(self, goneMillis);
   }
 
   void hasSessions() {
@@ -99,7 +99,7 @@ final class SessionSweeper {
         || (hasChecked && !(hasHadSessions && ++ticks % CHECK_TICKS == 0))) {
       return;
     }
-    Map<String, LiveSession> unlisted = new HashMap<>(held);
+    Map<String, ConnectedTopicSession> unlisted = new HashMap<>(held);
     unlisted.values().removeIf(session -> !session.holdsRows());
     for (int shard = 0; shard < broker.rows().shardCount(); shard++) {
       settle(shard, self, holder -> unlisted.remove(holder) == null && !held.containsKey(holder));
@@ -108,7 +108,7 @@ final class SessionSweeper {
         new GatewayException(
             GatewayException.Kind.IN_USE,
             "the session was taken over or ended while this node did not respond");
-    for (LiveSession session : unlisted.values()) {
+    for (ConnectedTopicSession session : unlisted.values()) {
       session.discardWill(); // The node that changed its rows has handled the will.
       session.fail(lost);
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores the state of one connected session, with one change in flight. Thread-safe. */
 final class SessionWriter {
-  private final Departures node;
+  private final SessionDepartures node;
   private final String name;
   private final StoredWill will;
   private final Supplier<List<TableRow>> state;
@@ -30,7 +30,7 @@ final class SessionWriter {
   private volatile @Nullable GatewayException stopped;
 
   SessionWriter(
-      Departures node,
+      SessionDepartures node,
       String name,
       StoredSession head,
       StoredWill will,
@@ -79,7 +79,9 @@ final class SessionWriter {
             (applied, failure) -> {
               if (failure != null || !applied) {
                 GatewayException lost =
-                    failure == null ? LiveSession.takenOver() : GatewayException.from(failure);
+                    failure == null
+                        ? ConnectedTopicSession.takenOver()
+                        : GatewayException.from(failure);
                 stopped = lost;
                 throw lost;
               }

@@ -2,9 +2,9 @@ package dev.funes.gateway.tap;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.RequestContext;
@@ -107,7 +107,7 @@ final class InboxReader implements PartitionFollower.Reader {
   private void follow(long endOffset) {
     Topic found = broker.view().topic(topic);
     if (found == null) {
-      throw new BrokerException(Errors.unavailable("topic " + topic + " was just deleted"));
+      throw new BrokerException(BrokerErrors.unavailable("topic " + topic + " was just deleted"));
     }
     topicId = found.topicId();
     var range = new FetchRange(topic, 0, endOffset, FetchRange.NO_END, topicId);
@@ -125,7 +125,8 @@ final class InboxReader implements PartitionFollower.Reader {
         () -> {
           waiters.remove(waiter);
           waiter.reached.completeExceptionally(
-              new BrokerException(Errors.unavailable("this node is behind in topic " + topic)));
+              new BrokerException(
+                  BrokerErrors.unavailable("this node is behind in topic " + topic)));
         };
     var timeout = thread.schedule(giveUp, WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
     return waiter.reached.whenComplete((_, _) -> timeout.cancel(false));
@@ -144,7 +145,7 @@ final class InboxReader implements PartitionFollower.Reader {
         .create(context, request.build())
         .handle(
             (_, failure) -> {
-              BrokerError error = failure == null ? null : Errors.from(failure);
+              BrokerError error = failure == null ? null : BrokerErrors.from(failure);
               if (error != null && error.code() != ErrorCode.TOPIC_EXISTS) {
                 throw new BrokerException(error);
               }

@@ -1,8 +1,8 @@
 package dev.funes.gateway.tap;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.FetchSession;
@@ -109,7 +109,7 @@ public final class PartitionFollower {
       opened.session = session;
       session.start();
     } catch (RuntimeException e) {
-      failed(Errors.from(e));
+      failed(BrokerErrors.from(e));
     }
   }
 
@@ -135,11 +135,11 @@ public final class PartitionFollower {
       case FetchResult.EndReached(long next) -> advance(List.of(), next);
       case FetchResult.OutOfRange(long offset) ->
           lose(
-              Errors.of(
+              BrokerErrors.of(
                   ErrorCode.LIMIT_EXCEEDED,
                   "retention removed offset %d of topic %s before it was read"
                       .formatted(offset, range.topic())));
-      case FetchResult.TopicRecreated _ -> lose(Errors.unknownTopic(range.topic()));
+      case FetchResult.TopicRecreated _ -> lose(BrokerErrors.unknownTopic(range.topic()));
       case FetchResult.Failed(BrokerError error) -> failed(error);
       case FetchResult.Batches _, FetchResult.FileBatches _ ->
           throw new IllegalStateException("expected decoded records");
@@ -179,7 +179,7 @@ public final class PartitionFollower {
     public int send(FetchResult result) {
       pass(result.content());
       return result.content() instanceof FetchResult.Records(List<LogRecord> records, _)
-          ? records.stream().mapToInt(TapRecord::sizeBytes).sum()
+          ? records.stream().mapToInt(TransientQueueRecord::sizeBytes).sum()
           : 0;
     }
 

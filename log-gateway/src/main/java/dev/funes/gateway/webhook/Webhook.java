@@ -1,6 +1,6 @@
 package dev.funes.gateway.webhook;
 
-import static dev.funes.gateway.forward.Calls.await;
+import static dev.funes.gateway.forward.BlockingCalls.await;
 import static java.util.Objects.requireNonNull;
 
 import dev.funes.gateway.AllowedUrls;
@@ -9,13 +9,13 @@ import dev.funes.gateway.Message;
 import dev.funes.gateway.Notification;
 import dev.funes.gateway.NotificationFormat;
 import dev.funes.gateway.declare.InternalQueues;
-import dev.funes.gateway.forward.Calls;
+import dev.funes.gateway.forward.BlockingCalls;
 import dev.funes.gateway.forward.ForwardContext;
+import dev.funes.gateway.forward.ForwardingWorkers;
 import dev.funes.gateway.forward.StoredMessages;
-import dev.funes.gateway.forward.Workers;
 import dev.funes.gateway.policy.FilterWork;
-import dev.funes.gateway.route.Drop;
-import dev.funes.gateway.route.Subscribed;
+import dev.funes.gateway.route.RoutingDropReason;
+import dev.funes.gateway.route.SubscriberBinding;
 import dev.funes.gateway.webhook.WebhookMeters.Outcome;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Exchange;
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * internal queue stores the position, the number of attempts and the time of each retry, so another
  * node can continue. The task runs until it fails or is interrupted.
  */
-final class Webhook implements Workers.Task {
+final class Webhook implements ForwardingWorkers.Task {
   private static final Logger LOG = LoggerFactory.getLogger(Webhook.class);
   private static final int REQUESTS_MAX = 16;
   private static final int RECEIVE_BYTES_MAX = 64 << 10;
@@ -61,7 +61,7 @@ final class Webhook implements Workers.Task {
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   /** The subscriber and its exchange as they are now. */
-  private record Current(Exchange exchange, Subscribed subscribed) {
+  private record Current(Exchange exchange, SubscriberBinding subscribed) {
     Subscriber subscriber() {
       return subscribed.subscriber();
     }
@@ -76,7 +76,7 @@ final class Webhook implements Workers.Task {
   @Override
   public void run() throws InterruptedException {
     await(node.routes().sync());
-    var confirmation = new Confirmation(shared);
+    var confirmation = new WebhookConfirmation(shared);
     while (true) {
       CountDownLatch change = requireNonNull(shared.nextChange().get());
       await(node.routes().ready());
@@ -137,9 +137,11 @@ final class Webhook implements Workers.Task {
       Notification notification = read(current.exchange(), delivery);
       int bytes =
           Math.min(CHARGED_BYTES_MAX, delivery.getSerializedSize() + REQUEST_OVERHEAD_BYTES);
-      Drop drop = reasonToSkip(current, notification);
+      RoutingDropReason drop = reasonToSkip(current, notification);
       if (drop != null) {
-        shared.meters().count(drop == Drop.DENIED ? Outcome.DISCARDED : Outcome.FILTERED);
+        shared
+            .meters()
+            .count(drop == RoutingDropReason.DENIED ? Outcome.DISCARDED : Outcome.FILTERED);
         countDropped(current, drop);
         unsent.add(settlement(delivery, Settlement.Action.ACK).build());
       } else if (shared.bytes().tryAcquire(bytes)) {
@@ -172,29 +174,31 @@ final class Webhook implements Workers.Task {
   /**
    * Publishers are rejected earlier, so only a record that was written directly reaches the limit.
    */
-  private @Nullable Drop reasonToSkip(Current current, Notification notification) {
+  private @Nullable RoutingDropReason reasonToSkip(Current current, Notification notification) {
     if (!node.dispatcher().authors().allows(current.subscribed().stored())) {
-      return Drop.DENIED;
+      return RoutingDropReason.DENIED;
     }
     try {
-      return current.subscribed().selects(notification, new FilterWork()) ? null : Drop.FILTERED;
+      return current.subscribed().selects(notification, new FilterWork())
+          ? null
+          : RoutingDropReason.FILTERED;
     } catch (GatewayException e) {
       LOG.warn(
           "skipped a message for subscription {}: {}",
           current.subscriber().getId(),
           e.getMessage());
-      return Drop.FILTER_ERROR;
+      return RoutingDropReason.FILTER_ERROR;
     }
   }
 
-  private void countDropped(Current current, Drop reason) {
+  private void countDropped(Current current, RoutingDropReason reason) {
     node.dispatcher().drops().count(InternalQueues.ofUrl(current.subscriber()), reason);
   }
 
   private Settlement.Builder deliver(Current current, Delivery delivery, Notification notification)
       throws InterruptedException {
     Subscriber subscriber = current.subscriber();
-    Poster.Result result;
+    WebhookClient.Result result;
     try {
       result = shared.poster().post(subscriber.getUrl(), notification.toUrl(subscriber));
     } catch (InterruptedException stopping) { // The next leader need not wait for the lease.
@@ -202,13 +206,15 @@ final class Webhook implements Workers.Task {
     }
     List<Duration> delays = pacing(current).retryDelays();
     int retries = delivery.getDeliveryCount() - 1;
-    if (result == Poster.Result.FAILED && retries < delays.size()) {
+    if (result == WebhookClient.Result.FAILED && retries < delays.size()) {
       return settlement(delivery, Settlement.Action.NACK).setMillis(delays.get(retries).toMillis());
     }
     shared
         .meters()
         .count(
-            result == Poster.Result.ACCEPTED ? Outcome.DELIVERED : giveUp(current, notification));
+            result == WebhookClient.Result.ACCEPTED
+                ? Outcome.DELIVERED
+                : giveUp(current, notification));
     return settlement(delivery, Settlement.Action.ACK);
   }
 
@@ -229,14 +235,14 @@ final class Webhook implements Workers.Task {
                     message.recordHeaders()));
         return Outcome.DEAD_LETTER;
       } catch (GatewayException e) {
-        if (!Calls.isPermanent(e)) {
+        if (!BlockingCalls.isPermanent(e)) {
           throw e;
         }
         cause = "its dead-letter queue rejects them: " + e.getMessage();
       }
     }
     warn(current, "does not accept messages, which are discarded because " + cause);
-    countDropped(current, Drop.UNDELIVERABLE);
+    countDropped(current, RoutingDropReason.UNDELIVERABLE);
     return Outcome.DISCARDED;
   }
 
@@ -264,7 +270,7 @@ final class Webhook implements Workers.Task {
   }
 
   private @Nullable Current current() {
-    Subscribed url = node.routes().urls().get(entryId);
+    SubscriberBinding url = node.routes().urls().get(entryId);
     Exchange exchange =
         url == null ? null : node.routes().exchangeOfTopic(url.stored().getSourceTopic());
     return url == null || exchange == null ? null : new Current(exchange, url);

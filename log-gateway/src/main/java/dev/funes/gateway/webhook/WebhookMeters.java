@@ -17,7 +17,7 @@ final class WebhookMeters {
     DISCARDED
   }
 
-  private final Map<Poster.Result, Counter> requests;
+  private final Map<WebhookClient.Result, Counter> requests;
   private final Map<Outcome, Counter> messages;
 
   WebhookMeters(MeterRegistry registry) {
@@ -27,7 +27,7 @@ final class WebhookMeters {
             "gateway.http.requests",
             "Requests that this node has sent to subscribed URLs",
             "result",
-            Poster.Result.class);
+            WebhookClient.Result.class);
     messages =
         ForwardMeters.counters(
             registry,
@@ -37,7 +37,7 @@ final class WebhookMeters {
             Outcome.class);
   }
 
-  void count(Poster.Result result) {
+  void count(WebhookClient.Result result) {
     requireNonNull(requests.get(result)).increment();
   }
 

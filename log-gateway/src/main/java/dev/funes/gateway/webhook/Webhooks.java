@@ -2,10 +2,10 @@ package dev.funes.gateway.webhook;
 
 import dev.funes.cluster.CatalogKind;
 import dev.funes.gateway.AllowedUrls;
-import dev.funes.gateway.declare.Subscribers;
+import dev.funes.gateway.declare.SubscriberDefinitions;
 import dev.funes.gateway.forward.ForwardContext;
+import dev.funes.gateway.forward.ForwardingWorkers;
 import dev.funes.gateway.forward.LeaderTasks;
-import dev.funes.gateway.forward.Workers;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -27,20 +27,23 @@ public final class Webhooks implements AutoCloseable {
   record Shared(
       ForwardContext node,
       InstantSource clock,
-      Subscribers subscribers,
-      Poster poster,
-      Workers workers,
+      SubscriberDefinitions subscribers,
+      WebhookClient poster,
+      ForwardingWorkers workers,
       Semaphore bytes,
       WebhookMeters meters,
       AtomicReference<CountDownLatch> nextChange) {}
 
-  private final Workers workers = new Workers();
-  private final Poster poster;
+  private final ForwardingWorkers workers = new ForwardingWorkers();
+  private final WebhookClient poster;
 
   public Webhooks(
-      ForwardContext node, InstantSource clock, Subscribers subscribers, AllowedUrls allowed) {
+      ForwardContext node,
+      InstantSource clock,
+      SubscriberDefinitions subscribers,
+      AllowedUrls allowed) {
     var meters = new WebhookMeters(node.broker().metrics().registry());
-    this.poster = new Poster(allowed, meters);
+    this.poster = new WebhookClient(allowed, meters);
     var shared =
         new Shared(
             node,

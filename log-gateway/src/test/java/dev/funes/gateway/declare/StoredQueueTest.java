@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.RequestContext;
-import dev.funes.gateway.Caller;
 import dev.funes.gateway.Gateway;
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.NodeContexts;
@@ -51,9 +51,10 @@ class StoredQueueTest {
                         .thenCompose(_ -> client.publish(later, List.of()))
                         .thenRun(
                             () -> {
-                              throw new BrokerException(Errors.unknownOutcome("no response"));
+                              throw new BrokerException(BrokerErrors.unknownOutcome("no response"));
                             }));
-    Caller caller = new Caller(intercept(Broker.class, broker, "queues", _ -> lossy), context, "/");
+    GatewayCaller caller =
+        new GatewayCaller(intercept(Broker.class, broker, "queues", _ -> lossy), context, "/");
 
     var purge = new StoredQueue(caller, null, broker.queueLookup().byName("jobs")).purge();
 

@@ -257,7 +257,7 @@ class ForwardingTest {
 
   @Test
   void unusedQueuesAndExchangesAreDeleted() throws Exception {
-    Sweeper sweeper = client.impatientSweeper();
+    DefinitionSweeper sweeper = client.impatientSweeper();
     client.queue("expires", expiring(1));
     client.queue("stays", expiring(3_600_000));
     for (String name : List.of("auto.used", "auto.new")) {
@@ -276,14 +276,14 @@ class ForwardingTest {
     var queues = client.broker.queueLookup();
     await(
         () -> {
-          Workers.attempt("sweep", sweeper);
+          ForwardingWorkers.attempt("sweep", sweeper);
           assertThat(queues.byName("auto.used").getAttributesMap())
               .containsKey(UnusedQueues.CONSUMED);
         });
     session.leave().join();
     await(
         () -> {
-          Workers.attempt("sweep", sweeper);
+          ForwardingWorkers.attempt("sweep", sweeper);
           assertThat(queues.all()).doesNotContainKeys("expires", "auto.used");
           assertThat(client.broker.view().topic("exchange.auto")).isNull();
         });

@@ -21,8 +21,8 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.QueueArguments;
-import dev.funes.gateway.route.Routes;
-import dev.funes.gateway.tap.Inbox;
+import dev.funes.gateway.route.RoutingTable;
+import dev.funes.gateway.tap.InboxFormat;
 import dev.funes.proto.v1.StoredTap;
 import dev.funes.proto.v1.TransferLeaderRequest;
 import dev.funes.server.testing.FunesCluster;
@@ -108,10 +108,10 @@ class NodeFailureTest {
     victim.bind("fan", "stored", "");
     var consumer = survivor.consume("survives");
     first.publish("fan", "", "before");
-    Routes routes = first.parts().routes();
+    RoutingTable routes = first.parts().routes();
     routes.sync().join();
     StoredTap tap = routes.tap("tap");
-    moveLeadership(Inbox.topic(2), 3, first);
+    moveLeadership(InboxFormat.topic(2), 3, first);
     moveLeadership("exchange.fan", 3, first);
 
     CLUSTER.kill(3);
@@ -125,10 +125,10 @@ class NodeFailureTest {
       }
       assertThat(text(consumer.next())).isEqualTo("native");
 
-      Sweeper sweeper = first.impatientSweeper();
+      DefinitionSweeper sweeper = first.impatientSweeper();
       await(
           () -> {
-            Workers.attempt("sweep", sweeper);
+            ForwardingWorkers.attempt("sweep", sweeper);
             assertThat(routes.bindingCount("exchange.fan")).isEqualTo(1);
           });
       assertThat(routes.taps()).map(StoredTap::getName).containsExactly("survives");

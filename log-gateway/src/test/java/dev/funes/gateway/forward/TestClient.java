@@ -7,6 +7,7 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.RequestContext;
 import dev.funes.gateway.BindingSpec;
+import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.ExchangeSpec;
 import dev.funes.gateway.Futures;
@@ -18,13 +19,12 @@ import dev.funes.gateway.MessageSink;
 import dev.funes.gateway.NodeContexts;
 import dev.funes.gateway.QueueArguments;
 import dev.funes.gateway.QueueSpec;
-import dev.funes.gateway.Received;
-import dev.funes.gateway.Subscription;
-import dev.funes.gateway.declare.Definitions;
-import dev.funes.gateway.declare.Removals;
-import dev.funes.gateway.publish.Dispatcher;
-import dev.funes.gateway.route.Routes;
-import dev.funes.gateway.tap.Taps;
+import dev.funes.gateway.ReceivedMessage;
+import dev.funes.gateway.declare.DefinitionRemover;
+import dev.funes.gateway.declare.DefinitionWriter;
+import dev.funes.gateway.publish.MessageDispatcher;
+import dev.funes.gateway.route.RoutingTable;
+import dev.funes.gateway.tap.TransientQueues;
 import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.ExchangeType;
 import dev.funes.proto.v1.ExplainRequest;
@@ -150,36 +150,36 @@ final class TestClient {
 
   /** Returns the parts of a second gateway on the node, which considers every client connected. */
   ForwardContext parts() {
-    Routes routes = new Routes(broker.catalog());
-    Definitions definitions = new Definitions(broker, routes);
+    RoutingTable routes = new RoutingTable(broker.catalog());
+    DefinitionWriter definitions = new DefinitionWriter(broker, routes);
     return new ForwardContext(
         broker,
         context,
         nodeId,
         routes,
         definitions,
-        new Dispatcher(node, _ -> context, routes, definitions),
-        new Removals(broker, context, routes, definitions),
-        new Taps(broker, context, nodeId, node.clock()),
+        new MessageDispatcher(node, _ -> context, routes, definitions),
+        new DefinitionRemover(broker, context, routes, definitions),
+        new TransientQueues(broker, context, nodeId, node.clock()),
         _ -> true);
   }
 
   /** Returns a sweeper that waits for neither nodes nor consumers to return. */
-  Sweeper impatientSweeper() {
+  DefinitionSweeper impatientSweeper() {
     ForwardContext parts = parts();
     var meters = new ForwardMeters(broker.metrics().registry());
-    return new Sweeper(
+    return new DefinitionSweeper(
         parts, new AbandonedQueues(parts, meters), new UnusedQueues(parts, meters, 1), 0);
   }
 
   /** Collects the messages of one subscription. */
   final class Consumer implements MessageSink {
     final CompletableFuture<GatewayException> failure = new CompletableFuture<>();
-    final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
+    final BlockingQueue<ReceivedMessage> received = new LinkedBlockingQueue<>();
     String queue;
 
     Message next(Disposition disposition) throws InterruptedException {
-      Received next = received.poll(60, TimeUnit.SECONDS);
+      ReceivedMessage next = received.poll(60, TimeUnit.SECONDS);
       assertThat(next).as("a message from " + queue).isNotNull();
       Message message = next.takeMessage();
       api.settle(List.of(next), disposition).join();
@@ -196,7 +196,7 @@ final class TestClient {
     }
 
     @Override
-    public void deliver(List<Received> messages) {
+    public void deliver(List<ReceivedMessage> messages) {
       received.addAll(messages);
     }
 
@@ -205,7 +205,7 @@ final class TestClient {
       failure.complete(cause);
     }
 
-    private Consumer start(CompletableFuture<Subscription> subscription) {
+    private Consumer start(CompletableFuture<ConsumerSubscription> subscription) {
       queue = subscription.join().queue();
       subscription.join().grant(1_000);
       return this;

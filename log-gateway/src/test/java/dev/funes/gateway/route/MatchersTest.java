@@ -20,7 +20,7 @@ class MatchersTest {
   @Test
   void everyShortPatternMatchesAsItsDefinitionSaysAlsoAfterRemovals() {
     List<List<String>> patterns = sequences(List.of("a", "b", "*", "#"), 4);
-    Matcher matcher = Matcher.of(ExchangeType.EXCHANGE_TYPE_TOPIC);
+    BindingMatcher matcher = BindingMatcher.of(ExchangeType.EXCHANGE_TYPE_TOPIC);
     patterns.forEach(pattern -> matcher.add(binding(String.join(".", pattern))));
     for (int round = 0; round < 3; round++) {
       for (List<String> key : sequences(List.of("a", "b", "*"), 4)) {
@@ -40,7 +40,7 @@ class MatchersTest {
 
   @Test
   void theEmptyKeyHasNoWordsButOtherKeysMayHaveEmptyOnes() {
-    Matcher matcher = Matcher.of(ExchangeType.EXCHANGE_TYPE_TOPIC);
+    BindingMatcher matcher = BindingMatcher.of(ExchangeType.EXCHANGE_TYPE_TOPIC);
     List.of("", "*", "#", "a.*", "a.#", "a.*.b").forEach(key -> matcher.add(binding(key)));
 
     assertThat(match(matcher, "")).containsOnly("", "#");
@@ -52,7 +52,7 @@ class MatchersTest {
   @Test
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void aPatternThatDefeatsBacktrackingIsMatched() {
-    Matcher matcher = Matcher.of(ExchangeType.EXCHANGE_TYPE_TOPIC);
+    BindingMatcher matcher = BindingMatcher.of(ExchangeType.EXCHANGE_TYPE_TOPIC);
     matcher.add(binding("#.a.".repeat(60) + "b"));
 
     assertThat(match(matcher, "a.".repeat(126) + "c")).isEmpty();
@@ -61,7 +61,7 @@ class MatchersTest {
 
   @Test
   void headersMatchAllOrAnyAndIgnoreXArgumentsUnlessAsked() {
-    Matcher matcher = Matcher.of(ExchangeType.EXCHANGE_TYPE_HEADERS);
+    BindingMatcher matcher = BindingMatcher.of(ExchangeType.EXCHANGE_TYPE_HEADERS);
     for (String mode : HeadersMatcher.MODES) {
       matcher.add(
           binding(
@@ -83,7 +83,7 @@ class MatchersTest {
         .contains("all-with-x");
   }
 
-  private static List<String> match(Matcher matcher, String key, String... namesAndValues) {
+  private static List<String> match(BindingMatcher matcher, String key, String... namesAndValues) {
     List<Header> headers = new ArrayList<>();
     for (int i = 0; i < namesAndValues.length; i += 2) {
       headers.add(new Header(namesAndValues[i], namesAndValues[i + 1].getBytes(UTF_8)));

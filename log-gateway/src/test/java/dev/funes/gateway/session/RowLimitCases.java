@@ -13,10 +13,10 @@ import dev.funes.broker.RowApi;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.NodeContexts;
-import dev.funes.gateway.declare.Definitions;
-import dev.funes.gateway.pubsub.Feeds;
-import dev.funes.gateway.pubsub.Rows;
-import dev.funes.gateway.route.Routes;
+import dev.funes.gateway.declare.DefinitionWriter;
+import dev.funes.gateway.pubsub.RowTableClient;
+import dev.funes.gateway.pubsub.SharedFeeds;
+import dev.funes.gateway.route.RoutingTable;
 import dev.funes.proto.v1.AccessRowsRequest;
 import dev.funes.proto.v1.AccessRowsResponse;
 import dev.funes.proto.v1.RowTable;
@@ -76,7 +76,7 @@ abstract class RowLimitCases {
   @Test
   void otherMessagesCauseNoWritesAndAFullTableOnlyReplacesRetainedOnes() throws Exception {
     ListenerContext parts = NodeContexts.of(cluster, node);
-    var definitions = new Definitions(broker, new Routes(broker.catalog()));
+    var definitions = new DefinitionWriter(broker, new RoutingTable(broker.catalog()));
     try (var client =
             new TestSession(
                 cluster,
@@ -84,7 +84,7 @@ abstract class RowLimitCases {
                 Principal.ANONYMOUS,
                 spec("", true, Duration.ZERO, Optional.empty()));
         var feeds =
-            new Feeds(
+            new SharedFeeds(
                 withSpareShard(), NodeContexts.anonymous(broker), definitions, parts.clock())) {
       retain(client, "full.a", "first");
       Thread writer = Thread.ofVirtual().start(() -> write(feeds));
@@ -129,7 +129,7 @@ abstract class RowLimitCases {
     }
   }
 
-  private static void write(Feeds feeds) {
+  private static void write(SharedFeeds feeds) {
     while (!Thread.currentThread().isInterrupted()) {
       try {
         feeds.retainedWriter().run();
@@ -146,7 +146,7 @@ abstract class RowLimitCases {
   }
 
   private String stored(String key) {
-    return new Rows(broker.rows(), RowTable.ROW_TABLE_RETAINED)
+    return new RowTableClient(broker.rows(), RowTable.ROW_TABLE_RETAINED)
         .get(SPARE_SHARD, List.of(ByteString.copyFromUtf8("m" + key)))
         .join()
         .getRows(0)

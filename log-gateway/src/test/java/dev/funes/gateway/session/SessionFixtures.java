@@ -8,12 +8,12 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.gateway.Caller;
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.NodeContexts;
 import dev.funes.gateway.SessionSpec;
-import dev.funes.gateway.declare.Definitions;
-import dev.funes.gateway.publish.Dispatcher;
-import dev.funes.gateway.route.Routes;
+import dev.funes.gateway.declare.DefinitionWriter;
+import dev.funes.gateway.publish.MessageDispatcher;
+import dev.funes.gateway.route.RoutingTable;
 import dev.funes.proto.v1.StoredSession;
 import dev.funes.server.testing.FunesCluster;
 import io.micrometer.core.instrument.Counter;
@@ -39,21 +39,24 @@ final class SessionFixtures {
   }
 
   /** A sweeper for which a node is gone as soon as it does not respond. */
-  static SessionSweeper sweeper(FunesCluster cluster, int node, Map<String, LiveSession> held) {
+  static SessionSweeper sweeper(
+      FunesCluster cluster, int node, Map<String, ConnectedTopicSession> held) {
     ListenerContext parts = NodeContexts.of(cluster, node);
     Broker broker = parts.broker();
     RequestContext own = NodeContexts.anonymous(broker);
-    var routes = new Routes(broker.catalog());
-    var dispatcher = new Dispatcher(parts, _ -> own, routes, new Definitions(broker, routes));
+    var routes = new RoutingTable(broker.catalog());
+    var dispatcher =
+        new MessageDispatcher(parts, _ -> own, routes, new DefinitionWriter(broker, routes));
     Counter unused = new SimpleMeterRegistry().counter("unused");
     var wills =
-        new Wills(
-            dispatcher.open(new Caller(broker, own, "/"), 0),
+        new WillMessages(
+            dispatcher.open(new GatewayCaller(broker, own, "/"), 0),
             routes,
             parts.clock(),
             unused,
             unused);
-    var departures = new Departures(new SessionRows(broker.rows()), wills, parts.clock(), unused);
+    var departures =
+        new SessionDepartures(new SessionRows(broker.rows()), wills, parts.clock(), unused);
     return new SessionSweeper(broker, own, node, departures, held, 0);
   }
 

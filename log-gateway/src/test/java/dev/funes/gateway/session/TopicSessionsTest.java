@@ -20,7 +20,7 @@ import dev.funes.gateway.NodeContexts;
 import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.TopicDelivery;
 import dev.funes.gateway.TopicSession;
-import dev.funes.gateway.pubsub.Rows;
+import dev.funes.gateway.pubsub.RowTableClient;
 import dev.funes.proto.v1.AccessRowsResponse.Result;
 import dev.funes.proto.v1.RowTable;
 import dev.funes.proto.v1.StoredSession;
@@ -181,21 +181,24 @@ class TopicSessionsTest {
 
   @Test
   void aChangeOfRowsIsConditionalAndRepeatableAndBounded() {
-    var rows = new Rows(broker(1).rows(), RowTable.ROW_TABLE_RETAINED);
+    var rows = new RowTableClient(broker(1).rows(), RowTable.ROW_TABLE_RETAINED);
     int shard = broker(1).rows().shardCount() - 1;
     ByteString key = ByteString.copyFromUtf8("test");
     ByteString value = ByteString.copyFromUtf8("value");
-    List<TableRow> put = List.of(Rows.put(key, value));
-    List<TableRow> other = List.of(Rows.put(key, key));
+    List<TableRow> put = List.of(RowTableClient.put(key, value));
+    List<TableRow> other = List.of(RowTableClient.put(key, key));
 
     assertThat(rows.change(shard, null, put, 1).join()).isEqualTo(Result.FULL);
     assertThat(rows.change(shard, null, put, Long.MAX_VALUE).join()).isEqualTo(Result.DONE);
     assertThat(rows.change(shard, null, put, Long.MAX_VALUE).join()).isEqualTo(Result.DONE);
     assertThat(rows.change(shard, null, other, Long.MAX_VALUE).join()).isEqualTo(Result.CONFLICT);
     assertThat(
-            new Rows(broker(2).rows(), rows.table()).get(shard, List.of(key)).join().getRowsList())
+            new RowTableClient(broker(2).rows(), rows.table())
+                .get(shard, List.of(key))
+                .join()
+                .getRowsList())
         .isEqualTo(put);
-    assertThat(rows.change(shard, value, List.of(Rows.delete(key)), 0).join())
+    assertThat(rows.change(shard, value, List.of(RowTableClient.delete(key)), 0).join())
         .isEqualTo(Result.DONE);
   }
 
@@ -227,7 +230,8 @@ class TopicSessionsTest {
     StoredSession head = rows.read("lost").join().orElseThrow().head();
     rows.change("lost", head, null, List.of()).join();
 
-    SessionSweeper sweeper = sweeper(CLUSTER, 1, Map.of(head.getHolder(), (LiveSession) lost.api));
+    SessionSweeper sweeper =
+        sweeper(CLUSTER, 1, Map.of(head.getHolder(), (ConnectedTopicSession) lost.api));
     eventually(
         () -> {
           sweeper.checkOwn();
@@ -307,7 +311,7 @@ class TopicSessionsTest {
     assertThat(resumed.released).containsExactly(received);
 
     var dead = StoredSession.newBuilder().setHolder("dead").setNodeId(killed).setWillDelayMillis(0);
-    var will = Wills.encode(will("will.crash", "died", Duration.ZERO).orElseThrow());
+    var will = WillMessages.encode(will("will.crash", "died", Duration.ZERO).orElseThrow());
     rows.change("dead", null, dead.build(), List.of(SessionRows.will("dead", will))).join();
     List<SessionSweeper> impatient =
         List.of(sweeper(CLUSTER, other, Map.of()), sweeper(CLUSTER, other % 3 + 1, Map.of()));

@@ -11,13 +11,15 @@ import org.junit.jupiter.api.Test;
 class AddressesTest {
   @Test
   void aDirectReplyAddressNamesTheNodeAndTheTap() {
-    TapAddress address = new TapAddress(7, TapAddress.randomId());
-    assertThat(TapAddress.ofReplyName(address.replyName())).isEqualTo(address);
+    TransientQueueAddress address = new TransientQueueAddress(7, TransientQueueAddress.randomId());
+    assertThat(TransientQueueAddress.ofReplyName(address.replyName())).isEqualTo(address);
 
     String id = address.id();
     for (String rest :
         List.of("", "7", "7.short", "-1." + id, "9999999999." + id, "7." + id + ",a")) {
-      assertThat(TapAddress.ofReplyName(TapAddress.REPLY_PREFIX + rest)).as(rest).isNull();
+      assertThat(TransientQueueAddress.ofReplyName(TransientQueueAddress.REPLY_PREFIX + rest))
+          .as(rest)
+          .isNull();
     }
   }
 

@@ -86,12 +86,12 @@ public final class EntryListener implements ServerInterceptor, Closeable {
         .equals(RaftServerProtocolServiceGrpc.getAppendEntriesMethod().getFullMethodName())) {
       return next.startCall(call, headers);
     }
-    String version = headers.get(Greeting.VERSION_KEY);
-    if (!Integer.toString(Greeting.VERSION).equals(version)) {
+    String version = headers.get(EntryStreamHandshake.VERSION_KEY);
+    if (!Integer.toString(EntryStreamHandshake.VERSION).equals(version)) {
       call.close(
           Status.FAILED_PRECONDITION.withDescription(
               "this node supports replication stream version %d, but the peer uses version %s"
-                  .formatted(Greeting.VERSION, version)),
+                  .formatted(EntryStreamHandshake.VERSION, version)),
           new Metadata());
       return new ServerCall.Listener<>() {};
     }
@@ -109,7 +109,7 @@ public final class EntryListener implements ServerInterceptor, Closeable {
       ServerCall<AppendEntriesRequestProto, AppendEntriesReplyProto> call,
       Metadata headers,
       ServerCallHandler<AppendEntriesRequestProto, AppendEntriesReplyProto> next) {
-    Greeting greeting = new Greeting(port, UUID.randomUUID());
+    EntryStreamHandshake greeting = new EntryStreamHandshake(port, UUID.randomUUID());
     FollowerCall followed = new FollowerCall(call, () -> expected.remove(greeting.ticket()));
     expected.put(greeting.ticket(), followed);
     ServerCall.Listener<AppendEntriesRequestProto> listener = followed.start(next, headers);
@@ -148,7 +148,7 @@ public final class EntryListener implements ServerInterceptor, Closeable {
   private void welcome(SocketChannel channel) {
     boolean welcome = false;
     try {
-      Greeting.Hello hello = Greeting.accept(channel, tls);
+      EntryStreamHandshake.Hello hello = EntryStreamHandshake.accept(channel, tls);
       FollowerCall followed = expected.remove(hello.ticket());
       if (followed == null) {
         LOG.info("{} presented an unknown or expired replication ticket", channel);

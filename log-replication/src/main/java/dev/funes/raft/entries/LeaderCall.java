@@ -66,7 +66,7 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
 
   @Override
   public void start(Listener<AppendEntriesReplyProto> listener, Metadata headers) {
-    headers.put(Greeting.VERSION_KEY, Integer.toString(Greeting.VERSION));
+    headers.put(EntryStreamHandshake.VERSION_KEY, Integer.toString(EntryStreamHandshake.VERSION));
     carrier.start(new Carried(listener), headers);
   }
 
@@ -107,7 +107,7 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
   /** Connects, and passes replies on until the connection ends. */
   private void run(Metadata headers, Listener<AppendEntriesReplyProto> told) {
     try {
-      Greeting greeting = Greeting.of(headers);
+      EntryStreamHandshake greeting = EntryStreamHandshake.of(headers);
       if (!(carrier.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)
           instanceof InetSocketAddress follower)) {
         throw new IOException("the follower's address is unknown");

@@ -4,7 +4,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftGroupStatus.Follower;
-import dev.funes.raft.ratis.Submissions;
+import dev.funes.raft.ratis.SubmissionOutcomes;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -134,7 +134,7 @@ final class CongestedLeader {
                   LOG.info(
                       "raft group {}: leadership transfer failed: {}",
                       id,
-                      Submissions.text(failure));
+                      SubmissionOutcomes.text(failure));
                   return null;
                 });
   }

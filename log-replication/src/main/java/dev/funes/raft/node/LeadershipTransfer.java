@@ -5,7 +5,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.raft.NodeStoppingException;
 import dev.funes.raft.RaftGroupStatus;
-import dev.funes.raft.ratis.Submissions;
+import dev.funes.raft.ratis.SubmissionOutcomes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -131,11 +131,11 @@ final class LeadershipTransfer {
       group.transferLeadership(heir, ATTEMPT_MILLIS_MAX).join();
       return true;
     } catch (CompletionException e) {
-      Throwable failure = Submissions.unwrapped(e);
+      Throwable failure = SubmissionOutcomes.unwrapped(e);
       if (failure.getCause() instanceof NodeStoppingException) {
         stopping.add(heir);
       }
-      obstacle = Submissions.text(failure);
+      obstacle = SubmissionOutcomes.text(failure);
       return false;
     }
   }

@@ -3,20 +3,20 @@ package dev.funes.raft.node;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.raft.Deadlines;
+import dev.funes.raft.FutureDeadlines;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftSettings;
 import dev.funes.raft.RaftUnavailableException;
 import dev.funes.raft.RaftVoters;
 import dev.funes.raft.StageTimes;
-import dev.funes.raft.Submission;
+import dev.funes.raft.SubmissionOutcome;
 import dev.funes.raft.ratis.Proposal;
 import dev.funes.raft.ratis.PurgeableFiles;
 import dev.funes.raft.ratis.RaftLogFsyncTimer;
 import dev.funes.raft.ratis.RatisCalls;
 import dev.funes.raft.ratis.RatisIds;
 import dev.funes.raft.ratis.StateMachineAdapter;
-import dev.funes.raft.ratis.Submissions;
+import dev.funes.raft.ratis.SubmissionOutcomes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
@@ -62,11 +62,11 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
   private final ClientId client;
   private final AtomicLong calls = new AtomicLong();
   private final int proposalMillisMax;
-  private final Backlogs backlogs;
+  private final ApplyBacklogs backlogs;
   private final StageTimes times;
   private final RatisCalls ratis;
   private final FastFailover failover;
-  private final Deadlines<Submission> submissions;
+  private final FutureDeadlines<SubmissionOutcome> submissions;
   private volatile boolean left;
 
   LocalRaftGroup(
@@ -75,7 +75,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
       RaftServer.Division division,
       ClientId client,
       int proposalMillisMax,
-      Backlogs backlogs,
+      ApplyBacklogs backlogs,
       StageTimes times) {
     this.id = id;
     this.server = server;
@@ -92,9 +92,10 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
     this.ratis = new RatisCalls(id);
     this.failover = new FastFailover(id, server, division);
     this.submissions =
-        new Deadlines<>(
+        new FutureDeadlines<>(
             proposalMillisMax,
-            () -> new Submission.Unknown("not committed within " + proposalMillisMax + " ms"));
+            () ->
+                new SubmissionOutcome.Unknown("not committed within " + proposalMillisMax + " ms"));
   }
 
   RaftGroupId id() {
@@ -114,18 +115,18 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
     left = true;
   }
 
-  CompletableFuture<Submission> submit(ByteBuffer command, List<ByteBuffer> data) {
+  CompletableFuture<SubmissionOutcome> submit(ByteBuffer command, List<ByteBuffer> data) {
     Proposal proposal = new Proposal(command, data);
     int bytes = proposal.sizeBytes();
     if (bytes > RaftSettings.COMMAND_BYTES_MAX) {
       return CompletableFuture.completedFuture(
-          new Submission.Rejected(
+          new SubmissionOutcome.Rejected(
               "command of "
                   + bytes
                   + " bytes exceeds the limit of "
                   + RaftSettings.COMMAND_BYTES_MAX));
     }
-    CompletableFuture<Submission> result = new CompletableFuture<>();
+    CompletableFuture<SubmissionOutcome> result = new CompletableFuture<>();
     long startNanos = System.nanoTime();
     try {
       var _ =
@@ -136,10 +137,10 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
                     if (reply != null && reply.isSuccess()) {
                       times.ended(StageTimes.Stage.REPLICATION, startNanos);
                     }
-                    result.complete(Submissions.of(proposal, reply, failure, leader()));
+                    result.complete(SubmissionOutcomes.of(proposal, reply, failure, leader()));
                   });
     } catch (IOException | RuntimeException e) {
-      result.complete(Submissions.of(proposal, null, e, leader()));
+      result.complete(SubmissionOutcomes.of(proposal, null, e, leader()));
     }
     // Ratis has no limit of its own: without a quorum the answer may never come.
     return submissions.watch(result);
@@ -188,20 +189,20 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
   }
 
   RaftVoters voters() {
-    return Configurations.voters(
+    return RaftConfigurations.voters(
         division.getRaftConf(), division.getRaftLog().getLastCommittedIndex());
   }
 
   CompletableFuture<Void> addVoter(NodeEndpoint node) {
-    return reconfigure(Configurations.withVoter(division.getRaftConf(), node));
+    return reconfigure(RaftConfigurations.withVoter(division.getRaftConf(), node));
   }
 
   CompletableFuture<Void> addListener(NodeEndpoint node) {
-    return reconfigure(Configurations.withListener(division.getRaftConf(), node));
+    return reconfigure(RaftConfigurations.withListener(division.getRaftConf(), node));
   }
 
   CompletableFuture<Void> removeVoter(NodeId node) {
-    return reconfigure(Configurations.without(division.getRaftConf(), node));
+    return reconfigure(RaftConfigurations.without(division.getRaftConf(), node));
   }
 
   private CompletableFuture<Void> reconfigure(SetConfigurationRequest.Arguments change) {
@@ -266,7 +267,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
 
   /** Those who have answered this leader of late; none when it leads not. */
   Set<RaftPeerId> answering(long millisMax) {
-    return Followers.of(division).stream()
+    return FollowerStates.of(division).stream()
         .filter(follower -> follower.silentMillis() <= millisMax)
         .map(follower -> RatisIds.peerId(follower.node()))
         .collect(Collectors.toSet());
@@ -309,7 +310,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
         info.getLastAppliedIndex(),
         leader(),
         isLeaderReady(),
-        Followers.of(division));
+        FollowerStates.of(division));
   }
 
   private DivisionInfo info() {

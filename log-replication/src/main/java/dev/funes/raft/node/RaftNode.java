@@ -12,13 +12,13 @@ import dev.funes.raft.RaftSettings;
 import dev.funes.raft.RaftUnavailableException;
 import dev.funes.raft.RaftVoters;
 import dev.funes.raft.StageTimes;
-import dev.funes.raft.Submission;
+import dev.funes.raft.SubmissionOutcome;
 import dev.funes.raft.entries.EntryListener;
 import dev.funes.raft.ratis.AppliedMark;
 import dev.funes.raft.ratis.RatisIds;
 import dev.funes.raft.ratis.RatisSettings;
 import dev.funes.raft.ratis.StateMachineAdapter;
-import dev.funes.raft.ratis.Submissions;
+import dev.funes.raft.ratis.SubmissionOutcomes;
 import dev.funes.raft.storage.RaftGroupDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -62,7 +62,7 @@ public final class RaftNode implements AutoCloseable {
   private final ClientId client = ClientId.randomId();
   private final Map<org.apache.ratis.protocol.RaftGroupId, StateMachineAdapter> adapters;
   private final Map<RaftGroupId, LocalRaftGroup> groups = new ConcurrentSkipListMap<>();
-  private final Backlogs backlogs = new Backlogs();
+  private final ApplyBacklogs backlogs = new ApplyBacklogs();
   private final StageTimes times = new StageTimes();
   private final RaftWatch watch;
   private final LeaderLoss leaderLoss;
@@ -185,7 +185,8 @@ public final class RaftNode implements AutoCloseable {
       if (adapters.putIfAbsent(ratisId, adapter) != null) {
         throw new IllegalStateException("raft group " + id + " already exists on this node");
       }
-      RaftGroup group = RaftGroup.valueOf(ratisId, Configurations.founding(founders, listeners));
+      RaftGroup group =
+          RaftGroup.valueOf(ratisId, RaftConfigurations.founding(founders, listeners));
       CompletableFuture<Void> added =
           server
               .groupManagementAsync(
@@ -269,7 +270,8 @@ public final class RaftNode implements AutoCloseable {
         throw new IOException("raft group " + id + " failed to stop", reply.getException());
       }
     } catch (CompletionException e) {
-      throw new IOException("raft group " + id + " failed to stop", Submissions.unwrapped(e));
+      throw new IOException(
+          "raft group " + id + " failed to stop", SubmissionOutcomes.unwrapped(e));
     } finally {
       close(id, adapter);
     }
@@ -342,7 +344,7 @@ public final class RaftNode implements AutoCloseable {
    * @param command at most {@link RaftSettings#COMMAND_BYTES_MAX}; not copied, so it must not
    *     change until the future is completed, and not afterwards when the outcome is unknown
    */
-  public CompletableFuture<Submission> submit(RaftGroupId group, ByteBuffer command) {
+  public CompletableFuture<SubmissionOutcome> submit(RaftGroupId group, ByteBuffer command) {
     return submit(group, command, List.of());
   }
 
@@ -352,11 +354,11 @@ public final class RaftNode implements AutoCloseable {
    * @param data see {@link dev.funes.raft.EntryData}; in pieces, which count as a part of the
    *     command
    */
-  public CompletableFuture<Submission> submit(
+  public CompletableFuture<SubmissionOutcome> submit(
       RaftGroupId group, ByteBuffer command, List<ByteBuffer> data) {
     LocalRaftGroup local = groups.get(group);
     return local == null
-        ? CompletableFuture.completedFuture(new Submission.NotLeader(null, false))
+        ? CompletableFuture.completedFuture(new SubmissionOutcome.NotLeader(null, false))
         : local.submit(command, data);
   }
 
@@ -445,7 +447,7 @@ public final class RaftNode implements AutoCloseable {
 
   /**
    * Stops all raft groups and closes their states. Commands that are on their way end as {@link
-   * Submission.NotLeader} or {@link Submission.Unknown}.
+   * SubmissionOutcome.NotLeader} or {@link SubmissionOutcome.Unknown}.
    */
   @Override
   public void close() {

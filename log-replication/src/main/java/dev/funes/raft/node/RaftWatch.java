@@ -8,7 +8,7 @@ import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftSettings;
-import dev.funes.raft.ratis.Submissions;
+import dev.funes.raft.ratis.SubmissionOutcomes;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -67,7 +67,8 @@ final class RaftWatch implements AutoCloseable {
             directory,
             e -> {
               if (!over.get()) {
-                fatal.fatal("cannot write a file in " + directory + ": " + Submissions.text(e), e);
+                fatal.fatal(
+                    "cannot write a file in " + directory + ": " + SubmissionOutcomes.text(e), e);
               }
             });
   }
@@ -110,7 +111,7 @@ final class RaftWatch implements AutoCloseable {
                 work.run();
               } catch (RuntimeException e) {
                 // One failed look must not be the last one.
-                LOG.warn("Raft health check failed: {}", Submissions.text(e), e);
+                LOG.warn("Raft health check failed: {}", SubmissionOutcomes.text(e), e);
               }
             },
             millis,

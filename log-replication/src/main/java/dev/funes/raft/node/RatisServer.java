@@ -10,7 +10,7 @@ import dev.funes.raft.ratis.RatisIds;
 import dev.funes.raft.ratis.RatisSettings;
 import dev.funes.raft.ratis.RatisTls;
 import dev.funes.raft.ratis.StateMachineAdapter;
-import dev.funes.raft.ratis.Submissions;
+import dev.funes.raft.ratis.SubmissionOutcomes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Map;
@@ -86,7 +86,7 @@ final class RatisServer {
   /** Names the node, where it listens and where its files are, and the first cause. */
   static IOException cannotStart(
       RaftSettings settings, NodeEndpoint endpoint, String what, Throwable failure) {
-    Throwable cause = Submissions.unwrapped(failure);
+    Throwable cause = SubmissionOutcomes.unwrapped(failure);
     Throwable root = cause;
     while (root.getCause() != null) {
       root = root.getCause();
@@ -98,7 +98,7 @@ final class RatisServer {
                 what,
                 endpoint.raftAddress(),
                 settings.directory(),
-                Submissions.text(root)),
+                SubmissionOutcomes.text(root)),
         cause);
   }
 }

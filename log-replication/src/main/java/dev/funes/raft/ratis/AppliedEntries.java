@@ -21,7 +21,7 @@ final class AppliedEntries {
    * Once so much has been applied, all that was applied before it is let go of. Twice what the last
    * follower may be without, and no more: each collection copies it.
    */
-  static final long KEPT_BYTES = 2 * Coalescer.BYTES_MAX;
+  static final long KEPT_BYTES = 2 * EntryCoalescer.BYTES_MAX;
 
   static final int KEPT_ENTRIES = 256;
 

@@ -20,16 +20,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replicates entries to one follower of a data Raft group and batches small entries where that
  * delays no commit. A commit needs only one of two followers, so the other receives small entries
- * in batches, up to {@link Coalescer#NANOS_MAX} later, or immediately if the first is even briefly
- * slow. Both followers also apply small entries in batches.
+ * in batches, up to {@link EntryCoalescer#NANOS_MAX} later, or immediately if the first is even
+ * briefly slow. Both followers also apply small entries in batches.
  */
 final class CoalescingAppender extends RetryingAppender {
 
   /** How long the calls of a stopped appender get to end normally. */
   private static final long CALLS_END_MILLIS = 250;
 
-  private final Coalescer entries;
-  private final Coalescer commits;
+  private final EntryCoalescer entries;
+  private final EntryCoalescer commits;
   private final CommitWait commitWait = new CommitWait(System::nanoTime);
   private final AppendTimeouts timeouts = AppendTimeouts.of(this);
   private final Context calls;
@@ -47,8 +47,8 @@ final class CoalescingAppender extends RetryingAppender {
     this.calls = calls;
     StateMachineAdapter adapter = (StateMachineAdapter) server.getStateMachine();
     this.data = !adapter.group().equals(RaftGroupId.METADATA);
-    this.entries = new Coalescer(adapter::proposedBytes, System::nanoTime);
-    this.commits = new Coalescer(adapter::proposedBytes, System::nanoTime);
+    this.entries = new EntryCoalescer(adapter::proposedBytes, System::nanoTime);
+    this.commits = new EntryCoalescer(adapter::proposedBytes, System::nanoTime);
     adapter.appenders().put(follower.getId(), this);
   }
 
@@ -109,7 +109,7 @@ final class CoalescingAppender extends RetryingAppender {
     long millis = super.getWaitTimeMs();
     long left = super.hasAppendEntries() ? leftNanos() : 0;
     if (left == 0 && data && getFollower().getNextIndex() - 1 > toldCommit) {
-      left = Coalescer.NANOS_MAX; // By then the entries that it has should be committed.
+      left = EntryCoalescer.NANOS_MAX; // By then the entries that it has should be committed.
     }
     return left == 0 ? millis : Math.min(millis, TimeUnit.NANOSECONDS.toMillis(left) + 1);
   }

@@ -38,7 +38,7 @@ public final class LeaderRequests {
     failure = null;
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof IllegalStateException || cause instanceof RaftLogIOException) {
-        failure = Submissions.text(cause);
+        failure = SubmissionOutcomes.text(cause);
       }
     }
   }

@@ -56,11 +56,11 @@ public final class RatisCalls {
       result.complete(null);
       return;
     }
-    Throwable cause = failure != null ? Submissions.unwrapped(failure) : null;
+    Throwable cause = failure != null ? SubmissionOutcomes.unwrapped(failure) : null;
     if (cause == null && reply != null) {
       cause = reply.getException();
     }
-    String message = message(what) + " failed: " + Submissions.text(cause);
+    String message = message(what) + " failed: " + SubmissionOutcomes.text(cause);
     result.completeExceptionally(
         cause == null
             ? new RaftUnavailableException(message)

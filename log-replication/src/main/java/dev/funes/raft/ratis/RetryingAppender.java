@@ -204,7 +204,7 @@ public class RetryingAppender extends GrpcLogAppender {
         if (failures == FAILURES_MAX || !isRunning()) {
           throw e;
         }
-        LOG.warn("{}: retrying after a failure: {}", this, Submissions.text(e), e);
+        LOG.warn("{}: retrying after a failure: {}", this, SubmissionOutcomes.text(e), e);
         forgetRead();
       }
     }

@@ -447,7 +447,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
 
   // File system exceptions have the file as their message, so that it is always named.
   private static String text(Throwable cause) {
-    return Submissions.text(cause);
+    return SubmissionOutcomes.text(cause);
   }
 
   private static TermIndex termIndex(TermIndexed place) {

@@ -1,6 +1,6 @@
 package dev.funes.replication.apply;
 
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -88,7 +88,7 @@ final class CommitMark {
       out.getFD().sync();
     }
     if (durable == NONE) {
-      Disk.forceDirectory(file.toAbsolutePath().getParent());
+      DirectoryOperations.forceDirectory(file.toAbsolutePath().getParent());
     }
     durable = index;
   }

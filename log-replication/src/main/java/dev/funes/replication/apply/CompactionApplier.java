@@ -12,7 +12,7 @@ import dev.funes.replication.command.Outcome.Applied;
 import dev.funes.replication.command.Outcome.Done;
 import dev.funes.replication.command.Outcome.Invalid;
 import dev.funes.replication.command.Outcome.UnknownPartition;
-import dev.funes.replication.disk.Partitions;
+import dev.funes.replication.disk.LocalPartitions;
 import dev.funes.state.RowChanges;
 import dev.funes.transaction.AbortedRows;
 import java.io.IOException;
@@ -33,7 +33,7 @@ final class CompactionApplier implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(CompactionApplier.class);
 
-  private final Partitions partitions;
+  private final LocalPartitions partitions;
   private final EntryChanges changes;
   private volatile @Nullable Rewrite open;
   private long lastPieceMillis;
@@ -47,7 +47,7 @@ final class CompactionApplier implements AutoCloseable {
     }
   }
 
-  CompactionApplier(Partitions partitions, EntryChanges changes) {
+  CompactionApplier(LocalPartitions partitions, EntryChanges changes) {
     this.partitions = partitions;
     this.changes = changes;
   }

@@ -4,14 +4,14 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.replication.command.CompactionCommand.PassDone;
 import dev.funes.state.KeyedState;
 import dev.funes.state.RowChanges;
-import dev.funes.state.Table;
+import dev.funes.state.StateTable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a partition is compacted: its row in {@link Table#COMPACTION}.
+ * How far a partition is compacted: its row in {@link StateTable#COMPACTION}.
  *
  * @param cleanOffset no key occurs twice below this offset
  * @param lastPassMillis the time of the last pass, or 0
@@ -46,16 +46,16 @@ public record CompactionProgress(
 
   /** Reads the progress as applied on this node. Any thread. */
   public static CompactionProgress read(KeyedState keyed, PartitionId partition) {
-    return decode(keyed.rows().get(Table.COMPACTION, key(partition)));
+    return decode(keyed.rows().get(StateTable.COMPACTION, key(partition)));
   }
 
   static CompactionProgress read(RowChanges rows, PartitionId partition) {
-    return decode(rows.get(Table.COMPACTION, key(partition)));
+    return decode(rows.get(StateTable.COMPACTION, key(partition)));
   }
 
   static void delete(RowChanges rows, PartitionId partition) {
-    if (rows.get(Table.COMPACTION, key(partition)) != null) {
-      rows.delete(Table.COMPACTION, key(partition));
+    if (rows.get(StateTable.COMPACTION, key(partition)) != null) {
+      rows.delete(StateTable.COMPACTION, key(partition));
     }
   }
 
@@ -70,7 +70,7 @@ public record CompactionProgress(
     for (Tombstones range : tombstones) {
       out.putLong(range.fromOffset).putLong(range.toOffset).putLong(range.passMillis);
     }
-    rows.put(Table.COMPACTION, key(partition), out.array());
+    rows.put(StateTable.COMPACTION, key(partition), out.array());
   }
 
   CompactionProgress afterSwap() {

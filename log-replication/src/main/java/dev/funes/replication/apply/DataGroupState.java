@@ -3,7 +3,7 @@ package dev.funes.replication.apply;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.log.checkpoint.Manifest;
+import dev.funes.log.checkpoint.CheckpointManifest;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.GroupStateMachine;
 import dev.funes.raft.TermIndexed;
@@ -14,13 +14,13 @@ import dev.funes.replication.checkpoint.CheckpointCopy;
 import dev.funes.replication.checkpoint.CheckpointSwitch;
 import dev.funes.replication.checkpoint.Checkpointer;
 import dev.funes.replication.checkpoint.CopyProgress;
-import dev.funes.replication.checkpoint.RaftLogKeeping;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.checkpoint.RaftLogRetention;
+import dev.funes.replication.command.DataEntry;
+import dev.funes.replication.command.EntryReply;
 import dev.funes.replication.command.MalformedEntryException;
-import dev.funes.replication.command.Reply;
 import dev.funes.replication.command.UnknownCommandException;
+import dev.funes.replication.disk.LocalPartitions;
 import dev.funes.replication.disk.PartitionFiles;
-import dev.funes.replication.disk.Partitions;
 import dev.funes.replication.propose.SmallProducers;
 import dev.funes.state.KeyedState;
 import java.io.IOException;
@@ -120,7 +120,7 @@ public final class DataGroupState implements GroupStateMachine {
   }
 
   /** The partitions as they are now; another object after a copy of a checkpoint. Any thread. */
-  public Partitions partitions() {
+  public LocalPartitions partitions() {
     return open.partitions();
   }
 
@@ -164,16 +164,16 @@ public final class DataGroupState implements GroupStateMachine {
   public synchronized ByteBuffer apply(long term, long index, ByteBuffer command)
       throws IOException {
     long sizeBytes = command.remaining();
-    Reply reply;
+    EntryReply reply;
     try {
-      Entry entry = Entry.decode(command);
+      DataEntry entry = DataEntry.decode(command);
       reply = open.applier().apply(term, index, entry, data);
       sizeBytes += entry.directBytes();
       context.smallProducers.applied(group, entry);
     } catch (MalformedEntryException e) {
       // Total: every replica has the same bytes, and none of them does anything.
       LOG.error("raft group {}: skipping malformed entry {}", group, index, e);
-      reply = new Reply(List.of());
+      reply = new EntryReply(List.of());
     } catch (UnknownCommandException e) {
       failed = true;
       throw new IOException("raft group " + group + ", entry " + index + ": " + e.getMessage(), e);
@@ -183,7 +183,7 @@ public final class DataGroupState implements GroupStateMachine {
     }
     applied = new TermIndexed(term, index);
     commandIndex = index;
-    appliedBytes += RaftLogKeeping.ENTRY_BYTES + sizeBytes;
+    appliedBytes += RaftLogRetention.ENTRY_BYTES + sizeBytes;
     takeCheckpoint();
     return reply.encode();
   }
@@ -194,7 +194,8 @@ public final class DataGroupState implements GroupStateMachine {
    * @param directory of the Raft group
    * @param release lets the segments be deleted again; run it once
    */
-  public record Capture(Manifest manifest, long commandIndex, Path directory, Runnable release) {}
+  public record Capture(
+      CheckpointManifest manifest, long commandIndex, Path directory, Runnable release) {}
 
   /** The Raft index of the last command that was applied, or of the checkpoint. Any thread. */
   public long commandIndex() {
@@ -209,12 +210,14 @@ public final class DataGroupState implements GroupStateMachine {
     open.keyed().checkpoint(stateDirectory);
     Runnable release = open.checkpointer().holdSegments();
     TermIndexed at = applied;
-    Manifest manifest =
-        new Manifest(
+    CheckpointManifest manifest =
+        new CheckpointManifest(
             at.term(),
             at.index(),
             context.clock.millis(),
-            open.partitions().positions().stream().map(Partitions.Captured::manifest).toList());
+            open.partitions().positions().stream()
+                .map(LocalPartitions.Captured::manifest)
+                .toList());
     return new Capture(manifest, commandIndex, directory, release);
   }
 

@@ -9,7 +9,7 @@ import dev.funes.raft.EntryData;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.DirectAppend;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.MalformedEntryException;
 import dev.funes.replication.command.UnknownCommandException;
 import dev.funes.replication.disk.PartitionFiles;
@@ -242,7 +242,7 @@ public final class DirectData implements EntryData {
   private static List<DirectAppend> appends(ByteBuffer command) {
     List<DirectAppend> appends = new ArrayList<>();
     try {
-      for (Command each : Entry.decode(command).commands()) {
+      for (Command each : DataEntry.decode(command).commands()) {
         if (each instanceof DirectAppend direct) {
           appends.add(direct);
         }

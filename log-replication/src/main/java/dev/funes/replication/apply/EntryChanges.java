@@ -1,7 +1,7 @@
 package dev.funes.replication.apply;
 
-import dev.funes.state.Changes;
 import dev.funes.state.KeyedState;
+import dev.funes.state.StateChanges;
 import java.io.IOException;
 
 /**
@@ -12,7 +12,7 @@ import java.io.IOException;
 final class EntryChanges implements AutoCloseable {
 
   private final KeyedState keyed;
-  private Changes changes; // used again while there are none
+  private StateChanges changes; // used again while there are none
   private long index;
 
   EntryChanges(KeyedState keyed) {
@@ -25,7 +25,7 @@ final class EntryChanges implements AutoCloseable {
     this.index = index;
   }
 
-  Changes now() {
+  StateChanges now() {
     return changes;
   }
 

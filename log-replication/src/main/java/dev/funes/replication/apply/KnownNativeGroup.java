@@ -2,8 +2,8 @@ package dev.funes.replication.apply;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.GroupRecord;
-import dev.funes.group.Held;
 import dev.funes.group.Member;
+import dev.funes.group.OwnedPartition;
 import dev.funes.replication.command.GroupCommand.CommitOffsets;
 import dev.funes.replication.command.Outcome.Applied;
 import dev.funes.replication.command.Outcome.NotOwner;
@@ -57,7 +57,7 @@ final class KnownNativeGroup implements KnownGroup {
       return new UnknownMember();
     }
     for (PartitionId partition : partitions) {
-      Held held = member.held().get(partition);
+      OwnedPartition held = member.held().get(partition);
       if (held == null || commit.generation() < held.grantedGeneration()) {
         return new NotOwner(partition);
       }

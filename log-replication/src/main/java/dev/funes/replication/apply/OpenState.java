@@ -7,9 +7,9 @@ import dev.funes.log.checkpoint.Checkpoint;
 import dev.funes.log.checkpoint.CheckpointStore;
 import dev.funes.replication.checkpoint.CheckpointSwitch;
 import dev.funes.replication.checkpoint.Checkpointer;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
+import dev.funes.replication.disk.LocalPartitions;
 import dev.funes.replication.disk.PartitionFiles;
-import dev.funes.replication.disk.Partitions;
 import dev.funes.state.KeyedState;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,7 +17,10 @@ import java.util.function.Consumer;
 
 /** The files of a data raft group, opened at their newest checkpoint, and what works on them. */
 record OpenState(
-    Partitions partitions, KeyedState keyed, Applier applier, Checkpointer checkpointer) {
+    LocalPartitions partitions,
+    KeyedState keyed,
+    CommandApplier applier,
+    Checkpointer checkpointer) {
 
   /**
    * Goes back to the newest checkpoint in the raft group's directory, or begins empty. A checkpoint
@@ -32,13 +35,13 @@ record OpenState(
       Consumer<PartitionId> listener)
       throws IOException {
     Path stateDirectory = directory.resolve("state");
-    Disk.createDirectories(directory);
+    DirectoryOperations.createDirectories(directory);
     CheckpointStore store = new CheckpointStore(directory.resolve(Checkpointer.CHECKPOINTS));
     new CheckpointSwitch(directory).finish(store);
     Checkpoint newest = store.newest();
-    Disk.deleteTree(stateDirectory);
-    Partitions partitions =
-        Partitions.restore(
+    DirectoryOperations.deleteTree(stateDirectory);
+    LocalPartitions partitions =
+        LocalPartitions.restore(
             directory.resolve(PartitionFiles.DIRECTORY),
             newest == null ? null : newest.manifest(),
             new OpenFiles(context.openFilesMax(), context.limits().scrub().readCheckMillis()),
@@ -68,7 +71,7 @@ record OpenState(
     if (newest != null) {
       checkpointer.restored(newest);
     }
-    return new OpenState(partitions, keyed, new Applier(partitions, keyed), checkpointer);
+    return new OpenState(partitions, keyed, new CommandApplier(partitions, keyed), checkpointer);
   }
 
   /** Leaves the files as a crash would: what was not forced may be there or not. */

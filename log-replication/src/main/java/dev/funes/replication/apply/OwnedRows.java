@@ -6,8 +6,8 @@ import dev.funes.replication.command.RowCommand;
 import dev.funes.replication.command.RowCommand.ChangeRows;
 import dev.funes.replication.command.RowCommand.DropOwner;
 import dev.funes.state.RowChanges;
-import dev.funes.state.Rows;
-import dev.funes.state.Table;
+import dev.funes.state.RowReader;
+import dev.funes.state.StateTable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,45 +29,48 @@ public final class OwnedRows {
   private static final int OWNER_BYTES = Long.BYTES;
   private static final byte[] EMPTY = {};
 
-  private final Rows rows;
+  private final RowReader rows;
 
-  public OwnedRows(Rows rows) {
+  public OwnedRows(RowReader rows) {
     this.rows = rows;
   }
 
   /** Returns {@link #NO_VERSION} if the owner has never been changed. */
   public long version(long owner) {
-    return version(rows.get(Table.ROW_VERSIONS, key(owner, EMPTY)));
+    return version(rows.get(StateTable.ROW_VERSIONS, key(owner, EMPTY)));
   }
 
   /** Returns null if the row does not exist. */
   public byte @Nullable [] get(long owner, byte[] key) {
-    return rows.get(Table.OWNED_ROWS, key(owner, key));
+    return rows.get(StateTable.OWNED_ROWS, key(owner, key));
   }
 
   /** Visits the rows whose keys start with the prefix, in the order of their unsigned bytes. */
-  public void scan(long owner, byte[] prefix, Rows.Visitor visitor) {
+  public void scan(long owner, byte[] prefix, RowReader.Visitor visitor) {
     scan(owner, prefix, prefix, visitor);
   }
 
-  /** Like {@link #scan(long, byte[], Rows.Visitor)}, but skips the keys before {@code from}. */
-  public void scan(long owner, byte[] prefix, byte[] from, Rows.Visitor visitor) {
+  /**
+   * Like {@link #scan(long, byte[], RowReader.Visitor)}, but skips the keys before {@code from}.
+   */
+  public void scan(long owner, byte[] prefix, byte[] from, RowReader.Visitor visitor) {
     rows.scan(
-        Table.OWNED_ROWS,
+        StateTable.OWNED_ROWS,
         key(owner, prefix),
         key(owner, Arrays.compareUnsigned(from, prefix) < 0 ? prefix : from),
         withoutOwner(visitor));
   }
 
   /** Visits the rows from one key up to, but not including, another. */
-  public void scanRange(long owner, byte[] from, byte[] end, Rows.Visitor visitor) {
-    rows.scanRange(Table.OWNED_ROWS, key(owner, from), key(owner, end), withoutOwner(visitor));
+  public void scanRange(long owner, byte[] from, byte[] end, RowReader.Visitor visitor) {
+    rows.scanRange(StateTable.OWNED_ROWS, key(owner, from), key(owner, end), withoutOwner(visitor));
   }
 
   /** Returns every owner that has a version, in order. */
   public List<Long> owners() {
     List<Long> owners = new ArrayList<>();
-    rows.scan(Table.ROW_VERSIONS, EMPTY, (key, _) -> owners.add(ByteBuffer.wrap(key).getLong()));
+    rows.scan(
+        StateTable.ROW_VERSIONS, EMPTY, (key, _) -> owners.add(ByteBuffer.wrap(key).getLong()));
     return owners;
   }
 
@@ -75,26 +78,28 @@ public final class OwnedRows {
   static Applied apply(RowCommand command, long index, RowChanges changes) {
     long owner = command.owner();
     byte[] versionKey = key(owner, EMPTY);
-    long version = version(changes.get(Table.ROW_VERSIONS, versionKey));
+    long version = version(changes.get(StateTable.ROW_VERSIONS, versionKey));
     if (version != command.expectedVersion() || version == index) {
       return new Outcome.VersionConflict(version);
     }
     return switch (command) {
       case ChangeRows(_, _, var puts, var deletes) -> {
-        deletes.forEach(key -> changes.delete(Table.OWNED_ROWS, key(owner, key)));
-        puts.forEach(row -> changes.put(Table.OWNED_ROWS, key(owner, row.key()), row.value()));
+        deletes.forEach(key -> changes.delete(StateTable.OWNED_ROWS, key(owner, key)));
+        puts.forEach(row -> changes.put(StateTable.OWNED_ROWS, key(owner, row.key()), row.value()));
         changes.put(
-            Table.ROW_VERSIONS, versionKey, ByteBuffer.allocate(Long.BYTES).putLong(index).array());
+            StateTable.ROW_VERSIONS,
+            versionKey,
+            ByteBuffer.allocate(Long.BYTES).putLong(index).array());
         yield new Outcome.RowsChanged(index);
       }
       case DropOwner _ -> {
-        changes.delete(Table.ROW_VERSIONS, versionKey);
+        changes.delete(StateTable.ROW_VERSIONS, versionKey);
         yield new Outcome.Done();
       }
     };
   }
 
-  private static Rows.Visitor withoutOwner(Rows.Visitor visitor) {
+  private static RowReader.Visitor withoutOwner(RowReader.Visitor visitor) {
     return (key, value) -> visitor.visit(Arrays.copyOfRange(key, OWNER_BYTES, key.length), value);
   }
 

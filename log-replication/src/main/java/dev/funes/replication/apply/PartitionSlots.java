@@ -3,7 +3,7 @@ package dev.funes.replication.apply;
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.PartitionLog;
 import dev.funes.replication.command.Command.CloseSlot;
-import dev.funes.state.Rows;
+import dev.funes.state.RowReader;
 import dev.funes.transaction.AbortedRows;
 import dev.funes.transaction.AbortedTransaction;
 import dev.funes.transaction.PartitionSlot.Open;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PartitionSlots {
 
-  private final Rows rows;
+  private final RowReader rows;
   private final Map<PartitionId, OfPartition> partitions = new ConcurrentHashMap<>();
 
   /** Exists only for partitions that have had a slot. */
@@ -43,7 +43,7 @@ public final class PartitionSlots {
   }
 
   /** Loads the state from the database. */
-  PartitionSlots(Rows rows) {
+  PartitionSlots(RowReader rows) {
     this.rows = rows;
     SlotRows.forEachTransactional(rows, id -> obtain(id).hasMarkers = true);
     partitions.forEach((id, each) -> each.lastAbortOffset = AbortedRows.lastMarkerOffset(rows, id));

@@ -4,7 +4,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.log.PartitionLog;
 import dev.funes.record.Marker;
 import dev.funes.record.RecordBatch;
-import dev.funes.replication.apply.Applier.Attempt;
+import dev.funes.replication.apply.CommandApplier.Attempt;
 import dev.funes.replication.apply.PartitionSlots.OfPartition;
 import dev.funes.replication.command.Command.CloseSlot;
 import dev.funes.replication.command.Command.OpenSlot;
@@ -15,7 +15,7 @@ import dev.funes.replication.command.Outcome.Fenced;
 import dev.funes.replication.command.Outcome.Invalid;
 import dev.funes.replication.command.Outcome.NoOpenSlot;
 import dev.funes.replication.command.Outcome.UnknownPartition;
-import dev.funes.replication.disk.Partitions;
+import dev.funes.replication.disk.LocalPartitions;
 import dev.funes.state.KeyedState;
 import dev.funes.state.RowChanges;
 import dev.funes.transaction.AbortedRows;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SlotApplier {
 
-  private final Partitions partitions;
+  private final LocalPartitions partitions;
   private final KeyedState keyed;
   private final EntryChanges changes;
   private final PartitionSlots slots;
@@ -45,7 +45,7 @@ final class SlotApplier {
   private final Set<PartitionId> unsettled = new HashSet<>();
 
   /** Restores the stable offsets, so no reader may have seen the partitions yet. */
-  SlotApplier(Partitions partitions, KeyedState keyed, EntryChanges changes) {
+  SlotApplier(LocalPartitions partitions, KeyedState keyed, EntryChanges changes) {
     this.partitions = partitions;
     this.keyed = keyed;
     this.changes = changes;

@@ -2,9 +2,9 @@ package dev.funes.replication.apply;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.PartitionLog;
+import dev.funes.log.PartitionTier;
 import dev.funes.log.RemoteSegment;
 import dev.funes.log.SegmentInfo;
-import dev.funes.log.Tier;
 import dev.funes.replication.command.Outcome.Applied;
 import dev.funes.replication.command.Outcome.Done;
 import dev.funes.replication.command.Outcome.Invalid;
@@ -13,7 +13,7 @@ import dev.funes.replication.command.TierCommand;
 import dev.funes.replication.command.TierCommand.AddRemoteSegment;
 import dev.funes.replication.command.TierCommand.Offload;
 import dev.funes.replication.command.TierCommand.SetNamespace;
-import dev.funes.replication.disk.Partitions;
+import dev.funes.replication.disk.LocalPartitions;
 import dev.funes.replication.tier.TierKeys;
 import dev.funes.replication.tier.TierRows;
 import dev.funes.state.KeyedState;
@@ -26,11 +26,11 @@ import java.util.List;
  * only.
  */
 final class TierApplier {
-  private final Partitions partitions;
+  private final LocalPartitions partitions;
   private final EntryChanges changes;
 
   /** Gives the restored partitions their tiers. */
-  TierApplier(Partitions partitions, KeyedState keyed, EntryChanges changes) {
+  TierApplier(LocalPartitions partitions, KeyedState keyed, EntryChanges changes) {
     this.partitions = partitions;
     this.changes = changes;
     TierRows.read(keyed.rows())
@@ -66,7 +66,7 @@ final class TierApplier {
       return new Invalid("the segment was uploaded in another term");
     }
     RemoteSegment segment = add.segment();
-    Tier tier = log.tier();
+    PartitionTier tier = log.tier();
     SegmentInfo local =
         log.segments().stream()
             .filter(each -> each.nextOffset() > tier.endOffset())
@@ -78,9 +78,9 @@ final class TierApplier {
         || local.generation() != add.generation()) {
       return new Invalid("the partition changed during the upload");
     }
-    Tier next =
+    PartitionTier next =
         tier.isEmpty()
-            ? new Tier(
+            ? new PartitionTier(
                 TierKeys.partition(namespace, add.partition()),
                 log.localStartOffset(),
                 List.of(segment))
@@ -108,7 +108,7 @@ final class TierApplier {
   /** Moves the log start offset forward. Call it before the local segments are trimmed. */
   void trim(PartitionId id, PartitionLog log, long startOffset) {
     if (!log.tier().isEmpty()) {
-      Tier left = log.tier().from(startOffset);
+      PartitionTier left = log.tier().from(startOffset);
       TierRows.keepOnly(rows(), id, left);
       log.tier(left);
     }
@@ -118,7 +118,7 @@ final class TierApplier {
   void drop(PartitionId id) {
     PartitionLog log = partitions.log(id);
     if (log != null && !log.tier().isEmpty()) {
-      TierRows.keepOnly(rows(), id, Tier.EMPTY);
+      TierRows.keepOnly(rows(), id, PartitionTier.EMPTY);
     }
   }
 

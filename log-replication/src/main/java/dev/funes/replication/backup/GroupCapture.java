@@ -5,7 +5,7 @@ import dev.funes.log.checkpoint.CheckpointStore;
 import dev.funes.replication.apply.DataGroupState;
 import dev.funes.replication.checkpoint.Checkpointer;
 import dev.funes.replication.data.DataGroup;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +108,6 @@ public final class GroupCapture implements AutoCloseable {
       taken.release().run();
     }
     closed = true;
-    Disk.deleteTree(directory);
+    DirectoryOperations.deleteTree(directory);
   }
 }

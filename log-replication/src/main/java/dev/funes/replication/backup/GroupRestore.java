@@ -6,23 +6,23 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.Objects.requireNonNull;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.log.checkpoint.CheckpointManifest;
 import dev.funes.log.checkpoint.CheckpointStore;
-import dev.funes.log.checkpoint.Manifest;
 import dev.funes.log.checkpoint.ManifestPartition;
 import dev.funes.raft.TermIndexed;
 import dev.funes.replication.checkpoint.CheckpointSwitch;
 import dev.funes.replication.checkpoint.Checkpointer;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.disk.PartitionFiles;
 import dev.funes.replication.tier.TierRows;
-import dev.funes.state.Changes;
 import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.KeyedState;
+import dev.funes.state.StateChanges;
 import dev.funes.store.ByteSource;
 import dev.funes.store.ObjectStore;
+import dev.funes.store.backup.BackupChunks;
 import dev.funes.store.backup.BackupFile;
-import dev.funes.store.backup.Chunks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Writes one replica of a data Raft group as a copied checkpoint. All replicas get the same state,
  * and every step can be repeated.
  */
-record GroupRestore(Chunks chunks, List<BackupFile> files, Path directory) {
+record GroupRestore(BackupChunks chunks, List<BackupFile> files, Path directory) {
   private static final int EPOCH_UNKNOWN = -1;
 
   /** Returns the term and index of the checkpoint. */
@@ -56,7 +56,8 @@ record GroupRestore(Chunks chunks, List<BackupFile> files, Path directory) {
         download(file, (isSegment ? directory : staged).resolve(file.name()), progress);
       }
     }
-    Manifest manifest = CheckpointStore.manifest(staged.resolve(CheckpointStore.MANIFEST));
+    CheckpointManifest manifest =
+        CheckpointStore.manifest(staged.resolve(CheckpointStore.MANIFEST));
     PartitionFiles partitions = new PartitionFiles(directory.resolve(PartitionFiles.DIRECTORY));
     for (ManifestPartition each : manifest.partitions()) {
       Files.createDirectories(
@@ -72,14 +73,14 @@ record GroupRestore(Chunks chunks, List<BackupFile> files, Path directory) {
     }
     Files.createFile(checkpoint.resolve(CheckpointSwitch.COPIED));
     store.commit(manifest.index(), manifest);
-    Disk.deleteTree(staged);
-    Disk.forceTree(directory);
+    DirectoryOperations.deleteTree(staged);
+    DirectoryOperations.forceTree(directory);
     return new TermIndexed(manifest.term(), manifest.index());
   }
 
   private void adjust(KeyedState state, String namespace, Map<PartitionId, Long> endOffsets)
       throws IOException {
-    try (Changes changes = state.changes()) {
+    try (StateChanges changes = state.changes()) {
       // In the source's namespace, each cluster would delete the other's objects as orphans.
       if (files.stream().anyMatch(TierFiles::isOfTier)) {
         TierRows.setNamespace(changes.rows(), namespace);
@@ -119,7 +120,7 @@ record GroupRestore(Chunks chunks, List<BackupFile> files, Path directory) {
         progress.accept(file.chunkBytes(i));
       }
       channel.truncate(file.sizeBytes());
-      Disk.force(channel, path);
+      DirectoryOperations.force(channel, path);
     }
   }
 
@@ -131,6 +132,6 @@ record GroupRestore(Chunks chunks, List<BackupFile> files, Path directory) {
     }
     byte[] found = new byte[file.chunkBytes(index)];
     ByteSource.of(channel).read(position, ByteBuffer.wrap(found));
-    return Chunks.hash(found).equals(file.chunks().get(index));
+    return BackupChunks.hash(found).equals(file.chunks().get(index));
   }
 }

@@ -7,7 +7,7 @@ import dev.funes.log.checkpoint.Checkpoint;
 import dev.funes.log.checkpoint.CheckpointStore;
 import dev.funes.log.checkpoint.ManifestPartition;
 import dev.funes.replication.checkpoint.Checkpointer;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.disk.PartitionFiles;
 import dev.funes.state.KeyedState;
 import dev.funes.store.ByteSource;
@@ -41,9 +41,9 @@ public final class GroupUpload {
             capture.directory().resolve("opened"))) {
       items.addAll(TierFiles.items(state.rows(), store));
     }
-    Disk.deleteTree(capture.directory().resolve("opened"));
+    DirectoryOperations.deleteTree(capture.directory().resolve("opened"));
     addFile(CheckpointStore.MANIFEST, checkpoint.directory().resolve(CheckpointStore.MANIFEST));
-    for (Path file : Disk.list(checkpoint.directory().resolve(Checkpointer.STATE))) {
+    for (Path file : DirectoryOperations.list(checkpoint.directory().resolve(Checkpointer.STATE))) {
       addFile(Checkpointer.STATE + "/" + file.getFileName(), file);
     }
     PartitionFiles files =

@@ -11,21 +11,21 @@ import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.TopicName;
 import dev.funes.log.SegmentPosition;
 import dev.funes.log.SegmentPrefix;
+import dev.funes.log.checkpoint.CheckpointManifest;
 import dev.funes.log.checkpoint.CheckpointStore;
-import dev.funes.log.checkpoint.Manifest;
 import dev.funes.log.checkpoint.ManifestPartition;
 import dev.funes.raft.TermIndexed;
 import dev.funes.raft.storage.RaftGroupDirectory;
 import dev.funes.raft.storage.RestoredRaftLog;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.disk.PartitionFiles;
 import dev.funes.replication.disk.Quarantine;
 import dev.funes.replication.metadata.MetadataBackup;
 import dev.funes.store.ObjectStore;
 import dev.funes.store.StoreException;
+import dev.funes.store.backup.BackupChunks;
 import dev.funes.store.backup.BackupFile;
 import dev.funes.store.backup.BackupManifest;
-import dev.funes.store.backup.Chunks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -66,7 +66,7 @@ public final class RestorePlan {
     this.source = source;
     this.backupId = backup.id();
     this.fingerprint = fingerprint(backupId, configured, label);
-    Chunks first = new Chunks(source, RaftGroupId.METADATA.value());
+    BackupChunks first = new BackupChunks(source, RaftGroupId.METADATA.value());
     this.metadata =
         MetadataBackup.decode(read(first, first.files(backup), MetadataBackup.FILE))
             .placedOn(configured, fingerprint);
@@ -74,10 +74,11 @@ public final class RestorePlan {
       throw StoreException.damaged(backup.id(), "it does not have every raft group");
     }
     for (RaftGroupId group : placement().dataRaftGroups()) {
-      Chunks chunks = new Chunks(source, group.value());
+      BackupChunks chunks = new BackupChunks(source, group.value());
       List<BackupFile> listed = chunks.files(backup);
       files.put(group, listed);
-      Manifest manifest = CheckpointStore.manifest(read(chunks, listed, CheckpointStore.MANIFEST));
+      CheckpointManifest manifest =
+          CheckpointStore.manifest(read(chunks, listed, CheckpointStore.MANIFEST));
       Map<String, Long> sizes = new HashMap<>();
       listed.forEach(file -> sizes.put(file.name(), file.sizeBytes()));
       for (ManifestPartition each : manifest.partitions()) {
@@ -96,7 +97,7 @@ public final class RestorePlan {
           " %s %s %s %s"
               .formatted(node.id(), node.clientAddress(), node.raftAddress(), node.zone()));
     }
-    return HexFormat.fromHexDigitsToLong(Chunks.hash(text.toString().getBytes(UTF_8)), 0, 16);
+    return HexFormat.fromHexDigitsToLong(BackupChunks.hash(text.toString().getBytes(UTF_8)), 0, 16);
   }
 
   private void requireListed(PartitionId id, ManifestPartition partition, Map<String, Long> sizes)
@@ -114,7 +115,8 @@ public final class RestorePlan {
     }
   }
 
-  static byte[] read(Chunks chunks, List<BackupFile> files, String name) throws StoreException {
+  static byte[] read(BackupChunks chunks, List<BackupFile> files, String name)
+      throws StoreException {
     for (BackupFile file : files) {
       if (file.name().equals(name)) {
         return chunks.read(file);
@@ -182,7 +184,7 @@ public final class RestorePlan {
     for (RaftGroupId group : placement().dataRaftGroupsOf(target.node)) {
       GroupRestore restore =
           new GroupRestore(
-              new Chunks(source, group.value()), filesOf(group), layout.groupFiles(group));
+              new BackupChunks(source, group.value()), filesOf(group), layout.groupFiles(group));
       writeRaftLog(
           target,
           group,
@@ -190,7 +192,7 @@ public final class RestorePlan {
     }
     metadata.write(layout.groupFiles(RaftGroupId.METADATA));
     writeRaftLog(target, RaftGroupId.METADATA, metadata.at());
-    Disk.forceDirectory(layout.groupFiles(RaftGroupId.METADATA).getParent());
+    DirectoryOperations.forceDirectory(layout.groupFiles(RaftGroupId.METADATA).getParent());
   }
 
   private void writeRaftLog(Target target, RaftGroupId group, TermIndexed at) throws IOException {

@@ -4,14 +4,14 @@ import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.metadata.MetadataBackup;
-import dev.funes.replication.remote.Ownership;
+import dev.funes.replication.remote.StoreOwnership;
 import dev.funes.replication.tier.TierKeys;
 import dev.funes.store.ObjectInfo;
 import dev.funes.store.ObjectStore;
 import dev.funes.store.StoreException;
+import dev.funes.store.backup.BackupChunks;
 import dev.funes.store.backup.BackupManifest;
-import dev.funes.store.backup.Chunks;
-import dev.funes.store.backup.Owner;
+import dev.funes.store.backup.StoreOwner;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,14 +33,15 @@ public final class StoreOwners {
    *
    * @param owner null if no cluster has marked it
    */
-  public record Namespace(String prefix, @Nullable Owner owner, long objects, long sizeBytes) {}
+  public record Namespace(
+      String prefix, @Nullable StoreOwner owner, long objects, long sizeBytes) {}
 
   private final ObjectStore store;
 
   /** Maps each description of a cluster to the first one found, because its nodes change. */
-  private final Map<Owner, Owner> clusters = new LinkedHashMap<>();
+  private final Map<StoreOwner, StoreOwner> clusters = new LinkedHashMap<>();
 
-  private final Map<String, Owner> byBackup = new HashMap<>();
+  private final Map<String, StoreOwner> byBackup = new HashMap<>();
 
   /**
    * Reads the registrations, and the metadata of the newest backup with each UUID, because a
@@ -48,12 +49,12 @@ public final class StoreOwners {
    */
   public StoreOwners(ObjectStore store, List<BackupManifest> backups) throws StoreException {
     this.store = store;
-    Owner.registered(store).stream()
-        .sorted(Comparator.comparing((Owner each) -> each.uuid().isEmpty()))
+    StoreOwner.registered(store).stream()
+        .sorted(Comparator.comparing((StoreOwner each) -> each.uuid().isEmpty()))
         .forEach(this::add);
-    Map<String, Owner> byUuid = new HashMap<>();
+    Map<String, StoreOwner> byUuid = new HashMap<>();
     for (BackupManifest backup : backups.reversed()) {
-      Owner owner = backup.clusterUuid().isEmpty() ? null : byUuid.get(backup.clusterUuid());
+      StoreOwner owner = backup.clusterUuid().isEmpty() ? null : byUuid.get(backup.clusterUuid());
       if (owner == null) {
         owner = add(describe(backup));
         byUuid.put(backup.clusterUuid(), owner);
@@ -62,16 +63,16 @@ public final class StoreOwners {
     }
   }
 
-  public List<Owner> all() {
+  public List<StoreOwner> all() {
     return clusters.values().stream().distinct().toList();
   }
 
-  public Owner of(BackupManifest backup) {
+  public StoreOwner of(BackupManifest backup) {
     return Objects.requireNonNull(byBackup.get(backup.id()));
   }
 
   /** Returns the clusters with a name, a UUID, or the id that they had before their UUID. */
-  public List<Owner> named(String text) {
+  public List<StoreOwner> named(String text) {
     return matching(each -> each.name().equals(text) || each.id().equals(text));
   }
 
@@ -79,8 +80,8 @@ public final class StoreOwners {
    * Returns the clusters that a configuration file may describe: that of its data directories or,
    * if none is on this host, those with its name and one of its addresses.
    */
-  public List<Owner> configured(Placement placement, List<String> dataIds) {
-    Owner wanted = Ownership.of(placement, ClusterMembers.NONE);
+  public List<StoreOwner> configured(Placement placement, List<String> dataIds) {
+    StoreOwner wanted = StoreOwnership.of(placement, ClusterMembers.NONE);
     return matching(
         each ->
             dataIds.isEmpty()
@@ -102,7 +103,8 @@ public final class StoreOwners {
     }
     List<Namespace> namespaces = new ArrayList<>();
     for (var each : sizes.entrySet()) {
-      Owner owner = Owner.read(store, TierKeys.owner(each.getKey())).map(this::add).orElse(null);
+      StoreOwner owner =
+          StoreOwner.read(store, TierKeys.owner(each.getKey())).map(this::add).orElse(null);
       namespaces.add(
           new Namespace(
               TierKeys.group(each.getKey()),
@@ -113,7 +115,7 @@ public final class StoreOwners {
     return namespaces;
   }
 
-  private List<Owner> matching(Predicate<Owner> test) {
+  private List<StoreOwner> matching(Predicate<StoreOwner> test) {
     return clusters.entrySet().stream()
         .filter(each -> test.test(each.getKey()))
         .map(Map.Entry::getValue)
@@ -121,8 +123,8 @@ public final class StoreOwners {
         .toList();
   }
 
-  private Owner add(Owner described) {
-    Owner cluster =
+  private StoreOwner add(StoreOwner described) {
+    StoreOwner cluster =
         matching(described::sameClusterAs).stream()
             .filter(each -> described.uuid().isEmpty() || each.uuid().equals(described.uuid()))
             .findFirst()
@@ -131,19 +133,19 @@ public final class StoreOwners {
     return cluster;
   }
 
-  private Owner describe(BackupManifest backup) throws StoreException {
-    Chunks chunks = new Chunks(store, RaftGroupId.METADATA.value());
+  private StoreOwner describe(BackupManifest backup) throws StoreException {
+    BackupChunks chunks = new BackupChunks(store, RaftGroupId.METADATA.value());
     try {
       MetadataBackup metadata =
           MetadataBackup.decode(
               RestorePlan.read(chunks, chunks.files(backup), MetadataBackup.FILE));
-      return Ownership.of(metadata.placement(), metadata.members());
+      return StoreOwnership.of(metadata.placement(), metadata.members());
     } catch (IOException e) {
       if (e instanceof StoreException failure && !failure.isDamage()) {
         throw failure;
       }
       // The metadata is damaged, or a newer version wrote it. No configuration matches this owner.
-      return new Owner(backup.clusterUuid(), backup.cluster(), List.of(), List.of());
+      return new StoreOwner(backup.clusterUuid(), backup.cluster(), List.of(), List.of());
     }
   }
 }

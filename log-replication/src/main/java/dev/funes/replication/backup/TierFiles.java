@@ -1,18 +1,18 @@
 package dev.funes.replication.backup;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.log.PartitionTier;
 import dev.funes.log.RemoteSegment;
-import dev.funes.log.Tier;
 import dev.funes.replication.tier.TierKeys;
 import dev.funes.replication.tier.TierRows;
-import dev.funes.state.Rows;
+import dev.funes.state.RowReader;
 import dev.funes.store.ByteSource;
 import dev.funes.store.ObjectInfo;
 import dev.funes.store.ObjectStore;
 import dev.funes.store.StoreException;
 import dev.funes.store.StoredFile;
+import dev.funes.store.backup.BackupChunks;
 import dev.funes.store.backup.BackupFile;
-import dev.funes.store.backup.Chunks;
 import dev.funes.store.backup.PartWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -36,11 +36,11 @@ final class TierFiles {
   }
 
   /** Lists the oldest segments first, because retention deletes those next. */
-  static List<GroupUpload.Item> items(Rows rows, ObjectStore store) {
+  static List<GroupUpload.Item> items(RowReader rows, ObjectStore store) {
     String namespace = TierRows.namespace(rows);
     List<Remote> remotes = new ArrayList<>();
     if (namespace != null) {
-      for (Map.Entry<PartitionId, Tier> tier : TierRows.read(rows).entrySet()) {
+      for (Map.Entry<PartitionId, PartitionTier> tier : TierRows.read(rows).entrySet()) {
         for (RemoteSegment segment : tier.getValue().segments()) {
           String key = TierKeys.segment(namespace, tier.getKey(), segment);
           String name = DIRECTORY + key.substring(TierKeys.group(namespace).length());
@@ -78,7 +78,11 @@ final class TierFiles {
 
   /** Copies one object, unless another replica or an interrupted restore has done so. */
   static void restore(
-      Chunks chunks, BackupFile file, ObjectStore target, String namespace, LongConsumer progress)
+      BackupChunks chunks,
+      BackupFile file,
+      ObjectStore target,
+      String namespace,
+      LongConsumer progress)
       throws StoreException {
     String key = TierKeys.group(namespace) + file.name().substring(DIRECTORY.length());
     if (target.stat(key).map(ObjectInfo::sizeBytes).orElse(-1L) == file.sizeBytes()) {
@@ -90,13 +94,13 @@ final class TierFiles {
 
   /** Reads a file of a backup in order, one chunk at a time. */
   private static final class ChunkSource implements ByteSource {
-    private final Chunks chunks;
+    private final BackupChunks chunks;
     private final BackupFile file;
     private final LongConsumer progress;
     private ByteBuffer chunk = ByteBuffer.allocate(0);
     private int next;
 
-    ChunkSource(Chunks chunks, BackupFile file, LongConsumer progress) {
+    ChunkSource(BackupChunks chunks, BackupFile file, LongConsumer progress) {
       this.chunks = chunks;
       this.file = file;
       this.progress = progress;

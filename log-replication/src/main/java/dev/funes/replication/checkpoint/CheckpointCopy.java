@@ -4,11 +4,11 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.log.SegmentPosition;
 import dev.funes.log.SegmentPrefix;
+import dev.funes.log.checkpoint.CheckpointManifest;
 import dev.funes.log.checkpoint.CheckpointStore;
-import dev.funes.log.checkpoint.Manifest;
 import dev.funes.log.checkpoint.ManifestPartition;
 import dev.funes.raft.TermIndexed;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.disk.PartitionFiles;
 import dev.funes.replication.disk.Quarantine;
 import dev.funes.state.KeyedState;
@@ -62,7 +62,7 @@ public final class CheckpointCopy {
    *     help
    */
   public @Nullable TermIndexed copy(long firstIndex, TermIndexed own) throws IOException {
-    Manifest made = files.arrivedManifest();
+    CheckpointManifest made = files.arrivedManifest();
     if (made != null && made.index() > own.index() && made.index() + 1 >= firstIndex) {
       return new TermIndexed(made.term(), made.index());
     }
@@ -72,14 +72,15 @@ public final class CheckpointCopy {
       return null;
     }
     Path incoming = files.incoming();
-    Disk.createDirectories(incoming);
-    Manifest manifest = manifest(listing, incoming);
+    DirectoryOperations.createDirectories(incoming);
+    CheckpointManifest manifest = manifest(listing, incoming);
     try {
       plan(listing, manifest, incoming);
       copyState(listing, incoming.resolve(Checkpointer.STATE));
       copySegments(manifest, incoming.resolve(PartitionFiles.DIRECTORY));
     } catch (CheckpointCopies.DiskFullException e) {
-      Disk.deleteTree(incoming); // Else nobody could write any more where this node has a replica.
+      DirectoryOperations.deleteTree(
+          incoming); // Else nobody could write any more where this node has a replica.
       throw e;
     }
     running.requireGoingOn();
@@ -87,7 +88,7 @@ public final class CheckpointCopy {
     return new TermIndexed(manifest.term(), manifest.index());
   }
 
-  private Manifest manifest(CheckpointListing listing, Path incoming) throws IOException {
+  private CheckpointManifest manifest(CheckpointListing listing, Path incoming) throws IOException {
     Path arriving = incoming.resolve(CheckpointStore.MANIFEST + ".tmp");
     try (FileChannel out =
         FileChannel.open(
@@ -99,9 +100,9 @@ public final class CheckpointCopy {
       while (bytes.hasRemaining()) {
         out.write(bytes);
       }
-      Disk.force(out, arriving);
+      DirectoryOperations.force(out, arriving);
     }
-    Manifest manifest = CheckpointStore.manifest(arriving);
+    CheckpointManifest manifest = CheckpointStore.manifest(arriving);
     if (manifest.index() != listing.index() || manifest.term() != listing.term()) {
       throw new IOException(
           "node "
@@ -120,7 +121,7 @@ public final class CheckpointCopy {
   }
 
   /** How much there is to copy; refused when it cannot fit. */
-  private void plan(CheckpointListing listing, Manifest manifest, Path incoming)
+  private void plan(CheckpointListing listing, CheckpointManifest manifest, Path incoming)
       throws IOException {
     long total = listing.files().stream().mapToLong(CheckpointFile::sizeBytes).sum();
     long missing = total;
@@ -159,7 +160,7 @@ public final class CheckpointCopy {
   }
 
   private void copyState(CheckpointListing listing, Path target) throws IOException {
-    Disk.createDirectories(target);
+    DirectoryOperations.createDirectories(target);
     Set<Path> wanted = new HashSet<>();
     for (CheckpointFile file : listing.files()) {
       Path named = target.resolve(Path.of(file.name()).getFileName());
@@ -171,11 +172,11 @@ public final class CheckpointCopy {
     deleteOthers(target, wanted);
     Path tried = files.incoming().resolve("tried");
     KeyedState.restore(target, tried).close(); // reads all of it, from a copy
-    Disk.deleteTree(tried);
+    DirectoryOperations.deleteTree(tried);
   }
 
-  private void copySegments(Manifest manifest, Path target) throws IOException {
-    Disk.createDirectories(target);
+  private void copySegments(CheckpointManifest manifest, Path target) throws IOException {
+    DirectoryOperations.createDirectories(target);
     Path former = Quarantine.newest(group, directory);
     PartitionFiles copied = new PartitionFiles(target);
     SegmentCopy copy = new SegmentCopy(remote, running, group, manifest.index(), System::nanoTime);
@@ -198,9 +199,9 @@ public final class CheckpointCopy {
 
   /** What an earlier, given up copy brought. */
   private static void deleteOthers(Path directory, Set<Path> wanted) throws IOException {
-    for (Path each : Disk.list(directory)) {
+    for (Path each : DirectoryOperations.list(directory)) {
       if (!wanted.contains(each)) {
-        Disk.deleteTree(each);
+        DirectoryOperations.deleteTree(each);
       }
     }
   }

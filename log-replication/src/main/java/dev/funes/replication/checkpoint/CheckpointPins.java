@@ -7,7 +7,7 @@ import dev.funes.log.checkpoint.Checkpoint;
 import dev.funes.log.checkpoint.CheckpointStore;
 import dev.funes.log.checkpoint.ManifestPartition;
 import dev.funes.raft.TermIndexed;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.disk.PartitionFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -154,7 +154,7 @@ final class CheckpointPins {
   private Pin pin(Checkpoint checkpoint) throws IOException {
     Map<String, Source> files = new HashMap<>();
     List<CheckpointFile> state = new ArrayList<>();
-    for (Path file : Disk.list(checkpoint.directory().resolve(Checkpointer.STATE))) {
+    for (Path file : DirectoryOperations.list(checkpoint.directory().resolve(Checkpointer.STATE))) {
       String name = Checkpointer.STATE + "/" + file.getFileName();
       long size = Files.size(file);
       files.put(name, new Source(file, size));

@@ -1,9 +1,9 @@
 package dev.funes.replication.checkpoint;
 
 import dev.funes.log.checkpoint.Checkpoint;
+import dev.funes.log.checkpoint.CheckpointManifest;
 import dev.funes.log.checkpoint.CheckpointStore;
-import dev.funes.log.checkpoint.Manifest;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.disk.PartitionFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +61,7 @@ public final class CheckpointSwitch {
   }
 
   /** What the copy that counts holds; null when there is none. */
-  @Nullable Manifest arrivedManifest() throws IOException {
+  @Nullable CheckpointManifest arrivedManifest() throws IOException {
     return Files.exists(arrived())
         ? CheckpointStore.manifest(arrived().resolve(CheckpointStore.MANIFEST))
         : null;
@@ -75,19 +75,19 @@ public final class CheckpointSwitch {
       Files.createFile(mark);
     }
     steps.before("sync the names");
-    Disk.forceTree(incoming());
+    DirectoryOperations.forceTree(incoming());
     steps.before("say that it is whole");
     Files.move(incoming(), arrived(), StandardCopyOption.ATOMIC_MOVE);
     steps.before("sync that");
-    Disk.forceDirectory(directory);
+    DirectoryOperations.forceDirectory(directory);
     steps.before("end of the copy");
   }
 
   /** An older copy that counts, and has not been gone over to, is gone on from. */
   void unseal() throws IOException {
     if (Files.exists(arrived())) {
-      Disk.deleteTree(incoming());
-      Disk.move(arrived(), incoming());
+      DirectoryOperations.deleteTree(incoming());
+      DirectoryOperations.move(arrived(), incoming());
     }
   }
 
@@ -96,10 +96,10 @@ public final class CheckpointSwitch {
    * nobody may have the raft group's files open.
    */
   public void finish(CheckpointStore store) throws IOException {
-    Manifest copied = arrivedManifest();
+    CheckpointManifest copied = arrivedManifest();
     if (copied == null) {
       steps.before("delete what was replaced");
-      Disk.deleteTree(directory.resolve(REPLACED));
+      DirectoryOperations.deleteTree(directory.resolve(REPLACED));
       return;
     }
     Path partitions = directory.resolve(PartitionFiles.DIRECTORY);
@@ -107,36 +107,36 @@ public final class CheckpointSwitch {
     Checkpoint newest = store.newest();
     if (newest != null && newest.manifest().index() >= copied.index()) {
       steps.before("drop a copy that is too old");
-      Disk.deleteTree(arrived());
+      DirectoryOperations.deleteTree(arrived());
       return;
     }
     if (Files.exists(theirs)) {
       if (Files.exists(partitions)) {
         steps.before("make room");
-        Disk.deleteTree(directory.resolve(REPLACED));
+        DirectoryOperations.deleteTree(directory.resolve(REPLACED));
         steps.before("put the old partitions aside");
-        Disk.move(partitions, directory.resolve(REPLACED));
+        DirectoryOperations.move(partitions, directory.resolve(REPLACED));
       }
       steps.before("put the new partitions in their place");
       Files.move(theirs, partitions, StandardCopyOption.ATOMIC_MOVE);
       steps.before("sync the place they left");
-      Disk.forceDirectory(arrived());
+      DirectoryOperations.forceDirectory(arrived());
       steps.before("sync their place");
-      Disk.forceDirectory(directory);
+      DirectoryOperations.forceDirectory(directory);
     }
     Path named = store.directoryOf(copied.index());
     steps.before("make room for checkpoints");
-    Disk.createDirectories(directory.resolve(Checkpointer.CHECKPOINTS));
+    DirectoryOperations.createDirectories(directory.resolve(Checkpointer.CHECKPOINTS));
     steps.before("name the checkpoint");
     Files.move(arrived(), named, StandardCopyOption.ATOMIC_MOVE);
     steps.before("sync its name");
-    Disk.forceDirectory(named.getParent());
+    DirectoryOperations.forceDirectory(named.getParent());
     steps.before("sync the end of the copy");
-    Disk.forceDirectory(directory);
+    DirectoryOperations.forceDirectory(directory);
     steps.before("delete older checkpoints");
     store.deleteOlderThan(copied.index());
     steps.before("delete the old partitions");
-    Disk.deleteTree(directory.resolve(REPLACED));
+    DirectoryOperations.deleteTree(directory.resolve(REPLACED));
     steps.before("end");
   }
 
@@ -144,7 +144,7 @@ public final class CheckpointSwitch {
   void dropIncoming(long index) throws IOException {
     Path manifest = incoming().resolve(CheckpointStore.MANIFEST);
     if (Files.exists(manifest) && CheckpointStore.manifest(manifest).index() <= index) {
-      Disk.deleteTree(incoming());
+      DirectoryOperations.deleteTree(incoming());
     }
   }
 }

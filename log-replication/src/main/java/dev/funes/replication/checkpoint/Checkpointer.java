@@ -1,13 +1,13 @@
 package dev.funes.replication.checkpoint;
 
 import dev.funes.log.checkpoint.Checkpoint;
+import dev.funes.log.checkpoint.CheckpointManifest;
 import dev.funes.log.checkpoint.CheckpointStore;
-import dev.funes.log.checkpoint.Manifest;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.TermIndexed;
 import dev.funes.replication.ReplicaLimits;
-import dev.funes.replication.disk.Partitions;
-import dev.funes.replication.disk.Partitions.Captured;
+import dev.funes.replication.disk.LocalPartitions;
+import dev.funes.replication.disk.LocalPartitions.Captured;
 import dev.funes.state.KeyedState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,13 +44,13 @@ public final class Checkpointer {
 
   private final String name;
   private final CheckpointStore store;
-  private final Partitions partitions;
+  private final LocalPartitions partitions;
   private final KeyedState keyed;
   private final ReplicaLimits limits;
   private final InstantSource clock;
   private final Executor background;
   private final FatalHandler fatal;
-  private final RaftLogKeeping keeping;
+  private final RaftLogRetention keeping;
   private final BooleanSupplier diskIsShort;
   private final CheckpointPins pins;
   private final CheckpointSwitch copied;
@@ -75,7 +75,7 @@ public final class Checkpointer {
       String name,
       Path directory,
       CheckpointStore store,
-      Partitions partitions,
+      LocalPartitions partitions,
       KeyedState keyed,
       ReplicaLimits limits,
       InstantSource clock,
@@ -91,7 +91,7 @@ public final class Checkpointer {
     this.background = background;
     this.fatal = fatal;
     this.diskIsShort = diskIsShort;
-    this.keeping = new RaftLogKeeping(limits.raftLogKeepMillis(), limits.raftLogKeepBytes());
+    this.keeping = new RaftLogRetention(limits.raftLogKeepMillis(), limits.raftLogKeepBytes());
     this.pins = new CheckpointPins(directory, System::nanoTime);
     this.copied = new CheckpointSwitch(directory);
     this.capturedMillis = clock.millis();
@@ -100,7 +100,7 @@ public final class Checkpointer {
 
   /** The state was restored from this checkpoint. Before the first call of anything else. */
   public void restored(Checkpoint checkpoint) {
-    Manifest manifest = checkpoint.manifest();
+    CheckpointManifest manifest = checkpoint.manifest();
     latest = new TermIndexed(manifest.term(), manifest.index());
     latestMillis = manifest.timeMillis();
     captured = latest;
@@ -257,7 +257,7 @@ public final class Checkpointer {
     partitions.force(job.partitions);
     store.commit(
         index,
-        new Manifest(
+        new CheckpointManifest(
             job.at.term(),
             index,
             job.timeMillis,

@@ -1,7 +1,7 @@
 package dev.funes.replication.checkpoint;
 
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -43,7 +43,7 @@ final class CopiedFile {
               out.write(bytes);
             }
           });
-      Disk.force(out, file);
+      DirectoryOperations.force(out, file);
       return out.position();
     }
   }

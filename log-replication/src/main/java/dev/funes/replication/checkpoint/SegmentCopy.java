@@ -3,7 +3,7 @@ package dev.funes.replication.checkpoint;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.log.SegmentPosition;
 import dev.funes.log.SegmentPrefix;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.disk.PartitionFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -236,7 +236,8 @@ final class SegmentCopy {
       return false;
     }
     try (FileChannel channel = FileChannel.open(here, StandardOpenOption.WRITE)) {
-      Disk.force(channel, here); // what was applied after the last checkpoint may not be durable
+      DirectoryOperations.force(
+          channel, here); // what was applied after the last checkpoint may not be durable
       Files.createLink(file, here);
       return true;
     } catch (UnsupportedOperationException | NoSuchFileException e) {

@@ -40,18 +40,18 @@ public final class CommandCodec {
     return HEADER_BYTES
         + switch (command) {
           case Append(_, ByteBuffer batch, long expected) ->
-              Wire.PARTITION_BYTES + batch.remaining() + (expected < 0 ? 0 : Long.BYTES);
+              WireFormat.PARTITION_BYTES + batch.remaining() + (expected < 0 ? 0 : Long.BYTES);
           case AppendInTerm(_, ByteBuffer batch, _) ->
-              Wire.PARTITION_BYTES + Long.BYTES + batch.remaining();
+              WireFormat.PARTITION_BYTES + Long.BYTES + batch.remaining();
           case DirectAppend(_, String name, _, _) ->
-              Wire.PARTITION_BYTES
-                  + Wire.stringBytes(name)
+              WireFormat.PARTITION_BYTES
+                  + WireFormat.stringBytes(name)
                   + PLACE_BYTES
                   + RecordBatch.HEADER_BYTES;
           case PutPartition(_, String name, _) ->
-              Wire.PARTITION_BYTES + Wire.stringBytes(name) + Wire.SETTINGS_BYTES;
-          case DropPartition _ -> Wire.PARTITION_BYTES;
-          case TrimBefore _ -> Wire.PARTITION_BYTES + Long.BYTES;
+              WireFormat.PARTITION_BYTES + WireFormat.stringBytes(name) + WireFormat.SETTINGS_BYTES;
+          case DropPartition _ -> WireFormat.PARTITION_BYTES;
+          case TrimBefore _ -> WireFormat.PARTITION_BYTES + Long.BYTES;
           case GroupCommand ofGroup -> GroupCommandCodec.sizeBytes(ofGroup);
           case CompactionCommand compaction -> CompactionCommandCodec.sizeBytes(compaction);
           case TransactionCommand transaction -> TransactionCommandCodec.sizeBytes(transaction);
@@ -68,7 +68,7 @@ public final class CommandCodec {
     byte type =
         switch (command) {
           case Append(PartitionId partition, ByteBuffer batch, long expected) -> {
-            Wire.putPartition(out, partition);
+            WireFormat.putPartition(out, partition);
             if (expected >= 0) {
               out.putLong(expected);
             }
@@ -76,29 +76,29 @@ public final class CommandCodec {
             yield expected < 0 ? APPEND : APPEND_EXPECTING;
           }
           case AppendInTerm(PartitionId partition, ByteBuffer batch, long term) -> {
-            Wire.putPartition(out, partition);
+            WireFormat.putPartition(out, partition);
             out.putLong(term).put(batch.duplicate());
             yield APPEND_IN_TERM;
           }
           case DirectAppend(var partition, String name, AppendPlace place, ByteBuffer header) -> {
-            Wire.putPartition(out, partition);
-            Wire.putString(out, name);
+            WireFormat.putPartition(out, partition);
+            WireFormat.putString(out, name);
             out.putLong(place.segment()).putInt(place.position());
             out.put(header.duplicate());
             yield DIRECT_APPEND;
           }
           case PutPartition put -> {
-            Wire.putPartition(out, put.partition());
-            Wire.putString(out, put.topicName());
-            Wire.putSettings(out, put.settings());
+            WireFormat.putPartition(out, put.partition());
+            WireFormat.putString(out, put.topicName());
+            WireFormat.putSettings(out, put.settings());
             yield PUT_PARTITION;
           }
           case DropPartition(PartitionId partition) -> {
-            Wire.putPartition(out, partition);
+            WireFormat.putPartition(out, partition);
             yield DROP_PARTITION;
           }
           case TrimBefore(PartitionId partition, long startOffset) -> {
-            Wire.putPartition(out, partition);
+            WireFormat.putPartition(out, partition);
             out.putLong(startOffset);
             yield TRIM_BEFORE;
           }
@@ -123,37 +123,40 @@ public final class CommandCodec {
    * @throws UnknownCommandException when a newer version wrote it
    */
   static Command decode(ByteBuffer in) {
-    byte type = Wire.readByte(in);
-    int length = Wire.readInt(in);
-    Wire.need(in, length);
+    byte type = WireFormat.readByte(in);
+    int length = WireFormat.readInt(in);
+    WireFormat.need(in, length);
     ByteBuffer body = in.slice(in.position(), length);
     in.position(in.position() + length);
     Command command =
         switch (type) {
           case APPEND -> {
-            PartitionId partition = Wire.readPartition(body);
-            yield new Append(partition, Wire.readRest(body), Append.ANY_OFFSET);
+            PartitionId partition = WireFormat.readPartition(body);
+            yield new Append(partition, WireFormat.readRest(body), Append.ANY_OFFSET);
           }
           case APPEND_EXPECTING -> {
-            PartitionId partition = Wire.readPartition(body);
-            long expected = Wire.readPositive(body);
-            yield new Append(partition, Wire.readRest(body), expected);
+            PartitionId partition = WireFormat.readPartition(body);
+            long expected = WireFormat.readPositive(body);
+            yield new Append(partition, WireFormat.readRest(body), expected);
           }
           case APPEND_IN_TERM -> {
-            PartitionId partition = Wire.readPartition(body);
-            long term = Wire.readPositive(body);
-            yield new AppendInTerm(partition, Wire.readRest(body), term);
+            PartitionId partition = WireFormat.readPartition(body);
+            long term = WireFormat.readPositive(body);
+            yield new AppendInTerm(partition, WireFormat.readRest(body), term);
           }
           case DIRECT_APPEND -> decodeDirect(body);
           case PUT_PARTITION ->
               new PutPartition(
-                  Wire.readPartition(body), Wire.readString(body), Wire.readSettings(body));
-          case DROP_PARTITION -> new DropPartition(Wire.readPartition(body));
-          case TRIM_BEFORE -> new TrimBefore(Wire.readPartition(body), Wire.readLong(body));
-          case EXPIRE_PRODUCERS -> new ExpireProducers(Wire.readLong(body));
+                  WireFormat.readPartition(body),
+                  WireFormat.readString(body),
+                  WireFormat.readSettings(body));
+          case DROP_PARTITION -> new DropPartition(WireFormat.readPartition(body));
+          case TRIM_BEFORE ->
+              new TrimBefore(WireFormat.readPartition(body), WireFormat.readLong(body));
+          case EXPIRE_PRODUCERS -> new ExpireProducers(WireFormat.readLong(body));
           default -> decodeOther(type, body);
         };
-    Wire.readEnd(body);
+    WireFormat.readEnd(body);
     return command;
   }
 
@@ -176,16 +179,16 @@ public final class CommandCodec {
   }
 
   private static DirectAppend decodeDirect(ByteBuffer body) {
-    PartitionId partition = Wire.readPartition(body);
-    String topicName = Wire.readString(body);
+    PartitionId partition = WireFormat.readPartition(body);
+    String topicName = WireFormat.readString(body);
     // The name becomes a directory, so it is never taken on trust.
     String problem = TopicName.problem(topicName);
     if (problem != null) {
       throw new MalformedEntryException(problem);
     }
     try {
-      AppendPlace place = new AppendPlace(Wire.readLong(body), Wire.readInt(body));
-      Wire.need(body, RecordBatch.HEADER_BYTES);
+      AppendPlace place = new AppendPlace(WireFormat.readLong(body), WireFormat.readInt(body));
+      WireFormat.need(body, RecordBatch.HEADER_BYTES);
       ByteBuffer header = body.slice(body.position(), RecordBatch.HEADER_BYTES);
       body.position(body.position() + RecordBatch.HEADER_BYTES);
       DirectAppend append = new DirectAppend(partition, topicName, place, header);

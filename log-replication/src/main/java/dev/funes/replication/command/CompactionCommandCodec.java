@@ -24,9 +24,10 @@ final class CompactionCommandCodec {
     return switch (command) {
       case DiscardRewrite _ -> 0;
       case RewritePiece piece ->
-          Wire.PARTITION_BYTES + Long.BYTES + Integer.BYTES + piece.bytes().remaining();
-      case SwapSegments _ -> Wire.PARTITION_BYTES + 6 * Long.BYTES + Integer.BYTES + Byte.BYTES;
-      case PassDone _ -> Wire.PARTITION_BYTES + 3 * Long.BYTES + Byte.BYTES;
+          WireFormat.PARTITION_BYTES + Long.BYTES + Integer.BYTES + piece.bytes().remaining();
+      case SwapSegments _ ->
+          WireFormat.PARTITION_BYTES + 6 * Long.BYTES + Integer.BYTES + Byte.BYTES;
+      case PassDone _ -> WireFormat.PARTITION_BYTES + 3 * Long.BYTES + Byte.BYTES;
     };
   }
 
@@ -35,12 +36,12 @@ final class CompactionCommandCodec {
     return switch (command) {
       case DiscardRewrite _ -> DISCARD_REWRITE;
       case RewritePiece piece -> {
-        Wire.putPartition(out, piece.partition());
+        WireFormat.putPartition(out, piece.partition());
         out.putLong(piece.baseOffset()).putInt(piece.position()).put(piece.bytes().duplicate());
         yield REWRITE_PIECE;
       }
       case SwapSegments swap -> {
-        Wire.putPartition(out, swap.partition());
+        WireFormat.putPartition(out, swap.partition());
         out.putLong(swap.fromOffset())
             .putLong(swap.toOffset())
             .putInt(swap.crc())
@@ -52,7 +53,7 @@ final class CompactionCommandCodec {
         yield SWAP_SEGMENTS;
       }
       case PassDone pass -> {
-        Wire.putPartition(out, pass.partition());
+        WireFormat.putPartition(out, pass.partition());
         out.putLong(pass.cleanOffset())
             .putLong(pass.firstTombstone())
             .putLong(pass.tombstonesRemovedBelow())
@@ -71,26 +72,29 @@ final class CompactionCommandCodec {
       case DISCARD_REWRITE -> new DiscardRewrite();
       case REWRITE_PIECE ->
           new RewritePiece(
-              Wire.readPartition(body),
-              Wire.readPositive(body),
-              Wire.readInt(body),
-              Wire.readRest(body));
+              WireFormat.readPartition(body),
+              WireFormat.readPositive(body),
+              WireFormat.readInt(body),
+              WireFormat.readRest(body));
       case SWAP_SEGMENTS ->
           new SwapSegments(
-              Wire.readPartition(body),
-              Wire.readPositive(body),
-              Wire.readPositive(body),
-              Wire.readInt(body),
-              Wire.readLong(body),
-              Wire.readLong(body),
-              new Expected(Wire.readPositive(body), Wire.readPositive(body), Wire.readFlag(body)));
+              WireFormat.readPartition(body),
+              WireFormat.readPositive(body),
+              WireFormat.readPositive(body),
+              WireFormat.readInt(body),
+              WireFormat.readLong(body),
+              WireFormat.readLong(body),
+              new Expected(
+                  WireFormat.readPositive(body),
+                  WireFormat.readPositive(body),
+                  WireFormat.readFlag(body)));
       case PASS_DONE ->
           new PassDone(
-              Wire.readPartition(body),
-              Wire.readPositive(body),
-              Wire.readPositive(body),
-              Wire.readPositive(body),
-              Wire.readFlag(body));
+              WireFormat.readPartition(body),
+              WireFormat.readPositive(body),
+              WireFormat.readPositive(body),
+              WireFormat.readPositive(body),
+              WireFormat.readFlag(body));
       default -> throw new IllegalArgumentException("not a compaction command: type " + type);
     };
   }

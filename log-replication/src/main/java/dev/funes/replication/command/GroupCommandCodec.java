@@ -52,25 +52,27 @@ final class GroupCommandCodec {
   private static final int SLOT_BYTES = 2 * Long.BYTES + Short.BYTES + 1;
 
   private static final int OFFSET_BYTES_MIN =
-      Wire.PARTITION_BYTES + Long.BYTES + Integer.BYTES + Short.BYTES;
+      WireFormat.PARTITION_BYTES + Long.BYTES + Integer.BYTES + Short.BYTES;
   private static final int UPDATE_BYTES = 1 + Long.BYTES + Integer.BYTES;
-  private static final int TARGET_BYTES = Wire.PARTITION_BYTES + Long.BYTES;
+  private static final int TARGET_BYTES = WireFormat.PARTITION_BYTES + Long.BYTES;
   private static final byte NO_OFFSETS = 0;
   private static final long FORGOTTEN = -1;
 
   private GroupCommandCodec() {}
 
   static int sizeBytes(GroupCommand command) {
-    return Wire.stringBytes(command.group())
+    return WireFormat.stringBytes(command.group())
         + switch (command) {
           case StageOffsets stage ->
               commitBytes(stage.commit())
-                  + Wire.stringBytes(stage.commit().instanceId())
+                  + WireFormat.stringBytes(stage.commit().instanceId())
                   + SLOT_BYTES;
-          case CloseGroupSlot _ -> Wire.TRANSACTION_END_BYTES;
+          case CloseGroupSlot _ -> WireFormat.TRANSACTION_END_BYTES;
           case CommitOffsets commit ->
               commitBytes(commit)
-                  + (commit.instanceId().isEmpty() ? 0 : Wire.stringBytes(commit.instanceId()));
+                  + (commit.instanceId().isEmpty()
+                      ? 0
+                      : WireFormat.stringBytes(commit.instanceId()));
           case DeleteOffsets(_, List<PartitionId> partitions) -> partitionsBytes(partitions);
           case UpdateGroup update ->
               Long.BYTES
@@ -80,31 +82,31 @@ final class GroupCommandCodec {
           case UpdateClassicGroup update -> Integer.BYTES + update.next().encode().length;
           case DeleteGroup _, ExpireGroupSlots _ -> Long.BYTES;
           case ExpireGroup _, TrimHistory _ -> 2 * Long.BYTES;
-          case PutBookmark put -> Wire.stringBytes(put.name()) + 1 + Integer.BYTES;
-          case DeleteBookmark(_, String name) -> Wire.stringBytes(name);
+          case PutBookmark put -> WireFormat.stringBytes(put.name()) + 1 + Integer.BYTES;
+          case DeleteBookmark(_, String name) -> WireFormat.stringBytes(name);
           case StoreOffsets(_, List<GroupOffset> offsets) -> offsetsBytes(offsets);
           case LegacyDeleteOffsets(_, List<PartitionId> partitions) -> partitionsBytes(partitions);
         };
   }
 
   private static int commitBytes(CommitOffsets commit) {
-    return Wire.stringBytes(commit.memberId()) + Long.BYTES + offsetsBytes(commit.offsets());
+    return WireFormat.stringBytes(commit.memberId()) + Long.BYTES + offsetsBytes(commit.offsets());
   }
 
   private static int offsetsBytes(List<GroupOffset> offsets) {
     int bytes = Integer.BYTES;
     for (GroupOffset each : offsets) {
       bytes +=
-          Wire.PARTITION_BYTES
+          WireFormat.PARTITION_BYTES
               + Long.BYTES
               + Integer.BYTES
-              + Wire.stringBytes(each.offset().metadata());
+              + WireFormat.stringBytes(each.offset().metadata());
     }
     return bytes;
   }
 
   private static int partitionsBytes(List<PartitionId> partitions) {
-    return Integer.BYTES + partitions.size() * Wire.PARTITION_BYTES;
+    return Integer.BYTES + partitions.size() * WireFormat.PARTITION_BYTES;
   }
 
   private static int updateBytes(@Nullable OffsetUpdate update) {
@@ -113,17 +115,17 @@ final class GroupCommandCodec {
 
   /** Returns the type. */
   static byte encode(GroupCommand command, ByteBuffer out) {
-    Wire.putString(out, command.group());
+    WireFormat.putString(out, command.group());
     return switch (command) {
       case StageOffsets stage -> {
         putCommit(out, stage.commit());
-        Wire.putString(out, stage.commit().instanceId());
+        WireFormat.putString(out, stage.commit().instanceId());
         out.putLong(stage.producerId()).putShort(stage.epoch()).putLong(stage.number());
         out.put((byte) (stage.checksOwners() ? 1 : 0));
         yield STAGE_OFFSETS;
       }
       case CloseGroupSlot(_, TransactionEnd end) -> {
-        Wire.putTransactionEnd(out, end);
+        WireFormat.putTransactionEnd(out, end);
         yield CLOSE_GROUP_SLOT;
       }
       case ExpireGroupSlots(_, long beforeMillis) -> {
@@ -135,7 +137,7 @@ final class GroupCommandCodec {
         if (commit.instanceId().isEmpty()) {
           yield COMMIT_OFFSETS;
         }
-        Wire.putString(out, commit.instanceId());
+        WireFormat.putString(out, commit.instanceId());
         yield COMMIT_AS_INSTANCE;
       }
       case DeleteOffsets(_, List<PartitionId> partitions) -> {
@@ -166,12 +168,12 @@ final class GroupCommandCodec {
         yield TRIM_HISTORY;
       }
       case PutBookmark put -> {
-        Wire.putString(out, put.name());
+        WireFormat.putString(out, put.name());
         out.put((byte) (put.replace() ? 1 : 0)).putInt(put.bookmarksMax());
         yield PUT_BOOKMARK;
       }
       case DeleteBookmark(_, String name) -> {
-        Wire.putString(out, name);
+        WireFormat.putString(out, name);
         yield DELETE_BOOKMARK;
       }
       case StoreOffsets(_, List<GroupOffset> offsets) -> {
@@ -186,7 +188,7 @@ final class GroupCommandCodec {
   }
 
   private static void putCommit(ByteBuffer out, CommitOffsets commit) {
-    Wire.putString(out, commit.memberId());
+    WireFormat.putString(out, commit.memberId());
     out.putLong(commit.generation());
     putOffsets(out, commit.offsets());
   }
@@ -196,13 +198,13 @@ final class GroupCommandCodec {
     for (GroupOffset each : offsets) {
       out.putLong(each.topicId()).putInt(each.partition());
       out.putLong(each.offset().offset()).putInt(each.offset().leaderEpoch());
-      Wire.putString(out, each.offset().metadata());
+      WireFormat.putString(out, each.offset().metadata());
     }
   }
 
   private static void putPartitions(ByteBuffer out, List<PartitionId> partitions) {
     out.putInt(partitions.size());
-    partitions.forEach(partition -> Wire.putPartition(out, partition));
+    partitions.forEach(partition -> WireFormat.putPartition(out, partition));
   }
 
   private static void putUpdate(ByteBuffer out, @Nullable OffsetUpdate update) {
@@ -229,33 +231,44 @@ final class GroupCommandCodec {
     return switch (type) {
       case COMMIT_OFFSETS ->
           new CommitOffsets(
-              Wire.readString(in), Wire.readString(in), Wire.readLong(in), readOffsets(in));
+              WireFormat.readString(in),
+              WireFormat.readString(in),
+              WireFormat.readLong(in),
+              readOffsets(in));
       case COMMIT_AS_INSTANCE -> readCommitAsInstance(in);
       case STAGE_OFFSETS ->
           new StageOffsets(
               readCommitAsInstance(in),
-              Wire.readLong(in),
-              Wire.readShort(in),
-              Wire.readLong(in),
-              Wire.readFlag(in));
-      case CLOSE_GROUP_SLOT -> new CloseGroupSlot(Wire.readString(in), Wire.readTransactionEnd(in));
-      case EXPIRE_GROUP_SLOTS -> new ExpireGroupSlots(Wire.readString(in), Wire.readLong(in));
+              WireFormat.readLong(in),
+              WireFormat.readShort(in),
+              WireFormat.readLong(in),
+              WireFormat.readFlag(in));
+      case CLOSE_GROUP_SLOT ->
+          new CloseGroupSlot(WireFormat.readString(in), WireFormat.readTransactionEnd(in));
+      case EXPIRE_GROUP_SLOTS ->
+          new ExpireGroupSlots(WireFormat.readString(in), WireFormat.readLong(in));
       case UPDATE_CLASSIC_GROUP ->
-          new UpdateClassicGroup(Wire.readString(in), readRecord(in, ClassicRecord.class));
-      case DELETE_OFFSETS -> new DeleteOffsets(Wire.readString(in), readPartitions(in));
+          new UpdateClassicGroup(WireFormat.readString(in), readRecord(in, ClassicRecord.class));
+      case DELETE_OFFSETS -> new DeleteOffsets(WireFormat.readString(in), readPartitions(in));
       case UPDATE_GROUP -> readUpdateGroup(in);
-      case DELETE_GROUP -> new DeleteGroup(Wire.readString(in), Wire.readLong(in));
+      case DELETE_GROUP -> new DeleteGroup(WireFormat.readString(in), WireFormat.readLong(in));
       case EXPIRE_GROUP ->
-          new ExpireGroup(Wire.readString(in), Wire.readLong(in), Wire.readLong(in));
+          new ExpireGroup(
+              WireFormat.readString(in), WireFormat.readLong(in), WireFormat.readLong(in));
       case TRIM_HISTORY ->
-          new TrimHistory(Wire.readString(in), Wire.readLong(in), Wire.readLong(in));
+          new TrimHistory(
+              WireFormat.readString(in), WireFormat.readLong(in), WireFormat.readLong(in));
       case PUT_BOOKMARK ->
           new PutBookmark(
-              Wire.readString(in), Wire.readString(in), Wire.readFlag(in), Wire.readInt(in));
-      case DELETE_BOOKMARK -> new DeleteBookmark(Wire.readString(in), Wire.readString(in));
-      case STORE_OFFSETS -> new StoreOffsets(Wire.readString(in), readOffsets(in));
+              WireFormat.readString(in),
+              WireFormat.readString(in),
+              WireFormat.readFlag(in),
+              WireFormat.readInt(in));
+      case DELETE_BOOKMARK ->
+          new DeleteBookmark(WireFormat.readString(in), WireFormat.readString(in));
+      case STORE_OFFSETS -> new StoreOffsets(WireFormat.readString(in), readOffsets(in));
       case LEGACY_DELETE_OFFSETS ->
-          new LegacyDeleteOffsets(Wire.readString(in), readPartitions(in));
+          new LegacyDeleteOffsets(WireFormat.readString(in), readPartitions(in));
       default ->
           throw new UnknownCommandException("command type", type, "1 to " + EXPIRE_GROUP_SLOTS);
     };
@@ -263,21 +276,21 @@ final class GroupCommandCodec {
 
   private static CommitOffsets readCommitAsInstance(ByteBuffer in) {
     return new CommitOffsets(
-        Wire.readString(in),
-        Wire.readString(in),
-        Wire.readLong(in),
+        WireFormat.readString(in),
+        WireFormat.readString(in),
+        WireFormat.readLong(in),
         readOffsets(in),
-        Wire.readString(in));
+        WireFormat.readString(in));
   }
 
   private static List<GroupOffset> readOffsets(ByteBuffer in) {
-    int count = Wire.readCount(in, OFFSET_BYTES_MIN);
+    int count = WireFormat.readCount(in, OFFSET_BYTES_MIN);
     List<GroupOffset> offsets = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
-      PartitionId partition = Wire.readPartition(in);
-      long offset = Wire.readLong(in);
-      int leaderEpoch = Wire.readInt(in);
-      String metadata = Wire.readString(in);
+      PartitionId partition = WireFormat.readPartition(in);
+      long offset = WireFormat.readLong(in);
+      int leaderEpoch = WireFormat.readInt(in);
+      String metadata = WireFormat.readString(in);
       offsets.add(
           new GroupOffset(
               partition.topicId(),
@@ -288,17 +301,17 @@ final class GroupCommandCodec {
   }
 
   private static List<PartitionId> readPartitions(ByteBuffer in) {
-    int count = Wire.readCount(in, Wire.PARTITION_BYTES);
+    int count = WireFormat.readCount(in, WireFormat.PARTITION_BYTES);
     List<PartitionId> partitions = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
-      partitions.add(Wire.readPartition(in));
+      partitions.add(WireFormat.readPartition(in));
     }
     return partitions;
   }
 
   private static UpdateGroup readUpdateGroup(ByteBuffer in) {
-    String group = Wire.readString(in);
-    long expectedVersion = Wire.readLong(in);
+    String group = WireFormat.readString(in);
+    long expectedVersion = WireFormat.readLong(in);
     GroupRecord next = readRecord(in, GroupRecord.class);
     try {
       return new UpdateGroup(group, expectedVersion, next, readUpdate(in));
@@ -308,7 +321,7 @@ final class GroupCommandCodec {
   }
 
   private static <T extends StoredGroup> T readRecord(ByteBuffer in, Class<T> kind) {
-    byte[] bytes = new byte[Wire.readCount(in, 1)];
+    byte[] bytes = new byte[WireFormat.readCount(in, 1)];
     in.get(bytes);
     try {
       StoredGroup record = StoredGroup.decode(bytes);
@@ -324,16 +337,16 @@ final class GroupCommandCodec {
   }
 
   private static @Nullable OffsetUpdate readUpdate(ByteBuffer in) {
-    byte cause = Wire.readByte(in);
+    byte cause = WireFormat.readByte(in);
     if (cause == NO_OFFSETS) {
       return null;
     }
-    long undoneId = Wire.readLong(in);
-    int count = Wire.readCount(in, TARGET_BYTES);
+    long undoneId = WireFormat.readLong(in);
+    int count = WireFormat.readCount(in, TARGET_BYTES);
     List<OffsetTarget> targets = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
-      PartitionId partition = Wire.readPartition(in);
-      long offset = Wire.readLong(in);
+      PartitionId partition = WireFormat.readPartition(in);
+      long offset = WireFormat.readLong(in);
       if (offset < FORGOTTEN) {
         throw new MalformedEntryException("offset " + offset);
       }

@@ -51,17 +51,17 @@ final class RowCommandCodec {
   }
 
   static RowCommand decode(byte type, ByteBuffer in) {
-    long owner = Wire.readLong(in);
-    long expectedVersion = Wire.readLong(in);
+    long owner = WireFormat.readLong(in);
+    long expectedVersion = WireFormat.readLong(in);
     if (type == DROP_OWNER) {
       return new DropOwner(owner, expectedVersion);
     }
     List<Row> puts = new ArrayList<>();
-    for (int left = Wire.readCount(in, Short.BYTES + Integer.BYTES); left > 0; left--) {
-      puts.add(new Row(readKey(in), Wire.readBytes(in, Wire.readInt(in))));
+    for (int left = WireFormat.readCount(in, Short.BYTES + Integer.BYTES); left > 0; left--) {
+      puts.add(new Row(readKey(in), WireFormat.readBytes(in, WireFormat.readInt(in))));
     }
     List<byte[]> deletes = new ArrayList<>();
-    for (int left = Wire.readCount(in, Short.BYTES); left > 0; left--) {
+    for (int left = WireFormat.readCount(in, Short.BYTES); left > 0; left--) {
       deletes.add(readKey(in));
     }
     return new ChangeRows(owner, expectedVersion, puts, deletes);
@@ -72,6 +72,6 @@ final class RowCommandCodec {
   }
 
   private static byte[] readKey(ByteBuffer in) {
-    return Wire.readBytes(in, Short.toUnsignedInt(Wire.readShort(in)));
+    return WireFormat.readBytes(in, Short.toUnsignedInt(WireFormat.readShort(in)));
   }
 }

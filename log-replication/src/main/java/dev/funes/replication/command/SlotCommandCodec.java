@@ -16,7 +16,7 @@ final class SlotCommandCodec {
   private static final byte EXPIRE_SLOTS = 52;
 
   /** Partition, producer id, epoch and number. */
-  private static final int SLOT_BYTES = Wire.PARTITION_BYTES + 2 * Long.BYTES + Short.BYTES;
+  private static final int SLOT_BYTES = WireFormat.PARTITION_BYTES + 2 * Long.BYTES + Short.BYTES;
 
   private SlotCommandCodec() {}
 
@@ -26,8 +26,8 @@ final class SlotCommandCodec {
 
   static int sizeBytes(OfSlots command) {
     return switch (command) {
-      case OpenSlot open -> SLOT_BYTES + Wire.stringBytes(open.transactionalId());
-      case CloseSlot _ -> Wire.PARTITION_BYTES + Wire.TRANSACTION_END_BYTES;
+      case OpenSlot open -> SLOT_BYTES + WireFormat.stringBytes(open.transactionalId());
+      case CloseSlot _ -> WireFormat.PARTITION_BYTES + WireFormat.TRANSACTION_END_BYTES;
       case ExpireSlots _ -> Long.BYTES;
     };
   }
@@ -36,14 +36,14 @@ final class SlotCommandCodec {
   static byte encode(OfSlots command, ByteBuffer out) {
     return switch (command) {
       case OpenSlot open -> {
-        Wire.putPartition(out, open.partition());
-        Wire.putString(out, open.transactionalId());
+        WireFormat.putPartition(out, open.partition());
+        WireFormat.putString(out, open.transactionalId());
         out.putLong(open.producerId()).putShort(open.epoch()).putLong(open.number());
         yield OPEN_SLOT;
       }
       case CloseSlot(PartitionId partition, TransactionEnd end) -> {
-        Wire.putPartition(out, partition);
-        Wire.putTransactionEnd(out, end);
+        WireFormat.putPartition(out, partition);
+        WireFormat.putTransactionEnd(out, end);
         yield CLOSE_SLOT;
       }
       case ExpireSlots(long beforeMillis) -> {
@@ -57,13 +57,14 @@ final class SlotCommandCodec {
     return switch (type) {
       case OPEN_SLOT ->
           new OpenSlot(
-              Wire.readPartition(in),
-              Wire.readString(in),
-              Wire.readPositive(in),
-              Wire.readShort(in),
-              Wire.readLong(in));
-      case CLOSE_SLOT -> new CloseSlot(Wire.readPartition(in), Wire.readTransactionEnd(in));
-      default -> new ExpireSlots(Wire.readLong(in));
+              WireFormat.readPartition(in),
+              WireFormat.readString(in),
+              WireFormat.readPositive(in),
+              WireFormat.readShort(in),
+              WireFormat.readLong(in));
+      case CLOSE_SLOT ->
+          new CloseSlot(WireFormat.readPartition(in), WireFormat.readTransactionEnd(in));
+      default -> new ExpireSlots(WireFormat.readLong(in));
     };
   }
 }

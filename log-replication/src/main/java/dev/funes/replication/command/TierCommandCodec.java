@@ -20,30 +20,31 @@ public final class TierCommandCodec {
 
   static int sizeBytes(TierCommand command) {
     return switch (command) {
-      case SetNamespace(String namespace) -> Wire.stringBytes(namespace);
-      case AddRemoteSegment add -> Wire.PARTITION_BYTES + 2 * Long.BYTES + sizeBytes(add.segment());
-      case Offload _ -> Wire.PARTITION_BYTES + Long.BYTES;
+      case SetNamespace(String namespace) -> WireFormat.stringBytes(namespace);
+      case AddRemoteSegment add ->
+          WireFormat.PARTITION_BYTES + 2 * Long.BYTES + sizeBytes(add.segment());
+      case Offload _ -> WireFormat.PARTITION_BYTES + Long.BYTES;
     };
   }
 
   public static int sizeBytes(RemoteSegment segment) {
-    return 5 * Long.BYTES + Integer.BYTES + Wire.stringBytes(segment.name());
+    return 5 * Long.BYTES + Integer.BYTES + WireFormat.stringBytes(segment.name());
   }
 
   /** Returns the type. */
   static byte encode(TierCommand command, ByteBuffer out) {
     return switch (command) {
       case SetNamespace(String namespace) -> {
-        Wire.putString(out, namespace);
+        WireFormat.putString(out, namespace);
         yield SET_NAMESPACE;
       }
       case AddRemoteSegment add -> {
-        Wire.putPartition(out, add.partition());
+        WireFormat.putPartition(out, add.partition());
         putSegment(out.putLong(add.term()).putLong(add.generation()), add.segment());
         yield ADD_REMOTE_SEGMENT;
       }
       case Offload offload -> {
-        Wire.putPartition(out, offload.partition());
+        WireFormat.putPartition(out, offload.partition());
         out.putLong(offload.offset());
         yield OFFLOAD;
       }
@@ -52,14 +53,14 @@ public final class TierCommandCodec {
 
   static TierCommand decode(byte type, ByteBuffer body) {
     return switch (type) {
-      case SET_NAMESPACE -> new SetNamespace(Wire.readString(body));
+      case SET_NAMESPACE -> new SetNamespace(WireFormat.readString(body));
       case ADD_REMOTE_SEGMENT ->
           new AddRemoteSegment(
-              Wire.readPartition(body),
-              Wire.readPositive(body),
-              Wire.readPositive(body),
+              WireFormat.readPartition(body),
+              WireFormat.readPositive(body),
+              WireFormat.readPositive(body),
               readSegment(body));
-      case OFFLOAD -> new Offload(Wire.readPartition(body), Wire.readPositive(body));
+      case OFFLOAD -> new Offload(WireFormat.readPartition(body), WireFormat.readPositive(body));
       default -> throw new IllegalArgumentException("not a tier command: type " + type);
     };
   }
@@ -71,17 +72,17 @@ public final class TierCommandCodec {
         .putLong(segment.recordCount())
         .putLong(segment.lastAppendMillis())
         .putLong(segment.maxTimestampMillis());
-    Wire.putString(out, segment.name());
+    WireFormat.putString(out, segment.name());
   }
 
   public static RemoteSegment readSegment(ByteBuffer in) {
     return new RemoteSegment(
-        Wire.readPositive(in),
-        Wire.readPositive(in),
-        Wire.readInt(in),
-        Wire.readPositive(in),
-        Wire.readLong(in),
-        Wire.readLong(in),
-        Wire.readString(in));
+        WireFormat.readPositive(in),
+        WireFormat.readPositive(in),
+        WireFormat.readInt(in),
+        WireFormat.readPositive(in),
+        WireFormat.readLong(in),
+        WireFormat.readLong(in),
+        WireFormat.readString(in));
   }
 }

@@ -47,11 +47,12 @@ final class TransactionCommandCodec {
               + PAIR_BYTES
               + Integer.BYTES
               + participants.stream().mapToInt(TransactionCommandCodec::participantBytes).sum();
-      case EndTransaction end -> Wire.stringBytes(end.id()) + PAIR_BYTES + FLAG_BYTES;
-      case EndKeepingEpoch end -> Wire.stringBytes(end.id()) + PAIR_BYTES + FLAG_BYTES + Long.BYTES;
-      case AbortTransaction abort -> Wire.stringBytes(abort.id()) + Long.BYTES + FLAG_BYTES;
+      case EndTransaction end -> WireFormat.stringBytes(end.id()) + PAIR_BYTES + FLAG_BYTES;
+      case EndKeepingEpoch end ->
+          WireFormat.stringBytes(end.id()) + PAIR_BYTES + FLAG_BYTES + Long.BYTES;
+      case AbortTransaction abort -> WireFormat.stringBytes(abort.id()) + Long.BYTES + FLAG_BYTES;
       case CompleteTransaction complete ->
-          Wire.stringBytes(complete.id()) + Wire.TRANSACTION_END_BYTES;
+          WireFormat.stringBytes(complete.id()) + WireFormat.TRANSACTION_END_BYTES;
       case ExpireTransactions _ -> Long.BYTES;
     };
   }
@@ -79,23 +80,23 @@ final class TransactionCommandCodec {
         yield ADD;
       }
       case EndTransaction(String id, var producer, boolean commit) -> {
-        Wire.putString(out, id);
+        WireFormat.putString(out, id);
         putPair(out, producer).put(flag(commit));
         yield END;
       }
       case EndKeepingEpoch(String id, var producer, boolean commit, long number) -> {
-        Wire.putString(out, id);
+        WireFormat.putString(out, id);
         putPair(out, producer).put(flag(commit)).putLong(number);
         yield END_KEEPING_EPOCH;
       }
       case AbortTransaction(String id, long number, boolean timedOut) -> {
-        Wire.putString(out, id);
+        WireFormat.putString(out, id);
         out.putLong(number).put(flag(timedOut));
         yield ABORT;
       }
       case CompleteTransaction(String id, var delivered) -> {
-        Wire.putString(out, id);
-        Wire.putTransactionEnd(out, delivered);
+        WireFormat.putString(out, id);
+        WireFormat.putTransactionEnd(out, delivered);
         yield COMPLETE;
       }
       case ExpireTransactions(long beforeMillis) -> {
@@ -107,36 +108,38 @@ final class TransactionCommandCodec {
 
   static TransactionCommand decode(byte type, ByteBuffer in) {
     if (type == EXPIRE) {
-      return new ExpireTransactions(Wire.readLong(in));
+      return new ExpireTransactions(WireFormat.readLong(in));
     }
-    String id = Wire.readString(in);
+    String id = WireFormat.readString(in);
     return switch (type) {
       case INIT ->
           new InitTransactions(
               id,
               readDelivered(in),
               readRaftGroup(in),
-              Wire.readInt(in),
-              Wire.readFlag(in) ? readPair(in) : null);
+              WireFormat.readInt(in),
+              WireFormat.readFlag(in) ? readPair(in) : null);
       case ADD -> new AddParticipants(id, readDelivered(in), readPair(in), readParticipants(in));
-      case END -> new EndTransaction(id, readPair(in), Wire.readFlag(in));
+      case END -> new EndTransaction(id, readPair(in), WireFormat.readFlag(in));
       case END_KEEPING_EPOCH ->
-          new EndKeepingEpoch(id, readPair(in), Wire.readFlag(in), Wire.readLong(in));
-      case ABORT -> new AbortTransaction(id, Wire.readLong(in), Wire.readFlag(in));
-      case COMPLETE -> new CompleteTransaction(id, Wire.readTransactionEnd(in));
+          new EndKeepingEpoch(id, readPair(in), WireFormat.readFlag(in), WireFormat.readLong(in));
+      case ABORT -> new AbortTransaction(id, WireFormat.readLong(in), WireFormat.readFlag(in));
+      case COMPLETE -> new CompleteTransaction(id, WireFormat.readTransactionEnd(in));
       default -> throw new IllegalArgumentException("expected a transaction command, was " + type);
     };
   }
 
   private static int headBytes(String id, @Nullable TransactionEnd delivered) {
-    return Wire.stringBytes(id) + FLAG_BYTES + (delivered == null ? 0 : Wire.TRANSACTION_END_BYTES);
+    return WireFormat.stringBytes(id)
+        + FLAG_BYTES
+        + (delivered == null ? 0 : WireFormat.TRANSACTION_END_BYTES);
   }
 
   private static int participantBytes(Participant participant) {
     return FLAG_BYTES
         + switch (participant) {
-          case Participant.Partition _ -> Wire.PARTITION_BYTES;
-          case Participant.Group(String name) -> Wire.stringBytes(name);
+          case Participant.Partition _ -> WireFormat.PARTITION_BYTES;
+          case Participant.Group(String name) -> WireFormat.stringBytes(name);
         };
   }
 
@@ -145,10 +148,10 @@ final class TransactionCommandCodec {
   }
 
   private static void putHead(ByteBuffer out, String id, @Nullable TransactionEnd delivered) {
-    Wire.putString(out, id);
+    WireFormat.putString(out, id);
     out.put(flag(delivered != null));
     if (delivered != null) {
-      Wire.putTransactionEnd(out, delivered);
+      WireFormat.putTransactionEnd(out, delivered);
     }
   }
 
@@ -158,13 +161,13 @@ final class TransactionCommandCodec {
 
   private static void putParticipant(ByteBuffer out, Participant participant) {
     switch (participant) {
-      case Participant.Partition(var id) -> Wire.putPartition(out.put(flag(false)), id);
-      case Participant.Group(String name) -> Wire.putString(out.put(flag(true)), name);
+      case Participant.Partition(var id) -> WireFormat.putPartition(out.put(flag(false)), id);
+      case Participant.Group(String name) -> WireFormat.putString(out.put(flag(true)), name);
     }
   }
 
   private static RaftGroupId readRaftGroup(ByteBuffer in) {
-    int value = Wire.readInt(in);
+    int value = WireFormat.readInt(in);
     if (value < 1) {
       throw new MalformedEntryException("expected a data Raft group, was " + value);
     }
@@ -172,21 +175,21 @@ final class TransactionCommandCodec {
   }
 
   private static ProducerPair readPair(ByteBuffer in) {
-    Wire.need(in, PAIR_BYTES);
+    WireFormat.need(in, PAIR_BYTES);
     return new ProducerPair(in.getLong(), in.getShort());
   }
 
   private static @Nullable TransactionEnd readDelivered(ByteBuffer in) {
-    return Wire.readFlag(in) ? Wire.readTransactionEnd(in) : null;
+    return WireFormat.readFlag(in) ? WireFormat.readTransactionEnd(in) : null;
   }
 
   private static List<Participant> readParticipants(ByteBuffer in) {
     List<Participant> participants = new ArrayList<>();
-    for (int left = Wire.readCount(in, FLAG_BYTES + Short.BYTES); left > 0; left--) {
+    for (int left = WireFormat.readCount(in, FLAG_BYTES + Short.BYTES); left > 0; left--) {
       participants.add(
-          Wire.readFlag(in)
-              ? new Participant.Group(Wire.readString(in))
-              : new Participant.Partition(Wire.readPartition(in)));
+          WireFormat.readFlag(in)
+              ? new Participant.Group(WireFormat.readString(in))
+              : new Participant.Partition(WireFormat.readPartition(in)));
     }
     return participants;
   }

@@ -5,7 +5,7 @@ import dev.funes.replication.command.TransactionOutcome.Rejection;
 import dev.funes.transaction.TransactionRecordCodec;
 import java.nio.ByteBuffer;
 
-/** A {@link TransactionOutcome} inside a {@link Reply}: 1 and a record, or 0 and a name. */
+/** A {@link TransactionOutcome} inside a {@link EntryReply}: 1 and a record, or 0 and a name. */
 final class TransactionOutcomeCodec {
   private TransactionOutcomeCodec() {}
 
@@ -13,22 +13,22 @@ final class TransactionOutcomeCodec {
     return Byte.BYTES
         + switch (outcome) {
           case Accepted _ -> TransactionRecordCodec.BYTES;
-          case Rejection rejection -> Wire.stringBytes(rejection.name());
+          case Rejection rejection -> WireFormat.stringBytes(rejection.name());
         };
   }
 
   static void encode(TransactionOutcome outcome, ByteBuffer out) {
     switch (outcome) {
       case Accepted(var record) -> out.put((byte) 1).put(TransactionRecordCodec.encode(record));
-      case Rejection rejection -> Wire.putString(out.put((byte) 0), rejection.name());
+      case Rejection rejection -> WireFormat.putString(out.put((byte) 0), rejection.name());
     }
   }
 
   static TransactionOutcome decode(ByteBuffer in) {
-    if (!Wire.readFlag(in)) {
-      return Rejection.valueOf(Wire.readString(in));
+    if (!WireFormat.readFlag(in)) {
+      return Rejection.valueOf(WireFormat.readString(in));
     }
-    Wire.need(in, TransactionRecordCodec.BYTES);
+    WireFormat.need(in, TransactionRecordCodec.BYTES);
     return new Accepted(TransactionRecordCodec.decode(in));
   }
 }

@@ -12,7 +12,7 @@ import dev.funes.replication.command.CompactionCommand.DiscardRewrite;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.disk.DiskReserve;
-import dev.funes.replication.disk.Partitions.Partition;
+import dev.funes.replication.disk.LocalPartitions.Partition;
 import dev.funes.replication.metadata.MetadataGroup;
 import dev.funes.replication.scrub.Scrubber;
 import dev.funes.state.StateClosedException;
@@ -48,7 +48,7 @@ public final class Compactor implements AutoCloseable {
   private final SteadyPace pace;
   private final LeaderHost.Node node;
   private final Thread thread;
-  private final Failures failures = new Failures(System::nanoTime);
+  private final CompactionBackoff failures = new CompactionBackoff(System::nanoTime);
   private final LongAdder passes = new LongAdder();
   private final LongAdder removedBytes = new LongAdder();
   private volatile long dirtyBytes;
@@ -202,8 +202,8 @@ public final class Compactor implements AutoCloseable {
       if (!log.tier().isEmpty()) { // The node that accepted the policy may have had no replica.
         throw PassStopped.failed("the partition has segments in the object store");
       }
-      Pass.Result result =
-          Pass.run(
+      CompactionPass.Result result =
+          CompactionPass.run(
               host,
               planned.plan,
               config.data().resolve(TEMPORARY_FILE),
@@ -227,7 +227,7 @@ public final class Compactor implements AutoCloseable {
     return false;
   }
 
-  private void completed(String name, Pass.Result result, long nanos) {
+  private void completed(String name, CompactionPass.Result result, long nanos) {
     passes.increment();
     removedBytes.add(Math.max(0, result.replacedBytes() - result.writtenBytes()));
     LOG.info(

@@ -22,9 +22,9 @@ import dev.funes.replication.command.Outcome.Busy;
 import dev.funes.replication.command.Outcome.NotLeader;
 import dev.funes.replication.command.Outcome.UnknownPartition;
 import dev.funes.replication.command.RowCommand;
-import dev.funes.replication.propose.Batcher;
 import dev.funes.replication.propose.BulkThrottle;
 import dev.funes.replication.propose.DirectAppends;
+import dev.funes.replication.propose.EntryBatcher;
 import dev.funes.state.KeyedState;
 import dev.funes.transaction.AbortedTransaction;
 import dev.funes.transaction.PartitionSlot;
@@ -48,7 +48,7 @@ public final class DataGroup {
   private final RaftNode raft;
   private final Supplier<ClusterView> views;
   private final boolean hasObjectStore;
-  private final Batcher batcher;
+  private final EntryBatcher batcher;
   private final RowWindow rowWindow = new RowWindow(command -> propose(command, false));
 
   // Whoever makes or drops partitions looks at the view and queues the command under this lock, so
@@ -70,7 +70,7 @@ public final class DataGroup {
     this.views = views;
     this.hasObjectStore = config.hasObjectStore();
     this.batcher =
-        new Batcher(
+        new EntryBatcher(
             id.toString(),
             new DirectAppends(
                 partition -> state.partitions().partition(partition),
@@ -155,7 +155,7 @@ public final class DataGroup {
   }
 
   /** For pausing proposals. Commands must be proposed through this class. */
-  public Batcher batcher() {
+  public EntryBatcher batcher() {
     return batcher;
   }
 
@@ -213,7 +213,7 @@ public final class DataGroup {
       }
       if (topic == null || !knowsTopics() || !view.placement().raftGroupOf(partition).equals(id)) {
         // The partition is committed, but newer than this view or the one that chose this group.
-        return CompletableFuture.completedFuture(new Busy(Batcher.BUSY_RETRY_MILLIS));
+        return CompletableFuture.completedFuture(new Busy(EntryBatcher.BUSY_RETRY_MILLIS));
       }
       // Its outcome is that of the command behind it.
       var _ = propose(new PutPartition(partition, topic.name(), settingsOf(topic)));

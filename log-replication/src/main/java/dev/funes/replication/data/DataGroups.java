@@ -55,7 +55,8 @@ public final class DataGroups {
 
   private volatile RetentionFloor floor = (_, _) -> RetentionFloor.UNKNOWN;
 
-  private record Running(DataGroup group, Reconciler reconciler, List<Future<?>> repeated) {}
+  private record Running(
+      DataGroup group, PartitionReconciler reconciler, List<Future<?>> repeated) {}
 
   public DataGroups(
       ReplicaConfig config,
@@ -139,9 +140,9 @@ public final class DataGroups {
   }
 
   private void lookAfter(DataGroup group) {
-    Reconciler reconciler = new Reconciler(group, raft, views, maintenance);
-    Expiry expiry =
-        new Expiry(
+    PartitionReconciler reconciler = new PartitionReconciler(group, raft, views, maintenance);
+    LeaderExpiry expiry =
+        new LeaderExpiry(
             group,
             views,
             catalogs,

@@ -3,7 +3,7 @@ package dev.funes.replication.data;
 import dev.funes.replication.command.CommandCodec;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.RowCommand;
-import dev.funes.replication.propose.Batcher;
+import dev.funes.replication.propose.EntryBatcher;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +39,7 @@ final class RowWindow {
         new Waiting(command, CommandCodec.sizeBytes(command), new CompletableFuture<>());
     synchronized (this) {
       if (waitingBytes >= WAITING_BYTES_MAX) {
-        return CompletableFuture.completedFuture(new Outcome.Busy(Batcher.BUSY_RETRY_MILLIS));
+        return CompletableFuture.completedFuture(new Outcome.Busy(EntryBatcher.BUSY_RETRY_MILLIS));
       }
       waiting.add(added);
       waitingBytes += added.bytes;

@@ -1,7 +1,7 @@
 package dev.funes.replication.data;
 
 import dev.funes.replication.command.Command.ExpireSlots;
-import dev.funes.state.Rows;
+import dev.funes.state.RowReader;
 import dev.funes.transaction.PartitionSlot;
 import dev.funes.transaction.SlotRows;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +29,7 @@ final class SlotExpiry {
   /**
    * Returns null unless a slot has expired. Slots exist only at the feature level of the command.
    */
-  @Nullable ExpireSlots due(Rows rows, long nowMillis) {
+  @Nullable ExpireSlots due(RowReader rows, long nowMillis) {
     if (nowMillis - scannedMillis < lifeMillis / SCANS_PER_LIFE) {
       return null;
     }

@@ -51,15 +51,15 @@ public final class PartitionFiles {
   /** Moves the directory out of the way of the partition's next life. */
   void quarantine(PartitionId id, String topicName, long index) throws IOException {
     Path from = directory(id, topicName);
-    Disk.move(from, quarantine(from, index));
+    DirectoryOperations.move(from, quarantine(from, index));
   }
 
   /** Deletes what was set aside by entries up to this one. */
   void deleteSetAside(long index) throws IOException {
-    for (Path each : Disk.list(directory)) {
+    for (Path each : DirectoryOperations.list(directory)) {
       long droppedIndex = droppedIndex(each);
       if (droppedIndex >= 0 && droppedIndex <= index) {
-        Disk.deleteTree(each);
+        DirectoryOperations.deleteTree(each);
       }
     }
   }
@@ -85,22 +85,22 @@ public final class PartitionFiles {
    *     the Raft log comes to them again, and may count on what is in their files
    */
   Set<Path> restore(List<ManifestPartition> listed, long index) throws IOException {
-    Disk.createDirectories(directory);
+    DirectoryOperations.createDirectories(directory);
     Map<Path, Long> quarantine = firstSetAsideAfter(index);
     Set<Path> kept = new HashSet<>();
     for (ManifestPartition each : listed) {
       Path own = directory(each);
       Long droppedIndex = quarantine.get(own);
       if (droppedIndex != null) {
-        Disk.deleteTree(own);
-        Disk.move(quarantine(own, droppedIndex), own);
+        DirectoryOperations.deleteTree(own);
+        DirectoryOperations.move(quarantine(own, droppedIndex), own);
       }
       kept.add(own);
     }
     Set<Path> others = new HashSet<>();
-    for (Path each : Disk.list(directory)) {
+    for (Path each : DirectoryOperations.list(directory)) {
       if (droppedIndex(each) >= 0) {
-        Disk.deleteTree(each);
+        DirectoryOperations.deleteTree(each);
       } else if (!kept.contains(each)) {
         others.add(each);
       }
@@ -111,7 +111,7 @@ public final class PartitionFiles {
   /** The life that a checkpoint knew is the first one that was dropped after it. */
   private Map<Path, Long> firstSetAsideAfter(long index) throws IOException {
     Map<Path, Long> first = new HashMap<>();
-    for (Path each : Disk.list(directory)) {
+    for (Path each : DirectoryOperations.list(directory)) {
       long droppedIndex = droppedIndex(each);
       if (droppedIndex > index) {
         String name = String.valueOf(each.getFileName());

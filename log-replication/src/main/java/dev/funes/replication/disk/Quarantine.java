@@ -50,7 +50,7 @@ public final class Quarantine {
   /** For a replica that the others can do without: deletes it once it is out of the way. */
   public void delete(RaftGroupId id) throws IOException {
     for (Path moved : move(id, DONE_WITH)) {
-      Disk.deleteTree(moved);
+      DirectoryOperations.deleteTree(moved);
     }
   }
 
@@ -58,9 +58,9 @@ public final class Quarantine {
   public void deleteLeftovers() throws IOException {
     for (Path all : List.of(raftDirectory.resolve(DIRECTORY), data.resolve(DIRECTORY))) {
       if (Files.isDirectory(all)) {
-        for (Path each : Disk.list(all)) {
+        for (Path each : DirectoryOperations.list(all)) {
           if (String.valueOf(each.getFileName()).endsWith(DONE_WITH)) {
-            Disk.deleteTree(each);
+            DirectoryOperations.deleteTree(each);
           }
         }
       }
@@ -76,7 +76,7 @@ public final class Quarantine {
     Path all = groupFiles.toAbsolutePath().resolve("../..").normalize().resolve(DIRECTORY);
     return !Files.isDirectory(all)
         ? null
-        : Disk.list(all).stream()
+        : DirectoryOperations.list(all).stream()
             .filter(each -> each.getFileName().toString().matches(id + "-\\d+"))
             .max(Comparator.comparing(each -> each.getFileName().toString()))
             .map(each -> each.resolve("group"))
@@ -93,9 +93,9 @@ public final class Quarantine {
 
   private static void move(Path from, Path to, String name, List<Path> moved) throws IOException {
     if (Files.exists(from)) {
-      Disk.createDirectories(to);
-      Disk.move(from, to.resolve(name));
-      Disk.forceDirectory(from.toAbsolutePath().getParent());
+      DirectoryOperations.createDirectories(to);
+      DirectoryOperations.move(from, to.resolve(name));
+      DirectoryOperations.forceDirectory(from.toAbsolutePath().getParent());
       moved.add(to);
     }
   }

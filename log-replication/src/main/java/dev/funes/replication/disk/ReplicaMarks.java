@@ -31,7 +31,7 @@ public final class ReplicaMarks {
   public ReplicaMarks(Path directory, String clusterId) throws IOException {
     this.directory = directory;
     this.clusterId = clusterId;
-    Disk.createDirectories(directory);
+    DirectoryOperations.createDirectories(directory);
   }
 
   public boolean hasJoined(RaftGroupId id) {
@@ -98,12 +98,12 @@ public final class ReplicaMarks {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.force(true);
     }
-    Disk.forceDirectory(directory);
+    DirectoryOperations.forceDirectory(directory);
   }
 
   private void delete(Path file) throws IOException {
     if (Files.deleteIfExists(file)) {
-      Disk.forceDirectory(directory);
+      DirectoryOperations.forceDirectory(directory);
     }
   }
 }

@@ -8,7 +8,7 @@ import java.io.IOException;
 /**
  * Treats each data Raft group that appears while the node runs like one that it knew at startup. It
  * may be new, or only newer than the metadata snapshot, and then its replica may already be on
- * disk. Called on the thread of {@link Membership}.
+ * disk. Called on the thread of {@link ReplicaMembership}.
  */
 public final class AddedRaftGroups {
 

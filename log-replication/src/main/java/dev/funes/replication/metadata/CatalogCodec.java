@@ -13,7 +13,7 @@ import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.replication.command.MalformedEntryException;
 import dev.funes.replication.command.UnknownCommandException;
-import dev.funes.replication.command.Wire;
+import dev.funes.replication.command.WireFormat;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Supplier;
@@ -66,7 +66,7 @@ public final class CatalogCodec {
                   + put.value().length
                   + put.parents().stream().mapToInt(CatalogCodec::keyBytes).sum();
           case CreateTopic(String name, _, _) ->
-              Wire.stringBytes(name) + Integer.BYTES + Wire.SETTINGS_BYTES;
+              WireFormat.stringBytes(name) + Integer.BYTES + WireFormat.SETTINGS_BYTES;
           case DeleteTopic _ -> Long.BYTES + Byte.BYTES;
         };
   }
@@ -82,8 +82,8 @@ public final class CatalogCodec {
         parents.forEach(parent -> putKey(out, parent));
       }
       case CreateTopic(String name, int partitionCount, var settings) -> {
-        Wire.putString(out.put(CREATE_TOPIC), name);
-        Wire.putSettings(out.putInt(partitionCount), settings);
+        WireFormat.putString(out.put(CREATE_TOPIC), name);
+        WireFormat.putSettings(out.putInt(partitionCount), settings);
       }
       case DeleteTopic(long topicId, boolean ifUnused) ->
           out.put(DELETE_TOPIC).putLong(topicId).put(flag(ifUnused));
@@ -91,20 +91,21 @@ public final class CatalogCodec {
   }
 
   private static Step readStep(ByteBuffer in) {
-    byte type = Wire.readByte(in);
+    byte type = WireFormat.readByte(in);
     return switch (type) {
-      case REQUIRE -> new Require(readKey(in), Wire.readLong(in));
-      case DELETE -> new Delete(readKey(in), Wire.readLong(in));
+      case REQUIRE -> new Require(readKey(in), WireFormat.readLong(in));
+      case DELETE -> new Delete(readKey(in), WireFormat.readLong(in));
       case PUT ->
           new Put(
               readKey(in),
-              Wire.readLong(in),
-              Wire.readBytes(in, Wire.readInt(in)),
-              Wire.readLong(in),
+              WireFormat.readLong(in),
+              WireFormat.readBytes(in, WireFormat.readInt(in)),
+              WireFormat.readLong(in),
               readList(in, KEY_BYTES_MIN, () -> readKey(in)));
       case CREATE_TOPIC ->
-          new CreateTopic(Wire.readString(in), Wire.readInt(in), Wire.readSettings(in));
-      case DELETE_TOPIC -> new DeleteTopic(Wire.readLong(in), Wire.readFlag(in));
+          new CreateTopic(
+              WireFormat.readString(in), WireFormat.readInt(in), WireFormat.readSettings(in));
+      case DELETE_TOPIC -> new DeleteTopic(WireFormat.readLong(in), WireFormat.readFlag(in));
       default -> throw new UnknownCommandException("catalog step", type, "steps 1 to 5");
     };
   }
@@ -125,18 +126,18 @@ public final class CatalogCodec {
   }
 
   static Catalog readCatalog(ByteBuffer in) {
-    Catalog catalog = Catalog.EMPTY.withVersion(Wire.readLong(in));
-    for (int left = Wire.readCount(in, KEY_BYTES_MIN); left > 0; left--) {
+    Catalog catalog = Catalog.EMPTY.withVersion(WireFormat.readLong(in));
+    for (int left = WireFormat.readCount(in, KEY_BYTES_MIN); left > 0; left--) {
       catalog =
           catalog.with(
               new CatalogEntry(
                   readKey(in),
-                  Wire.readLong(in),
-                  Wire.readLong(in),
-                  Wire.readLong(in),
-                  Wire.readFlag(in),
-                  readList(in, Long.BYTES, () -> Wire.readLong(in)),
-                  Wire.readBytes(in, Wire.readInt(in))));
+                  WireFormat.readLong(in),
+                  WireFormat.readLong(in),
+                  WireFormat.readLong(in),
+                  WireFormat.readFlag(in),
+                  readList(in, Long.BYTES, () -> WireFormat.readLong(in)),
+                  WireFormat.readBytes(in, WireFormat.readInt(in))));
     }
     return catalog;
   }
@@ -159,12 +160,12 @@ public final class CatalogCodec {
   }
 
   static CatalogOutcome readOutcome(ByteBuffer in) {
-    byte type = Wire.readByte(in);
+    byte type = WireFormat.readByte(in);
     return switch (type) {
-      case CHANGED -> new CatalogOutcome.Changed(Wire.readLong(in));
+      case CHANGED -> new CatalogOutcome.Changed(WireFormat.readLong(in));
       case CONFLICT -> new CatalogOutcome.Conflict(readKey(in));
-      case TOO_LARGE -> new CatalogOutcome.TooLarge(Wire.readInt(in));
-      case TOO_MANY_QUEUES -> new CatalogOutcome.TooManyQueues(Wire.readInt(in));
+      case TOO_LARGE -> new CatalogOutcome.TooLarge(WireFormat.readInt(in));
+      case TOO_MANY_QUEUES -> new CatalogOutcome.TooManyQueues(WireFormat.readInt(in));
       default -> throw new MalformedEntryException("catalog outcome type " + type);
     };
   }
@@ -184,20 +185,20 @@ public final class CatalogCodec {
   }
 
   private static int keyBytes(CatalogKey key) {
-    return Byte.BYTES + Wire.stringBytes(key.name());
+    return Byte.BYTES + WireFormat.stringBytes(key.name());
   }
 
   private static ByteBuffer putKey(ByteBuffer out, CatalogKey key) {
-    Wire.putString(out.put(key.kind().code()), key.name());
+    WireFormat.putString(out.put(key.kind().code()), key.name());
     return out;
   }
 
   private static CatalogKey readKey(ByteBuffer in) {
-    return kind(Wire.readByte(in)).key(Wire.readString(in));
+    return kind(WireFormat.readByte(in)).key(WireFormat.readString(in));
   }
 
   private static <T> List<T> readList(ByteBuffer in, int itemBytesMin, Supplier<T> item) {
-    return Stream.generate(item).limit(Wire.readCount(in, itemBytesMin)).toList();
+    return Stream.generate(item).limit(WireFormat.readCount(in, itemBytesMin)).toList();
   }
 
   private static byte flag(boolean value) {

@@ -3,7 +3,7 @@ package dev.funes.replication.metadata;
 import dev.funes.cluster.PartitionPlacement;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupGrowth;
-import dev.funes.replication.command.Wire;
+import dev.funes.replication.command.WireFormat;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -49,12 +49,12 @@ final class GrowthWire {
 
   /** Completes a placement that {@link PlacementWire} has read. */
   static Placement read(ByteBuffer in, Placement placement) {
-    int hashedCount = Wire.readInt(in);
-    RaftGroupGrowth growth = new RaftGroupGrowth(Wire.readInt(in), Wire.readFlag(in));
+    int hashedCount = WireFormat.readInt(in);
+    RaftGroupGrowth growth = new RaftGroupGrowth(WireFormat.readInt(in), WireFormat.readFlag(in));
     Map<Long, int[]> stored = new HashMap<>();
-    for (int left = Wire.readCount(in, TOPIC_BYTES_MIN); left > 0; left--) {
-      long topicId = Wire.readLong(in);
-      int[] raftGroups = new int[Wire.readCount(in, Short.BYTES)];
+    for (int left = WireFormat.readCount(in, TOPIC_BYTES_MIN); left > 0; left--) {
+      long topicId = WireFormat.readLong(in);
+      int[] raftGroups = new int[WireFormat.readCount(in, Short.BYTES)];
       for (int i = 0; i < raftGroups.length; i++) {
         raftGroups[i] = in.getShort();
       }

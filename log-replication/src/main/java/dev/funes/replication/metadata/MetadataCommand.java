@@ -3,15 +3,15 @@ package dev.funes.replication.metadata;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.log.LogSettings;
 import dev.funes.replication.command.UnknownCommandException;
-import dev.funes.replication.command.Wire;
+import dev.funes.replication.command.WireFormat;
 import dev.funes.replication.security.SecurityCodec;
-import dev.funes.replication.security.SecurityCommand;
+import dev.funes.replication.security.SecurityMetadataCommand;
 import java.nio.ByteBuffer;
 
 /**
  * Everything that may enter the Raft log of the metadata raft group, one an entry: {@code
  * [version:u8][type:u8][body]}. Type numbers are never used again; 5 to 19 are those of {@link
- * PlacementCommand}, and 20 to 29 those of {@link TopicCommand}.
+ * PlacementCommand}, and 20 to 29 those of {@link TopicMetadataCommand}.
  */
 sealed interface MetadataCommand
     permits MetadataCommand.CreateTopic,
@@ -22,7 +22,7 @@ sealed interface MetadataCommand
         MetadataCommand.ChangeSecurity,
         MetadataCommand.ChangeCatalog,
         PlacementCommand,
-        TopicCommand {
+        TopicMetadataCommand {
 
   /**
    * Makes a topic with the next topic id.
@@ -41,7 +41,7 @@ sealed interface MetadataCommand
   /** Requires {@link dev.funes.cluster.FeatureLevel#SECURITY}. */
   record AllocateOwnedProducerId(String owner, int ownersMax) implements MetadataCommand {}
 
-  record ChangeSecurity(SecurityCommand command) implements MetadataCommand {}
+  record ChangeSecurity(SecurityMetadataCommand command) implements MetadataCommand {}
 
   /** Requires {@link dev.funes.cluster.FeatureLevel#QUEUES}. The limits are those of the leader. */
   record ChangeCatalog(CatalogChange change, int partitionsMax, int queuesMax, int bytesMax)
@@ -54,29 +54,33 @@ sealed interface MetadataCommand
       case CreateTopic create -> {
         ByteBuffer out =
             header(
-                (byte) 1, Wire.stringBytes(create.name) + 2 * Integer.BYTES + Wire.SETTINGS_BYTES);
-        Wire.putString(out, create.name);
-        Wire.putSettings(out, create.settings);
+                (byte) 1,
+                WireFormat.stringBytes(create.name)
+                    + 2 * Integer.BYTES
+                    + WireFormat.SETTINGS_BYTES);
+        WireFormat.putString(out, create.name);
+        WireFormat.putSettings(out, create.settings);
         yield out.putInt(create.partitionCount).putInt(create.partitionsMax).flip();
       }
       case AlterTopic alter -> {
-        ByteBuffer out = header((byte) 2, Wire.stringBytes(alter.name) + Wire.SETTINGS_BYTES);
-        Wire.putString(out, alter.name);
-        Wire.putSettings(out, alter.settings);
+        ByteBuffer out =
+            header((byte) 2, WireFormat.stringBytes(alter.name) + WireFormat.SETTINGS_BYTES);
+        WireFormat.putString(out, alter.name);
+        WireFormat.putSettings(out, alter.settings);
         yield out.flip();
       }
       case DeleteTopic(String name) -> {
-        ByteBuffer out = header((byte) 3, Wire.stringBytes(name));
-        Wire.putString(out, name);
+        ByteBuffer out = header((byte) 3, WireFormat.stringBytes(name));
+        WireFormat.putString(out, name);
         yield out.flip();
       }
       case AllocateProducerId() -> header((byte) 4, 0).flip();
       case AllocateOwnedProducerId(String owner, int ownersMax) -> {
-        ByteBuffer out = header((byte) 30, Wire.stringBytes(owner) + Integer.BYTES);
-        Wire.putString(out, owner);
+        ByteBuffer out = header((byte) 30, WireFormat.stringBytes(owner) + Integer.BYTES);
+        WireFormat.putString(out, owner);
         yield out.putInt(ownersMax).flip();
       }
-      case ChangeSecurity(SecurityCommand command) -> {
+      case ChangeSecurity(SecurityMetadataCommand command) -> {
         ByteBuffer body = SecurityCodec.encode(command);
         yield header((byte) 31, body.remaining()).put(body).flip();
       }
@@ -85,7 +89,7 @@ sealed interface MetadataCommand
         ByteBuffer out = header((byte) 40, body.remaining() + 3 * Integer.BYTES).put(body);
         yield out.putInt(partitionsMax).putInt(queuesMax).putInt(bytesMax).flip();
       }
-      case PlacementCommand _, TopicCommand _ ->
+      case PlacementCommand _, TopicMetadataCommand _ ->
           throw new IllegalStateException("expected its own encoding");
     };
   }
@@ -102,37 +106,37 @@ sealed interface MetadataCommand
    * @throws UnknownCommandException when a newer version wrote it
    */
   static MetadataCommand decode(ByteBuffer in) {
-    byte version = Wire.readByte(in);
+    byte version = WireFormat.readByte(in);
     if (version != VERSION) {
       throw new UnknownCommandException("metadata entry version", version, "version " + VERSION);
     }
-    byte type = Wire.readByte(in);
+    byte type = WireFormat.readByte(in);
     MetadataCommand command =
         switch (type) {
           case 1 -> readCreate(in);
-          case 2 -> new AlterTopic(Wire.readString(in), Wire.readSettings(in));
-          case 3 -> new DeleteTopic(Wire.readString(in));
+          case 2 -> new AlterTopic(WireFormat.readString(in), WireFormat.readSettings(in));
+          case 3 -> new DeleteTopic(WireFormat.readString(in));
           case 4 -> new AllocateProducerId();
-          case 30 -> new AllocateOwnedProducerId(Wire.readString(in), Wire.readInt(in));
+          case 30 -> new AllocateOwnedProducerId(WireFormat.readString(in), WireFormat.readInt(in));
           case 31 -> new ChangeSecurity(SecurityCodec.readCommand(in));
           case 40 ->
               new ChangeCatalog(
                   CatalogCodec.readChange(in),
-                  Wire.readInt(in),
-                  Wire.readInt(in),
-                  Wire.readInt(in));
+                  WireFormat.readInt(in),
+                  WireFormat.readInt(in),
+                  WireFormat.readInt(in));
           default -> {
-            TopicCommand topic = TopicCommand.decode(type, in);
+            TopicMetadataCommand topic = TopicMetadataCommand.decode(type, in);
             yield topic != null ? topic : PlacementCommand.decode(type, in);
           }
         };
-    Wire.readEnd(in);
+    WireFormat.readEnd(in);
     return command;
   }
 
   static CreateTopic readCreate(ByteBuffer in) {
-    String name = Wire.readString(in);
-    LogSettings settings = Wire.readSettings(in);
-    return new CreateTopic(name, Wire.readInt(in), settings, Wire.readInt(in));
+    String name = WireFormat.readString(in);
+    LogSettings settings = WireFormat.readSettings(in);
+    return new CreateTopic(name, WireFormat.readInt(in), settings, WireFormat.readInt(in));
   }
 }

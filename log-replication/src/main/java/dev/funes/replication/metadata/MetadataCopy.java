@@ -5,7 +5,7 @@ import dev.funes.raft.TermIndexed;
 import dev.funes.replication.checkpoint.CheckpointCopies;
 import dev.funes.replication.checkpoint.CheckpointListing;
 import dev.funes.replication.checkpoint.RemoteCheckpoints;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -74,9 +74,9 @@ final class MetadataCopy {
       while (left.hasRemaining()) {
         out.write(left);
       }
-      Disk.force(out, arriving);
+      DirectoryOperations.force(out, arriving);
     }
-    Disk.move(arriving, arrived);
+    DirectoryOperations.move(arriving, arrived);
     return at;
   }
 
@@ -91,19 +91,19 @@ final class MetadataCopy {
       Files.delete(arrived);
       return null;
     }
-    for (Path each : Disk.list(directory)) {
+    for (Path each : DirectoryOperations.list(directory)) {
       if (String.valueOf(each.getFileName()).startsWith(COPIED)) {
         Files.delete(each);
       }
     }
     markCopied(copied.at()); // first: without it the Raft log would seem to have a gap
-    Disk.move(arrived, directory.resolve(MetadataSnapshot.FILE));
+    DirectoryOperations.move(arrived, directory.resolve(MetadataSnapshot.FILE));
     return copied;
   }
 
   void markCopied(TermIndexed at) throws IOException {
     Files.write(mark(at), new byte[0]);
-    Disk.forceDirectory(directory);
+    DirectoryOperations.forceDirectory(directory);
   }
 
   /** Whether the snapshot of this place came from another node. */

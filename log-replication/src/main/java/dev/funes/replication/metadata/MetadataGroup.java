@@ -14,11 +14,11 @@ import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicConfigs;
 import dev.funes.cluster.TopicName;
 import dev.funes.log.LogSettings;
-import dev.funes.raft.Submission;
-import dev.funes.raft.Submission.Committed;
-import dev.funes.raft.Submission.NotLeader;
-import dev.funes.raft.Submission.Rejected;
-import dev.funes.raft.Submission.Unknown;
+import dev.funes.raft.SubmissionOutcome;
+import dev.funes.raft.SubmissionOutcome.Committed;
+import dev.funes.raft.SubmissionOutcome.NotLeader;
+import dev.funes.raft.SubmissionOutcome.Rejected;
+import dev.funes.raft.SubmissionOutcome.Unknown;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.metadata.MetadataCommand.AllocateOwnedProducerId;
@@ -27,9 +27,9 @@ import dev.funes.replication.metadata.MetadataCommand.AlterTopic;
 import dev.funes.replication.metadata.MetadataCommand.ChangeSecurity;
 import dev.funes.replication.metadata.MetadataCommand.CreateTopic;
 import dev.funes.replication.metadata.MetadataCommand.DeleteTopic;
-import dev.funes.replication.propose.Batcher;
+import dev.funes.replication.propose.EntryBatcher;
 import dev.funes.replication.security.ProducerOwners;
-import dev.funes.replication.security.SecurityCommand;
+import dev.funes.replication.security.SecurityMetadataCommand;
 import dev.funes.replication.security.SecurityOutcome;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -118,7 +118,9 @@ public final class MetadataGroup {
     }
     CreateTopic create = new CreateTopic(name, partitionCount, settings, limits.partitionsMax());
     return change(
-        configs.isEmpty() ? create : new TopicCommand.CreateConfiguredTopic(create, configs),
+        configs.isEmpty()
+            ? create
+            : new TopicMetadataCommand.CreateConfiguredTopic(create, configs),
         dryRun);
   }
 
@@ -126,7 +128,7 @@ public final class MetadataGroup {
   public CompletableFuture<TopicOutcome> growTopic(
       Topic topic, int partitionCount, boolean dryRun) {
     return change(
-        new TopicCommand.GrowTopic(
+        new TopicMetadataCommand.GrowTopic(
             topic.name(), topic.topicId(), partitionCount, limits.partitionsMax()),
         dryRun);
   }
@@ -135,14 +137,14 @@ public final class MetadataGroup {
   public CompletableFuture<TopicOutcome> configureTopic(
       Topic topic, Map<String, String> set, List<String> remove, boolean dryRun) {
     return change(
-        new TopicCommand.ConfigureTopic(
+        new TopicMetadataCommand.ConfigureTopic(
             topic.name(), topic.topicId(), set, remove, TopicConfigs.DEFAULT_SETTINGS),
         dryRun);
   }
 
   /** Deletes a topic if it has this id. Requires {@link dev.funes.cluster.FeatureLevel#KAFKA}. */
   public CompletableFuture<TopicOutcome> deleteTopic(String name, long topicId) {
-    return change(new TopicCommand.DeleteTopicById(name, topicId));
+    return change(new TopicMetadataCommand.DeleteTopicById(name, topicId));
   }
 
   /** Gives a topic these settings, all of them. */
@@ -193,7 +195,8 @@ public final class MetadataGroup {
                           unknown
                               ? new TopicOutcome.UnknownOutcome("leadership was lost")
                               : new TopicOutcome.NotLeader(leader));
-                  case Rejected _ -> failed.apply(new TopicOutcome.Busy(Batcher.BUSY_RETRY_MILLIS));
+                  case Rejected _ ->
+                      failed.apply(new TopicOutcome.Busy(EntryBatcher.BUSY_RETRY_MILLIS));
                   case Unknown(String why) -> failed.apply(new TopicOutcome.UnknownOutcome(why));
                 });
   }
@@ -226,13 +229,13 @@ public final class MetadataGroup {
                 switch (submission) {
                   case Committed(ByteBuffer reply) -> ReplyOutcomes.producerIdOutcome(reply);
                   case NotLeader(var leader, _) -> new ProducerIdOutcome.NotLeader(leader);
-                  case Rejected _ -> new ProducerIdOutcome.Busy(Batcher.BUSY_RETRY_MILLIS);
+                  case Rejected _ -> new ProducerIdOutcome.Busy(EntryBatcher.BUSY_RETRY_MILLIS);
                   case Unknown(String why) -> new ProducerIdOutcome.UnknownOutcome(why);
                 });
   }
 
   /** Requires {@link dev.funes.cluster.FeatureLevel#SECURITY}. */
-  public CompletableFuture<SecurityOutcome> changeSecurity(SecurityCommand command) {
+  public CompletableFuture<SecurityOutcome> changeSecurity(SecurityMetadataCommand command) {
     if (!state.leads()) {
       return completedFuture(new SecurityOutcome.NotLeader(leader()));
     }
@@ -245,7 +248,7 @@ public final class MetadataGroup {
                       unknown
                           ? new SecurityOutcome.UnknownOutcome("leadership was lost")
                           : new SecurityOutcome.NotLeader(leader);
-                  case Rejected _ -> new SecurityOutcome.Busy(Batcher.BUSY_RETRY_MILLIS);
+                  case Rejected _ -> new SecurityOutcome.Busy(EntryBatcher.BUSY_RETRY_MILLIS);
                   case Unknown(String why) -> new SecurityOutcome.UnknownOutcome(why);
                 });
   }
@@ -331,12 +334,12 @@ public final class MetadataGroup {
                       unknown
                           ? new PlacementOutcome.UnknownOutcome("leadership was lost")
                           : new PlacementOutcome.NotLeader(leader);
-                  case Rejected _ -> new PlacementOutcome.Busy(Batcher.BUSY_RETRY_MILLIS);
+                  case Rejected _ -> new PlacementOutcome.Busy(EntryBatcher.BUSY_RETRY_MILLIS);
                   case Unknown(String why) -> new PlacementOutcome.UnknownOutcome(why);
                 });
   }
 
-  private CompletableFuture<Submission> submit(MetadataCommand command) {
+  private CompletableFuture<SubmissionOutcome> submit(MetadataCommand command) {
     return raft.submit(RaftGroupId.METADATA, command.encode())
         .exceptionally(failure -> new Unknown(String.valueOf(failure)));
   }

@@ -3,7 +3,7 @@ package dev.funes.replication.metadata;
 import dev.funes.cluster.Topic;
 import dev.funes.log.LogSettings;
 import dev.funes.replication.command.MalformedEntryException;
-import dev.funes.replication.command.Wire;
+import dev.funes.replication.command.WireFormat;
 import dev.funes.replication.metadata.TopicOutcome.Altered;
 import dev.funes.replication.metadata.TopicOutcome.Created;
 import dev.funes.replication.metadata.TopicOutcome.Deleted;
@@ -69,15 +69,16 @@ sealed interface MetadataReply {
             case Deleted(Topic topic) -> topic(DELETED, topic);
             case TopicExists(Topic topic) -> topic(EXISTS, topic);
             case UnknownTopic(String name) -> {
-              ByteBuffer out = allocate(UNKNOWN, Wire.stringBytes(name));
-              Wire.putString(out, name);
+              ByteBuffer out = allocate(UNKNOWN, WireFormat.stringBytes(name));
+              WireFormat.putString(out, name);
               yield out.flip();
             }
             case LimitExceeded(long max) -> allocate(LIMIT, Long.BYTES).putLong(max).flip();
             case Invalid(String field, String why) -> {
-              ByteBuffer out = allocate(INVALID, Wire.stringBytes(field) + Wire.stringBytes(why));
-              Wire.putString(out, field);
-              Wire.putString(out, why);
+              ByteBuffer out =
+                  allocate(INVALID, WireFormat.stringBytes(field) + WireFormat.stringBytes(why));
+              WireFormat.putString(out, field);
+              WireFormat.putString(out, why);
               yield out.flip();
             }
             case TopicOutcome.NotLeader _,
@@ -94,9 +95,10 @@ sealed interface MetadataReply {
     return switch (outcome) {
       case PlacementOutcome.Done() -> allocate(PLACED, 0).flip();
       case PlacementOutcome.Invalid(String field, String why) -> {
-        ByteBuffer out = allocate(NOT_PLACED, Wire.stringBytes(field) + Wire.stringBytes(why));
-        Wire.putString(out, field);
-        Wire.putString(out, why);
+        ByteBuffer out =
+            allocate(NOT_PLACED, WireFormat.stringBytes(field) + WireFormat.stringBytes(why));
+        WireFormat.putString(out, field);
+        WireFormat.putString(out, why);
         yield out.flip();
       }
       case PlacementOutcome.Moved(var replicas) -> {
@@ -116,32 +118,35 @@ sealed interface MetadataReply {
   }
 
   private static ByteBuffer topic(byte type, Topic topic) {
-    ByteBuffer out = allocate(type, topicBytes(topic) + TopicCommand.configsBytes(topic.configs()));
+    ByteBuffer out =
+        allocate(type, topicBytes(topic) + TopicMetadataCommand.configsBytes(topic.configs()));
     putTopic(out, topic);
-    TopicCommand.putConfigs(out, topic.configs());
+    TopicMetadataCommand.putConfigs(out, topic.configs());
     return out.flip();
   }
 
   private static Topic readConfiguredTopic(ByteBuffer in) {
     Topic topic = readTopic(in);
-    return topic.with(topic.settings(), TopicCommand.readConfigs(in));
+    return topic.with(topic.settings(), TopicMetadataCommand.readConfigs(in));
   }
 
   static int topicBytes(Topic topic) {
-    return Wire.stringBytes(topic.name()) + Wire.PARTITION_BYTES + Wire.SETTINGS_BYTES;
+    return WireFormat.stringBytes(topic.name())
+        + WireFormat.PARTITION_BYTES
+        + WireFormat.SETTINGS_BYTES;
   }
 
   static void putTopic(ByteBuffer out, Topic topic) {
-    Wire.putString(out, topic.name());
+    WireFormat.putString(out, topic.name());
     out.putLong(topic.topicId()).putInt(topic.partitionCount());
-    Wire.putSettings(out, topic.settings());
+    WireFormat.putSettings(out, topic.settings());
   }
 
   static Topic readTopic(ByteBuffer in) {
-    String name = Wire.readString(in);
-    long topicId = Wire.readLong(in);
-    int partitionCount = Wire.readInt(in);
-    LogSettings settings = Wire.readSettings(in);
+    String name = WireFormat.readString(in);
+    long topicId = WireFormat.readLong(in);
+    int partitionCount = WireFormat.readInt(in);
+    LogSettings settings = WireFormat.readSettings(in);
     try {
       return new Topic(name, topicId, partitionCount, settings);
     } catch (IllegalArgumentException e) {
@@ -155,21 +160,23 @@ sealed interface MetadataReply {
    * @throws MalformedEntryException when these are not the bytes of one
    */
   static MetadataReply decode(ByteBuffer in) {
-    byte type = Wire.readByte(in);
+    byte type = WireFormat.readByte(in);
     return switch (type) {
       case CREATED -> new OfTopic(new Created(readConfiguredTopic(in)));
       case ALTERED -> new OfTopic(new Altered(readConfiguredTopic(in)));
       case DELETED -> new OfTopic(new Deleted(readConfiguredTopic(in)));
       case EXISTS -> new OfTopic(new TopicExists(readConfiguredTopic(in)));
-      case UNKNOWN -> new OfTopic(new UnknownTopic(Wire.readString(in)));
-      case LIMIT -> new OfTopic(new LimitExceeded(Wire.readLong(in)));
-      case INVALID -> new OfTopic(new Invalid(Wire.readString(in), Wire.readString(in)));
-      case PRODUCER_ID -> new ProducerId(Wire.readLong(in));
+      case UNKNOWN -> new OfTopic(new UnknownTopic(WireFormat.readString(in)));
+      case LIMIT -> new OfTopic(new LimitExceeded(WireFormat.readLong(in)));
+      case INVALID ->
+          new OfTopic(new Invalid(WireFormat.readString(in), WireFormat.readString(in)));
+      case PRODUCER_ID -> new ProducerId(WireFormat.readLong(in));
       case PLACED -> new OfPlacement(new PlacementOutcome.Done());
       case NOT_PLACED ->
-          new OfPlacement(new PlacementOutcome.Invalid(Wire.readString(in), Wire.readString(in)));
+          new OfPlacement(
+              new PlacementOutcome.Invalid(WireFormat.readString(in), WireFormat.readString(in)));
       case MOVED -> new OfPlacement(new PlacementOutcome.Moved(PlacementWire.readIds(in)));
-      case NOT_YET -> new OfPlacement(new PlacementOutcome.Busy(Wire.readLong(in)));
+      case NOT_YET -> new OfPlacement(new PlacementOutcome.Busy(WireFormat.readLong(in)));
       case CATALOG -> new OfCatalog(CatalogCodec.readOutcome(in));
       case SECURITY -> new OfSecurity(SecurityCodec.readOutcome(in));
       default -> throw new MalformedEntryException("metadata reply type " + type);

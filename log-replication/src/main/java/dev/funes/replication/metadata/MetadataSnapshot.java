@@ -8,8 +8,8 @@ import dev.funes.cluster.Topic;
 import dev.funes.raft.TermIndexed;
 import dev.funes.replication.command.MalformedEntryException;
 import dev.funes.replication.command.UnknownCommandException;
-import dev.funes.replication.command.Wire;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.command.WireFormat;
+import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.security.ProducerOwners;
 import dev.funes.replication.security.SecurityCodec;
 import dev.funes.security.SecurityView;
@@ -88,7 +88,7 @@ record MetadataSnapshot(
 
   private static final int HEADER_BYTES = Byte.BYTES + Integer.BYTES;
   private static final int TOPIC_BYTES_MIN =
-      Short.BYTES + Wire.PARTITION_BYTES + Wire.SETTINGS_BYTES;
+      Short.BYTES + WireFormat.PARTITION_BYTES + WireFormat.SETTINGS_BYTES;
 
   MetadataSnapshot {
     topics = List.copyOf(topics);
@@ -97,7 +97,8 @@ record MetadataSnapshot(
   /** Replaces the file; a crash at any step leaves the old one or the new one, whole. */
   void write(Path directory) throws IOException {
     Path temporary = directory.resolve(FILE + ".tmp");
-    Disk.createDirectories(directory); // a replica that joined while the node ran has none yet
+    DirectoryOperations.createDirectories(
+        directory); // a replica that joined while the node ran has none yet
     try (FileChannel channel =
         FileChannel.open(
             temporary,
@@ -112,7 +113,7 @@ record MetadataSnapshot(
     } catch (IOException e) {
       throw new IOException("cannot write " + temporary + ": " + e.getMessage(), e);
     }
-    Disk.move(temporary, directory.resolve(FILE));
+    DirectoryOperations.move(temporary, directory.resolve(FILE));
   }
 
   /**
@@ -153,7 +154,8 @@ record MetadataSnapshot(
     boolean hasConfigs = hasSections && topics.stream().anyMatch(each -> !each.configs().isEmpty());
     if (hasConfigs) {
       size += Byte.BYTES;
-      size += topics.stream().mapToInt(each -> TopicCommand.configsBytes(each.configs())).sum();
+      size +=
+          topics.stream().mapToInt(each -> TopicMetadataCommand.configsBytes(each.configs())).sum();
     }
     SortedMap<Byte, ByteBuffer> sections = new TreeMap<>();
     if (!security.equals(SecurityView.EMPTY)) {
@@ -172,8 +174,8 @@ record MetadataSnapshot(
       sections.put(SECTION_GROWTH, GrowthWire.encode(placement));
     }
     if (!members.uuid().isEmpty()) {
-      ByteBuffer body = ByteBuffer.allocate(Wire.stringBytes(members.uuid()));
-      Wire.putString(body, members.uuid());
+      ByteBuffer body = ByteBuffer.allocate(WireFormat.stringBytes(members.uuid()));
+      WireFormat.putString(body, members.uuid());
       sections.put(SECTION_UUID, body.flip());
     }
     size += sections.values().stream().mapToInt(body -> Byte.BYTES + body.remaining()).sum();
@@ -192,7 +194,7 @@ record MetadataSnapshot(
     }
     if (hasConfigs) {
       out.put(SECTION_TOPIC_CONFIGS);
-      topics.forEach(topic -> TopicCommand.putConfigs(out, topic.configs()));
+      topics.forEach(topic -> TopicMetadataCommand.putConfigs(out, topic.configs()));
     }
     sections.forEach((tag, body) -> out.put(tag).put(body));
     return out.flip().put(0, version()).putInt(Byte.BYTES, checksum(out));
@@ -211,22 +213,22 @@ record MetadataSnapshot(
   }
 
   private static MetadataSnapshot decode(ByteBuffer in) {
-    byte version = Wire.readByte(in);
+    byte version = WireFormat.readByte(in);
     if (version < VERSION_WITHOUT_PLACEMENT || version > VERSION) {
       throw new UnknownCommandException(
           "version", version, "versions %d to %d".formatted(VERSION_WITHOUT_PLACEMENT, VERSION));
     }
-    int expected = Wire.readInt(in);
+    int expected = WireFormat.readInt(in);
     if (checksum(in) != expected) {
       throw new MalformedEntryException("checksum mismatch");
     }
-    long term = Wire.readLong(in);
-    long index = Wire.readLong(in);
-    long timeMillis = Wire.readLong(in);
-    long viewVersion = Wire.readLong(in);
-    long lastTopicId = Wire.readLong(in);
-    long nextProducerId = Wire.readLong(in);
-    int count = Wire.readCount(in, TOPIC_BYTES_MIN);
+    long term = WireFormat.readLong(in);
+    long index = WireFormat.readLong(in);
+    long timeMillis = WireFormat.readLong(in);
+    long viewVersion = WireFormat.readLong(in);
+    long lastTopicId = WireFormat.readLong(in);
+    long nextProducerId = WireFormat.readLong(in);
+    int count = WireFormat.readCount(in, TOPIC_BYTES_MIN);
     List<Topic> topics = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       topics.add(MetadataReply.readTopic(in));
@@ -235,18 +237,19 @@ record MetadataSnapshot(
     Placement placement = null;
     if (version != VERSION_WITHOUT_PLACEMENT) {
       members = PlacementWire.readMembers(in);
-      placement = Wire.readFlag(in) ? PlacementWire.readPlacement(in) : null;
+      placement = WireFormat.readFlag(in) ? PlacementWire.readPlacement(in) : null;
     }
     int featureLevel = FeatureLevel.BASE;
     SecurityView security = SecurityView.EMPTY;
     ProducerOwners producerOwners = new ProducerOwners();
     Catalog catalog = Catalog.EMPTY;
     while (version >= VERSION_WITHOUT_CATALOG && in.hasRemaining()) {
-      byte tag = Wire.readByte(in);
+      byte tag = WireFormat.readByte(in);
       if (tag == SECTION_FEATURE_LEVEL) {
         featureLevel = PlacementWire.readFeatureLevel(in);
       } else if (tag == SECTION_TOPIC_CONFIGS) {
-        topics.replaceAll(topic -> topic.with(topic.settings(), TopicCommand.readConfigs(in)));
+        topics.replaceAll(
+            topic -> topic.with(topic.settings(), TopicMetadataCommand.readConfigs(in)));
       } else if (tag == SECTION_SECURITY) {
         security = SecurityCodec.readView(in);
       } else if (tag == SECTION_PRODUCER_OWNERS) {
@@ -256,7 +259,7 @@ record MetadataSnapshot(
       } else if (tag == SECTION_CATALOG) {
         catalog = CatalogCodec.readCatalog(in);
       } else if (tag == SECTION_UUID) {
-        members = members.withUuid(Wire.readString(in));
+        members = members.withUuid(WireFormat.readString(in));
       } else if (tag == SECTION_GROWTH) {
         if (placement == null) {
           throw new MalformedEntryException("partitions are placed, but Raft groups are not");
@@ -266,7 +269,7 @@ record MetadataSnapshot(
         throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_UUID);
       }
     }
-    Wire.readEnd(in);
+    WireFormat.readEnd(in);
     return new MetadataSnapshot(
         new TermIndexed(term, index),
         timeMillis,

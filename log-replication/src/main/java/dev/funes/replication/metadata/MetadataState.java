@@ -13,10 +13,10 @@ import dev.funes.replication.checkpoint.CatchUp;
 import dev.funes.replication.checkpoint.CheckpointCopies;
 import dev.funes.replication.checkpoint.CheckpointListing;
 import dev.funes.replication.checkpoint.CopyProgress;
-import dev.funes.replication.checkpoint.RaftLogKeeping;
+import dev.funes.replication.checkpoint.RaftLogRetention;
 import dev.funes.replication.command.MalformedEntryException;
 import dev.funes.replication.command.UnknownCommandException;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.metadata.MetadataCommand.AllocateOwnedProducerId;
 import dev.funes.replication.metadata.MetadataCommand.AllocateProducerId;
 import dev.funes.replication.metadata.MetadataCommand.AlterTopic;
@@ -25,7 +25,7 @@ import dev.funes.replication.metadata.MetadataCommand.CreateTopic;
 import dev.funes.replication.metadata.MetadataCommand.DeleteTopic;
 import dev.funes.replication.security.ProducerOwners;
 import dev.funes.replication.security.SecurityApplier;
-import dev.funes.replication.security.SecurityCommand;
+import dev.funes.replication.security.SecurityMetadataCommand;
 import dev.funes.replication.security.SecurityOutcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -48,7 +48,7 @@ public final class MetadataState implements GroupStateMachine {
   private final Path directory;
   private final ReplicaLimits limits;
   private final InstantSource clock;
-  private final RaftLogKeeping keeping;
+  private final RaftLogRetention keeping;
   private final CheckpointCopies copies;
   private final PublishedMetadata published;
   private volatile TermIndexed latest = TermIndexed.NONE;
@@ -71,7 +71,7 @@ public final class MetadataState implements GroupStateMachine {
     this.directory = directory;
     this.limits = limits;
     this.clock = clock;
-    this.keeping = new RaftLogKeeping(limits.raftLogKeepMillis(), limits.raftLogKeepBytes());
+    this.keeping = new RaftLogRetention(limits.raftLogKeepMillis(), limits.raftLogKeepBytes());
     this.copies = new CheckpointCopies(RaftGroupId.METADATA, catchUp);
     this.published = new PublishedMetadata(ClusterView.empty(placement));
     this.snapshotMillis = clock.millis();
@@ -150,7 +150,7 @@ public final class MetadataState implements GroupStateMachine {
       InstantSource clock,
       CatchUp catchUp)
       throws IOException {
-    Disk.createDirectories(directory);
+    DirectoryOperations.createDirectories(directory);
     return new MetadataState(
         directory, placement, limits, clock, catchUp, MetadataSnapshot.read(directory));
   }
@@ -210,18 +210,18 @@ public final class MetadataState implements GroupStateMachine {
       throw e;
     }
     applied = new TermIndexed(term, index);
-    appliedBytes += RaftLogKeeping.ENTRY_BYTES + sizeBytes;
+    appliedBytes += RaftLogRetention.ENTRY_BYTES + sizeBytes;
     return reply;
   }
 
   private MetadataReply apply(MetadataCommand command, long index) {
     return switch (command) {
-      case CreateTopic _, AlterTopic _, DeleteTopic _, TopicCommand _ ->
+      case CreateTopic _, AlterTopic _, DeleteTopic _, TopicMetadataCommand _ ->
           new MetadataReply.OfTopic(changeTopic(command));
       case AllocateProducerId _ -> new MetadataReply.ProducerId(nextProducerId++);
       case AllocateOwnedProducerId(String owner, int ownersMax) ->
           new MetadataReply.ProducerId(producerOwners.allocate(owner, nextProducerId++, ownersMax));
-      case ChangeSecurity(SecurityCommand change) ->
+      case ChangeSecurity(SecurityMetadataCommand change) ->
           new MetadataReply.OfSecurity(changeSecurity(change, index));
       case MetadataCommand.ChangeCatalog change ->
           new MetadataReply.OfCatalog(changeCatalog(change));
@@ -261,7 +261,7 @@ public final class MetadataState implements GroupStateMachine {
     return result.outcome();
   }
 
-  private SecurityOutcome.Applied changeSecurity(SecurityCommand change, long index) {
+  private SecurityOutcome.Applied changeSecurity(SecurityMetadataCommand change, long index) {
     ClusterView view = view();
     SecurityApplier.Result result = SecurityApplier.apply(view.security(), change, index);
     if (!result.view().equals(view.security())) {

@@ -24,7 +24,7 @@ import dev.funes.replication.metadata.PlacementOutcome.Busy;
 import dev.funes.replication.metadata.PlacementOutcome.Done;
 import dev.funes.replication.metadata.PlacementOutcome.Invalid;
 import dev.funes.replication.metadata.PlacementOutcome.Moved;
-import dev.funes.replication.propose.Batcher;
+import dev.funes.replication.propose.EntryBatcher;
 import java.util.List;
 
 /**
@@ -46,7 +46,7 @@ final class PlacementApplier {
           : changed(view, placement, view.members().withFounded());
     }
     if (!view.members().founded()) {
-      return new Result(new Busy(Batcher.BUSY_RETRY_MILLIS), view);
+      return new Result(new Busy(EntryBatcher.BUSY_RETRY_MILLIS), view);
     }
     try {
       return switch (command) {
@@ -162,7 +162,7 @@ final class PlacementApplier {
       return new Result(new Moved(replicas), view);
     }
     if (placement.isFounding(move.group())) {
-      return new Result(new Busy(Batcher.BUSY_RETRY_MILLIS), view);
+      return new Result(new Busy(EntryBatcher.BUSY_RETRY_MILLIS), view);
     }
     return changed(view, placement.withReplicas(move.group(), move.next()), view.members());
   }

@@ -6,7 +6,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.command.UnknownCommandException;
-import dev.funes.replication.command.Wire;
+import dev.funes.replication.command.WireFormat;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -101,8 +101,8 @@ sealed interface PlacementCommand extends MetadataCommand {
       case RaftGroupFounded(RaftGroupId group) ->
           MetadataCommand.header(RAFT_GROUP_FOUNDED, Integer.BYTES).putInt(group.value()).flip();
       case SetUuid(String uuid) -> {
-        ByteBuffer out = MetadataCommand.header(SET_UUID, Wire.stringBytes(uuid));
-        Wire.putString(out, uuid);
+        ByteBuffer out = MetadataCommand.header(SET_UUID, WireFormat.stringBytes(uuid));
+        WireFormat.putString(out, uuid);
         yield out.flip();
       }
       case Found(Placement placement) -> {
@@ -113,9 +113,10 @@ sealed interface PlacementCommand extends MetadataCommand {
       case RegisterNode(NodeEndpoint endpoint, String dataId) -> {
         ByteBuffer out =
             MetadataCommand.header(
-                REGISTER_NODE, PlacementWire.endpointBytes(endpoint) + Wire.stringBytes(dataId));
+                REGISTER_NODE,
+                PlacementWire.endpointBytes(endpoint) + WireFormat.stringBytes(dataId));
         PlacementWire.putEndpoint(out, endpoint);
-        Wire.putString(out, dataId);
+        WireFormat.putString(out, dataId);
         yield out.flip();
       }
       case AddNode(NodeEndpoint endpoint) -> {
@@ -156,17 +157,19 @@ sealed interface PlacementCommand extends MetadataCommand {
   static PlacementCommand decode(byte type, ByteBuffer in) {
     return switch (type) {
       case FOUND -> new Found(PlacementWire.readPlacement(in));
-      case REGISTER_NODE -> new RegisterNode(PlacementWire.readEndpoint(in), Wire.readString(in));
+      case REGISTER_NODE ->
+          new RegisterNode(PlacementWire.readEndpoint(in), WireFormat.readString(in));
       case ADD_NODE -> new AddNode(PlacementWire.readEndpoint(in));
       case REMOVE_NODE -> new RemoveNode(PlacementWire.readNode(in));
       case SET_REPLICAS ->
           new SetReplicas(
               PlacementWire.readGroup(in), PlacementWire.readIds(in), PlacementWire.readIds(in));
       case SET_DUTY -> new SetDuty(PlacementWire.readNode(in), PlacementWire.readDuty(in));
-      case SET_BALANCING -> new SetBalancing(Wire.readFlag(in));
-      case SET_UUID -> new SetUuid(Wire.readString(in));
+      case SET_BALANCING -> new SetBalancing(WireFormat.readFlag(in));
+      case SET_UUID -> new SetUuid(WireFormat.readString(in));
       case SET_LEVEL -> new SetLevel(PlacementWire.readFeatureLevel(in), PlacementWire.readIds(in));
-      case SET_RAFT_GROUP_TARGET -> new SetRaftGroupTarget(Wire.readInt(in), Wire.readFlag(in));
+      case SET_RAFT_GROUP_TARGET ->
+          new SetRaftGroupTarget(WireFormat.readInt(in), WireFormat.readFlag(in));
       case ADD_RAFT_GROUP ->
           new AddRaftGroup(PlacementWire.readGroup(in), PlacementWire.readIds(in));
       case RAFT_GROUP_FOUNDED -> new RaftGroupFounded(PlacementWire.readGroup(in));
@@ -175,7 +178,7 @@ sealed interface PlacementCommand extends MetadataCommand {
               "metadata command type",
               type,
               "1 to %d, %d to %d, 30 and 31"
-                  .formatted(SET_LEVEL, TopicCommand.CREATE, TopicCommand.DELETE));
+                  .formatted(SET_LEVEL, TopicMetadataCommand.CREATE, TopicMetadataCommand.DELETE));
     };
   }
 }

@@ -9,7 +9,7 @@ import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.command.MalformedEntryException;
 import dev.funes.replication.command.UnknownCommandException;
-import dev.funes.replication.command.Wire;
+import dev.funes.replication.command.WireFormat;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** How nodes and their placement are laid out; see {@link Wire}. */
+/** How nodes and their placement are laid out; see {@link WireFormat}. */
 final class PlacementWire {
 
   static final int DUTY_BYTES = Byte.BYTES + Integer.BYTES;
@@ -33,31 +33,33 @@ final class PlacementWire {
   private PlacementWire() {}
 
   static int endpointBytes(NodeEndpoint node) {
-    return 3 * Integer.BYTES + Wire.stringBytes(node.host()) + Wire.stringBytes(node.zone());
+    return 3 * Integer.BYTES
+        + WireFormat.stringBytes(node.host())
+        + WireFormat.stringBytes(node.zone());
   }
 
   static void putEndpoint(ByteBuffer out, NodeEndpoint node) {
     out.putInt(node.id().value()).putInt(node.clientPort()).putInt(node.raftPort());
-    Wire.putString(out, node.host());
-    Wire.putString(out, node.zone());
+    WireFormat.putString(out, node.host());
+    WireFormat.putString(out, node.zone());
   }
 
   static NodeEndpoint readEndpoint(ByteBuffer in) {
     NodeId id = readNode(in);
-    int clientPort = Wire.readInt(in);
-    int raftPort = Wire.readInt(in);
-    String host = Wire.readString(in);
-    String zone = Wire.readString(in);
+    int clientPort = WireFormat.readInt(in);
+    int raftPort = WireFormat.readInt(in);
+    String host = WireFormat.readString(in);
+    String zone = WireFormat.readString(in);
     return valid(() -> new NodeEndpoint(id, host, clientPort, raftPort, zone));
   }
 
   static NodeId readNode(ByteBuffer in) {
-    int value = Wire.readInt(in);
+    int value = WireFormat.readInt(in);
     return valid(() -> new NodeId(value));
   }
 
   static RaftGroupId readGroup(ByteBuffer in) {
-    int value = Wire.readInt(in);
+    int value = WireFormat.readInt(in);
     return valid(() -> new RaftGroupId(value));
   }
 
@@ -75,7 +77,7 @@ final class PlacementWire {
   }
 
   static int placementBytes(Placement placement) {
-    int bytes = Wire.stringBytes(placement.clusterId()) + 4 * Integer.BYTES;
+    int bytes = WireFormat.stringBytes(placement.clusterId()) + 4 * Integer.BYTES;
     for (NodeEndpoint node : placement.nodes()) {
       bytes += endpointBytes(node);
     }
@@ -86,7 +88,7 @@ final class PlacementWire {
   }
 
   static void putPlacement(ByteBuffer out, Placement placement) {
-    Wire.putString(out, placement.clusterId());
+    WireFormat.putString(out, placement.clusterId());
     out.putInt(placement.replicationFactor()).putInt(placement.dataRaftGroupCount());
     out.putInt(placement.nodes().size());
     placement.nodes().forEach(node -> putEndpoint(out, node));
@@ -101,12 +103,12 @@ final class PlacementWire {
   }
 
   static Placement readPlacement(ByteBuffer in) {
-    String clusterId = Wire.readString(in);
-    int replicationFactor = Wire.readInt(in);
-    int dataRaftGroupCount = Wire.readInt(in);
+    String clusterId = WireFormat.readString(in);
+    int replicationFactor = WireFormat.readInt(in);
+    int dataRaftGroupCount = WireFormat.readInt(in);
     List<NodeEndpoint> nodes = readList(in, ENDPOINT_BYTES_MIN, PlacementWire::readEndpoint);
     Map<RaftGroupId, List<NodeId>> replicas = new TreeMap<>();
-    int count = Wire.readCount(in, 2 * Integer.BYTES);
+    int count = WireFormat.readCount(in, 2 * Integer.BYTES);
     for (int i = 0; i < count; i++) {
       RaftGroupId group = readGroup(in);
       replicas.put(group, readIds(in));
@@ -124,8 +126,8 @@ final class PlacementWire {
   }
 
   static NodeDuty readDuty(ByteBuffer in) {
-    byte duty = Wire.readByte(in);
-    int successor = Wire.readInt(in);
+    byte duty = WireFormat.readByte(in);
+    int successor = WireFormat.readInt(in);
     return switch (duty) {
       case ACTIVE -> new NodeDuty.Active();
       case DRAINED -> new NodeDuty.Drained();
@@ -137,7 +139,7 @@ final class PlacementWire {
   static int membersBytes(ClusterMembers members) {
     int bytes = 2 * Byte.BYTES + 2 * Integer.BYTES + idsBytes(members.retired());
     for (String dataId : members.dataIds().values()) {
-      bytes += Integer.BYTES + Wire.stringBytes(dataId);
+      bytes += Integer.BYTES + WireFormat.stringBytes(dataId);
     }
     return bytes + members.duties().size() * (Integer.BYTES + DUTY_BYTES);
   }
@@ -150,7 +152,7 @@ final class PlacementWire {
         .forEach(
             (node, dataId) -> {
               out.putInt(node.value());
-              Wire.putString(out, dataId);
+              WireFormat.putString(out, dataId);
             });
     out.putInt(members.duties().size());
     members
@@ -164,16 +166,16 @@ final class PlacementWire {
   }
 
   static ClusterMembers readMembers(ByteBuffer in) {
-    boolean founded = Wire.readFlag(in);
-    boolean balancing = Wire.readFlag(in);
+    boolean founded = WireFormat.readFlag(in);
+    boolean balancing = WireFormat.readFlag(in);
     Map<NodeId, String> dataIds = new TreeMap<>();
-    int registered = Wire.readCount(in, Integer.BYTES + Short.BYTES);
+    int registered = WireFormat.readCount(in, Integer.BYTES + Short.BYTES);
     for (int i = 0; i < registered; i++) {
       NodeId node = readNode(in);
-      dataIds.put(node, Wire.readString(in));
+      dataIds.put(node, WireFormat.readString(in));
     }
     Map<NodeId, NodeDuty> duties = new TreeMap<>();
-    int special = Wire.readCount(in, Integer.BYTES + DUTY_BYTES);
+    int special = WireFormat.readCount(in, Integer.BYTES + DUTY_BYTES);
     for (int i = 0; i < special; i++) {
       NodeId node = readNode(in);
       duties.put(node, readDuty(in));
@@ -184,7 +186,7 @@ final class PlacementWire {
 
   private static <T> List<T> readList(
       ByteBuffer in, int bytesEach, Function<ByteBuffer, T> element) {
-    int count = Wire.readCount(in, bytesEach);
+    int count = WireFormat.readCount(in, bytesEach);
     List<T> list = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       list.add(element.apply(in));
@@ -202,7 +204,7 @@ final class PlacementWire {
 
   /** Throws {@link UnknownCommandException} for a level that this build does not support. */
   static int readFeatureLevel(ByteBuffer in) {
-    int level = Wire.readInt(in);
+    int level = WireFormat.readInt(in);
     if (level > FeatureLevel.SUPPORTED) {
       throw new UnknownCommandException(
           "feature level", level, "levels 0 to " + FeatureLevel.SUPPORTED);

@@ -31,7 +31,7 @@ import dev.funes.replication.metadata.TopicOutcome;
 import dev.funes.replication.remote.RemoteReader;
 import dev.funes.replication.remote.TieredStorage;
 import dev.funes.replication.scrub.Scrubber;
-import dev.funes.replication.stall.Stalls;
+import dev.funes.replication.stall.ReplicaStalls;
 import dev.funes.store.ObjectStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -280,7 +280,7 @@ public final class Replica implements AutoCloseable {
   }
 
   /** The replicas of a raft group that have work to do and make no progress. */
-  public Stalls stalls(RaftGroupId id) {
+  public ReplicaStalls stalls(RaftGroupId id) {
     return parts.stalls(id);
   }
 

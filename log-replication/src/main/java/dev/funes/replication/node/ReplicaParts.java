@@ -18,16 +18,16 @@ import dev.funes.replication.data.MaintenanceScheduler;
 import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.data.RetentionFloor;
 import dev.funes.replication.disk.DiskReserve;
-import dev.funes.replication.membership.Membership;
-import dev.funes.replication.membership.Movement;
+import dev.funes.replication.membership.ReplicaMembership;
 import dev.funes.replication.membership.ReplicaPeers;
+import dev.funes.replication.membership.VoterMovement;
 import dev.funes.replication.membership.VoterReconciler;
 import dev.funes.replication.membership.VoterRemovalOutcome;
 import dev.funes.replication.metadata.ClusterBootstrap;
 import dev.funes.replication.metadata.MetadataGroup;
+import dev.funes.replication.stall.ReplicaStalls;
 import dev.funes.replication.stall.StallRecovery;
 import dev.funes.replication.stall.StallWatch;
-import dev.funes.replication.stall.Stalls;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -46,7 +46,7 @@ final class ReplicaParts {
   private final RaftNode raft;
   private final MetadataGroup metadata;
   private final DataGroups dataGroups;
-  private final Membership membership;
+  private final ReplicaMembership membership;
   private final VoterReconciler voterReconciler;
   private final ScheduledExecutorService maintenance;
   private final ExecutorService background;
@@ -169,7 +169,7 @@ final class ReplicaParts {
         : group == null ? null : group.groupState().copying();
   }
 
-  Stalls stalls(RaftGroupId id) {
+  ReplicaStalls stalls(RaftGroupId id) {
     return stalls.stalls(id);
   }
 
@@ -204,9 +204,10 @@ final class ReplicaParts {
     return voterReconciler.forget(id, lost, onlyAsk);
   }
 
-  Movement movement(RaftGroupId id) {
+  VoterMovement movement(RaftGroupId id) {
     RaftVoters voters = raft.voters(id);
-    return new Movement(voters.nodes(), voters.listeners(), voters.settled(), membership.doing(id));
+    return new VoterMovement(
+        voters.nodes(), voters.listeners(), voters.settled(), membership.doing(id));
   }
 
   void close() {

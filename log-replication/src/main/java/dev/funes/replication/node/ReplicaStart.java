@@ -15,7 +15,7 @@ import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.disk.Quarantine;
 import dev.funes.replication.disk.ReplicaMarks;
 import dev.funes.replication.membership.AddedRaftGroups;
-import dev.funes.replication.membership.Membership;
+import dev.funes.replication.membership.ReplicaMembership;
 import dev.funes.replication.membership.VoterReconciler;
 import dev.funes.replication.metadata.MetadataGroup;
 import dev.funes.replication.metadata.MetadataState;
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Brings the replicas of a node up: the metadata raft group first, then each data raft group that
  * has a Raft log here. A damaged one is set aside and does not hold up the others; {@link
- * Membership} gets it back from them.
+ * ReplicaMembership} gets it back from them.
  */
 final class ReplicaStart implements AddedRaftGroups.Replicas {
 
@@ -50,7 +50,7 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
   private final CatchUp catchUp;
   private final DataGroups dataGroups;
   private final VoterReconciler voterReconciler;
-  private final Membership membership;
+  private final ReplicaMembership membership;
 
   static ReplicaStart run(
       ReplicaConfig config,
@@ -137,7 +137,7 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
     marks.clearFounding();
     this.voterReconciler = new VoterReconciler(config.self(), raft, metadataState::view);
     this.membership =
-        new Membership(
+        new ReplicaMembership(
             config,
             raft,
             metadataState,
@@ -306,7 +306,7 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
     return voterReconciler;
   }
 
-  Membership membership() {
+  ReplicaMembership membership() {
     return membership;
   }
 }

@@ -5,7 +5,7 @@ import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.ReplicaProgress;
 import dev.funes.replication.checkpoint.CheckpointTotals;
 import dev.funes.replication.checkpoint.CopyProgress;
-import dev.funes.replication.stall.Stalls;
+import dev.funes.replication.stall.ReplicaStalls;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +23,7 @@ public record ReplicaState(
     @Nullable NodeId leader,
     boolean leads,
     ReplicaProgress progress,
-    Stalls stalls,
+    ReplicaStalls stalls,
     @Nullable CopyProgress copy,
     int partitions,
     @Nullable Checkpoints checkpoints) {

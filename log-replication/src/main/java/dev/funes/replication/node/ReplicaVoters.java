@@ -2,8 +2,8 @@ package dev.funes.replication.node;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.replication.membership.Movement;
 import dev.funes.replication.membership.ReplicaPeers;
+import dev.funes.replication.membership.VoterMovement;
 import dev.funes.replication.membership.VoterRemovalOutcome;
 import java.util.concurrent.CompletableFuture;
 
@@ -35,7 +35,7 @@ public final class ReplicaVoters {
   }
 
   /** The voters of a raft group, and what is being done about them. */
-  public Movement movement(RaftGroupId id) {
+  public VoterMovement movement(RaftGroupId id) {
     return parts.movement(id);
   }
 }

@@ -2,7 +2,7 @@ package dev.funes.replication.propose;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.AppendPlace;
-import dev.funes.raft.Submission;
+import dev.funes.raft.SubmissionOutcome;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.Marker;
 import dev.funes.record.RecordBatch;
@@ -13,11 +13,11 @@ import dev.funes.replication.command.Command.DirectAppend;
 import dev.funes.replication.command.Command.OfPartition;
 import dev.funes.replication.command.Command.TrimBefore;
 import dev.funes.replication.command.CompactionCommand.SwapSegments;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
+import dev.funes.replication.command.EntryReply;
 import dev.funes.replication.command.Outcome;
-import dev.funes.replication.command.Reply;
 import dev.funes.replication.command.TierCommand;
-import dev.funes.replication.disk.Partitions.Partition;
+import dev.funes.replication.disk.LocalPartitions.Partition;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,12 +47,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Submits from one thread at a time.
  */
-public final class DirectAppends implements Proposals {
+public final class DirectAppends implements ProposalSink {
 
   /** The raft group. */
   @FunctionalInterface
   public interface RaftLog {
-    CompletableFuture<Submission> submit(ByteBuffer command, List<ByteBuffer> data);
+    CompletableFuture<SubmissionOutcome> submit(ByteBuffer command, List<ByteBuffer> data);
   }
 
   /** Only its size and record count matter. */
@@ -134,7 +134,7 @@ public final class DirectAppends implements Proposals {
   }
 
   @Override
-  public CompletableFuture<Submission> submit(Entry entry) {
+  public CompletableFuture<SubmissionOutcome> submit(DataEntry entry) {
     long number = ++submitted;
     if (applied.get() == number - 1) {
       ends.clear();
@@ -168,15 +168,15 @@ public final class DirectAppends implements Proposals {
       }
       end.lastEntry = number;
     }
-    CompletableFuture<Submission> submission =
+    CompletableFuture<SubmissionOutcome> submission =
         anyDirect
             ? submitDirect(entry, Math.toIntExact(term))
             : log.submit(entry.encode(), List.of());
     return submission.whenComplete(
         (result, _) -> {
           // Of one without an answer nobody knows what becomes of it, until a later one has its.
-          if (result instanceof Submission.Committed(ByteBuffer reply)) {
-            noteMispredicted(entry.commands(), Reply.decode(reply.duplicate()).outcomes());
+          if (result instanceof SubmissionOutcome.Committed(ByteBuffer reply)) {
+            noteMispredicted(entry.commands(), EntryReply.decode(reply.duplicate()).outcomes());
             applied.accumulateAndGet(number, Math::max);
           }
         });
@@ -201,7 +201,7 @@ public final class DirectAppends implements Proposals {
     }
   }
 
-  private Map<PartitionId, Share> shares(Entry entry) {
+  private Map<PartitionId, Share> shares(DataEntry entry) {
     Map<PartitionId, Share> shares = new HashMap<>();
     for (Command command : entry.commands()) {
       if (command instanceof OfPartition ofPartition && !keepsLastSegment(ofPartition)) {
@@ -268,13 +268,13 @@ public final class DirectAppends implements Proposals {
     }
   }
 
-  private CompletableFuture<Submission> submitDirect(Entry entry, int term) {
+  private CompletableFuture<SubmissionOutcome> submitDirect(DataEntry entry, int term) {
     List<ByteBuffer> data = new ArrayList<>();
     List<Command> commands = new ArrayList<>(entry.commands().size());
     for (Command command : entry.commands()) {
       commands.add(command instanceof Append append ? direct(append, term, data) : command);
     }
-    return log.submit(new Entry(entry.timeMillis(), commands).encode(), data);
+    return log.submit(new DataEntry(entry.timeMillis(), commands).encode(), data);
   }
 
   /** The command that appends the batch from its place, where it is to be written by the data. */

@@ -5,7 +5,7 @@ import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.DirectAppend;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.propose.BulkThrottle.Others;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,7 +49,7 @@ public final class SmallProducers {
   }
 
   /** The entry was applied here. */
-  public void applied(RaftGroupId group, Entry entry) {
+  public void applied(RaftGroupId group, DataEntry entry) {
     long now = nanos.getAsLong();
     for (Command command : entry.commands()) {
       if (command instanceof DirectAppend direct) {

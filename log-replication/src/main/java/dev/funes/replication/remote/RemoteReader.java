@@ -5,8 +5,8 @@ import dev.funes.log.ChunkIndex;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.PartitionLog.Fetch;
 import dev.funes.log.PartitionLog.TimestampHit;
+import dev.funes.log.PartitionTier;
 import dev.funes.log.RemoteSegment;
-import dev.funes.log.Tier;
 import dev.funes.log.TimestampSearch;
 import dev.funes.record.Filler;
 import dev.funes.record.RecordBatch;
@@ -77,7 +77,7 @@ public final class RemoteReader {
     // First, so that a segment that is offloaded meanwhile is searched twice instead of never.
     TimestampHit local = log.findByTimestamp(timestampMillis);
     long localStart = log.localStartOffset();
-    Tier tier = log.tier();
+    PartitionTier tier = log.tier();
     for (RemoteSegment segment : tier.before(localStart)) {
       TimestampHit hit =
           segment.maxTimestampMillis() < timestampMillis
@@ -104,7 +104,8 @@ public final class RemoteReader {
         : TimestampSearch.max(remoteMax, millis -> findByTimestamp(log, millis));
   }
 
-  private @Nullable TimestampHit find(Tier tier, RemoteSegment segment, long timestampMillis) {
+  private @Nullable TimestampHit find(
+      PartitionTier tier, RemoteSegment segment, long timestampMillis) {
     String key = tier.key(segment);
     Manifest manifest = cache.get(manifest(key, segment));
     ChunkIndex index = manifest.index();
@@ -123,7 +124,7 @@ public final class RemoteReader {
   }
 
   private Fetch remote(PartitionLog log, long offset, int bytesMax) {
-    Tier tier = log.tier();
+    PartitionTier tier = log.tier();
     if (!tier.contains(offset)) {
       return new Fetch.BelowStart(Math.max(offset + 1, log.logStartOffset()));
     }
@@ -173,7 +174,8 @@ public final class RemoteReader {
   }
 
   /** Prefetches the chunks from one on, across the segments before {@code end}. */
-  private void readAhead(Tier tier, int end, int firstSegment, int firstChunk, int chunks) {
+  private void readAhead(
+      PartitionTier tier, int end, int firstSegment, int firstChunk, int chunks) {
     int left = chunks;
     for (int number = firstSegment; number < end && left > 0; number++) {
       RemoteSegment segment = tier.segments().get(number);

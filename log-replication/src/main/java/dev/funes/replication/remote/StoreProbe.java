@@ -16,13 +16,13 @@ final class StoreProbe {
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final long SILENCE_SECONDS_MAX = 15;
 
-  private final Ownership ownership;
+  private final StoreOwnership ownership;
   private final LongAdder failures = new LongAdder();
   private volatile long progressNanos = System.nanoTime() - INTERVAL_NANOS;
   private volatile boolean running;
   private volatile String failure = "";
 
-  StoreProbe(Ownership ownership) {
+  StoreProbe(StoreOwnership ownership) {
     this.ownership = ownership;
   }
 

@@ -1,9 +1,9 @@
 package dev.funes.replication.remote;
 
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.log.Tier;
+import dev.funes.log.PartitionTier;
 import dev.funes.replication.data.DataGroup;
-import dev.funes.replication.disk.Partitions.Partition;
+import dev.funes.replication.disk.LocalPartitions.Partition;
 import dev.funes.replication.tier.TierRows;
 import dev.funes.state.StateClosedException;
 import dev.funes.store.ObjectStore;
@@ -23,11 +23,11 @@ import org.slf4j.LoggerFactory;
 final class TierMaintenance {
   private static final Logger LOG = LoggerFactory.getLogger(TierMaintenance.class);
 
-  private record Tasks(Sweep sweep, Audit audit) {}
+  private record Tasks(OrphanSweep sweep, TierAudit audit) {}
 
   private final ObjectStore store;
-  private final Uploads uploads;
-  private final Ownership ownership;
+  private final SegmentUploader uploads;
+  private final StoreOwnership ownership;
   private final UnreadableSegments unreadable;
   private final long delayMillis;
   private final InstantSource clock;
@@ -37,8 +37,8 @@ final class TierMaintenance {
 
   TierMaintenance(
       ObjectStore store,
-      Uploads uploads,
-      Ownership ownership,
+      SegmentUploader uploads,
+      StoreOwnership ownership,
       UnreadableSegments unreadable,
       long delayMillis,
       InstantSource clock) {
@@ -70,8 +70,8 @@ final class TierMaintenance {
       if (current == null || current.sweep().term() != term) {
         current =
             new Tasks(
-                new Sweep(store, ownership, namespace, term, delayMillis, clock),
-                new Audit(store, namespace, uploads, unreadable));
+                new OrphanSweep(store, ownership, namespace, term, delayMillis, clock),
+                new TierAudit(store, namespace, uploads, unreadable));
         tasks.put(group.id(), current);
       }
       Collection<Partition> partitions = group.groupState().partitions().all();
@@ -94,7 +94,7 @@ final class TierMaintenance {
   /**
    * Reads the rows, which fail once the replica is closed, whereas its partitions would be empty.
    */
-  private static Collection<Tier> tiers(DataGroup group) {
+  private static Collection<PartitionTier> tiers(DataGroup group) {
     return TierRows.read(group.state().rows()).values();
   }
 
@@ -102,7 +102,7 @@ final class TierMaintenance {
   private long version(Collection<Partition> partitions) {
     long version = uploads.failures() + uploads.uploadedBytes();
     for (Partition partition : partitions) {
-      Tier tier = partition.log().tier();
+      PartitionTier tier = partition.log().tier();
       version += tier.isEmpty() ? 0 : tier.segments().getFirst().name().hashCode();
     }
     return version;

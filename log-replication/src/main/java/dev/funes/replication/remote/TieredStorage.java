@@ -10,7 +10,7 @@ import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.TierCommand;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.data.MaintenanceScheduler;
-import dev.funes.replication.disk.Partitions.Partition;
+import dev.funes.replication.disk.LocalPartitions.Partition;
 import dev.funes.replication.metadata.MetadataGroup;
 import dev.funes.replication.scrub.Scrubber;
 import dev.funes.replication.tier.TierKeys;
@@ -52,13 +52,13 @@ public final class TieredStorage implements AutoCloseable {
   private static final long QUEUE_AGE_MILLIS_MIN = TimeUnit.MINUTES.toMillis(10);
 
   private final ObjectStore store;
-  private final Ownership ownership;
+  private final StoreOwnership ownership;
   private final StoreProbe probe;
   private final TierMaintenance maintenance;
   private final Supplier<Collection<DataGroup>> groups;
   private final MetadataGroup metadata;
   private final InstantSource clock;
-  private final Uploads uploads;
+  private final SegmentUploader uploads;
   private final RemoteCache cache;
   private final RemoteReader reader;
   private final ScheduledExecutorService rounds = MaintenanceScheduler.start("tier");
@@ -82,12 +82,12 @@ public final class TieredStorage implements AutoCloseable {
     this.groups = groups;
     this.metadata = metadata;
     this.clock = clock;
-    this.uploads = new Uploads(store, scrubber::suspect);
+    this.uploads = new SegmentUploader(store, scrubber::suspect);
     this.cache = new RemoteCache(limits.cacheBytes(), downloaders, System::nanoTime);
     this.reader = new RemoteReader(store, cache);
     this.ownership =
-        new Ownership(
-            store, () -> Ownership.of(metadata.view().placement(), metadata.view().members()));
+        new StoreOwnership(
+            store, () -> StoreOwnership.of(metadata.view().placement(), metadata.view().members()));
     this.probe = new StoreProbe(ownership);
     this.maintenance =
         new TierMaintenance(
@@ -243,9 +243,9 @@ public final class TieredStorage implements AutoCloseable {
       return offloads;
     }
     return uploads.upload(
-        new Uploads.Leadership(group, term),
+        new SegmentUploader.Leadership(group, term),
         namespace,
-        new Uploads.Source(partition.id(), partition.log(), segment));
+        new SegmentUploader.Source(partition.id(), partition.log(), segment));
   }
 
   /** One segment at a time, so that its deletion directly follows the store's confirmation. */

@@ -1,9 +1,9 @@
 package dev.funes.replication.remote;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.log.PartitionTier;
 import dev.funes.log.RemoteSegment;
-import dev.funes.log.Tier;
-import dev.funes.replication.disk.Partitions.Partition;
+import dev.funes.replication.disk.LocalPartitions.Partition;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Comparator;
@@ -56,7 +56,7 @@ public final class UnreadableSegments {
   void retry(Collection<Partition> partitions) {
     Set<String> dropped = new HashSet<>(failures.keySet());
     for (Partition partition : partitions) {
-      Tier tier = partition.log().tier();
+      PartitionTier tier = partition.log().tier();
       tier.segments().forEach(segment -> dropped.remove(tier.key(segment)));
     }
     failures.keySet().removeAll(dropped);
@@ -92,7 +92,7 @@ public final class UnreadableSegments {
   }
 
   private Optional<OfTopic> describe(Partition partition) {
-    Tier tier = partition.log().tier();
+    PartitionTier tier = partition.log().tier();
     int count = 0;
     long from = 0;
     long to = 0;

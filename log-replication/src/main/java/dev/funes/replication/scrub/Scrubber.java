@@ -8,7 +8,7 @@ import dev.funes.replication.ScrubLimits;
 import dev.funes.replication.SteadyPace;
 import dev.funes.replication.apply.SegmentId;
 import dev.funes.replication.data.DataGroup;
-import dev.funes.replication.disk.Partitions;
+import dev.funes.replication.disk.LocalPartitions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -170,7 +170,7 @@ public final class Scrubber implements AutoCloseable {
   private List<Task> tasks(boolean everything) {
     List<Task> tasks = new ArrayList<>();
     for (DataGroup group : groups.get()) {
-      for (Partitions.Partition partition : group.groupState().partitions().all()) {
+      for (LocalPartitions.Partition partition : group.groupState().partitions().all()) {
         LogScrub scrub = new LogScrub(partition.log());
         for (long base : everything ? scrub.segments() : scrub.foundSegments()) {
           tasks.add(new Task(partition.id(), partition.log(), base));

@@ -1,7 +1,7 @@
 package dev.funes.replication.scrub;
 
 import dev.funes.cluster.PartitionId;
-import dev.funes.log.Corruption;
+import dev.funes.log.BatchCorruption;
 import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.SegmentFinding;
@@ -176,7 +176,7 @@ final class SegmentRepairer {
             new Case(target, generation),
             (old, fresh) -> old.isObsolete() ? fresh : old);
     int news = 0;
-    for (Corruption corruption : corrupt.corruptions()) {
+    for (BatchCorruption corruption : corrupt.corruptions()) {
       if (known.positions.add(corruption.position())) {
         corruptBatches++;
         if (++news <= LOGGED_MAX) {

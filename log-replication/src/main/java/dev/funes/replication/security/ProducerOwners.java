@@ -2,7 +2,7 @@ package dev.funes.replication.security;
 
 import static dev.funes.replication.security.ValueCodec.requireNew;
 
-import dev.funes.replication.command.Wire;
+import dev.funes.replication.command.WireFormat;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -66,7 +66,7 @@ public final class ProducerOwners {
 
   /** Returns {@code [lastNumber:i32][count:i32]}, then each name and number, in eviction order. */
   public ByteBuffer encode() {
-    return new Output()
+    return new WireBuffer()
         .putInt(lastNumber)
         .putAll(
             numbers.entrySet(),
@@ -76,10 +76,10 @@ public final class ProducerOwners {
 
   public static ProducerOwners read(ByteBuffer in) {
     ProducerOwners owners = new ProducerOwners();
-    owners.lastNumber = Wire.readInt(in);
-    for (int left = Wire.readCount(in, Short.BYTES + Integer.BYTES); left > 0; left--) {
-      String principal = Wire.readString(in);
-      int number = Wire.readInt(in);
+    owners.lastNumber = WireFormat.readInt(in);
+    for (int left = WireFormat.readCount(in, Short.BYTES + Integer.BYTES); left > 0; left--) {
+      String principal = WireFormat.readString(in);
+      int number = WireFormat.readInt(in);
       requireNew(owners.numbers.put(principal, number), "owner");
       requireNew(owners.principals.put(number, principal), "owner number");
     }

@@ -1,13 +1,13 @@
 package dev.funes.replication.security;
 
-import dev.funes.replication.security.SecurityCommand.AddAccessKey;
-import dev.funes.replication.security.SecurityCommand.AddAcls;
-import dev.funes.replication.security.SecurityCommand.AlterQuota;
-import dev.funes.replication.security.SecurityCommand.AlterUser;
-import dev.funes.replication.security.SecurityCommand.Condition;
-import dev.funes.replication.security.SecurityCommand.DeleteAccessKey;
-import dev.funes.replication.security.SecurityCommand.DeleteUser;
-import dev.funes.replication.security.SecurityCommand.RemoveAcls;
+import dev.funes.replication.security.SecurityMetadataCommand.AddAccessKey;
+import dev.funes.replication.security.SecurityMetadataCommand.AddAcls;
+import dev.funes.replication.security.SecurityMetadataCommand.AlterQuota;
+import dev.funes.replication.security.SecurityMetadataCommand.AlterUser;
+import dev.funes.replication.security.SecurityMetadataCommand.Condition;
+import dev.funes.replication.security.SecurityMetadataCommand.DeleteAccessKey;
+import dev.funes.replication.security.SecurityMetadataCommand.DeleteUser;
+import dev.funes.replication.security.SecurityMetadataCommand.RemoveAcls;
 import dev.funes.replication.security.SecurityOutcome.AclsChanged;
 import dev.funes.replication.security.SecurityOutcome.LimitExceeded;
 import dev.funes.replication.security.SecurityOutcome.QuotaChanged;
@@ -33,7 +33,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the effect of a {@link SecurityCommand}. Deterministic, and without side effects. */
+/**
+ * Computes the effect of a {@link SecurityMetadataCommand}. Deterministic, and without side
+ * effects.
+ */
 public final class SecurityApplier {
   /** The view is the same instance as before if the command changed nothing. */
   public record Result(SecurityView view, SecurityOutcome.Applied outcome) {}
@@ -41,7 +44,7 @@ public final class SecurityApplier {
   private SecurityApplier() {}
 
   /** The index of the command's Raft entry becomes the version of a new password. */
-  public static Result apply(SecurityView view, SecurityCommand command, long index) {
+  public static Result apply(SecurityView view, SecurityMetadataCommand command, long index) {
     return switch (command) {
       case AlterUser alter -> alterUser(view, alter, index);
       case DeleteUser(String name) ->

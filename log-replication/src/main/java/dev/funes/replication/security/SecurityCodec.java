@@ -8,14 +8,14 @@ import static dev.funes.replication.security.ValueCodec.requireNew;
 
 import dev.funes.replication.command.MalformedEntryException;
 import dev.funes.replication.command.UnknownCommandException;
-import dev.funes.replication.command.Wire;
-import dev.funes.replication.security.SecurityCommand.AddAccessKey;
-import dev.funes.replication.security.SecurityCommand.AddAcls;
-import dev.funes.replication.security.SecurityCommand.AlterQuota;
-import dev.funes.replication.security.SecurityCommand.AlterUser;
-import dev.funes.replication.security.SecurityCommand.DeleteAccessKey;
-import dev.funes.replication.security.SecurityCommand.DeleteUser;
-import dev.funes.replication.security.SecurityCommand.RemoveAcls;
+import dev.funes.replication.command.WireFormat;
+import dev.funes.replication.security.SecurityMetadataCommand.AddAccessKey;
+import dev.funes.replication.security.SecurityMetadataCommand.AddAcls;
+import dev.funes.replication.security.SecurityMetadataCommand.AlterQuota;
+import dev.funes.replication.security.SecurityMetadataCommand.AlterUser;
+import dev.funes.replication.security.SecurityMetadataCommand.DeleteAccessKey;
+import dev.funes.replication.security.SecurityMetadataCommand.DeleteUser;
+import dev.funes.replication.security.SecurityMetadataCommand.RemoveAcls;
 import dev.funes.replication.security.SecurityOutcome.AclsChanged;
 import dev.funes.replication.security.SecurityOutcome.LimitExceeded;
 import dev.funes.replication.security.SecurityOutcome.QuotaChanged;
@@ -67,8 +67,8 @@ public final class SecurityCodec {
   private SecurityCodec() {}
 
   /** Returns {@code [type:u8]} and the command's fields in their order. */
-  public static ByteBuffer encode(SecurityCommand command) {
-    Output out = new Output();
+  public static ByteBuffer encode(SecurityMetadataCommand command) {
+    WireBuffer out = new WireBuffer();
     switch (command) {
       case AlterUser alter -> {
         CONDITIONS.put(out.putByte(ALTER_USER).putString(alter.name()), alter.condition());
@@ -93,22 +93,24 @@ public final class SecurityCodec {
     return out.finish();
   }
 
-  public static SecurityCommand readCommand(ByteBuffer in) {
-    byte type = Wire.readByte(in);
+  public static SecurityMetadataCommand readCommand(ByteBuffer in) {
+    byte type = WireFormat.readByte(in);
     return switch (type) {
       case ALTER_USER ->
           new AlterUser(
-              Wire.readString(in),
+              WireFormat.readString(in),
               CONDITIONS.read(in),
               readAll(in, ValueCodec::readCredential),
               readAll(in, MECHANISMS::read),
-              Wire.readInt(in));
-      case DELETE_USER -> new DeleteUser(Wire.readString(in));
-      case ADD_ACCESS_KEY -> new AddAccessKey(readAccessKey(in), Wire.readInt(in));
-      case DELETE_ACCESS_KEY -> new DeleteAccessKey(Wire.readString(in), Wire.readLong(in));
-      case ADD_ACLS -> new AddAcls(readAll(in, ValueCodec::readAcl), Wire.readInt(in));
+              WireFormat.readInt(in));
+      case DELETE_USER -> new DeleteUser(WireFormat.readString(in));
+      case ADD_ACCESS_KEY -> new AddAccessKey(readAccessKey(in), WireFormat.readInt(in));
+      case DELETE_ACCESS_KEY ->
+          new DeleteAccessKey(WireFormat.readString(in), WireFormat.readLong(in));
+      case ADD_ACLS -> new AddAcls(readAll(in, ValueCodec::readAcl), WireFormat.readInt(in));
       case REMOVE_ACLS -> new RemoveAcls(readAll(in, ValueCodec::readSelector));
-      case ALTER_QUOTA -> new AlterQuota(Wire.readString(in), readQuota(in), Wire.readInt(in));
+      case ALTER_QUOTA ->
+          new AlterQuota(WireFormat.readString(in), readQuota(in), WireFormat.readInt(in));
       default ->
           throw new UnknownCommandException(
               "security command", type, "types 1 to " + DELETE_ACCESS_KEY);
@@ -116,7 +118,7 @@ public final class SecurityCodec {
   }
 
   public static ByteBuffer encode(SecurityOutcome.Applied outcome) {
-    Output out = new Output();
+    WireBuffer out = new WireBuffer();
     switch (outcome) {
       case UserChanged() -> out.putByte(USER_CHANGED);
       case AclsChanged(List<Acl> acls) ->
@@ -138,23 +140,25 @@ public final class SecurityCodec {
   }
 
   public static SecurityOutcome.Applied readOutcome(ByteBuffer in) {
-    byte type = Wire.readByte(in);
+    byte type = WireFormat.readByte(in);
     return switch (type) {
       case USER_CHANGED -> new UserChanged();
       case ACLS_CHANGED -> new AclsChanged(readAll(in, ValueCodec::readAcl));
       case QUOTA_CHANGED -> new QuotaChanged(readQuota(in), readQuota(in));
-      case USER_EXISTS -> new UserExists(Wire.readString(in));
-      case UNKNOWN_ACCESS_KEY -> new UnknownAccessKey(Wire.readString(in), Wire.readLong(in));
-      case UNKNOWN_USER -> new UnknownUser(Wire.readString(in));
-      case UNKNOWN_CREDENTIAL -> new UnknownCredential(Wire.readString(in), MECHANISMS.read(in));
-      case LIMIT_EXCEEDED -> new LimitExceeded(Wire.readString(in), Wire.readInt(in));
+      case USER_EXISTS -> new UserExists(WireFormat.readString(in));
+      case UNKNOWN_ACCESS_KEY ->
+          new UnknownAccessKey(WireFormat.readString(in), WireFormat.readLong(in));
+      case UNKNOWN_USER -> new UnknownUser(WireFormat.readString(in));
+      case UNKNOWN_CREDENTIAL ->
+          new UnknownCredential(WireFormat.readString(in), MECHANISMS.read(in));
+      case LIMIT_EXCEEDED -> new LimitExceeded(WireFormat.readString(in), WireFormat.readInt(in));
       default -> throw new MalformedEntryException("security outcome type " + type);
     };
   }
 
   /** Returns three lists: the users by name, the rules in their order, and the quotas by name. */
   public static ByteBuffer encode(SecurityView view) {
-    return new Output()
+    return new WireBuffer()
         .putAll(new TreeMap<>(view.users()).values(), SecurityCodec::putUser)
         .putAll(view.acls(), ValueCodec::putAcl)
         .putAll(
@@ -170,15 +174,17 @@ public final class SecurityCodec {
     }
     List<Acl> acls = readAll(in, ValueCodec::readAcl);
     Map<String, Quota> quotas = new HashMap<>();
-    for (int left = Wire.readCount(in, Byte.BYTES); left > 0; left--) {
-      requireNew(quotas.put(Wire.readString(in), readQuota(in)), "quota");
+    for (int left = WireFormat.readCount(in, Byte.BYTES); left > 0; left--) {
+      requireNew(quotas.put(WireFormat.readString(in), readQuota(in)), "quota");
     }
     return new SecurityView(users, acls, quotas);
   }
 
   /** Returns the access keys by number. They are stored apart from the rest of the view. */
   public static ByteBuffer encodeAccessKeys(Map<Long, AccessKey> keys) {
-    return new Output().putAll(new TreeMap<>(keys).values(), SecurityCodec::putAccessKey).finish();
+    return new WireBuffer()
+        .putAll(new TreeMap<>(keys).values(), SecurityCodec::putAccessKey)
+        .finish();
   }
 
   public static Map<Long, AccessKey> readAccessKeys(ByteBuffer in) {
@@ -189,7 +195,7 @@ public final class SecurityCodec {
     return keys;
   }
 
-  private static Output putAccessKey(Output out, AccessKey key) {
+  private static WireBuffer putAccessKey(WireBuffer out, AccessKey key) {
     return out.putLong(key.number())
         .putString(key.user())
         .putString(key.secret())
@@ -198,21 +204,24 @@ public final class SecurityCodec {
 
   private static AccessKey readAccessKey(ByteBuffer in) {
     return new AccessKey(
-        Wire.readLong(in), Wire.readString(in), Wire.readString(in), Wire.readLong(in));
+        WireFormat.readLong(in),
+        WireFormat.readString(in),
+        WireFormat.readString(in),
+        WireFormat.readLong(in));
   }
 
-  private static void putUser(Output out, User user) {
+  private static void putUser(WireBuffer out, User user) {
     out.putString(user.name())
         .putAll(new TreeMap<>(user.credentials()).values(), ValueCodec::putCredential)
         .putLong(user.credentialVersion());
   }
 
   private static User readUser(ByteBuffer in) {
-    String name = Wire.readString(in);
+    String name = WireFormat.readString(in);
     Map<ScramMechanism, ScramCredential> credentials = new EnumMap<>(ScramMechanism.class);
     for (ScramCredential credential : readAll(in, ValueCodec::readCredential)) {
       requireNew(credentials.put(credential.mechanism(), credential), "credential");
     }
-    return new User(name, credentials, Wire.readLong(in));
+    return new User(name, credentials, WireFormat.readLong(in));
   }
 }

@@ -7,7 +7,7 @@ import dev.funes.security.ScramMechanism;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The result of a {@link SecurityCommand}. */
+/** The result of a {@link SecurityMetadataCommand}. */
 public sealed interface SecurityOutcome {
   /** The outcomes that applying a command can have. */
   sealed interface Applied extends SecurityOutcome {}

@@ -2,8 +2,8 @@ package dev.funes.replication.security;
 
 import dev.funes.replication.command.MalformedEntryException;
 import dev.funes.replication.command.UnknownCommandException;
-import dev.funes.replication.command.Wire;
-import dev.funes.replication.security.SecurityCommand.Condition;
+import dev.funes.replication.command.WireFormat;
+import dev.funes.replication.security.SecurityMetadataCommand.Condition;
 import dev.funes.security.Acl;
 import dev.funes.security.AclSelector;
 import dev.funes.security.Operation;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ValueCodec {
   /** Stores a constant as its position in a list, so the lists below may only be appended to. */
   record Codes<E extends Enum<E>>(String name, List<E> constants) {
-    void put(Output out, E constant) {
+    void put(WireBuffer out, E constant) {
       int code = constants.indexOf(constant);
       if (code < 0) {
         throw new IllegalArgumentException("the " + name + " " + constant + " has no code");
@@ -31,7 +31,7 @@ final class ValueCodec {
     }
 
     E read(ByteBuffer in) {
-      byte code = Wire.readByte(in);
+      byte code = WireFormat.readByte(in);
       if (code < 0 || code >= constants.size()) {
         throw new UnknownCommandException(name, code, "codes 0 to " + (constants.size() - 1));
       }
@@ -88,7 +88,7 @@ final class ValueCodec {
 
   private ValueCodec() {}
 
-  static void putCredential(Output out, ScramCredential credential) {
+  static void putCredential(WireBuffer out, ScramCredential credential) {
     MECHANISMS.put(out, credential.mechanism());
     out.putInt(credential.iterations())
         .putBytes(credential.salt())
@@ -98,10 +98,10 @@ final class ValueCodec {
 
   static ScramCredential readCredential(ByteBuffer in) {
     return new ScramCredential(
-        MECHANISMS.read(in), Wire.readInt(in), readBytes(in), readBytes(in), readBytes(in));
+        MECHANISMS.read(in), WireFormat.readInt(in), readBytes(in), readBytes(in), readBytes(in));
   }
 
-  static void putAcl(Output out, Acl acl) {
+  static void putAcl(WireBuffer out, Acl acl) {
     out.putString(acl.principal()).putString(acl.host());
     RESOURCE_TYPES.put(out, acl.resourceType());
     out.putString(acl.resourceName());
@@ -112,20 +112,20 @@ final class ValueCodec {
 
   static Acl readAcl(ByteBuffer in) {
     return new Acl(
-        Wire.readString(in),
-        Wire.readString(in),
+        WireFormat.readString(in),
+        WireFormat.readString(in),
         RESOURCE_TYPES.read(in),
-        Wire.readString(in),
+        WireFormat.readString(in),
         PATTERNS.read(in),
         OPERATIONS.read(in),
         EFFECTS.read(in));
   }
 
-  static void putSelector(Output out, AclSelector selector) {
-    putOptional(out, selector.principal(), Output::putString);
-    putOptional(out, selector.host(), Output::putString);
+  static void putSelector(WireBuffer out, AclSelector selector) {
+    putOptional(out, selector.principal(), WireBuffer::putString);
+    putOptional(out, selector.host(), WireBuffer::putString);
     putOptional(out, selector.resourceType(), RESOURCE_TYPES::put);
-    putOptional(out, selector.resourceName(), Output::putString);
+    putOptional(out, selector.resourceName(), WireBuffer::putString);
     NAMES.put(out, selector.names());
     putOptional(out, selector.operation(), OPERATIONS::put);
     putOptional(out, selector.effect(), EFFECTS::put);
@@ -133,28 +133,28 @@ final class ValueCodec {
 
   static AclSelector readSelector(ByteBuffer in) {
     return new AclSelector(
-        Wire.readFlag(in) ? Wire.readString(in) : null,
-        Wire.readFlag(in) ? Wire.readString(in) : null,
-        Wire.readFlag(in) ? RESOURCE_TYPES.read(in) : null,
-        Wire.readFlag(in) ? Wire.readString(in) : null,
+        WireFormat.readFlag(in) ? WireFormat.readString(in) : null,
+        WireFormat.readFlag(in) ? WireFormat.readString(in) : null,
+        WireFormat.readFlag(in) ? RESOURCE_TYPES.read(in) : null,
+        WireFormat.readFlag(in) ? WireFormat.readString(in) : null,
         NAMES.read(in),
-        Wire.readFlag(in) ? OPERATIONS.read(in) : null,
-        Wire.readFlag(in) ? EFFECTS.read(in) : null);
+        WireFormat.readFlag(in) ? OPERATIONS.read(in) : null,
+        WireFormat.readFlag(in) ? EFFECTS.read(in) : null);
   }
 
-  static void putQuota(Output out, Quota quota) {
+  static void putQuota(WireBuffer out, Quota quota) {
     out.putLong(quota.produceBytesPerSecond())
         .putLong(quota.fetchBytesPerSecond())
         .putInt(quota.connections());
   }
 
   static Quota readQuota(ByteBuffer in) {
-    return new Quota(Wire.readLong(in), Wire.readLong(in), Wire.readInt(in));
+    return new Quota(WireFormat.readLong(in), WireFormat.readLong(in), WireFormat.readInt(in));
   }
 
   static <T> List<T> readAll(ByteBuffer in, Function<ByteBuffer, T> reader) {
     List<T> elements = new ArrayList<>();
-    for (int left = Wire.readCount(in, Byte.BYTES); left > 0; left--) {
+    for (int left = WireFormat.readCount(in, Byte.BYTES); left > 0; left--) {
       elements.add(reader.apply(in));
     }
     return elements;
@@ -167,7 +167,8 @@ final class ValueCodec {
     }
   }
 
-  private static <T> void putOptional(Output out, @Nullable T value, BiConsumer<Output, T> writer) {
+  private static <T> void putOptional(
+      WireBuffer out, @Nullable T value, BiConsumer<WireBuffer, T> writer) {
     out.putByte(value == null ? 0 : 1);
     if (value != null) {
       writer.accept(out, value);
@@ -175,7 +176,7 @@ final class ValueCodec {
   }
 
   private static byte[] readBytes(ByteBuffer in) {
-    byte[] bytes = new byte[Wire.readCount(in, Byte.BYTES)];
+    byte[] bytes = new byte[WireFormat.readCount(in, Byte.BYTES)];
     in.get(bytes);
     return bytes;
   }

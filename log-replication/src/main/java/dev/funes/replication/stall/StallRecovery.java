@@ -8,7 +8,7 @@ import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftVoters;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.raft.node.ReplicaProbe;
-import dev.funes.replication.membership.Membership;
+import dev.funes.replication.membership.ReplicaMembership;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class StallRecovery implements AutoCloseable {
   private final NodeId self;
   private final RaftNode raft;
   private final Supplier<Placement> placements;
-  private final Membership membership;
+  private final ReplicaMembership membership;
   private final AppliedIndexes others;
   private final FatalHandler fatal;
   private final Set<String> running = ConcurrentHashMap.newKeySet();
@@ -49,7 +49,7 @@ public final class StallRecovery implements AutoCloseable {
       NodeId self,
       RaftNode raft,
       Supplier<Placement> placements,
-      Membership membership,
+      ReplicaMembership membership,
       AppliedIndexes others,
       FatalHandler fatal) {
     this.self = self;

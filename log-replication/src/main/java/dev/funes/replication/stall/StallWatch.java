@@ -38,7 +38,7 @@ public final class StallWatch implements AutoCloseable {
   private final StallRecovery recovery;
   private final ScheduledExecutorService thread;
   private final Map<RaftGroupId, Watched> watched = new HashMap<>(); // its own thread only
-  private final Map<RaftGroupId, Stalls> found = new ConcurrentHashMap<>();
+  private final Map<RaftGroupId, ReplicaStalls> found = new ConcurrentHashMap<>();
 
   private record Watched(ReplicaStall own, FollowerStalls followers) {}
 
@@ -63,8 +63,8 @@ public final class StallWatch implements AutoCloseable {
   }
 
   /** As of the last check. Any thread. */
-  public Stalls stalls(RaftGroupId id) {
-    return found.getOrDefault(id, Stalls.NONE);
+  public ReplicaStalls stalls(RaftGroupId id) {
+    return found.getOrDefault(id, ReplicaStalls.NONE);
   }
 
   private void check() {
@@ -94,7 +94,7 @@ public final class StallWatch implements AutoCloseable {
     for (NodeId follower : group.followers.check(progress)) {
       recovery.restartSending(id, probe, follower);
     }
-    Stalls now = new Stalls(group.own.reason(), group.followers.reasons());
+    ReplicaStalls now = new ReplicaStalls(group.own.reason(), group.followers.reasons());
     logChange(id, stalls(id), now);
     found.put(id, now);
     if (now.own() != null) {
@@ -102,7 +102,7 @@ public final class StallWatch implements AutoCloseable {
     }
   }
 
-  private static void logChange(RaftGroupId id, Stalls before, Stalls now) {
+  private static void logChange(RaftGroupId id, ReplicaStalls before, ReplicaStalls now) {
     if (before.own() == null && now.own() != null) {
       LOG.warn("raft group {}: the replica on this node is stalled: {}", id, now.own());
     } else if (before.own() != null && now.own() == null) {

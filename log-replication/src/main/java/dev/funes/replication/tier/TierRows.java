@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.log.PartitionTier;
 import dev.funes.log.RemoteSegment;
-import dev.funes.log.Tier;
 import dev.funes.replication.command.TierCommandCodec;
 import dev.funes.state.RowChanges;
-import dev.funes.state.Rows;
-import dev.funes.state.Table;
+import dev.funes.state.RowReader;
+import dev.funes.state.StateTable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,26 +30,26 @@ public final class TierRows {
   private TierRows() {}
 
   /** Returns null until the first upload is due. */
-  public static @Nullable String namespace(Rows rows) {
-    return text(rows.get(Table.TIER, NAMESPACE));
+  public static @Nullable String namespace(RowReader rows) {
+    return text(rows.get(StateTable.TIER, NAMESPACE));
   }
 
   public static @Nullable String namespace(RowChanges rows) {
-    return text(rows.get(Table.TIER, NAMESPACE));
+    return text(rows.get(StateTable.TIER, NAMESPACE));
   }
 
   public static void setNamespace(RowChanges rows, String namespace) {
-    rows.put(Table.TIER, NAMESPACE, namespace.getBytes(UTF_8));
+    rows.put(StateTable.TIER, NAMESPACE, namespace.getBytes(UTF_8));
   }
 
   /** Lets the leader choose a new namespace. No tier may have segments. */
   public static void clearNamespace(RowChanges rows) {
-    rows.delete(Table.TIER, NAMESPACE);
+    rows.delete(StateTable.TIER, NAMESPACE);
   }
 
   /** Returns the tiers that have segments. */
-  public static Map<PartitionId, Tier> read(Rows rows) {
-    Map<PartitionId, Tier> tiers = new TreeMap<>();
+  public static Map<PartitionId, PartitionTier> read(RowReader rows) {
+    Map<PartitionId, PartitionTier> tiers = new TreeMap<>();
     String namespace = namespace(rows);
     if (namespace == null) {
       return tiers;
@@ -57,7 +57,7 @@ public final class TierRows {
     Map<PartitionId, Long> starts = new HashMap<>();
     Map<PartitionId, List<RemoteSegment>> segments = new HashMap<>();
     rows.scan(
-        Table.TIER,
+        StateTable.TIER,
         NAMESPACE,
         (key, value) -> {
           if (key.length >= PARTITION_BYTES) {
@@ -77,32 +77,35 @@ public final class TierRows {
         (id, list) ->
             tiers.put(
                 id,
-                new Tier(TierKeys.partition(namespace, id), requireNonNull(starts.get(id)), list)));
+                new PartitionTier(
+                    TierKeys.partition(namespace, id), requireNonNull(starts.get(id)), list)));
     return tiers;
   }
 
   /** Stores the last segment of a tier. */
-  public static void addLast(RowChanges rows, PartitionId id, Tier tier) {
+  public static void addLast(RowChanges rows, PartitionId id, PartitionTier tier) {
     RemoteSegment segment = tier.segments().getLast();
     ByteBuffer value = ByteBuffer.allocate(TierCommandCodec.sizeBytes(segment));
     TierCommandCodec.putSegment(value, segment);
-    rows.put(Table.TIER, key(id, segment.baseOffset()), value.array());
+    rows.put(StateTable.TIER, key(id, segment.baseOffset()), value.array());
     putStart(rows, id, tier);
   }
 
   /** Deletes what precedes a tier, or everything if it is empty. */
-  public static void keepOnly(RowChanges rows, PartitionId id, Tier tier) {
+  public static void keepOnly(RowChanges rows, PartitionId id, PartitionTier tier) {
     if (tier.isEmpty()) {
-      rows.deletePrefix(Table.TIER, key(id));
+      rows.deletePrefix(StateTable.TIER, key(id));
     } else {
-      rows.deleteRange(Table.TIER, key(id), key(id, tier.segments().getFirst().baseOffset()));
+      rows.deleteRange(StateTable.TIER, key(id), key(id, tier.segments().getFirst().baseOffset()));
       putStart(rows, id, tier);
     }
   }
 
-  private static void putStart(RowChanges rows, PartitionId id, Tier tier) {
+  private static void putStart(RowChanges rows, PartitionId id, PartitionTier tier) {
     rows.put(
-        Table.TIER, key(id), ByteBuffer.allocate(Long.BYTES).putLong(tier.startOffset()).array());
+        StateTable.TIER,
+        key(id),
+        ByteBuffer.allocate(Long.BYTES).putLong(tier.startOffset()).array());
   }
 
   private static byte[] key(PartitionId id) {

@@ -288,8 +288,8 @@ final class EntryStreamTest {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
         ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-      headers.discardAll(Greeting.VERSION_KEY);
-      headers.put(Greeting.VERSION_KEY, "9");
+      headers.discardAll(EntryStreamHandshake.VERSION_KEY);
+      headers.put(EntryStreamHandshake.VERSION_KEY, "9");
       return next.startCall(call, headers);
     }
   }

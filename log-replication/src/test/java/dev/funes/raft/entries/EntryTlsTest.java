@@ -107,7 +107,7 @@ final class EntryTlsTest {
   }
 
   private EntrySocket connect(@Nullable NodeTls leader) throws IOException {
-    return new Greeting(port.socket().getLocalPort(), TICKET)
+    return new EntryStreamHandshake(port.socket().getLocalPort(), TICKET)
         .connect(new InetSocketAddress(LOOPBACK, 0), leader == null ? null : new EntryTls(leader));
   }
 
@@ -118,7 +118,7 @@ final class EntryTlsTest {
         new FutureTask<>(
             () -> {
               try (SocketChannel channel = port.accept()) {
-                return Greeting.accept(channel, tls).ticket();
+                return EntryStreamHandshake.accept(channel, tls).ticket();
               }
             });
     Thread.ofPlatform().daemon().start(ticket);

@@ -10,7 +10,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.RaftUnavailableException;
 import dev.funes.raft.ReplicaBehindException;
-import dev.funes.raft.Submission;
+import dev.funes.raft.SubmissionOutcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -100,12 +100,12 @@ class LeadershipTargetTest {
   }
 
   private static void submit(TestCluster cluster, NodeId leader, int count) throws Exception {
-    List<CompletableFuture<Submission>> all = new ArrayList<>();
+    List<CompletableFuture<SubmissionOutcome>> all = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       all.add(cluster.node(leader).submit(GROUP, ByteBuffer.wrap(("value-" + i).getBytes(UTF_8))));
     }
-    for (CompletableFuture<Submission> one : all) {
-      assertThat(one.get(30, TimeUnit.SECONDS)).isInstanceOf(Submission.Committed.class);
+    for (CompletableFuture<SubmissionOutcome> one : all) {
+      assertThat(one.get(30, TimeUnit.SECONDS)).isInstanceOf(SubmissionOutcome.Committed.class);
     }
   }
 }

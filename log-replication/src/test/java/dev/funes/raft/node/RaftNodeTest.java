@@ -11,7 +11,7 @@ import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftSettings;
 import dev.funes.raft.RaftUnavailableException;
-import dev.funes.raft.Submission;
+import dev.funes.raft.SubmissionOutcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ class RaftNodeTest {
   void keepsTheOrderOfEachThreadAndTheSameListOnEveryNode() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId leader = cluster.awaitLeader(GROUP);
-      List<CompletableFuture<Submission>> submitted = new ArrayList<>();
+      List<CompletableFuture<SubmissionOutcome>> submitted = new ArrayList<>();
       List<Thread> threads = new ArrayList<>();
       for (int t = 0; t < 4; t++) {
         String name = "thread-" + t + "-";
@@ -48,7 +48,7 @@ class RaftNodeTest {
                 .start(
                     () -> {
                       for (int i = 0; i < 100; i++) {
-                        CompletableFuture<Submission> one =
+                        CompletableFuture<SubmissionOutcome> one =
                             cluster.node(leader).submit(GROUP, bytes(name + i));
                         synchronized (submitted) {
                           submitted.add(one);
@@ -60,8 +60,8 @@ class RaftNodeTest {
         thread.join();
       }
 
-      for (CompletableFuture<Submission> one : submitted) {
-        assertThat(one.get(30, TimeUnit.SECONDS)).isInstanceOf(Submission.Committed.class);
+      for (CompletableFuture<SubmissionOutcome> one : submitted) {
+        assertThat(one.get(30, TimeUnit.SECONDS)).isInstanceOf(SubmissionOutcome.Committed.class);
       }
       List<String> list = cluster.state(leader, GROUP).applied();
       assertThat(list).hasSize(400);
@@ -121,10 +121,10 @@ class RaftNodeTest {
       NodeId follower = cluster.otherThan(leader);
       await().atMost(PATIENCE).until(() -> leader.equals(cluster.node(follower).leader(GROUP)));
 
-      Submission answer =
+      SubmissionOutcome answer =
           cluster.node(follower).submit(GROUP, bytes("x")).get(30, TimeUnit.SECONDS);
 
-      assertThat(answer).isEqualTo(new Submission.NotLeader(leader, false));
+      assertThat(answer).isEqualTo(new SubmissionOutcome.NotLeader(leader, false));
       assertThat(cluster.commit(GROUP, leader, "y")).as("x was surely not written").isEqualTo("0");
       cluster.node(follower).readBarrier(GROUP).get(30, TimeUnit.SECONDS);
       assertThat(cluster.state(follower, GROUP).applied()).containsExactly("y");
@@ -187,14 +187,15 @@ class RaftNodeTest {
       NodeId leader = cluster.awaitLeader(GROUP);
       cluster.commit(GROUP, leader, "fine");
 
-      CompletableFuture<Submission> answer =
+      CompletableFuture<SubmissionOutcome> answer =
           cluster.node(leader).submit(GROUP, bytes(ListState.POISON));
 
       await().atMost(PATIENCE).until(() -> !cluster.fatals().isEmpty());
       assertThat(cluster.fatals().getFirst())
           .isEqualTo(
               "raft group 1 cannot apply index 2: NoSuchFileException: /data/groups/1/segment.log");
-      assertThat(answer.get(30, TimeUnit.SECONDS)).isNotInstanceOf(Submission.Committed.class);
+      assertThat(answer.get(30, TimeUnit.SECONDS))
+          .isNotInstanceOf(SubmissionOutcome.Committed.class);
       await()
           .atMost(PATIENCE)
           .untilAsserted(
@@ -216,11 +217,12 @@ class RaftNodeTest {
       NodeId leader = cluster.awaitLeader(GROUP);
       cluster.stopNode(cluster.otherThan(leader));
 
-      Submission answer = cluster.node(leader).submit(GROUP, bytes("x")).get(30, TimeUnit.SECONDS);
+      SubmissionOutcome answer =
+          cluster.node(leader).submit(GROUP, bytes("x")).get(30, TimeUnit.SECONDS);
 
       switch (answer) {
-        case Submission.Unknown(String why) -> assertThat(why).contains("500 ms");
-        case Submission.NotLeader(NodeId now, boolean outcomeUnknown) ->
+        case SubmissionOutcome.Unknown(String why) -> assertThat(why).contains("500 ms");
+        case SubmissionOutcome.NotLeader(NodeId now, boolean outcomeUnknown) ->
             assertThat(outcomeUnknown).as("leader %s", now).isTrue();
         default -> throw new AssertionError("expected an unknown outcome, was " + answer);
       }
@@ -235,16 +237,16 @@ class RaftNodeTest {
       NodeId leader = cluster.awaitLeader(GROUP);
       RaftNode node = cluster.node(leader);
 
-      Submission tooLarge =
+      SubmissionOutcome tooLarge =
           node.submit(GROUP, ByteBuffer.allocate(RaftSettings.COMMAND_BYTES_MAX + 1))
               .get(30, TimeUnit.SECONDS);
-      Submission fits =
+      SubmissionOutcome fits =
           node.submit(GROUP, ByteBuffer.allocate(RaftSettings.COMMAND_BYTES_MAX))
               .get(30, TimeUnit.SECONDS);
 
-      assertThat(tooLarge).isInstanceOf(Submission.Rejected.class);
+      assertThat(tooLarge).isInstanceOf(SubmissionOutcome.Rejected.class);
       assertThat(tooLarge.toString()).contains("limit of " + RaftSettings.COMMAND_BYTES_MAX);
-      assertThat(fits).isInstanceOf(Submission.Committed.class);
+      assertThat(fits).isInstanceOf(SubmissionOutcome.Committed.class);
     }
   }
 

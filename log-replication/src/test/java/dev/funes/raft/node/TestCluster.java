@@ -8,7 +8,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.RaftSettings;
-import dev.funes.raft.Submission;
+import dev.funes.raft.SubmissionOutcome;
 import dev.funes.raft.ratis.PurgeableFiles;
 import dev.funes.testing.FreePorts;
 import java.io.IOException;
@@ -269,11 +269,11 @@ public final class TestCluster implements AutoCloseable {
 
   /** Has a command committed; returns what apply has answered. */
   public String commit(RaftGroupId group, NodeId node, String command) throws Exception {
-    Submission answer =
+    SubmissionOutcome answer =
         node(node)
             .submit(group, ByteBuffer.wrap(command.getBytes(UTF_8)))
             .get(30, TimeUnit.SECONDS);
-    if (answer instanceof Submission.Committed(ByteBuffer reply)) {
+    if (answer instanceof SubmissionOutcome.Committed(ByteBuffer reply)) {
       return UTF_8.decode(reply).toString();
     }
     throw new AssertionError("expected it committed, was " + answer);

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.RaftVoters;
-import dev.funes.raft.Submission;
+import dev.funes.raft.SubmissionOutcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -46,7 +46,8 @@ class VotersTest {
       NodeId leader = cluster.awaitLeader(GROUP);
       NodeId lost = cluster.otherThan(leader);
       for (int i = 0; i < 20; i++) {
-        assertThat(submit(cluster, leader, "value-" + i)).isInstanceOf(Submission.Committed.class);
+        assertThat(submit(cluster, leader, "value-" + i))
+            .isInstanceOf(SubmissionOutcome.Committed.class);
       }
 
       lose(cluster, leader, lost);
@@ -75,7 +76,7 @@ class VotersTest {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId leader = cluster.awaitLeader(GROUP);
       NodeId lost = cluster.otherThan(leader);
-      assertThat(submit(cluster, leader, "value")).isInstanceOf(Submission.Committed.class);
+      assertThat(submit(cluster, leader, "value")).isInstanceOf(SubmissionOutcome.Committed.class);
       lose(cluster, leader, lost);
 
       CompletableFuture<Void> added = cluster.node(leader).addVoter(GROUP, cluster.endpoint(lost));
@@ -95,7 +96,7 @@ class VotersTest {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId leader = cluster.awaitLeader(GROUP);
       NodeId added = cluster.otherThan(leader);
-      assertThat(submit(cluster, leader, "value")).isInstanceOf(Submission.Committed.class);
+      assertThat(submit(cluster, leader, "value")).isInstanceOf(SubmissionOutcome.Committed.class);
       lose(cluster, leader, added);
       cluster.add(cluster.node(added), added, GROUP, List.of());
 
@@ -138,7 +139,8 @@ class VotersTest {
               () ->
                   assertThat(cluster.left())
                       .containsExactly("node " + other + ", raft group " + GROUP));
-      assertThat(submit(cluster, leader, "goes on")).isInstanceOf(Submission.Committed.class);
+      assertThat(submit(cluster, leader, "goes on"))
+          .isInstanceOf(SubmissionOutcome.Committed.class);
       cluster.node(other).removeRaftGroup(GROUP);
       assertThat(cluster.node(other).raftGroups()).containsExactly(RaftGroupId.METADATA);
       assertThat(cluster.fatals()).isEmpty();
@@ -153,7 +155,7 @@ class VotersTest {
     Files.deleteIfExists(directory.resolve("node-" + lost).resolve("checkpoint-" + GROUP));
   }
 
-  private static Submission submit(TestCluster cluster, NodeId leader, String text)
+  private static SubmissionOutcome submit(TestCluster cluster, NodeId leader, String text)
       throws Exception {
     return cluster
         .node(leader)

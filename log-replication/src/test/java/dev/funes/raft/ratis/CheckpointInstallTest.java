@@ -9,7 +9,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftSettings;
-import dev.funes.raft.Submission;
+import dev.funes.raft.SubmissionOutcome;
 import dev.funes.raft.TermIndexed;
 import dev.funes.raft.node.ListState;
 import dev.funes.raft.node.TestCluster;
@@ -174,7 +174,7 @@ class CheckpointInstallTest {
                   .node(leader)
                   .submit(GROUP, UTF_8.encode("bulk"), List.of(data))
                   .get(30, TimeUnit.SECONDS))
-          .isInstanceOf(Submission.Committed.class);
+          .isInstanceOf(SubmissionOutcome.Committed.class);
       long index = status(leader).lastIndex();
       for (NodeId node : cluster.up()) {
         await().atMost(PATIENCE).until(() -> status(node).committedIndex() == index);

@@ -61,7 +61,7 @@ class CoalescingAppenderTest {
       for (int i = 0; i < 3_000 && slowCommits < 300 && batches.get() < 10; i++) {
         long begun = System.nanoTime();
         cluster.commit(GROUP, leader, "value");
-        slowCommits += System.nanoTime() - begun >= Coalescer.AWAITED_NANOS_MAX ? 1 : 0;
+        slowCommits += System.nanoTime() - begun >= EntryCoalescer.AWAITED_NANOS_MAX ? 1 : 0;
       }
 
       assumeTrue(
@@ -90,8 +90,8 @@ class CoalescingAppenderTest {
   }
 
   /**
-   * While nothing is missing, small entries wait for {@link Coalescer#NANOS_MAX} until they are
-   * sent to the second follower. It has to get this one sooner, though the ones before it are
+   * While nothing is missing, small entries wait for {@link EntryCoalescer#NANOS_MAX} until they
+   * are sent to the second follower. It has to get this one sooner, though the ones before it are
    * committed.
    */
   @Test
@@ -121,7 +121,7 @@ class CoalescingAppenderTest {
                 cluster.commit(GROUP, leader, "meanwhile");
                 long nanos = System.nanoTime() - begun;
                 pause.get().countDown();
-                return nanos < Coalescer.NANOS_MAX / 2;
+                return nanos < EntryCoalescer.NANOS_MAX / 2;
               });
     } finally {
       pause.get().countDown();

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.CorruptRaftLogException;
-import dev.funes.raft.Submission;
+import dev.funes.raft.SubmissionOutcome;
 import dev.funes.raft.node.TestCluster;
 import dev.funes.raft.ratis.RatisFixtures;
 import java.io.IOException;
@@ -247,7 +247,7 @@ class RaftLogTailTest {
                 .node(NODE)
                 .submit(GROUP, ByteBuffer.wrap(command.getBytes(UTF_8)))
                 .get(30, TimeUnit.SECONDS))
-        .isInstanceOf(Submission.Committed.class);
+        .isInstanceOf(SubmissionOutcome.Committed.class);
   }
 
   /** After the repair Ratis reads all records but the last, and has nothing to complain of. */

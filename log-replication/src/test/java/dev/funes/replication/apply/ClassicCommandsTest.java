@@ -12,7 +12,7 @@ import dev.funes.group.OffsetTarget;
 import dev.funes.group.OpaqueBytes;
 import dev.funes.group.StoredGroup;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.GroupCommand.CommitOffsets;
 import dev.funes.replication.command.GroupCommand.DeleteGroup;
 import dev.funes.replication.command.GroupCommand.DeleteOffsets;
@@ -177,6 +177,6 @@ class ClassicCommandsTest {
   }
 
   private Applied apply(Command command) throws IOException {
-    return replica.apply(index++, new Entry(1_000, List.of(command))).outcomes().getFirst();
+    return replica.apply(index++, new DataEntry(1_000, List.of(command))).outcomes().getFirst();
   }
 }

@@ -3,7 +3,7 @@ package dev.funes.replication.apply;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.Outcome.Applied;
 import dev.funes.replication.command.TransactionCommand.AddParticipants;
 import dev.funes.replication.command.TransactionCommand.CompleteTransaction;
@@ -49,7 +49,7 @@ final class CoordinatorHarness implements AutoCloseable {
   /** Applies the commands as one entry. */
   List<Applied> applyAll(List<? extends Command> commands) {
     try {
-      return replica.apply(index++, new Entry(nowMillis, List.copyOf(commands))).outcomes();
+      return replica.apply(index++, new DataEntry(nowMillis, List.copyOf(commands))).outcomes();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.group.GroupRecord;
 import dev.funes.replication.Seed;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
+import dev.funes.replication.command.EntryReply;
 import dev.funes.replication.command.Outcome.Applied;
-import dev.funes.replication.command.Reply;
-import dev.funes.replication.disk.Partitions;
+import dev.funes.replication.disk.LocalPartitions;
 import dev.funes.state.KeyedState;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,18 +33,18 @@ class DataGroupStateModelTest {
     Random random = Seed.random("appliesAsTheModelDoesAndEndsTheSameWhereverItCrashes");
     ModelGroup model = new ModelGroup();
     RandomEntries entries = new RandomEntries(random, model);
-    List<Entry> raftLog = new ArrayList<>();
-    List<Reply> replies = new ArrayList<>();
+    List<DataEntry> raftLog = new ArrayList<>();
+    List<EntryReply> replies = new ArrayList<>();
     StateHarness steady = new StateHarness(directory.resolve("steady"), Long.MAX_VALUE / 2);
     for (int index = 0; index < ENTRIES; index++) {
       model.rows.index = index;
-      Entry entry = entries.next();
+      DataEntry entry = entries.next();
       List<Applied> expected = new ArrayList<>();
       for (Command command : entry.commands()) {
         expected.add(model.apply(command, entry.timeMillis()));
       }
 
-      Reply reply = steady.apply(index, entry);
+      EntryReply reply = steady.apply(index, entry);
 
       assertThat(reply.outcomes()).as("entry %d: %s", index, entry).isEqualTo(expected);
       raftLog.add(entry);
@@ -66,7 +66,7 @@ class DataGroupStateModelTest {
   }
 
   private static void crashOnTheWay(
-      StateHarness replica, Random random, List<Entry> raftLog, List<Reply> replies)
+      StateHarness replica, Random random, List<DataEntry> raftLog, List<EntryReply> replies)
       throws IOException {
     int crashes = 0;
     int checkpoints = 0;
@@ -96,7 +96,7 @@ class DataGroupStateModelTest {
 
   private static void assertSameAsModel(StateHarness replica, ModelGroup model) {
     assertThat(replica.state.partitions().all())
-        .extracting(Partitions.Partition::id)
+        .extracting(LocalPartitions.Partition::id)
         .containsExactlyInAnyOrderElementsOf(model.logs.keySet());
     model.logs.forEach(
         (id, log) -> {

@@ -10,16 +10,16 @@ import dev.funes.log.PartitionLog;
 import dev.funes.log.SegmentPosition;
 import dev.funes.log.SegmentPrefix;
 import dev.funes.raft.EntryData;
-import dev.funes.raft.Submission;
+import dev.funes.raft.SubmissionOutcome;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.Seed;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.DirectAppend;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
+import dev.funes.replication.command.EntryReply;
 import dev.funes.replication.command.Outcome.Appended;
 import dev.funes.replication.command.Outcome.Applied;
 import dev.funes.replication.command.Outcome.Conflict;
-import dev.funes.replication.command.Reply;
 import dev.funes.replication.command.TestCommands;
 import dev.funes.replication.disk.PartitionFiles;
 import dev.funes.replication.propose.DirectAppends;
@@ -64,7 +64,7 @@ class DirectAppendsTest {
   /** What is in the Raft log, and beside it, and who waits for an answer. */
   private record Logged(
       long term,
-      Entry entry,
+      DataEntry entry,
       ByteBuffer command,
       List<ByteBuffer> data,
       Runnable unknown,
@@ -75,7 +75,7 @@ class DirectAppendsTest {
   }
 
   private final List<Logged> raftLog = new ArrayList<>();
-  private final Deque<Entry> submitting = new ArrayDeque<>();
+  private final Deque<DataEntry> submitting = new ArrayDeque<>();
   private final Map<PartitionId, List<String>> expected = new HashMap<>();
   private long term = 1;
   private long nowMillis = 1_000_000;
@@ -102,16 +102,16 @@ class DirectAppendsTest {
             1);
   }
 
-  private CompletableFuture<Submission> enterLog(ByteBuffer command, List<ByteBuffer> data) {
-    CompletableFuture<Submission> response = new CompletableFuture<>();
+  private CompletableFuture<SubmissionOutcome> enterLog(ByteBuffer command, List<ByteBuffer> data) {
+    CompletableFuture<SubmissionOutcome> response = new CompletableFuture<>();
     Logged logged =
         new Logged(
             term,
             submitting.remove(),
             command.asReadOnlyBuffer(),
             data.stream().map(ByteBuffer::asReadOnlyBuffer).toList(),
-            () -> response.complete(new Submission.Unknown("the leader is gone")),
-            reply -> response.complete(new Submission.Committed(reply)));
+            () -> response.complete(new SubmissionOutcome.Unknown("the leader is gone")),
+            reply -> response.complete(new SubmissionOutcome.Committed(reply)));
     write(leader, logged, raftLog.size());
     raftLog.add(logged);
     directEntries += data.isEmpty() ? 0 : 1;
@@ -169,13 +169,13 @@ class DirectAppendsTest {
   @Test
   void aBatchIsCopiedWhereTheSegmentsOfAReplicaBeginElsewhere() throws IOException {
     DirectAppend second = putOneAndNameTheSecond();
-    ByteBuffer command = new Entry(nowMillis, List.of(second)).encode();
+    ByteBuffer command = new DataEntry(nowMillis, List.of(second)).encode();
     follower
         .state
         .data()
         .write(3, 2, command.duplicate(), List.of(TestCommands.stamped("second", 1, 3)));
 
-    assertThat(Reply.decode(follower.state.apply(3, 2, command)).outcomes())
+    assertThat(EntryReply.decode(follower.state.apply(3, 2, command)).outcomes())
         .containsExactly(new Appended(1, false));
 
     assertThat(StateHarness.values(follower.log(id(0)))).containsExactly("first", "second");
@@ -184,9 +184,9 @@ class DirectAppendsTest {
   @Test
   void aBatchThatIsNotThereIsDamageAndNoOtherBatch() throws IOException {
     DirectAppend second = putOneAndNameTheSecond();
-    ByteBuffer command = new Entry(nowMillis, List.of(second)).encode();
+    ByteBuffer command = new DataEntry(nowMillis, List.of(second)).encode();
 
-    assertThat(Reply.decode(follower.state.apply(3, 2, command)).outcomes())
+    assertThat(EntryReply.decode(follower.state.apply(3, 2, command)).outcomes())
         .containsExactly(new Appended(1, false));
 
     PartitionLog log = follower.log(id(0));
@@ -300,8 +300,8 @@ class DirectAppendsTest {
   private DirectAppend putOneAndNameTheSecond() throws IOException {
     Command put = new Command.PutPartition(id(0), "orders", TestCommands.SMALL);
     Command first = new Command.Append(id(0), TestCommands.batch("first"));
-    follower.apply(0, new Entry(nowMillis, List.of(put)));
-    follower.apply(1, new Entry(nowMillis, List.of(first)));
+    follower.apply(0, new DataEntry(nowMillis, List.of(put)));
+    follower.apply(1, new DataEntry(nowMillis, List.of(first)));
     ByteBuffer header = TestCommands.stamped("second", 1, 3).slice(0, RecordBatch.HEADER_BYTES);
     return new DirectAppend(id(0), "orders", new AppendPlace(7, 100), header);
   }
@@ -322,7 +322,7 @@ class DirectAppendsTest {
   }
 
   private void submit(Command... commands) {
-    Entry entry = new Entry(nowMillis, List.of(commands));
+    DataEntry entry = new DataEntry(nowMillis, List.of(commands));
     submitting.add(entry);
     var _ = direct.submit(entry);
   }
@@ -367,7 +367,7 @@ class DirectAppendsTest {
     int index = leaderApplied++;
     Logged logged = raftLog.get(index);
     ByteBuffer reply = leader.state.apply(logged.term, index, logged.command.slice());
-    List<Applied> outcomes = Reply.decode(reply.duplicate()).outcomes();
+    List<Applied> outcomes = EntryReply.decode(reply.duplicate()).outcomes();
     for (int i = 0; i < outcomes.size(); i++) {
       if (logged.entry.commands().get(i) instanceof Command.Append append) {
         note(append, outcomes.get(i));

@@ -1,10 +1,10 @@
 package dev.funes.replication.apply;
 
-import dev.funes.raft.Submission;
+import dev.funes.raft.SubmissionOutcome;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
+import dev.funes.replication.command.EntryReply;
 import dev.funes.replication.command.Outcome.Applied;
-import dev.funes.replication.command.Reply;
 import dev.funes.replication.propose.DirectAppends;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,7 +22,7 @@ final class DirectPair implements AutoCloseable {
   private static final long TERM = 1;
   private static final long CHECKPOINT_BYTES = 1 << 20;
 
-  private record Logged(ByteBuffer command, CompletableFuture<Submission> response) {}
+  private record Logged(ByteBuffer command, CompletableFuture<SubmissionOutcome> response) {}
 
   final StateHarness leader;
   final StateHarness follower;
@@ -47,7 +47,7 @@ final class DirectPair implements AutoCloseable {
   /** Returns true if the entry has direct batches. */
   boolean submit(Command... commands) {
     int before = directEntries;
-    var _ = direct.submit(new Entry(raftLog.size(), List.of(commands)));
+    var _ = direct.submit(new DataEntry(raftLog.size(), List.of(commands)));
     return directEntries > before;
   }
 
@@ -58,8 +58,8 @@ final class DirectPair implements AutoCloseable {
   List<Applied> applyOnLeader() throws IOException {
     Logged logged = raftLog.get(leaderApplied);
     ByteBuffer reply = leader.state.apply(TERM, leaderApplied++, logged.command.slice());
-    logged.response.complete(new Submission.Committed(reply.duplicate()));
-    return Reply.decode(reply).outcomes();
+    logged.response.complete(new SubmissionOutcome.Committed(reply.duplicate()));
+    return EntryReply.decode(reply).outcomes();
   }
 
   /** Applies on the follower what the leader has applied. */
@@ -88,7 +88,7 @@ final class DirectPair implements AutoCloseable {
     follower.abandon();
   }
 
-  private CompletableFuture<Submission> append(ByteBuffer command, List<ByteBuffer> data) {
+  private CompletableFuture<SubmissionOutcome> append(ByteBuffer command, List<ByteBuffer> data) {
     if (!data.isEmpty()) {
       directEntries++;
       try {

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.Assignor;
 import dev.funes.group.GroupRecord;
-import dev.funes.group.Held;
 import dev.funes.group.Member;
 import dev.funes.group.OffsetTarget;
+import dev.funes.group.OwnedPartition;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.GroupCommand;
 import dev.funes.replication.command.GroupCommand.CommitOffsets;
 import dev.funes.replication.command.GroupCommand.DeleteBookmark;
@@ -126,7 +126,8 @@ class GroupCommandsTest {
   void theNewHolderIsJudgedByWithinTheSameEntry() throws IOException {
     GroupRecord running = running();
     GroupRecord moved =
-        running.next(6, false, 0, List.of(member("two", Map.of(P0, new Held(6, false)))), null);
+        running.next(
+            6, false, 0, List.of(member("two", Map.of(P0, new OwnedPartition(6, false)))), null);
 
     List<Applied> outcomes =
         applyAll(
@@ -346,8 +347,8 @@ class GroupCommandsTest {
     running();
     GroupCommand store =
         new GroupCommand.StoreOffsets(GROUP, List.of(offset(P0, 5), offset(P2, 6)));
-    byte[] entry = new Entry(timeMillis, List.of(store)).encode().array();
-    assertThat(entry[Entry.HEADER_BYTES]).isEqualTo((byte) 5);
+    byte[] entry = new DataEntry(timeMillis, List.of(store)).encode().array();
+    assertThat(entry[DataEntry.HEADER_BYTES]).isEqualTo((byte) 5);
 
     assertThat(apply(store)).isEqualTo(new Done());
     assertThat(keyed().offsets(GROUP)).hasSize(2);
@@ -362,9 +363,9 @@ class GroupCommandsTest {
   void moreGroupsThanAreKeptInMemoryAreJudgedAlike() throws IOException {
     int groups = 40;
     for (int i = 0; i < groups; i++) {
-      Map<PartitionId, Held> held = new TreeMap<>();
+      Map<PartitionId, OwnedPartition> held = new TreeMap<>();
       for (int partition = 0; partition < 1_000; partition++) {
-        held.put(new PartitionId(1, partition), new Held(1, false));
+        held.put(new PartitionId(1, partition), new OwnedPartition(1, false));
       }
       GroupRecord one = record.next(1, false, 0, List.of(member("one", held)), null);
       apply(new UpdateGroup("group-" + i, 0, one, null));
@@ -384,14 +385,14 @@ class GroupCommandsTest {
             false,
             0,
             List.of(
-                member("one", Map.of(P0, new Held(3, false))),
-                member("two", Map.of(P1, new Held(5, true)))),
+                member("one", Map.of(P0, new OwnedPartition(3, false))),
+                member("two", Map.of(P1, new OwnedPartition(5, true)))),
             null);
     assertThat(apply(new UpdateGroup(GROUP, 0, running, null))).isEqualTo(new GroupUpdated(1, 0));
     return running;
   }
 
-  private static Member member(String id, Map<PartitionId, Held> held) {
+  private static Member member(String id, Map<PartitionId, OwnedPartition> held) {
     return new Member(
         id,
         "",
@@ -417,7 +418,7 @@ class GroupCommandsTest {
 
   private List<Applied> applyAll(Command... commands) throws IOException {
     return new ArrayList<>(
-        replica.apply(index++, new Entry(timeMillis, List.of(commands))).outcomes());
+        replica.apply(index++, new DataEntry(timeMillis, List.of(commands))).outcomes());
   }
 
   private static CommitOffsets commit(String member, long generation, PartitionId id, long at) {

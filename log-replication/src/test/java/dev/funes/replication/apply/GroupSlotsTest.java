@@ -8,12 +8,12 @@ import dev.funes.group.ClassicMember;
 import dev.funes.group.ClassicRecord;
 import dev.funes.group.ClassicRecord.Phase;
 import dev.funes.group.GroupRecord;
-import dev.funes.group.Held;
 import dev.funes.group.Member;
 import dev.funes.group.OffsetTarget;
 import dev.funes.group.OpaqueBytes;
+import dev.funes.group.OwnedPartition;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.GroupCommand.CloseGroupSlot;
 import dev.funes.replication.command.GroupCommand.CommitOffsets;
 import dev.funes.replication.command.GroupCommand.DeleteGroup;
@@ -190,7 +190,7 @@ class GroupSlotsTest {
             10_000,
             60_000,
             1,
-            new TreeMap<>(Map.of(partition, new Held(4, false))));
+            new TreeMap<>(Map.of(partition, new OwnedPartition(4, false))));
     apply(new UpdateGroup(GROUP, 0, new GroupRecord(1, 4, false, 0, List.of(owner), null), null));
 
     assertThat(apply(stageAs("m", 3, true), stageAs("", 0, true), stageAs("m", 4, true)))
@@ -249,6 +249,6 @@ class GroupSlotsTest {
   }
 
   private List<Applied> apply(Command... commands) throws IOException {
-    return replica.apply(index++, new Entry(NOW, List.of(commands))).outcomes();
+    return replica.apply(index++, new DataEntry(NOW, List.of(commands))).outcomes();
   }
 }

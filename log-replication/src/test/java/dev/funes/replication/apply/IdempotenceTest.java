@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
+import dev.funes.replication.command.EntryReply;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.Outcome.Appended;
 import dev.funes.replication.command.Outcome.Conflict;
 import dev.funes.replication.command.Outcome.Fenced;
 import dev.funes.replication.command.Outcome.OutOfOrder;
 import dev.funes.replication.command.Outcome.UnknownProducer;
-import dev.funes.replication.command.Reply;
 import dev.funes.replication.command.TestCommands;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,7 +31,7 @@ class IdempotenceTest {
 
   @TempDir Path directory;
 
-  private final List<Entry> raftLog = new ArrayList<>();
+  private final List<DataEntry> raftLog = new ArrayList<>();
   private StateHarness replica;
   private long timeMillis = 1_000;
 
@@ -224,8 +224,8 @@ class IdempotenceTest {
     return new Command.Append(PARTITION, batch);
   }
 
-  private Reply apply(Command... commands) throws IOException {
-    Entry entry = new Entry(timeMillis, List.of(commands));
+  private EntryReply apply(Command... commands) throws IOException {
+    DataEntry entry = new DataEntry(timeMillis, List.of(commands));
     raftLog.add(entry);
     return replica.apply(raftLog.size() - 1, entry);
   }

@@ -2,9 +2,9 @@ package dev.funes.replication.apply;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.GroupRecord;
-import dev.funes.group.Held;
 import dev.funes.group.Member;
 import dev.funes.group.OffsetTarget;
+import dev.funes.group.OwnedPartition;
 import dev.funes.replication.command.GroupCommand;
 import dev.funes.replication.command.OffsetUpdate;
 import dev.funes.replication.command.Outcome;
@@ -132,7 +132,7 @@ final class ModelConsumerGroups {
     }
     for (GroupOffset each : commit.offsets()) {
       PartitionId id = new PartitionId(each.topicId(), each.partition());
-      Held held = asking == null ? null : asking.held().get(id);
+      OwnedPartition held = asking == null ? null : asking.held().get(id);
       boolean may =
           asking == null
               ? members.stream().noneMatch(member -> member.held().containsKey(id))

@@ -7,7 +7,7 @@ import dev.funes.replication.command.Outcome.Applied;
 import dev.funes.replication.command.RowCommand;
 import dev.funes.replication.command.RowCommand.ChangeRows;
 import dev.funes.replication.command.RowCommand.Row;
-import dev.funes.state.Rows;
+import dev.funes.state.RowReader;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -87,7 +87,7 @@ final class ModelRows {
     }
   }
 
-  private static Map<String, String> scan(Consumer<Rows.Visitor> scan) {
+  private static Map<String, String> scan(Consumer<RowReader.Visitor> scan) {
     Map<String, String> found = new LinkedHashMap<>();
     scan.accept((key, value) -> found.put(HEX.formatHex(key), HEX.formatHex(value)) == null);
     return found;

@@ -7,7 +7,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.log.CorruptLogException;
 import dev.funes.log.PartitionCheckpoint;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.TestCommands;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -79,7 +79,7 @@ class OfflineCheckpointTest {
   }
 
   private void apply(StateHarness replica, Command command) throws IOException {
-    replica.apply(index++, new Entry(1_000, List.of(command)));
+    replica.apply(index++, new DataEntry(1_000, List.of(command)));
   }
 
   private static Command append(String value) {

@@ -2,7 +2,7 @@ package dev.funes.replication.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.GroupCommand.CommitOffsets;
 import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
@@ -23,7 +23,8 @@ class OffsetCheckpointTest {
             .toList();
     try {
       for (int index = 0; index < 27; index++) {
-        replica.apply(index, new Entry(1, List.of(new CommitOffsets("g" + index, "", 0, offsets))));
+        replica.apply(
+            index, new DataEntry(1, List.of(new CommitOffsets("g" + index, "", 0, offsets))));
         replica.state.takeCheckpoint();
         replica.finishCheckpoints();
       }

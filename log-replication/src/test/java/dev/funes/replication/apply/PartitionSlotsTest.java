@@ -19,7 +19,7 @@ import dev.funes.replication.command.Command.ExpireProducers;
 import dev.funes.replication.command.Command.ExpireSlots;
 import dev.funes.replication.command.Command.PutPartition;
 import dev.funes.replication.command.Command.TrimBefore;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.Outcome.Appended;
 import dev.funes.replication.command.Outcome.Applied;
 import dev.funes.replication.command.Outcome.Conflict;
@@ -243,7 +243,7 @@ class PartitionSlotsTest {
   }
 
   private List<Applied> apply(Command... commands) throws IOException {
-    return replica.apply(index++, new Entry(nowMillis, List.of(commands))).outcomes();
+    return replica.apply(index++, new DataEntry(nowMillis, List.of(commands))).outcomes();
   }
 
   private PartitionLog log() {

@@ -3,7 +3,7 @@ package dev.funes.replication.apply;
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.LogSettings;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.RandomGroupCommands;
 import dev.funes.replication.command.TestCommands;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class RandomEntries {
   }
 
   /** Commands that the model has not applied yet: it is asked what was sent before. */
-  Entry next() {
+  DataEntry next() {
     timeMillis += random.nextInt(500);
     List<Command> commands = new ArrayList<>();
     for (int i = random.nextInt(4); i >= 0; i--) {
@@ -37,7 +37,7 @@ final class RandomEntries {
     while (random.nextInt(3) == 0) {
       commands.add(random.nextInt(commands.size() + 1), model.rows.next(random));
     }
-    return new Entry(timeMillis, commands);
+    return new DataEntry(timeMillis, commands);
   }
 
   private Command command() {

@@ -8,7 +8,7 @@ import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.DirectAppend;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.Outcome.Applied;
 import dev.funes.replication.command.TestCommands;
@@ -39,7 +39,7 @@ class RejectedBatchTest {
   private StateHarness replica;
   private AppendPlace end;
 
-  private record Direct(Entry entry, ByteBuffer data) {}
+  private record Direct(DataEntry entry, ByteBuffer data) {}
 
   @BeforeEach
   void appendOneBatch() throws IOException {
@@ -170,7 +170,7 @@ class RejectedBatchTest {
     return replica.state.data().read(TERM, direct.entry.encode()).whole();
   }
 
-  private static Entry entry(Command command) {
-    return new Entry(1_000, List.of(command));
+  private static DataEntry entry(Command command) {
+    return new DataEntry(1_000, List.of(command));
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.MalformedEntryException;
 import dev.funes.replication.command.Outcome.RowsChanged;
 import dev.funes.replication.command.Outcome.VersionConflict;
@@ -87,10 +87,11 @@ class RowCommandsTest {
                 + "000104"
                 + "3d00000010"
                 + head);
-    assertThat(Entry.decode(encoded.duplicate()).encode()).isEqualTo(encoded);
+    assertThat(DataEntry.decode(encoded.duplicate()).encode()).isEqualTo(encoded);
     for (int length = 0; length < bytes.length; length++) {
       ByteBuffer truncated = ByteBuffer.wrap(bytes, 0, length);
-      assertThatThrownBy(() -> Entry.decode(truncated)).isInstanceOf(MalformedEntryException.class);
+      assertThatThrownBy(() -> DataEntry.decode(truncated))
+          .isInstanceOf(MalformedEntryException.class);
     }
   }
 
@@ -98,7 +99,7 @@ class RowCommandsTest {
     return new ChangeRows(OWNER, expectedVersion, List.of(new Row(KEY, KEY)), List.of());
   }
 
-  private static Entry entry(Command... commands) {
-    return new Entry(1, List.of(commands));
+  private static DataEntry entry(Command... commands) {
+    return new DataEntry(1, List.of(commands));
   }
 }

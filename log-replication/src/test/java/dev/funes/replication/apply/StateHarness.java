@@ -10,10 +10,10 @@ import dev.funes.raft.TermIndexed;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.checkpoint.CatchUp;
-import dev.funes.replication.command.Entry;
-import dev.funes.replication.command.Reply;
+import dev.funes.replication.command.DataEntry;
+import dev.funes.replication.command.EntryReply;
 import dev.funes.replication.disk.DiskReserve;
-import dev.funes.replication.disk.Partitions;
+import dev.funes.replication.disk.LocalPartitions;
 import dev.funes.replication.propose.SmallProducers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -69,9 +69,9 @@ public final class StateHarness {
         _ -> {});
   }
 
-  public Reply apply(int index, Entry entry) throws IOException {
+  public EntryReply apply(int index, DataEntry entry) throws IOException {
     ByteBuffer reply = state.apply(3, index, entry.encode().asReadOnlyBuffer());
-    return Reply.decode(reply);
+    return EntryReply.decode(reply);
   }
 
   /** Checkpoints that are on their way come to nothing, and what was not forced may be there. */
@@ -107,8 +107,8 @@ public final class StateHarness {
   /** Everything that has to be the same on every replica. */
   public Map<String, String> fingerprint() {
     Map<String, String> prints = new TreeMap<>();
-    Collection<Partitions.Partition> all = state.partitions().all();
-    for (Partitions.Partition each : all) {
+    Collection<LocalPartitions.Partition> all = state.partitions().all();
+    for (LocalPartitions.Partition each : all) {
       PartitionLog log = each.log();
       prints.put(
           each.topicName() + " " + each.id(),

@@ -11,7 +11,7 @@ import dev.funes.log.SegmentFinding;
 import dev.funes.log.SegmentInfo;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.TestCommands;
 import dev.funes.replication.command.TestSwaps;
 import java.io.IOException;
@@ -33,7 +33,7 @@ class SwapReplayTest {
 
   @TempDir Path directory;
 
-  private record Logged(Entry entry, List<ByteBuffer> data) {}
+  private record Logged(DataEntry entry, List<ByteBuffer> data) {}
 
   private final List<Logged> raftLog = new ArrayList<>();
   private StateHarness leader;
@@ -132,13 +132,13 @@ class SwapReplayTest {
   }
 
   private void commit(Command command, List<ByteBuffer> data) throws IOException {
-    raftLog.add(new Logged(new Entry(1_000_000, List.of(command)), data));
+    raftLog.add(new Logged(new DataEntry(1_000_000, List.of(command)), data));
     receive(leader, raftLog.size() - 1, data);
     leader.finishCheckpoints();
   }
 
   private void receive(StateHarness replica, int index, List<ByteBuffer> data) throws IOException {
-    Entry entry = raftLog.get(index).entry;
+    DataEntry entry = raftLog.get(index).entry;
     if (!data.isEmpty()) {
       replica.state.data().write(TERM, index, entry.encode(), data);
       replica.state.data().force();

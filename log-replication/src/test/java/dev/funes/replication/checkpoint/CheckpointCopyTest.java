@@ -13,7 +13,7 @@ import dev.funes.log.checkpoint.ManifestPartition;
 import dev.funes.raft.TermIndexed;
 import dev.funes.replication.apply.StateHarness;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.RandomGroupCommands;
 import dev.funes.replication.command.TestCommands;
 import dev.funes.replication.command.TestSwaps;
@@ -116,7 +116,7 @@ class CheckpointCopyTest {
   }
 
   private void apply(StateHarness replica, Command command) throws IOException {
-    replica.apply(index++, new Entry(1_000_000 + index, List.of(command)));
+    replica.apply(index++, new DataEntry(1_000_000 + index, List.of(command)));
     replica.finishCheckpoints();
   }
 

@@ -3,8 +3,8 @@ package dev.funes.replication.checkpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.funes.log.checkpoint.CheckpointManifest;
 import dev.funes.log.checkpoint.CheckpointStore;
-import dev.funes.log.checkpoint.Manifest;
 import dev.funes.raft.TermIndexed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ class CheckpointPinsTest {
     Path prepared = store.prepare(index);
     Files.createDirectories(prepared.resolve(Checkpointer.STATE));
     Files.writeString(prepared.resolve(Checkpointer.STATE).resolve("x"), "0123456789");
-    store.commit(index, new Manifest(3, index, 0, List.of()));
+    store.commit(index, new CheckpointManifest(3, index, 0, List.of()));
   }
 
   @Test

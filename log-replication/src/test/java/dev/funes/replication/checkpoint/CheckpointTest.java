@@ -7,12 +7,12 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.raft.TermIndexed;
 import dev.funes.replication.apply.StateHarness;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
+import dev.funes.replication.command.EntryReply;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.Outcome.Appended;
-import dev.funes.replication.command.Reply;
 import dev.funes.replication.command.TestCommands;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -190,7 +190,7 @@ class CheckpointTest {
     StateHarness replica = new StateHarness(directory, 1);
     apply(replica, PUT);
     Path prepared = directory.resolve("checkpoints").resolve("0.tmp");
-    Disk.deleteTree(prepared);
+    DirectoryOperations.deleteTree(prepared);
     Files.writeString(prepared, "in the way");
 
     replica.finishCheckpoints();
@@ -204,7 +204,7 @@ class CheckpointTest {
     StateHarness replica = new StateHarness(directory, Long.MAX_VALUE / 2);
 
     ByteBuffer garbage = ByteBuffer.wrap(new byte[] {1, 2, 3});
-    assertThat(Reply.decode(replica.state.apply(3, 0, garbage)).outcomes()).isEmpty();
+    assertThat(EntryReply.decode(replica.state.apply(3, 0, garbage)).outcomes()).isEmpty();
     assertThatThrownBy(() -> replica.state.apply(3, 1, ByteBuffer.wrap(new byte[] {9})))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("entry 1")
@@ -239,8 +239,8 @@ class CheckpointTest {
     return new Command.Append(PARTITION, TestCommands.batch(value));
   }
 
-  private Reply apply(StateHarness replica, Command... commands) throws IOException {
-    return replica.apply(index++, new Entry(1_000, List.of(commands)));
+  private EntryReply apply(StateHarness replica, Command... commands) throws IOException {
+    return replica.apply(index++, new DataEntry(1_000, List.of(commands)));
   }
 
   private List<Path> partitionDirectories() throws IOException {

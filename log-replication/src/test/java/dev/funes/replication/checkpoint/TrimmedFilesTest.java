@@ -6,7 +6,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.log.SegmentPrefix;
 import dev.funes.replication.apply.StateHarness;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.TestCommands;
 import dev.funes.replication.disk.PartitionFiles;
 import java.io.IOException;
@@ -66,7 +66,7 @@ class TrimmedFilesTest {
     replica.state.close();
   }
 
-  private static Entry entry(Command command) {
-    return new Entry(1_000, List.of(command));
+  private static DataEntry entry(Command command) {
+    return new DataEntry(1_000, List.of(command));
   }
 }

@@ -18,11 +18,11 @@ class CodecTest {
   void entriesComeBackAsTheyWere() {
     Random random = Seed.random("entriesComeBackAsTheyWere");
     for (int run = 0; run < 500; run++) {
-      Entry entry = new Entry(random.nextLong(), commands(random));
+      DataEntry entry = new DataEntry(random.nextLong(), commands(random));
 
       ByteBuffer bytes = entry.encode();
 
-      assertThat(Entry.decode(bytes.asReadOnlyBuffer())).isEqualTo(entry);
+      assertThat(DataEntry.decode(bytes.asReadOnlyBuffer())).isEqualTo(entry);
     }
   }
 
@@ -32,19 +32,20 @@ class CodecTest {
     for (int run = 0; run < 500; run++) {
       Command command = TestCommands.random(random);
 
-      int bytes = new Entry(0, List.of(command)).encode().remaining();
+      int bytes = new DataEntry(0, List.of(command)).encode().remaining();
 
-      assertThat(bytes).isEqualTo(Entry.HEADER_BYTES + CommandCodec.sizeBytes(command));
+      assertThat(bytes).isEqualTo(DataEntry.HEADER_BYTES + CommandCodec.sizeBytes(command));
     }
   }
 
   @Test
   void aBatchIsASliceOfTheEntryAndNoCopy() {
     ByteBuffer bytes =
-        new Entry(0, List.of(new Command.Append(new PartitionId(1, 0), TestCommands.batch("a"))))
+        new DataEntry(
+                0, List.of(new Command.Append(new PartitionId(1, 0), TestCommands.batch("a"))))
             .encode();
 
-    Command.Append append = (Command.Append) Entry.decode(bytes).commands().getFirst();
+    Command.Append append = (Command.Append) DataEntry.decode(bytes).commands().getFirst();
     int at = bytes.limit() - append.batch().remaining();
     append.batch().put(0, (byte) 99);
 
@@ -55,7 +56,7 @@ class CodecTest {
   void encodingLeavesTheBatchUnread() {
     ByteBuffer batch = TestCommands.batch("a");
 
-    new Entry(0, List.of(new Command.Append(new PartitionId(1, 0), batch))).encode();
+    new DataEntry(0, List.of(new Command.Append(new PartitionId(1, 0), batch))).encode();
 
     assertThat(batch.position()).isZero();
   }
@@ -63,11 +64,11 @@ class CodecTest {
   @Test
   void everyCutOfAnEntryIsRefused() {
     Random random = Seed.random("everyCutOfAnEntryIsRefused");
-    byte[] whole = new Entry(1, commands(random)).encode().array();
+    byte[] whole = new DataEntry(1, commands(random)).encode().array();
     for (int cut = 0; cut < whole.length; cut++) {
       ByteBuffer bytes = ByteBuffer.wrap(whole, 0, cut).slice();
 
-      assertThatThrownBy(() -> Entry.decode(bytes))
+      assertThatThrownBy(() -> DataEntry.decode(bytes))
           .as("cut at %d of %d", cut, whole.length)
           .isInstanceOf(MalformedEntryException.class);
     }
@@ -77,24 +78,24 @@ class CodecTest {
   void garbageIsAnEntryOrRefusedButNothingElse() {
     Random random = Seed.random("garbageIsAnEntryOrRefusedButNothingElse");
     for (int run = 0; run < 5_000; run++) {
-      byte[] bytes = new Entry(1, commands(random)).encode().array();
+      byte[] bytes = new DataEntry(1, commands(random)).encode().array();
       for (int flips = 1 + random.nextInt(4); flips > 0; flips--) {
         bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
       }
-      onlyKnownFailures(bytes, Entry::decode);
+      onlyKnownFailures(bytes, DataEntry::decode);
       random.nextBytes(bytes);
       bytes[0] = 1;
-      onlyKnownFailures(bytes, Entry::decode);
-      onlyKnownFailures(bytes, Reply::decode);
+      onlyKnownFailures(bytes, DataEntry::decode);
+      onlyKnownFailures(bytes, EntryReply::decode);
     }
   }
 
   @Test
   void aNewerVersionIsNotTakenForGarbage() {
-    byte[] entry = new Entry(1, List.of()).encode().array();
+    byte[] entry = new DataEntry(1, List.of()).encode().array();
     entry[0] = 2;
 
-    assertThatThrownBy(() -> Entry.decode(ByteBuffer.wrap(entry)))
+    assertThatThrownBy(() -> DataEntry.decode(ByteBuffer.wrap(entry)))
         .isInstanceOf(UnknownCommandException.class)
         .hasMessageContaining("version 2")
         .hasMessageContaining("upgrade");
@@ -102,8 +103,8 @@ class CodecTest {
 
   @Test
   void repliesComeBackAsTheyWere() {
-    Reply reply =
-        new Reply(
+    EntryReply reply =
+        new EntryReply(
             List.of(
                 new Outcome.Appended(5, false),
                 new Outcome.Appended(Long.MAX_VALUE, true),
@@ -123,7 +124,7 @@ class CodecTest {
                 new Outcome.UnknownBookmark(),
                 new Outcome.BookmarksFull(1_000)));
 
-    assertThat(Reply.decode(reply.encode())).isEqualTo(reply);
+    assertThat(EntryReply.decode(reply.encode())).isEqualTo(reply);
   }
 
   @Test

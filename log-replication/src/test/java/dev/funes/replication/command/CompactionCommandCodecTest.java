@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class CompactionCommandCodecTest {
   private static final PartitionId ID = new PartitionId(1, 2);
-  private static final Entry ENTRY =
-      new Entry(
+  private static final DataEntry ENTRY =
+      new DataEntry(
           3,
           List.of(
               new RewritePiece(ID, 4, 5, ByteBuffer.wrap(new byte[] {6, 7})),
@@ -26,7 +26,7 @@ class CompactionCommandCodecTest {
 
   @Test
   void commandsSurviveARoundTrip() {
-    assertThat(Entry.decode(ENTRY.encode())).isEqualTo(ENTRY);
+    assertThat(DataEntry.decode(ENTRY.encode())).isEqualTo(ENTRY);
   }
 
   @Test
@@ -35,8 +35,8 @@ class CompactionCommandCodecTest {
     for (int i = 0; i < whole.length; i++) {
       byte[] altered = whole.clone();
       altered[i] ^= (byte) 0x81;
-      TestCommands.onlyKnownFailures(altered, Entry::decode);
-      TestCommands.onlyKnownFailures(Arrays.copyOf(whole, i), Entry::decode);
+      TestCommands.onlyKnownFailures(altered, DataEntry::decode);
+      TestCommands.onlyKnownFailures(Arrays.copyOf(whole, i), DataEntry::decode);
     }
   }
 }

@@ -16,9 +16,9 @@ import dev.funes.replication.apply.CompactionProgress;
 import dev.funes.replication.apply.StateHarness;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.CompactionCommand;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
+import dev.funes.replication.command.EntryReply;
 import dev.funes.replication.command.Outcome;
-import dev.funes.replication.command.Reply;
 import dev.funes.transaction.AbortedTransaction;
 import dev.funes.transaction.TransactionEnd;
 import java.io.IOException;
@@ -54,7 +54,7 @@ final class SimulatedGroup implements PassHost, AutoCloseable {
   private final Map<String, String> configs =
       new HashMap<>(Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0"));
 
-  private record Logged(int term, Entry entry, Reply reply) {}
+  private record Logged(int term, DataEntry entry, EntryReply reply) {}
 
   SimulatedGroup(Path directory, int replicaCount, long checkpointBytes) throws IOException {
     this.directory = directory;
@@ -75,17 +75,17 @@ final class SimulatedGroup implements PassHost, AutoCloseable {
   }
 
   Outcome commit(Command command) {
-    Entry entry = new Entry(nowMillis, List.of(command));
-    List<Reply> replies =
+    DataEntry entry = new DataEntry(nowMillis, List.of(command));
+    List<EntryReply> replies =
         replicas.stream().map(replica -> apply(replica, term, raftLog.size(), entry)).toList();
     assertThat(replies).containsOnly(replies.getFirst());
     raftLog.add(new Logged(term, entry, replies.getFirst()));
     return replies.getFirst().outcomes().getFirst();
   }
 
-  private static Reply apply(StateHarness replica, int term, int index, Entry entry) {
+  private static EntryReply apply(StateHarness replica, int term, int index, DataEntry entry) {
     try {
-      return Reply.decode(replica.state.apply(term, index, entry.encode().asReadOnlyBuffer()));
+      return EntryReply.decode(replica.state.apply(term, index, entry.encode().asReadOnlyBuffer()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -156,8 +156,8 @@ final class SimulatedGroup implements PassHost, AutoCloseable {
         new Topic("t", 1, 1, log().settings(), configs), progress(), log(), nowMillis);
   }
 
-  Pass.Result run(PassPlan plan) throws IOException {
-    return Pass.run(this, plan, directory.resolve("compaction.tmp"), keyMapBytes);
+  CompactionPass.Result run(PassPlan plan) throws IOException {
+    return CompactionPass.run(this, plan, directory.resolve("compaction.tmp"), keyMapBytes);
   }
 
   /** Runs passes until none is due, and returns their number. */

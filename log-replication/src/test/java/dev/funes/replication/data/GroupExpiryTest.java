@@ -12,7 +12,7 @@ import dev.funes.group.OpaqueBytes;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.apply.StateHarness;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.GroupCommand.CommitOffsets;
 import dev.funes.replication.command.GroupCommand.ExpireGroup;
 import dev.funes.replication.command.GroupCommand.PutBookmark;
@@ -103,12 +103,12 @@ class GroupExpiryTest {
     ClassicRecord running =
         new ClassicRecord(
             1, 1, ClassicRecord.Phase.STABLE, "consumer", "range", "one", 0, List.of(member));
-    replica.apply(index++, new Entry(nowMillis, List.of(new UpdateClassicGroup("a", running))));
+    replica.apply(index++, new DataEntry(nowMillis, List.of(new UpdateClassicGroup("a", running))));
     assertThat(round(2 * OFFSETS_MILLIS)).isEmpty();
 
     replica.apply(
         index++,
-        new Entry(
+        new DataEntry(
             nowMillis, List.of(new UpdateClassicGroup("a", ClassicRecord.empty(2, nowMillis)))));
     assertThat(round(OFFSETS_MILLIS / 2)).isEmpty();
     assertThat(round(OFFSETS_MILLIS)).hasSize(1);
@@ -169,7 +169,7 @@ class GroupExpiryTest {
     for (int i = 1; i <= 25_000; i++) {
       commits.add(command("a", i));
     }
-    replica.apply(index++, new Entry(nowMillis, commits));
+    replica.apply(index++, new DataEntry(nowMillis, commits));
 
     assertThat(round(10_000))
         .containsExactly(
@@ -229,7 +229,7 @@ class GroupExpiryTest {
   void aBookmarkIsUseToo() throws IOException {
     commit("a", 1);
     nowMillis += 300_000;
-    replica.apply(index++, new Entry(nowMillis, List.of(new PutBookmark("a", "x", false, 9))));
+    replica.apply(index++, new DataEntry(nowMillis, List.of(new PutBookmark("a", "x", false, 9))));
 
     round(300_000);
     assertThat(keyed().bookmarks("a")).hasSize(1);
@@ -242,7 +242,7 @@ class GroupExpiryTest {
     proposed.clear();
     expiry.run();
     if (!proposed.isEmpty()) {
-      replica.apply(index++, new Entry(nowMillis, proposed));
+      replica.apply(index++, new DataEntry(nowMillis, proposed));
     }
     return List.copyOf(proposed);
   }
@@ -252,7 +252,7 @@ class GroupExpiryTest {
   }
 
   private void commit(String group, long offset) throws IOException {
-    replica.apply(index++, new Entry(nowMillis, List.of(command(group, offset))));
+    replica.apply(index++, new DataEntry(nowMillis, List.of(command(group, offset))));
   }
 
   private static Command command(String group, long offset) {
@@ -267,14 +267,14 @@ class GroupExpiryTest {
         new OffsetUpdate(OffsetCause.RESET, 0, List.of(new OffsetTarget(1, 0, offset)));
     replica.apply(
         index++,
-        new Entry(
+        new DataEntry(
             nowMillis, List.of(new UpdateGroup(group, before.version(), before.next(), offsets))));
   }
 
   private void update(String group, GroupRecord next) throws IOException {
     replica.apply(
         index++,
-        new Entry(nowMillis, List.of(new UpdateGroup(group, next.version() - 1, next, null))));
+        new DataEntry(nowMillis, List.of(new UpdateGroup(group, next.version() - 1, next, null))));
   }
 
   private static Member member() {

@@ -8,7 +8,7 @@ import dev.funes.cluster.CatalogKind;
 import dev.funes.replication.apply.OwnedRows;
 import dev.funes.replication.apply.StateHarness;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.RowCommand;
 import dev.funes.replication.command.RowCommand.ChangeRows;
@@ -123,7 +123,7 @@ class RowExpiryTest {
 
   private Outcome apply(Command command) {
     try {
-      return replica.apply(++index, new Entry(1, List.of(command))).outcomes().getFirst();
+      return replica.apply(++index, new DataEntry(1, List.of(command))).outcomes().getFirst();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.replication.command.Command.ExpireSlots;
-import dev.funes.state.Changes;
 import dev.funes.state.KeyedState;
+import dev.funes.state.StateChanges;
 import dev.funes.transaction.PartitionSlot;
 import dev.funes.transaction.SlotRows;
 import java.io.IOException;
@@ -19,7 +19,7 @@ class SlotExpiryTest {
   @Test
   void onlyASlotThatWasClosedLongAgoMakesAnExpiryDue(@TempDir Path directory) throws IOException {
     try (KeyedState state = KeyedState.open(directory)) {
-      Changes changes = state.changes();
+      StateChanges changes = state.changes();
       PartitionId id = new PartitionId(1, 0);
       SlotRows.put(changes.rows(), id, new PartitionSlot.Open("app", 7, (short) 0, 1, 0, 0));
       SlotRows.put(changes.rows(), id, new PartitionSlot.Closed(8, (short) 0, 1, 2 * LIFE));

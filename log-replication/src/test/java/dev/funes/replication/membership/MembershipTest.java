@@ -13,7 +13,7 @@ import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.TestCommands;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.disk.ReplicaMarks;
 import dev.funes.replication.metadata.MetadataGroup;
 import dev.funes.replication.metadata.PlacementOutcome;
@@ -154,7 +154,7 @@ class MembershipTest {
 
       // A founder that has lost its votes must not found again.
       trio.stop(late);
-      Disk.deleteTree(raftLog);
+      DirectoryOperations.deleteTree(raftLog);
       trio.start(late, 3);
       await().atMost(ReplicaTrio.PATIENCE).until(() -> marks.hasJoined(added));
       awaitVoters(trio, added);
@@ -235,7 +235,7 @@ class MembershipTest {
             () -> {
               for (Replica replica : trio.replicas().values()) {
                 if (replica.self().equals(replica.leader(group))) {
-                  Movement now = replica.voters().movement(group);
+                  VoterMovement now = replica.voters().movement(group);
                   return now.settled()
                       && now.doing().isEmpty()
                       && Set.copyOf(now.voters())

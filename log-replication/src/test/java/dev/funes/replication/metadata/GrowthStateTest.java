@@ -88,7 +88,7 @@ class GrowthStateTest {
     apply(new RaftGroupFounded(THIRD));
     assertThat(state.view().isNewer(new PartitionId(1, 3))).isTrue();
 
-    apply(new TopicCommand.GrowTopic("old", 1, 6, 100));
+    apply(new TopicMetadataCommand.GrowTopic("old", 1, 6, 100));
 
     assertThat(raftGroups("old")).containsExactly(1, 2, 1, 3, 2, 3);
     assertThat(state.view().isNewer(new PartitionId(1, 3))).isFalse();

@@ -106,11 +106,11 @@ class MetadataStateTest {
         new PlacementCommand.SetLevel(FeatureLevel.KAFKA, List.of(new NodeId(1))).encode());
     topic(create("plain", 1));
     topic(
-        new TopicCommand.CreateConfiguredTopic(
+        new TopicMetadataCommand.CreateConfiguredTopic(
             new CreateTopic("orders", 1, SETTINGS, 10), Map.of("flush.ms", "5")));
     topic(configure(Map.of("retention.ms", "9", "retention.bytes", "7"), List.of()));
     topic(configure(Map.of("cleanup.policy", "compact"), List.of("retention.bytes")));
-    topic(new TopicCommand.GrowTopic("orders", 2, 9, 10));
+    topic(new TopicMetadataCommand.GrowTopic("orders", 2, 9, 10));
     state.close();
 
     open();
@@ -133,13 +133,13 @@ class MetadataStateTest {
     topic(create("orders", 1));
     TopicOutcome unknown = new TopicOutcome.UnknownTopic("orders");
 
-    assertThat(topic(new TopicCommand.GrowTopic("orders", 2, 2, 10))).isEqualTo(unknown);
+    assertThat(topic(new TopicMetadataCommand.GrowTopic("orders", 2, 2, 10))).isEqualTo(unknown);
     assertThat(topic(configure(Map.of("retention.ms", "1"), List.of()))).isEqualTo(unknown);
-    assertThat(topic(new TopicCommand.DeleteTopicById("orders", 2))).isEqualTo(unknown);
+    assertThat(topic(new TopicMetadataCommand.DeleteTopicById("orders", 2))).isEqualTo(unknown);
   }
 
-  private static TopicCommand configure(Map<String, String> set, List<String> remove) {
-    return new TopicCommand.ConfigureTopic("orders", 2, set, remove, SETTINGS);
+  private static TopicMetadataCommand configure(Map<String, String> set, List<String> remove) {
+    return new TopicMetadataCommand.ConfigureTopic("orders", 2, set, remove, SETTINGS);
   }
 
   @Test

@@ -19,15 +19,15 @@ import dev.funes.replication.metadata.MetadataCommand.AllocateProducerId;
 import dev.funes.replication.metadata.MetadataCommand.ChangeSecurity;
 import dev.funes.replication.metadata.MetadataCommand.CreateTopic;
 import dev.funes.replication.security.ProducerOwners;
-import dev.funes.replication.security.SecurityCommand;
-import dev.funes.replication.security.SecurityCommand.AddAccessKey;
-import dev.funes.replication.security.SecurityCommand.AddAcls;
-import dev.funes.replication.security.SecurityCommand.AlterQuota;
-import dev.funes.replication.security.SecurityCommand.AlterUser;
-import dev.funes.replication.security.SecurityCommand.Condition;
-import dev.funes.replication.security.SecurityCommand.DeleteAccessKey;
-import dev.funes.replication.security.SecurityCommand.DeleteUser;
-import dev.funes.replication.security.SecurityCommand.RemoveAcls;
+import dev.funes.replication.security.SecurityMetadataCommand;
+import dev.funes.replication.security.SecurityMetadataCommand.AddAccessKey;
+import dev.funes.replication.security.SecurityMetadataCommand.AddAcls;
+import dev.funes.replication.security.SecurityMetadataCommand.AlterQuota;
+import dev.funes.replication.security.SecurityMetadataCommand.AlterUser;
+import dev.funes.replication.security.SecurityMetadataCommand.Condition;
+import dev.funes.replication.security.SecurityMetadataCommand.DeleteAccessKey;
+import dev.funes.replication.security.SecurityMetadataCommand.DeleteUser;
+import dev.funes.replication.security.SecurityMetadataCommand.RemoveAcls;
 import dev.funes.replication.security.SecurityOutcome;
 import dev.funes.replication.security.SecurityOutcome.AclsChanged;
 import dev.funes.replication.security.SecurityOutcome.LimitExceeded;
@@ -112,7 +112,7 @@ class SecurityStateTest {
     apply(new PlacementCommand.Found(PLACEMENT));
     apply(new PlacementCommand.SetLevel(FeatureLevel.KAFKA, List.of(NODE)));
     apply(
-        new TopicCommand.CreateConfiguredTopic(
+        new TopicMetadataCommand.CreateConfiguredTopic(
             new CreateTopic("orders", 3, new LogSettings(1 << 20, 1_000, -1, -1), 10),
             Map.of("flush.ms", "5")));
     apply(new AllocateProducerId());
@@ -367,7 +367,7 @@ class SecurityStateTest {
     return ((MetadataReply.ProducerId) apply(command)).producerId();
   }
 
-  private SecurityOutcome change(SecurityCommand command) throws IOException {
+  private SecurityOutcome change(SecurityMetadataCommand command) throws IOException {
     return ((MetadataReply.OfSecurity) apply(new ChangeSecurity(command))).outcome();
   }
 

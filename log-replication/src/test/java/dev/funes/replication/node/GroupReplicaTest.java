@@ -7,9 +7,9 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.Assignor;
 import dev.funes.group.GroupRecord;
-import dev.funes.group.Held;
 import dev.funes.group.Member;
 import dev.funes.group.OffsetTarget;
+import dev.funes.group.OwnedPartition;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.command.OffsetUpdate;
 import dev.funes.replication.command.Outcome;
@@ -144,6 +144,6 @@ class GroupReplicaTest {
         10_000,
         60_000,
         1,
-        new TreeMap<>(Map.of(P0, new Held(generation, false))));
+        new TreeMap<>(Map.of(P0, new OwnedPartition(generation, false))));
   }
 }

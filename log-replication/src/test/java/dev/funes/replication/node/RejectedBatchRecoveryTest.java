@@ -10,7 +10,7 @@ import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.apply.StateHarness;
 import dev.funes.replication.command.Outcome.Appended;
 import dev.funes.replication.command.TestCommands;
-import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.DirectoryOperations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ class RejectedBatchRecoveryTest {
       trio.stop(b);
       Path image = copy(trio.data(a).resolve(group), directory.resolve("image"));
       trio.stop(a);
-      Disk.deleteTree(trio.data(a).resolve(group));
+      DirectoryOperations.deleteTree(trio.data(a).resolve(group));
       Files.move(image, trio.data(a).resolve(group));
       for (Map.Entry<Path, byte[]> mark : marks.entrySet()) {
         Files.write(mark.getKey(), mark.getValue());

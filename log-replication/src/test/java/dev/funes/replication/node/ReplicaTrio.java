@@ -21,7 +21,7 @@ import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.RowCommand;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.data.ReplicaConfig;
-import dev.funes.replication.disk.Partitions;
+import dev.funes.replication.disk.LocalPartitions;
 import dev.funes.replication.membership.ReplicaPeers;
 import dev.funes.replication.membership.VoterRemovalOutcome;
 import dev.funes.replication.metadata.CatalogOutcome;
@@ -329,7 +329,7 @@ public final class ReplicaTrio implements AutoCloseable {
     Map<String, String> prints = new TreeMap<>();
     for (DataGroup group : replica.dataGroups()) {
       prints.put("keyed " + group.id(), group.state().digest().hex());
-      for (Partitions.Partition each : group.groupState().partitions().all()) {
+      for (LocalPartitions.Partition each : group.groupState().partitions().all()) {
         PartitionLog log = each.log();
         prints.put(
             partitions(group) + each.topicName() + " " + each.id(),

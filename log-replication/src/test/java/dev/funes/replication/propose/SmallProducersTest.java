@@ -6,7 +6,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.propose.BulkThrottle.Others;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -27,7 +27,7 @@ class SmallProducersTest {
       batch.putLong(43, producerId);
     }
     Command append = new Command.Append(new PartitionId(1, 0), batch, Command.Append.ANY_OFFSET);
-    producers.applied(GROUP, new Entry(0, List.of(append)));
+    producers.applied(GROUP, new DataEntry(0, List.of(append)));
   }
 
   private void appendMuch(long producerId) {

@@ -9,10 +9,10 @@ import dev.funes.log.CorruptSegmentException;
 import dev.funes.log.LogSettings;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.PartitionLog.Fetch;
+import dev.funes.log.PartitionTier;
 import dev.funes.log.RemoteSegment;
 import dev.funes.log.SegmentExport;
 import dev.funes.log.SegmentInfo;
-import dev.funes.log.Tier;
 import dev.funes.record.Compression;
 import dev.funes.record.RecordBatchBuilder;
 import dev.funes.replication.apply.StateHarness;
@@ -21,7 +21,7 @@ import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.DropPartition;
 import dev.funes.replication.command.Command.PutPartition;
 import dev.funes.replication.command.Command.TrimBefore;
-import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.Outcome.Done;
 import dev.funes.replication.command.Outcome.Invalid;
@@ -35,7 +35,7 @@ import dev.funes.store.ObjectInfo;
 import dev.funes.store.ObjectStore;
 import dev.funes.store.StoreSettings;
 import dev.funes.store.StoredFile;
-import dev.funes.store.backup.Owner;
+import dev.funes.store.backup.StoreOwner;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -67,7 +67,7 @@ class TierTest {
 
   @TempDir Path directory;
 
-  private final List<Entry> raftLog = new ArrayList<>();
+  private final List<DataEntry> raftLog = new ArrayList<>();
   private final Random random = new Random(88);
   private StateHarness replica;
   private ObjectStore store;
@@ -157,7 +157,7 @@ class TierTest {
     assertThat(log().logStartOffset()).isEqualTo(5);
     offload(1);
     commit(new TrimBefore(ID, log().tier().segments().get(1).baseOffset() + 1));
-    Tier tier = log().tier();
+    PartitionTier tier = log().tier();
     Map<String, String> before = replica.fingerprint();
 
     replica.crash();
@@ -232,7 +232,7 @@ class TierTest {
     long end = log().tier().endOffset();
     StoredFile.delete(store, log().tier().key(log().tier().segmentOf(0)));
 
-    assertThat(new Uploads(store, (_, _, _) -> {}).confirm(ID, log(), end)).isTrue();
+    assertThat(new SegmentUploader(store, (_, _, _) -> {}).confirm(ID, log(), end)).isTrue();
 
     commit(new Offload(ID, end));
     assertThat(((Fetch.Batches) whenCached(() -> reader.fetch(log(), 0, 1))).bytes())
@@ -245,7 +245,9 @@ class TierTest {
     String key = log().tier().key(log().tier().segmentOf(0));
     damage(directory.resolve("store").resolve(key + StoredFile.DATA));
 
-    assertThat(new Uploads(store, (_, _, _) -> {}).confirm(ID, log(), log().tier().endOffset()))
+    assertThat(
+            new SegmentUploader(store, (_, _, _) -> {})
+                .confirm(ID, log(), log().tier().endOffset()))
         .isTrue();
 
     StoredFile.open(store, key).verify();
@@ -254,7 +256,7 @@ class TierTest {
   @Test
   void aSweepDeletesOnlyWhatCanNeverBeReferencedAndOnlyAfterTheDelay() throws IOException {
     offload(2);
-    Tier tier = log().tier();
+    PartitionTier tier = log().tier();
     commit(new TrimBefore(ID, tier.segments().getFirst().nextOffset()));
     String inFlight = tier.prefix() + TierKeys.newName(1, TERM);
     List<String> kept =
@@ -268,8 +270,9 @@ class TierTest {
     }
     store.put(tier.prefix() + TierKeys.newName(1, TERM - 1) + ".data", new byte[1]);
     AtomicLong now = new AtomicLong();
-    Sweep sweep =
-        new Sweep(store, ownership("a"), "space", TERM, 100, () -> Instant.ofEpochMilli(now.get()));
+    OrphanSweep sweep =
+        new OrphanSweep(
+            store, ownership("a"), "space", TERM, 100, () -> Instant.ofEpochMilli(now.get()));
 
     List<Integer> deleted = new ArrayList<>();
     for (long millis : new long[] {0, 99, 100}) {
@@ -295,7 +298,8 @@ class TierTest {
     List<ObjectInfo> before = store.list("");
 
     for (String uuid : List.of("b", "")) {
-      Sweep sweep = new Sweep(store, ownership(uuid), "space", TERM, 0, () -> Instant.EPOCH);
+      OrphanSweep sweep =
+          new OrphanSweep(store, ownership(uuid), "space", TERM, 0, () -> Instant.EPOCH);
       for (int i = 0; i < 2; i++) {
         assertThatThrownBy(() -> sweep.runIfDue(0, Set::of, List::of))
             .hasMessage("tier/space/ belongs to cluster prod (a)");
@@ -305,8 +309,8 @@ class TierTest {
     assertThat(store.list("")).isEqualTo(before);
   }
 
-  private Ownership ownership(String uuid) {
-    return new Ownership(store, () -> new Owner(uuid, "prod", List.of(), List.of()));
+  private StoreOwnership ownership(String uuid) {
+    return new StoreOwnership(store, () -> new StoreOwner(uuid, "prod", List.of(), List.of()));
   }
 
   private void assertSameRetention(LogSettings settings) throws IOException {
@@ -376,11 +380,11 @@ class TierTest {
   /** The time of an entry is its index. */
   private Outcome commit(Command... commands) throws IOException {
     int index = raftLog.size();
-    raftLog.add(new Entry(index, List.of(commands)));
+    raftLog.add(new DataEntry(index, List.of(commands)));
     return replica.apply(index, raftLog.getLast()).outcomes().getFirst();
   }
 
-  private Collection<Tier> tiers() {
+  private Collection<PartitionTier> tiers() {
     return TierRows.read(replica.state.keyed().rows()).values();
   }
 

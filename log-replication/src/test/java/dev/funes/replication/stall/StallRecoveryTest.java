@@ -114,7 +114,7 @@ class StallRecoveryTest {
                     .flatMap(
                         replica ->
                             replica.placement().dataRaftGroups().stream().map(replica::stalls))
-                    .allMatch(Stalls.NONE::equals));
+                    .allMatch(ReplicaStalls.NONE::equals));
     append();
     trio.awaitEqualReplicas();
     assertThat(trio.fatal).isEmpty();

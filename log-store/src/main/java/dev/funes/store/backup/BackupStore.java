@@ -50,7 +50,7 @@ public record BackupStore(ObjectStore store) {
 
   public BackupManifest manifest(String id) throws StoreException {
     String key = MANIFESTS + id;
-    BackupManifest backup = Documents.decode(key, store.get(key), BackupManifest.class);
+    BackupManifest backup = BackupDocuments.decode(key, store.get(key), BackupManifest.class);
     if (!backup.id().equals(id)) {
       throw StoreException.damaged(key, "it is the manifest of another backup");
     }
@@ -60,17 +60,17 @@ public record BackupStore(ObjectStore store) {
   /** Makes a backup visible, after checking that this store has all of its chunks. */
   public void commit(BackupManifest backup, BackupLock lock) throws IOException {
     for (int group = 0; group < backup.parts().size(); group++) {
-      Chunks chunks = new Chunks(store, group);
+      BackupChunks chunks = new BackupChunks(store, group);
       Map<String, Long> stored = chunks.stored();
-      if (!Chunks.has(stored, backup.parts().get(group))
-          || !chunks.files(backup).stream().allMatch(file -> Chunks.has(stored, file))) {
+      if (!BackupChunks.has(stored, backup.parts().get(group))
+          || !chunks.files(backup).stream().allMatch(file -> BackupChunks.has(stored, file))) {
         throw new IOException(
             "the store lacks chunks that the leader of raft group %d uploaded; all nodes must use the same object store"
                 .formatted(group));
       }
     }
     lock.requireHeld();
-    store.put(MANIFESTS + backup.id(), Documents.encode(backup));
+    store.put(MANIFESTS + backup.id(), BackupDocuments.encode(backup));
     manifest(backup.id());
   }
 
@@ -83,7 +83,7 @@ public record BackupStore(ObjectStore store) {
   public List<String> verify(BackupManifest backup, LongConsumer progress) throws StoreException {
     List<String> problems = new ArrayList<>();
     for (int group = 0; group < backup.parts().size(); group++) {
-      Chunks chunks = new Chunks(store, group);
+      BackupChunks chunks = new BackupChunks(store, group);
       List<BackupFile> files = List.of();
       try {
         files = chunks.files(backup);
@@ -122,7 +122,7 @@ public record BackupStore(ObjectStore store) {
         store.delete(MANIFESTS + id);
       }
       long freedBytes = 0;
-      for (ObjectInfo chunk : store.list(Chunks.PREFIX)) {
+      for (ObjectInfo chunk : store.list(BackupChunks.PREFIX)) {
         if (!needed.contains(chunk.key())) {
           lock.requireHeld();
           store.delete(chunk.key());
@@ -130,7 +130,7 @@ public record BackupStore(ObjectStore store) {
         }
       }
       lock.requireHeld();
-      store.discardUnfinished(Chunks.PREFIX, Long.MAX_VALUE);
+      store.discardUnfinished(BackupChunks.PREFIX, Long.MAX_VALUE);
       return freedBytes;
     }
   }
@@ -157,7 +157,7 @@ public record BackupStore(ObjectStore store) {
 
   private void addChunks(BackupManifest backup, Set<String> keys) throws StoreException {
     for (int group = 0; group < backup.parts().size(); group++) {
-      Chunks chunks = new Chunks(store, group);
+      BackupChunks chunks = new BackupChunks(store, group);
       List<BackupFile> files = new ArrayList<>(chunks.files(backup));
       files.add(backup.parts().get(group));
       files.forEach(file -> file.chunks().forEach(hash -> keys.add(chunks.key(hash))));

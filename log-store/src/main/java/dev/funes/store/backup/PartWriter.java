@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** Uploads the files of one Raft group, without the chunks that the store has. One thread. */
 public final class PartWriter {
-  private final Chunks chunks;
+  private final BackupChunks chunks;
   private final Listener listener;
   private final Map<String, Long> stored;
   private final Map<String, BackupFile> previous = new HashMap<>();
@@ -29,7 +29,7 @@ public final class PartWriter {
    * @param previousId an earlier backup, whose unchanged files need not be read; may be empty
    * @param full true to upload every chunk, which replaces those that are damaged
    */
-  public PartWriter(Chunks chunks, String previousId, boolean full, Listener listener)
+  public PartWriter(BackupChunks chunks, String previousId, boolean full, Listener listener)
       throws StoreException {
     this.chunks = chunks;
     this.listener = listener;
@@ -56,7 +56,7 @@ public final class PartWriter {
   /** Adds a file without reading it, if the previous backup has it. Returns whether it does. */
   public boolean reuse(String name, String identity) throws IOException {
     BackupFile known = previous.get(name);
-    if (known == null || !known.identity().equals(identity) || !Chunks.has(stored, known)) {
+    if (known == null || !known.identity().equals(identity) || !BackupChunks.has(stored, known)) {
       return false;
     }
     files.add(known);
@@ -72,7 +72,7 @@ public final class PartWriter {
 
   /** Uploads the list of the files, and returns the entry for {@link BackupManifest#parts}. */
   public BackupFile finish() throws IOException {
-    byte[] list = Documents.encode(files);
+    byte[] list = BackupDocuments.encode(files);
     return part(list.length, upload(list.length, ByteSource.of(list), (_, _) -> {}));
   }
 
@@ -87,7 +87,7 @@ public final class PartWriter {
     for (long at = 0; at < sizeBytes; at += BackupFile.CHUNK_BYTES) {
       byte[] chunk = new byte[(int) Math.min(BackupFile.CHUNK_BYTES, sizeBytes - at)];
       source.read(at, ByteBuffer.wrap(chunk));
-      String hash = Chunks.hash(chunk);
+      String hash = BackupChunks.hash(chunk);
       boolean isNew = stored.getOrDefault(hash, -1L) != chunk.length;
       if (isNew) {
         put(hash, chunk);

@@ -35,7 +35,7 @@ class BackupStoreTest {
   private PartWriter writer(String previousId, boolean full) throws IOException {
     uploadedBytes = 0;
     return new PartWriter(
-        new Chunks(store, 0), previousId, full, (_, bytes) -> uploadedBytes += bytes);
+        new BackupChunks(store, 0), previousId, full, (_, bytes) -> uploadedBytes += bytes);
   }
 
   private BackupManifest backUp(boolean full, byte[]... files) throws IOException {
@@ -75,7 +75,7 @@ class BackupStoreTest {
     BackupManifest backup = backUp(false, file);
 
     assertThat(uploadedBytes).isEqualTo(20);
-    Chunks chunks = new Chunks(store, 0);
+    BackupChunks chunks = new BackupChunks(store, 0);
     assertThat(Arrays.equals(chunks.read(chunks.files(backup).getFirst()), file)).isTrue();
   }
 
@@ -86,7 +86,7 @@ class BackupStoreTest {
     assertThat(writer(id, false).reuse("file-0", "v1")).isTrue();
     assertThat(writer(id, false).reuse("file-0", "v2")).isFalse();
     assertThat(writer(id, true).reuse("file-0", "v1")).isFalse();
-    store.delete(new Chunks(store, 0).key(Chunks.hash(new byte[3])));
+    store.delete(new BackupChunks(store, 0).key(BackupChunks.hash(new byte[3])));
     assertThat(writer(id, false).reuse("file-0", "v1")).isFalse();
   }
 
@@ -116,7 +116,7 @@ class BackupStoreTest {
   @Test
   void aFullBackupRepairsTheChunksThatItShares() throws IOException {
     String first = backUp(false, new byte[3]).id();
-    store.put(new Chunks(store, 0).key(Chunks.hash(new byte[3])), new byte[] {1, 2, 3});
+    store.put(new BackupChunks(store, 0).key(BackupChunks.hash(new byte[3])), new byte[] {1, 2, 3});
 
     backUp(true, new byte[3]);
 
@@ -162,7 +162,7 @@ class BackupStoreTest {
 
   @Test
   void aBackupWhoseChunksAreInAnotherStoreIsNotCommitted() throws IOException {
-    BackupFile part = PartWriter.part(1, List.of(Chunks.hash(new byte[1])));
+    BackupFile part = PartWriter.part(1, List.of(BackupChunks.hash(new byte[1])));
 
     assertThatThrownBy(() -> commit(part)).hasMessageContaining("the same object store");
     assertThat(store.list("")).isEmpty();

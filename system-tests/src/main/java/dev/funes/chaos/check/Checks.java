@@ -18,15 +18,15 @@ public record Checks(List<Check> checks) {
             new NoDuplicates(),
             new OneValue(),
             new ProducerOrder(),
-            new Dense(),
+            new DenseOffsetsCheck(),
             new NoDirtyRead(),
             new GroupDelivery(),
             new RealTimeOrder(),
-            new Intact(),
+            new IntactRecordsCheck(),
             new ReplicasEqual(),
             new CommitsKept(),
-            new Availability(),
-            new Resources(),
+            new AvailabilityCheck(),
+            new ResourceLeakCheck(),
             new RecordsUnchanged(),
             new LatestValues(),
             new KeyedReplicasEqual(),
@@ -44,8 +44,8 @@ public record Checks(List<Check> checks) {
   }
 
   /** Runs those that apply, one after the other. */
-  public Report run(History history) {
-    return new Report(
+  public CheckReport run(History history) {
+    return new CheckReport(
         checks.stream()
             .filter(check -> check.appliesTo(history))
             .map(check -> check.run(history))

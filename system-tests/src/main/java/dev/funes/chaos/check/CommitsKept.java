@@ -2,7 +2,7 @@ package dev.funes.chaos.check;
 
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -89,7 +89,7 @@ final class CommitsKept implements Check {
           reset(reset);
         } else if (event.begins) {
           floors.put(event.op, stored);
-          if (event.op instanceof Op.Commit commit && commit.outcome() != Outcome.FAIL) {
+          if (event.op instanceof Op.Commit commit && commit.outcome() != OpOutcome.FAIL) {
             highest = Math.max(highest, commit.offset());
           }
         }
@@ -100,7 +100,7 @@ final class CommitsKept implements Check {
     }
 
     private void reset(Op.Reset reset) {
-      if (reset.outcome() != Outcome.FAIL) {
+      if (reset.outcome() != OpOutcome.FAIL) {
         stored = -1;
         highest = Math.max(highest, reset.offset());
         resetOverNanos = Math.max(resetOverNanos, reset.endedNanos());
@@ -109,7 +109,7 @@ final class CommitsKept implements Check {
 
     private void ended(Op op) {
       switch (op) {
-        case Op.Commit commit when commit.outcome() == Outcome.OK -> {
+        case Op.Commit commit when commit.outcome() == OpOutcome.OK -> {
           verdict.count("commits", 1);
           compare(commit, commit.offset(), "a member committed offset");
           if (commit.invokedNanos() > resetOverNanos) {

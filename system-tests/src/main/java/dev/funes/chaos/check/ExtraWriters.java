@@ -1,12 +1,12 @@
 package dev.funes.chaos.check;
 
-import dev.funes.chaos.history.Event;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.KeyedOp;
 import dev.funes.chaos.history.MessageOp;
 import dev.funes.chaos.history.Op;
 import dev.funes.chaos.history.QueueOp;
 import dev.funes.chaos.history.StoreOp;
+import dev.funes.chaos.history.WorkloadEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ final class ExtraWriters {
         name -> writers.computeIfAbsent(name, _ -> new ArrayList<>());
     Map<Long, List<Long>> keyed = new HashMap<>();
     Map<Long, List<Long>> queued = new HashMap<>();
-    for (Event event : history.all(Event.class)) {
+    for (WorkloadEvent event : history.all(WorkloadEvent.class)) {
       List<Long> acknowledged = null;
       switch (event) {
         case KeyedOp.Send send when send.writer() != null ->

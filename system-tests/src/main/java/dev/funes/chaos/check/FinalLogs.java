@@ -30,13 +30,13 @@ final class FinalLogs {
     private void add(Op.Read read) {
       startOffset = Math.min(startOffset, read.fromOffset());
       endOffset = Math.max(endOffset, read.nextOffset());
-      Reads.forEach(read, keys::set);
+      ReadQueries.forEach(read, keys::set);
       read.bad().forEach(bad -> keys.set(bad.offset(), DAMAGED));
     }
 
     private void addSeen(Op.Read read) {
       if (read.fromOffset() < startOffset) {
-        Reads.forEach(
+        ReadQueries.forEach(
             read,
             (offset, key) -> {
               if (offset < startOffset) {

@@ -2,7 +2,7 @@ package dev.funes.chaos.check;
 
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,7 +44,7 @@ final class GroupDelivery implements Check {
     Map<Place, List<Tenure>> tenures = tenures(history);
     tenures.forEach((place, list) -> overlaps(place, list, history, verdict));
     for (Op op : history.ops()) {
-      if (op instanceof Op.Commit commit && commit.outcome() == Outcome.OK) {
+      if (op instanceof Op.Commit commit && commit.outcome() == OpOutcome.OK) {
         stranger(commit, tenures, history, verdict);
       }
     }
@@ -58,7 +58,7 @@ final class GroupDelivery implements Check {
     for (Op op : history.ops()) {
       switch (op) {
         case Op.Read each when each.reader() == Op.Reader.GROUP -> {
-          verdict.count("records delivered", Reads.count(each));
+          verdict.count("records delivered", ReadQueries.count(each));
           read.computeIfAbsent(new Place(each.group(), each.part()), _ -> new TreeMap<>())
               .merge(each.fromOffset(), each.nextOffset(), Math::max);
         }
@@ -66,7 +66,7 @@ final class GroupDelivery implements Check {
             begun
                 .computeIfAbsent(new Place(own.group(), own.part()), _ -> new HashSet<>())
                 .add(own.position());
-        case Op.Commit commit when commit.outcome() == Outcome.OK -> {
+        case Op.Commit commit when commit.outcome() == OpOutcome.OK -> {
           verdict.count("commits", 1);
           furthest.merge(
               new Place(commit.group(), commit.part()),

@@ -3,7 +3,7 @@ package dev.funes.chaos.check;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.KafkaPlan;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -43,16 +43,16 @@ final class KafkaProgress {
 
   private void add(Op op) {
     switch (op) {
-      case Op.Write write when write.outcome() == Outcome.OK -> {
+      case Op.Write write when write.outcome() == OpOutcome.OK -> {
         verdict.count("Kafka records acknowledged", write.count());
         producers.add(write.producer());
         acknowledgedEnds.merge(write.part(), write.firstOffset() + write.count(), Math::max);
       }
       case Op.Read read -> {
-        verdict.count("Kafka records read", Reads.count(read));
+        verdict.count("Kafka records read", ReadQueries.count(read));
         reached.merge(new Position(read.process(), read.part()), read.nextOffset(), Math::max);
       }
-      case Op.Commit commit when commit.outcome() == Outcome.OK -> {
+      case Op.Commit commit when commit.outcome() == OpOutcome.OK -> {
         verdict.count("Kafka commits", 1);
         reached.merge(new Position(commit.group(), commit.part()), commit.offset(), Math::max);
       }

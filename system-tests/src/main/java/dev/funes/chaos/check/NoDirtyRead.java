@@ -2,7 +2,7 @@ package dev.funes.chaos.check;
 
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import dev.funes.chaos.history.RecordKey;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,7 +40,7 @@ final class NoDirtyRead implements Check {
             new Writer(write.part(), RecordKey.writer(key)),
             write.firstSeq() + write.count(),
             Math::max);
-        if (write.outcome() == Outcome.FAIL) {
+        if (write.outcome() == OpOutcome.FAIL) {
           for (int i = 0; i < write.count(); i++) {
             refused.add(new Place(write.part(), key + i));
           }
@@ -50,7 +50,7 @@ final class NoDirtyRead implements Check {
     FinalLogs logs = FinalLogs.of(history);
     for (Op op : history.ops()) {
       if (op instanceof Op.Read read) {
-        verdict.count("records read", Reads.count(read));
+        verdict.count("records read", ReadQueries.count(read));
         look(read, logs, sent, refused, history, verdict);
       }
     }
@@ -66,7 +66,7 @@ final class NoDirtyRead implements Check {
       Verdict.Builder verdict) {
     FinalLogs.Log last = logs.longest(read.part());
     verdict.count("reads with a final log", last == null ? 0 : 1);
-    Reads.forEach(
+    ReadQueries.forEach(
         read,
         (offset, key) -> {
           if (last != null && !last.isTaken(offset) && last.keys.at(offset) == LongColumn.NONE) {

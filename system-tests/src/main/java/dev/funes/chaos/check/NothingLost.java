@@ -2,7 +2,7 @@ package dev.funes.chaos.check;
 
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import dev.funes.chaos.history.RecordKey;
 
 /** C1: each acknowledged record is at the end in every replica, where it was acknowledged. */
@@ -22,7 +22,7 @@ final class NothingLost implements Check {
     Verdict.Builder verdict = new Verdict.Builder(this);
     FinalLogs logs = FinalLogs.of(history);
     for (Op op : history.ops()) {
-      if (op instanceof Op.Write write && write.outcome() == Outcome.OK) {
+      if (op instanceof Op.Write write && write.outcome() == OpOutcome.OK) {
         verdict.count("acknowledged", write.count());
         for (FinalLogs.Log log : logs.replicas(write.part())) {
           compare(write, log, history, verdict);
@@ -53,7 +53,7 @@ final class NothingLost implements Check {
                     history.info().partitionName(write.part()),
                     offset,
                     log.node,
-                    Keys.text(found)));
+                    KeyLabels.text(found)));
       }
     }
   }

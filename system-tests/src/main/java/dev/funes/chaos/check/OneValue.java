@@ -2,7 +2,7 @@ package dev.funes.chaos.check;
 
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import dev.funes.chaos.history.RecordKey;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,14 +28,14 @@ final class OneValue implements Check {
     Map<Integer, LongColumn> parts = new HashMap<>();
     for (Op op : history.ops()) {
       switch (op) {
-        case Op.Write write when write.outcome() == Outcome.OK -> {
+        case Op.Write write when write.outcome() == OpOutcome.OK -> {
           long key = RecordKey.of(write.producer(), write.epoch(), write.firstSeq());
           for (int i = 0; i < write.count(); i++) {
             claim(history, parts, write, write.part(), write.firstOffset() + i, key + i, verdict);
           }
         }
         case Op.Read read ->
-            Reads.forEach(
+            ReadQueries.forEach(
                 read,
                 (offset, key) -> claim(history, parts, read, read.part(), offset, key, verdict));
         default -> {}

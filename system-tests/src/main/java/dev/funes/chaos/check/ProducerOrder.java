@@ -2,7 +2,7 @@ package dev.funes.chaos.check;
 
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import dev.funes.chaos.history.RecordKey;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,7 +42,7 @@ final class ProducerOrder implements Check {
   private static Map<Integer, Set<Long>> unknown(History history) {
     Map<Integer, Set<Long>> unknown = new HashMap<>();
     for (Op op : history.ops()) {
-      if (op instanceof Op.Write write && write.outcome() != Outcome.OK) {
+      if (op instanceof Op.Write write && write.outcome() != OpOutcome.OK) {
         Set<Long> keys = unknown.computeIfAbsent(write.part(), _ -> new HashSet<>());
         long key = RecordKey.of(write.producer(), write.epoch(), write.firstSeq());
         for (int i = 0; i < write.count(); i++) {

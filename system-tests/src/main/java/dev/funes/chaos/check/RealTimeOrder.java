@@ -2,7 +2,7 @@ package dev.funes.chaos.check;
 
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import dev.funes.chaos.history.RecordKey;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -107,7 +107,7 @@ final class RealTimeOrder implements Check {
     }
 
     private void write(Op.Write write, boolean begins) {
-      if (write.outcome() != Outcome.OK) {
+      if (write.outcome() != OpOutcome.OK) {
         return;
       }
       if (begins) {

@@ -4,7 +4,7 @@ import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.KeyedOp;
 import dev.funes.chaos.history.MessageOp;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import dev.funes.chaos.history.QueueOp;
 import dev.funes.chaos.history.RecordKey;
 import dev.funes.chaos.history.StoreOp;
@@ -52,8 +52,8 @@ final class RestoredBackup {
         continue;
       }
       switch (op) {
-        case Op.Write write when write.outcome() == Outcome.OK -> checkWrite(write, logs);
-        case Op.Commit commit when commit.outcome() == Outcome.OK -> checkCommit(commit);
+        case Op.Write write when write.outcome() == OpOutcome.OK -> checkWrite(write, logs);
+        case Op.Commit commit when commit.outcome() == OpOutcome.OK -> checkCommit(commit);
         case Appended each ->
             requireAt(new Place(StoreOp.TIERED_TOPIC, each.partition(), each.offset()), each.id());
         case QueueOp.Send send -> queues.put(send.id(), send.queue().queueName());

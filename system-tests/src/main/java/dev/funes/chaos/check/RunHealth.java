@@ -2,7 +2,7 @@ package dev.funes.chaos.check;
 
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,7 +41,7 @@ final class RunHealth implements Check {
     long acknowledged = 0;
     for (Op op : history.ops()) {
       switch (op) {
-        case Op.Write write when write.outcome() == Outcome.OK -> acknowledged += write.count();
+        case Op.Write write when write.outcome() == OpOutcome.OK -> acknowledged += write.count();
         case Op.Fault fault -> fault(fault, verdict);
         case Op.Mark mark when mark.name().equals("stuck") || mark.name().equals("red") ->
             verdict.red(mark.invokedNanos(), mark.name() + ": " + mark.detail());
@@ -81,7 +81,7 @@ final class RunHealth implements Check {
             case Op.Read read when read.reader() == Op.Reader.FREE -> READS;
             case Op.Read read when read.reader() == Op.Reader.GROUP -> DELIVERIES;
             case Op.End _ -> ENDS;
-            case Op.Commit commit when commit.outcome() == Outcome.OK -> COMMITS;
+            case Op.Commit commit when commit.outcome() == OpOutcome.OK -> COMMITS;
             case Op.Committed _ -> LOOKS;
             default -> "";
           };

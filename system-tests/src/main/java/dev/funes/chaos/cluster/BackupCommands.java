@@ -22,7 +22,8 @@ public record BackupCommands(ChaosCluster source, StoreDirectory store) {
     ClusterOptions options =
         ClusterOptions.forRestore(source.options().funes()).withStore(StoreDirectory.create(home));
     try (ChaosCluster restored =
-        ChaosCluster.open(home, source.runId() + "r", options, Machine.plain(), _ -> {})) {
+        ChaosCluster.open(
+            home, source.runId() + "r", options, MachineCapabilities.plain(), _ -> {})) {
       String config = home.resolve("cluster.yaml").toString();
       Shell.must(
           funes(),

@@ -33,10 +33,10 @@ public final class ChaosCluster implements AutoCloseable {
   private final Path directory;
   private final String runId;
   private final ClusterOptions options;
-  private final Machine machine;
-  private final Leftovers leftovers;
+  private final MachineCapabilities machine;
+  private final RunLeftovers leftovers;
   private final NodeNetwork network;
-  private final Journal journal;
+  private final ClusterJournal journal;
   private final TreeMap<Integer, ChaosNode> nodes = new TreeMap<>();
   private int highestId;
   private @Nullable SecuritySetup security; // Set by open.
@@ -45,10 +45,10 @@ public final class ChaosCluster implements AutoCloseable {
       Path directory,
       String runId,
       ClusterOptions options,
-      Machine machine,
-      Leftovers leftovers,
+      MachineCapabilities machine,
+      RunLeftovers leftovers,
       NodeNetwork network,
-      Journal journal) {
+      ClusterJournal journal) {
     this.directory = directory;
     this.runId = runId;
     this.options = options;
@@ -60,12 +60,17 @@ public final class ChaosCluster implements AutoCloseable {
 
   /** Makes networks, disks and the configuration; starts nothing yet. */
   public static ChaosCluster open(
-      Path directory, String runId, ClusterOptions options, Machine machine, Journal journal)
+      Path directory,
+      String runId,
+      ClusterOptions options,
+      MachineCapabilities machine,
+      ClusterJournal journal)
       throws IOException {
     Files.createDirectories(directory);
-    Leftovers leftovers = Leftovers.begin(runId);
+    RunLeftovers leftovers = RunLeftovers.begin(runId);
     try {
-      NodeNetwork network = machine.namespaces() ? Bridge.open(runId, leftovers) : new Loopback();
+      NodeNetwork network =
+          machine.namespaces() ? BridgeNetwork.open(runId, leftovers) : new LoopbackNetwork();
       ChaosCluster cluster =
           new ChaosCluster(directory, runId, options, machine, leftovers, network, journal);
       // However the prover ends, short of a kill -9: what it has made goes.
@@ -188,7 +193,7 @@ public final class ChaosCluster implements AutoCloseable {
     return nodes().stream().map(ChaosNode::id).toList();
   }
 
-  public Machine machine() {
+  public MachineCapabilities machine() {
     return machine;
   }
 
@@ -196,7 +201,7 @@ public final class ChaosCluster implements AutoCloseable {
     return network;
   }
 
-  public Leftovers leftovers() {
+  public RunLeftovers leftovers() {
     return leftovers;
   }
 

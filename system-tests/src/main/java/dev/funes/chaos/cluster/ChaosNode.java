@@ -24,7 +24,7 @@ public final class ChaosNode implements AutoCloseable {
   private final NodeDisk disk;
   private final Path log;
   private final Starter starter;
-  private final Journal journal;
+  private final ClusterJournal journal;
   private final List<NodeExit> exits = new CopyOnWriteArrayList<>();
   private final Thread supervisor;
 
@@ -48,7 +48,7 @@ public final class ChaosNode implements AutoCloseable {
       NodeDisk disk,
       Path log,
       Starter starter,
-      Journal journal) {
+      ClusterJournal journal) {
     this.id = id;
     this.address = address;
     this.disk = disk;

@@ -23,14 +23,14 @@ public final class FaultyDevice {
   private final Path directory;
   private final Path trigger;
   private final Path log;
-  private final Leftovers leftovers;
+  private final RunLeftovers leftovers;
   private @Nullable Process process;
 
   /**
    * @param image that is served; it may not be there yet
    * @param home where the device keeps its own files
    */
-  FaultyDevice(Path image, Path home, Leftovers leftovers) {
+  FaultyDevice(Path image, Path home, RunLeftovers leftovers) {
     this.image = image;
     this.directory = home.resolve("device");
     this.trigger = home.resolve("device-fails");

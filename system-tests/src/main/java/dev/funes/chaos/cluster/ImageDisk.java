@@ -17,11 +17,11 @@ public final class ImageDisk implements NodeDisk {
   private final Path image;
   private final Path mount;
   private final int sizeMib;
-  private final Leftovers leftovers;
+  private final RunLeftovers leftovers;
   private final @Nullable FaultyDevice device;
 
   /** An image that is mounted as it is. */
-  public ImageDisk(Path image, Path mount, int sizeMib, Leftovers leftovers) {
+  public ImageDisk(Path image, Path mount, int sizeMib, RunLeftovers leftovers) {
     this(image, mount, sizeMib, leftovers, null);
   }
 
@@ -29,7 +29,7 @@ public final class ImageDisk implements NodeDisk {
    * @param device that stands between image and file system; null: none
    */
   ImageDisk(
-      Path image, Path mount, int sizeMib, Leftovers leftovers, @Nullable FaultyDevice device) {
+      Path image, Path mount, int sizeMib, RunLeftovers leftovers, @Nullable FaultyDevice device) {
     this.device = device;
     this.image = image;
     this.mount = mount;

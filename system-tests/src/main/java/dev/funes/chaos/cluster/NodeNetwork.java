@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** How the nodes reach each other, and the prover them. */
-public sealed interface NodeNetwork permits Loopback, Bridge {
+public sealed interface NodeNetwork permits LoopbackNetwork, BridgeNetwork {
 
   /** Makes the place of one more node. */
   NodeAddress add(int nodeId) throws IOException;

@@ -3,7 +3,7 @@ package dev.funes.chaos.fault;
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
 import dev.funes.chaos.cluster.Shell;
-import dev.funes.chaos.history.Impact;
+import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -72,10 +72,10 @@ public record ClockJump(String name) implements Fault {
   }
 
   @Override
-  public Evidence inflict(Stage stage) throws IOException {
+  public FaultEvidence inflict(FaultContext stage) throws IOException {
     ChaosNode victim = stage.shuffled().getFirst();
     int seconds = stage.random().nextInt(600, 3_600) * (stage.random().nextBoolean() ? 1 : -1);
-    stage.begin(name + (seconds > 0 ? "+" : "") + seconds, List.of(victim), Impact.MINORITY);
+    stage.begin(name + (seconds > 0 ? "+" : "") + seconds, List.of(victim), FaultImpact.MINORITY);
     Path clock = victim.log().resolveSibling("clock");
     long off;
     try {
@@ -89,7 +89,7 @@ public record ClockJump(String name) implements Fault {
       throw new NoEvidenceException(
           "the node's clock was off by %d s, not %d".formatted(off, seconds));
     }
-    return new Evidence("the node logged a time that was off by " + off + " s");
+    return new FaultEvidence("the node logged a time that was off by " + off + " s");
   }
 
   /** A JVM that gets SIGQUIT prints its threads, and before them the time. */

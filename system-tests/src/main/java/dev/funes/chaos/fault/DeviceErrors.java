@@ -5,7 +5,7 @@ import dev.funes.chaos.cluster.ChaosNode;
 import dev.funes.chaos.cluster.FaultyDevice;
 import dev.funes.chaos.cluster.ImageDisk;
 import dev.funes.chaos.cluster.Shell;
-import dev.funes.chaos.history.Impact;
+import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -20,15 +20,15 @@ public record DeviceErrors(String name) implements Fault {
 
   @Override
   public Optional<String> whyNot(ChaosCluster cluster) {
-    return Needs.faultyDevices(cluster);
+    return FaultPrerequisites.faultyDevices(cluster);
   }
 
   @Override
-  public Evidence inflict(Stage stage) throws IOException {
+  public FaultEvidence inflict(FaultContext stage) throws IOException {
     ChaosNode victim = stage.shuffled().getFirst();
     ImageDisk disk = (ImageDisk) victim.disk();
     FaultyDevice device = disk.device().orElseThrow();
-    stage.begin(name, List.of(victim), Impact.MINORITY);
+    stage.begin(name, List.of(victim), FaultImpact.MINORITY);
     int exits = victim.exits().size();
     long before = device.failed();
     long millis = -1;
@@ -50,7 +50,7 @@ public record DeviceErrors(String name) implements Fault {
     if (failed == 0) {
       throw new NoEvidenceException("no write to the device failed");
     }
-    return new Evidence(
+    return new FaultEvidence(
         "%d writes to the device failed; the node exited after %d ms".formatted(failed, millis));
   }
 

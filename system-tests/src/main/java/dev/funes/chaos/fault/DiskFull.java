@@ -3,7 +3,7 @@ package dev.funes.chaos.fault;
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
 import dev.funes.chaos.cluster.ImageDisk;
-import dev.funes.chaos.history.Impact;
+import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -20,15 +20,15 @@ public record DiskFull(String name, int nodes, int leftMib) implements Fault {
 
   @Override
   public Optional<String> whyNot(ChaosCluster cluster) {
-    return Needs.images(cluster);
+    return FaultPrerequisites.images(cluster);
   }
 
   @Override
-  public Evidence inflict(Stage stage) throws IOException {
+  public FaultEvidence inflict(FaultContext stage) throws IOException {
     List<ChaosNode> running = stage.shuffled();
     List<ChaosNode> victims = running.subList(0, Math.min(nodes, running.size()));
     // Nobody may write while one disk is nearly full.
-    stage.begin(name, victims, Impact.MAJORITY);
+    stage.begin(name, victims, FaultImpact.MAJORITY);
     long free = 0;
     long millis;
     try {
@@ -45,7 +45,7 @@ public record DiskFull(String name, int nodes, int leftMib) implements Fault {
     if (free > ((long) leftMib << 20) + SLACK_BYTES) {
       throw new NoEvidenceException(free + " bytes were still free");
     }
-    return new Evidence("%d KiB were free for %d ms".formatted(free >> 10, millis));
+    return new FaultEvidence("%d KiB were free for %d ms".formatted(free >> 10, millis));
   }
 
   private static ImageDisk disk(ChaosNode node) {

@@ -3,7 +3,7 @@ package dev.funes.chaos.fault;
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
 import dev.funes.chaos.cluster.Shell;
-import dev.funes.chaos.history.Impact;
+import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
     Map<String, String> environment = new HashMap<>();
     try {
       Path placeholder = Path.of("").toAbsolutePath();
-      Shim.build(placeholder)
+      LibcShim.build(placeholder)
           .environment()
           .forEach(
               (key, value) ->
@@ -64,16 +64,16 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
   }
 
   @Override
-  public Evidence inflict(Stage stage) throws IOException {
+  public FaultEvidence inflict(FaultContext stage) throws IOException {
     ChaosNode victim = stage.shuffled().getFirst();
     ShimRule rule = rules.get(stage.random().nextInt(rules.size()));
-    stage.begin(name + " " + rule.line(), List.of(victim), Impact.MINORITY);
-    Shim shim = shim(victim);
+    stage.begin(name + " " + rule.line(), List.of(victim), FaultImpact.MINORITY);
+    LibcShim shim = shim(victim);
     int exits = victim.exits().size();
     int firedBefore = shim.fired().size();
     String ended = "";
     int count;
-    Shim.Fired first;
+    LibcShim.Fired first;
     try {
       shim.rules(rule);
       first = awaitFired(shim, firedBefore);
@@ -86,14 +86,14 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
     } finally {
       shim.clear();
     }
-    return new Evidence(
+    return new FaultEvidence(
         "%d calls were hit; the first was a %s of %s%s"
             .formatted(count, first.operation(), first.path(), ended));
   }
 
-  private static Shim.Fired awaitFired(Shim shim, int before) throws IOException {
+  private static LibcShim.Fired awaitFired(LibcShim shim, int before) throws IOException {
     for (long millis = 0; millis < FIRED_MILLIS_MAX; millis += 20) {
-      List<Shim.Fired> fired = shim.fired();
+      List<LibcShim.Fired> fired = shim.fired();
       if (fired.size() > before) {
         return fired.get(before);
       }
@@ -103,7 +103,8 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
   }
 
   private static String awaitEnd(
-      Stage stage, ChaosNode victim, int exits, Shim shim, Shim.Fired first) throws IOException {
+      FaultContext stage, ChaosNode victim, int exits, LibcShim shim, LibcShim.Fired first)
+      throws IOException {
     while (System.currentTimeMillis() - first.atMillis() < WATCH_MILLIS) {
       if (victim.exits().size() > exits) {
         long millis = shim.lastAliveMillis(first.pid()) - first.atMillis();
@@ -122,13 +123,13 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
     return what;
   }
 
-  private static Shim shim(ChaosNode node) throws IOException {
+  private static LibcShim shim(ChaosNode node) throws IOException {
     Path home = node.log().getParent();
     if (home == null) {
       throw new IllegalStateException("the node's log file has no parent directory");
     }
     try {
-      return Shim.build(home);
+      return LibcShim.build(home);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");

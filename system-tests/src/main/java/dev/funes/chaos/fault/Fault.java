@@ -25,5 +25,5 @@ public interface Fault {
    * @throws NoEvidenceException when it did not take effect
    * @throws IOException when it could not be inflicted or healed
    */
-  Evidence inflict(Stage stage) throws IOException;
+  FaultEvidence inflict(FaultContext stage) throws IOException;
 }

@@ -3,7 +3,7 @@ package dev.funes.chaos.fault;
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
 import dev.funes.chaos.cluster.Shell;
-import dev.funes.chaos.history.Impact;
+import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -23,14 +23,14 @@ public record LongPause(String name) implements Fault {
 
   @Override
   public Optional<String> whyNot(ChaosCluster cluster) {
-    return Needs.nothing();
+    return FaultPrerequisites.nothing();
   }
 
   @Override
-  public Evidence inflict(Stage stage) throws IOException {
+  public FaultEvidence inflict(FaultContext stage) throws IOException {
     ChaosNode victim = stage.shuffled().getFirst();
     long millis = stage.random().nextLong(STILL_MILLIS_MIN, STILL_MILLIS_MAX);
-    stage.begin(name, List.of(victim), Impact.MINORITY);
+    stage.begin(name, List.of(victim), FaultImpact.MINORITY);
     int exits = victim.exits().size();
     long pid = victim.signal("STOP");
     try {
@@ -46,12 +46,12 @@ public record LongPause(String name) implements Fault {
         if (code != EXIT_CODE) {
           stage.history().mark("red", what);
         }
-        return new Evidence(what);
+        return new FaultEvidence(what);
       }
       Shell.pause(10);
     }
     String what = "pid %d was paused for %d ms and did not exit".formatted(pid, millis);
     stage.history().mark("red", what);
-    return new Evidence(what);
+    return new FaultEvidence(what);
   }
 }

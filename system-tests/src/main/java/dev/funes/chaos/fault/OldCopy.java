@@ -3,7 +3,7 @@ package dev.funes.chaos.fault;
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
 import dev.funes.chaos.cluster.Shell;
-import dev.funes.chaos.history.Impact;
+import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,15 +57,15 @@ public record OldCopy(What what) implements Fault {
 
   @Override
   public Optional<String> whyNot(ChaosCluster cluster) {
-    return Needs.nothing();
+    return FaultPrerequisites.nothing();
   }
 
   @Override
-  public Evidence inflict(Stage stage) throws IOException {
+  public FaultEvidence inflict(FaultContext stage) throws IOException {
     ChaosNode node = stage.shuffled().getFirst();
     Path data = node.disk().data();
     Path copies = node.log().resolveSibling("copies");
-    stage.begin(name(), List.of(node), Impact.MINORITY);
+    stage.begin(name(), List.of(node), FaultImpact.MINORITY);
     node.killAndHold();
     List<Path> paths;
     try {
@@ -85,7 +85,7 @@ public record OldCopy(What what) implements Fault {
     node.killAndHold();
     try {
       Path old = putBack(paths, data, copies, stage);
-      return new Evidence(
+      return new FaultEvidence(
           "on node %d, %s was replaced by a copy from %d s earlier"
               .formatted(node.id(), old, (System.nanoTime() - begin) / 1_000_000_000L));
     } finally {
@@ -95,7 +95,7 @@ public record OldCopy(What what) implements Fault {
   }
 
   /** One of those that are there still and have changed. */
-  private static Path putBack(List<Path> paths, Path data, Path copies, Stage stage)
+  private static Path putBack(List<Path> paths, Path data, Path copies, FaultContext stage)
       throws IOException {
     List<Path> order = new ArrayList<>(paths);
     Collections.shuffle(order, new Random(stage.random().nextLong()));

@@ -1,9 +1,9 @@
 package dev.funes.chaos.fault;
 
-import dev.funes.chaos.cluster.Bridge;
+import dev.funes.chaos.cluster.BridgeNetwork;
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
-import dev.funes.chaos.history.Impact;
+import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ public record PacketLoss(String name) implements Fault {
 
   @Override
   public Optional<String> whyNot(ChaosCluster cluster) {
-    return Needs.networks(cluster);
+    return FaultPrerequisites.networks(cluster);
   }
 
   @Override
@@ -25,11 +25,11 @@ public record PacketLoss(String name) implements Fault {
   }
 
   @Override
-  public Evidence inflict(Stage stage) throws IOException {
-    Bridge bridge = stage.bridge();
+  public FaultEvidence inflict(FaultContext stage) throws IOException {
+    BridgeNetwork bridge = stage.bridge();
     List<ChaosNode> nodes = stage.shuffled();
     int percent = stage.random().nextInt(PERCENT_MIN, PERCENT_MAX + 1);
-    stage.begin(name + "-" + percent + "-percent", nodes, Impact.MINORITY);
+    stage.begin(name + "-" + percent + "-percent", nodes, FaultImpact.MINORITY);
     List<Integer> set = new ArrayList<>();
     long packets = 0;
     long millis;
@@ -52,6 +52,7 @@ public record PacketLoss(String name) implements Fault {
     if (packets == 0) {
       throw new NoEvidenceException("no packet was dropped in " + millis + " ms");
     }
-    return new Evidence("%d packets (%d%%) dropped in %d ms".formatted(packets, percent, millis));
+    return new FaultEvidence(
+        "%d packets (%d%%) dropped in %d ms".formatted(packets, percent, millis));
   }
 }

@@ -4,7 +4,7 @@ import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
 import dev.funes.chaos.cluster.RaftLogFiles;
 import dev.funes.chaos.cluster.Shell;
-import dev.funes.chaos.history.Impact;
+import dev.funes.chaos.history.FaultImpact;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;
 import dev.funes.client.NodeAddress;
@@ -40,7 +40,7 @@ public record PauseUntilCheckpoint(String name, String topic) implements Fault {
 
   @Override
   public Optional<String> whyNot(ChaosCluster cluster) {
-    return Needs.nothing();
+    return FaultPrerequisites.nothing();
   }
 
   @Override
@@ -49,7 +49,7 @@ public record PauseUntilCheckpoint(String name, String topic) implements Fault {
   }
 
   @Override
-  public Evidence inflict(Stage stage) throws IOException {
+  public FaultEvidence inflict(FaultContext stage) throws IOException {
     ChaosCluster cluster = stage.cluster();
     PartitionDescription partition = describePartition(cluster);
     NodeAddress leader = partition.leader();
@@ -65,7 +65,7 @@ public record PauseUntilCheckpoint(String name, String topic) implements Fault {
     awaitPurge(raftLog(cluster, leader.nodeId(), raftGroup), FIRST_PURGE_MAX);
     awaitNearlyFullFile(raftLog(cluster, follower.id(), raftGroup), stage.random());
 
-    stage.begin(name, List.of(follower), Impact.MINORITY);
+    stage.begin(name, List.of(follower), FaultImpact.MINORITY);
     long logPosition = follower.logPosition();
     long begin = System.nanoTime();
     follower.signal("STOP");
@@ -84,7 +84,7 @@ public record PauseUntilCheckpoint(String name, String topic) implements Fault {
       throw new StuckReplicaException(
           "replica not recovered after %d s: %s".formatted(RECOVERY_MAX.toSeconds(), text));
     }
-    return new Evidence(text);
+    return new FaultEvidence(text);
   }
 
   private PartitionDescription describePartition(ChaosCluster cluster) throws IOException {

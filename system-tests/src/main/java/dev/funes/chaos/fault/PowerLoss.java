@@ -4,7 +4,7 @@ import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
 import dev.funes.chaos.cluster.ImageDisk;
 import dev.funes.chaos.cluster.Shell;
-import dev.funes.chaos.history.Impact;
+import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,21 +21,21 @@ import java.util.Optional;
 public record PowerLoss(String name, int nodes, boolean pauses) implements Fault {
   @Override
   public Optional<String> whyNot(ChaosCluster cluster) {
-    return Needs.images(cluster);
+    return FaultPrerequisites.images(cluster);
   }
 
   @Override
-  public Evidence inflict(Stage stage) throws IOException {
+  public FaultEvidence inflict(FaultContext stage) throws IOException {
     List<ChaosNode> running = stage.shuffled();
     List<ChaosNode> victims = running.subList(0, Math.min(nodes, running.size()));
     List<ChaosNode> others = running.subList(victims.size(), running.size());
     boolean majorityLost = pauses || 2 * victims.size() >= running.size();
-    stage.begin(name, victims, majorityLost ? Impact.MAJORITY : Impact.MINORITY);
+    stage.begin(name, victims, majorityLost ? FaultImpact.MAJORITY : FaultImpact.MINORITY);
 
-    List<Canary> canaries = new ArrayList<>();
+    List<PowerLossCanary> canaries = new ArrayList<>();
     List<Map<String, Long>> terms = new ArrayList<>();
     for (ChaosNode victim : victims) {
-      canaries.add(Canary.place(disk(victim).mount()));
+      canaries.add(PowerLossCanary.place(disk(victim).mount()));
       terms.add(RaftTerms.settled(victim.disk().data()));
     }
     if (pauses) {
@@ -57,7 +57,7 @@ public record PowerLoss(String name, int nodes, boolean pauses) implements Fault
       victims.get(i).leaveAlone();
       victims.get(i).start();
     }
-    for (Canary canary : canaries) {
+    for (PowerLossCanary canary : canaries) {
       canary.examine();
     }
     if (pauses) {
@@ -65,12 +65,12 @@ public record PowerLoss(String name, int nodes, boolean pauses) implements Fault
         standStill(stage, other);
       }
     }
-    return new Evidence(
+    return new FaultEvidence(
         "%d file systems lost their unsynced data and kept their fsynced data; %d terms compared"
             .formatted(victims.size(), terms.stream().mapToInt(Map::size).sum()));
   }
 
-  private static void standStill(Stage stage, ChaosNode node) throws IOException {
+  private static void standStill(FaultContext stage, ChaosNode node) throws IOException {
     long millis = stage.random().nextLong(200, 2_500);
     stage.say("node " + node.id() + " is paused for " + millis + " ms");
     node.signal("STOP");

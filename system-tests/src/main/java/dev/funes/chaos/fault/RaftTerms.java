@@ -24,7 +24,8 @@ final class RaftTerms {
   }
 
   /** Notes a violation when a term is less than it was. */
-  static void compare(Stage stage, ChaosNode node, Map<String, Long> before) throws IOException {
+  static void compare(FaultContext stage, ChaosNode node, Map<String, Long> before)
+      throws IOException {
     Map<String, Long> after = read(node.disk().data(), Long.MAX_VALUE);
     before.forEach(
         (raftGroup, term) -> {

@@ -4,7 +4,7 @@ import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
 import dev.funes.chaos.cluster.ImageDisk;
 import dev.funes.chaos.cluster.Shell;
-import dev.funes.chaos.history.Impact;
+import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,14 +20,14 @@ public record ReadOnlyDisk(String name) implements Fault {
 
   @Override
   public Optional<String> whyNot(ChaosCluster cluster) {
-    return Needs.images(cluster);
+    return FaultPrerequisites.images(cluster);
   }
 
   @Override
-  public Evidence inflict(Stage stage) throws IOException {
+  public FaultEvidence inflict(FaultContext stage) throws IOException {
     ChaosNode victim = stage.shuffled().getFirst();
     ImageDisk disk = (ImageDisk) victim.disk();
-    stage.begin(name, List.of(victim), Impact.MINORITY);
+    stage.begin(name, List.of(victim), FaultImpact.MINORITY);
     int exits = victim.exits().size();
     String refusal;
     long millis;
@@ -43,7 +43,7 @@ public record ReadOnlyDisk(String name) implements Fault {
     if (refusal.isEmpty()) {
       throw new NoEvidenceException("the file system still accepts new files");
     }
-    return new Evidence(
+    return new FaultEvidence(
         "creating a file failed (" + refusal + "); the node exited after " + millis + " ms");
   }
 
@@ -57,7 +57,7 @@ public record ReadOnlyDisk(String name) implements Fault {
   }
 
   /** A node that cannot write may not stay half alive. */
-  private static long awaitEnd(Stage stage, ChaosNode victim, int exits) throws IOException {
+  private static long awaitEnd(FaultContext stage, ChaosNode victim, int exits) throws IOException {
     long begin = System.nanoTime();
     long millis = 0;
     while (victim.exits().size() == exits) {

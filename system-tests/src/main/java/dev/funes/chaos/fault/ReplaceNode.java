@@ -2,9 +2,9 @@ package dev.funes.chaos.fault;
 
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
-import dev.funes.chaos.cluster.Membership;
+import dev.funes.chaos.cluster.MembershipChanges;
 import dev.funes.chaos.cluster.Shell;
-import dev.funes.chaos.history.Impact;
+import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,14 +22,14 @@ public record ReplaceNode(String name) implements Fault {
 
   @Override
   public Optional<String> whyNot(ChaosCluster cluster) {
-    return Needs.nothing();
+    return FaultPrerequisites.nothing();
   }
 
   @Override
-  public Evidence inflict(Stage stage) throws IOException {
+  public FaultEvidence inflict(FaultContext stage) throws IOException {
     ChaosCluster cluster = stage.cluster();
     ChaosNode victim = stage.shuffled().getFirst();
-    stage.begin(name, List.of(victim), Impact.MINORITY);
+    stage.begin(name, List.of(victim), FaultImpact.MINORITY);
     victim.killAndHold();
     victim.disk().wipe();
     String refusal = refusal(victim);
@@ -40,7 +40,7 @@ public record ReplaceNode(String name) implements Fault {
     cluster.writeConfig();
     successor.disturb();
     successor.start();
-    Membership membership = new Membership(cluster);
+    MembershipChanges membership = new MembershipChanges(cluster);
     membership.replace(victim.id(), successor);
     stage.say("  node " + id + " is replacing node " + victim.id());
     membership.awaitRetired(victim.id(), REPLACED);
@@ -53,7 +53,7 @@ public record ReplaceNode(String name) implements Fault {
       String what = "node %d was not rejected with an empty disk".formatted(victim.id());
       stage.history().mark("red", what);
     }
-    return new Evidence(
+    return new FaultEvidence(
         "node %d was wiped and then rejected (%s); node %d replaced it"
             .formatted(victim.id(), refusal, id));
   }

@@ -2,7 +2,7 @@ package dev.funes.chaos.fault;
 
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
-import dev.funes.chaos.history.Impact;
+import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,13 +15,13 @@ public record RollingRestart(String name) implements Fault {
 
   @Override
   public Optional<String> whyNot(ChaosCluster cluster) {
-    return Needs.nothing();
+    return FaultPrerequisites.nothing();
   }
 
   @Override
-  public Evidence inflict(Stage stage) throws IOException {
+  public FaultEvidence inflict(FaultContext stage) throws IOException {
     List<ChaosNode> nodes = stage.shuffled();
-    stage.begin(name, nodes, Impact.MINORITY);
+    stage.begin(name, nodes, FaultImpact.MINORITY);
     List<String> said = new ArrayList<>();
     for (ChaosNode node : nodes) {
       int exits = node.exits().size();
@@ -35,6 +35,6 @@ public record RollingRestart(String name) implements Fault {
           "node %d exited with code %d and was back after %d ms"
               .formatted(node.id(), node.exits().getLast().code(), back.toMillis()));
     }
-    return new Evidence(String.join("; ", said));
+    return new FaultEvidence(String.join("; ", said));
   }
 }

@@ -2,8 +2,8 @@ package dev.funes.chaos.fault;
 
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
-import dev.funes.chaos.cluster.Membership;
-import dev.funes.chaos.history.Impact;
+import dev.funes.chaos.cluster.MembershipChanges;
+import dev.funes.chaos.history.FaultImpact;
 import dev.funes.client.Admin;
 import dev.funes.client.ClusterDetails;
 import dev.funes.client.RaftGroupDescription;
@@ -23,7 +23,7 @@ public record ScaleOut(String name, int nodeCount) implements Fault {
 
   @Override
   public Optional<String> whyNot(ChaosCluster cluster) {
-    return Needs.nothing();
+    return FaultPrerequisites.nothing();
   }
 
   @Override
@@ -32,11 +32,11 @@ public record ScaleOut(String name, int nodeCount) implements Fault {
   }
 
   @Override
-  public Evidence inflict(Stage stage) throws IOException {
+  public FaultEvidence inflict(FaultContext stage) throws IOException {
     ChaosCluster cluster = stage.cluster();
-    Membership membership = new Membership(cluster);
+    MembershipChanges membership = new MembershipChanges(cluster);
     List<ChaosNode> before = List.copyOf(cluster.nodes());
-    stage.begin(name, before, Impact.MINORITY);
+    stage.begin(name, before, FaultImpact.MINORITY);
     while (cluster.nodes().size() < nodeCount) {
       ChaosNode node = stage.join();
       cluster.awaitWhole();
@@ -63,7 +63,7 @@ public record ScaleOut(String name, int nodeCount) implements Fault {
       stage.say("  node " + node.id() + " has left");
     }
     cluster.writeConfig();
-    return new Evidence(
+    return new FaultEvidence(
         "%s; then nodes %s remained, with %s".formatted(grown, cluster.nodeIds(), topic.verify()));
   }
 

@@ -1,10 +1,10 @@
 package dev.funes.chaos.fault;
 
-import dev.funes.chaos.cluster.Bridge;
+import dev.funes.chaos.cluster.BridgeNetwork;
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
 import dev.funes.chaos.cluster.Shell;
-import dev.funes.chaos.history.Impact;
+import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ public record SlowLink(String name) implements Fault {
 
   @Override
   public Optional<String> whyNot(ChaosCluster cluster) {
-    return Needs.networks(cluster);
+    return FaultPrerequisites.networks(cluster);
   }
 
   @Override
@@ -29,11 +29,11 @@ public record SlowLink(String name) implements Fault {
   }
 
   @Override
-  public Evidence inflict(Stage stage) throws IOException {
-    Bridge bridge = stage.bridge();
+  public FaultEvidence inflict(FaultContext stage) throws IOException {
+    BridgeNetwork bridge = stage.bridge();
     ChaosNode victim = stage.shuffled().getFirst();
     int kilobits = stage.random().nextInt(200, 4_000);
-    stage.begin(name + "-" + kilobits + "-kbit", List.of(victim), Impact.MINORITY);
+    stage.begin(name + "-" + kilobits + "-kbit", List.of(victim), FaultImpact.MINORITY);
     String link = bridge.veth(victim.id());
     Shell.must(
         "tc",
@@ -61,6 +61,6 @@ public record SlowLink(String name) implements Fault {
     if (waited == 0) {
       throw new NoEvidenceException("no packet was queued in " + millis + " ms");
     }
-    return new Evidence("packets were queued " + waited + " times in " + millis + " ms");
+    return new FaultEvidence("packets were queued " + waited + " times in " + millis + " ms");
   }
 }

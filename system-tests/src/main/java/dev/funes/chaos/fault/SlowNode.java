@@ -2,8 +2,8 @@ package dev.funes.chaos.fault;
 
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
-import dev.funes.chaos.cluster.Leftovers;
-import dev.funes.chaos.history.Impact;
+import dev.funes.chaos.cluster.RunLeftovers;
+import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,10 +31,10 @@ public record SlowNode(String name) implements Fault {
   }
 
   @Override
-  public Evidence inflict(Stage stage) throws IOException {
+  public FaultEvidence inflict(FaultContext stage) throws IOException {
     ChaosCluster cluster = stage.cluster();
     ChaosNode victim = stage.shuffled().getFirst();
-    stage.begin(name, List.of(victim), Impact.MINORITY);
+    stage.begin(name, List.of(victim), FaultImpact.MINORITY);
     Path cgroup = CONTROLLER.resolve("fc" + cluster.runId() + "n" + victim.id());
     cluster.leftovers().cgroup(cgroup);
     long throttled;
@@ -51,11 +51,11 @@ public record SlowNode(String name) implements Fault {
       Matcher matcher = THROTTLED.matcher(Files.readString(cgroup.resolve("cpu.stat")));
       throttled = matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
     } finally {
-      Leftovers.removeCgroup(cgroup);
+      RunLeftovers.removeCgroup(cgroup);
     }
     if (throttled == 0) {
       throw new NoEvidenceException("the node was not throttled in " + millis + " ms");
     }
-    return new Evidence("throttled " + throttled + " times in " + millis + " ms");
+    return new FaultEvidence("throttled " + throttled + " times in " + millis + " ms");
   }
 }

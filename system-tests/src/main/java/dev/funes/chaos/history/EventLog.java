@@ -45,7 +45,7 @@ public final class EventLog<T extends Op> implements Closeable {
         .registerModule(new SimpleModule().registerSubtypes(type.getPermittedSubclasses()));
   }
 
-  /** Creates the file for one kind of {@link Event} in the directory of a history. */
+  /** Creates the file for one kind of {@link WorkloadEvent} in the directory of a history. */
   public static <T extends Op> EventLog<T> open(Path dir, Class<T> type) {
     try {
       return new EventLog<>(dir, type);

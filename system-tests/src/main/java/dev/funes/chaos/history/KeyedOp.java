@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
  * An event of the compaction and transaction workloads. These have their own topics, which {@link
  * Plan} numbers, so that the other checks can rely on a record at every offset of theirs.
  */
-public sealed interface KeyedOp extends Event {
+public sealed interface KeyedOp extends WorkloadEvent {
   /** The transaction of a record that is sent without one. */
   long NO_TRANSACTION = 0;
 

@@ -4,7 +4,7 @@ package dev.funes.chaos.history;
  * An event of the MQTT and SQS workloads. Ids are unique in a run, and rise in the order of
  * sending.
  */
-public sealed interface MessageOp extends Event {
+public sealed interface MessageOp extends WorkloadEvent {
   /** The visibility timeout of the SQS queues. */
   int VISIBILITY_SECONDS = 5;
 

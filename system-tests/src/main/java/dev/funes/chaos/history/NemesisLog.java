@@ -9,15 +9,15 @@ import java.util.List;
  * uses it.
  */
 public final class NemesisLog implements Closeable {
-  private final Recorder out;
+  private final HistoryRecorder out;
 
-  private NemesisLog(Recorder out) {
+  private NemesisLog(HistoryRecorder out) {
     this.out = out;
   }
 
   /** Opens it; the history must not have one yet. */
   public static NemesisLog open(Path dir, RunClock clock) {
-    return new NemesisLog(Recorder.open(dir, "nemesis", clock));
+    return new NemesisLog(HistoryRecorder.open(dir, "nemesis", clock));
   }
 
   /**
@@ -26,7 +26,7 @@ public final class NemesisLog implements Closeable {
    * @param targets what it hits: "node 2", say
    * @return its number, for {@link #end}
    */
-  public long begin(String name, List<String> targets, Impact impact) {
+  public long begin(String name, List<String> targets, FaultImpact impact) {
     long id = out.nextId();
     out.line(
         "fault",

@@ -7,7 +7,7 @@ import java.util.List;
  * an end that nobody saw is {@link #NEVER}.
  */
 public sealed interface Op
-    permits Event,
+    permits WorkloadEvent,
         Op.Write,
         Op.Read,
         Op.End,
@@ -35,14 +35,14 @@ public sealed interface Op
    *
    * @param part the number of the partition
    * @param producer and epoch: who wrote; sequences rise from 0 for each partition
-   * @param firstOffset of an {@link Outcome#OK}; else -1
+   * @param firstOffset of an {@link OpOutcome#OK}; else -1
    * @param error what it ended with; empty when nothing
    */
   record Write(
       String process,
       long invokedNanos,
       long endedNanos,
-      Outcome outcome,
+      OpOutcome outcome,
       int part,
       int producer,
       int epoch,
@@ -102,7 +102,7 @@ public sealed interface Op
       String process,
       long invokedNanos,
       long endedNanos,
-      Outcome outcome,
+      OpOutcome outcome,
       String group,
       String member,
       long generation,
@@ -121,7 +121,7 @@ public sealed interface Op
       String process,
       long invokedNanos,
       long endedNanos,
-      Outcome outcome,
+      OpOutcome outcome,
       String group,
       int part,
       long offset)
@@ -164,7 +164,7 @@ public sealed interface Op
       long id,
       String name,
       List<String> targets,
-      Impact impact,
+      FaultImpact impact,
       long invokedNanos,
       long endedNanos,
       String evidence)

@@ -13,9 +13,9 @@ final class OpReader {
   private final String process;
   private final Consumer<Op> found;
   private final Map<Long, Writing> writes = new HashMap<>();
-  private final Map<Long, Line> commits = new HashMap<>();
-  private final Map<Long, Line> resets = new HashMap<>();
-  private final Map<Long, Line> faults = new HashMap<>();
+  private final Map<Long, HistoryLine> commits = new HashMap<>();
+  private final Map<Long, HistoryLine> resets = new HashMap<>();
+  private final Map<Long, HistoryLine> faults = new HashMap<>();
 
   OpReader(String process, Consumer<Op> found) {
     this.process = process;
@@ -23,7 +23,7 @@ final class OpReader {
   }
 
   void line(String text) throws IOException {
-    Line line = Line.parse(text);
+    HistoryLine line = HistoryLine.parse(text);
     switch (line.op()) {
       case "write" -> write(line);
       case "read" -> read(line);
@@ -83,15 +83,16 @@ final class OpReader {
   }
 
   private interface Ended {
-    void accept(Line begun, @Nullable Line end);
+    void accept(HistoryLine begun, @Nullable HistoryLine end);
   }
 
-  private static void ended(Line line, Map<Long, Line> begun, Ended then) throws IOException {
+  private static void ended(HistoryLine line, Map<Long, HistoryLine> begun, Ended then)
+      throws IOException {
     if (line.phase().equals("invoke") || line.phase().equals("begin")) {
       begun.put(line.number("id"), line);
       return;
     }
-    Line first = begun.remove(line.number("id"));
+    HistoryLine first = begun.remove(line.number("id"));
     if (first == null) {
       throw new IOException(
           "id " + line.number("id") + " completes an operation that never started");
@@ -99,16 +100,16 @@ final class OpReader {
     then.accept(first, line);
   }
 
-  private static Outcome outcome(@Nullable Line end) {
-    return end == null ? Outcome.UNKNOWN : end.outcome();
+  private static OpOutcome outcome(@Nullable HistoryLine end) {
+    return end == null ? OpOutcome.UNKNOWN : end.outcome();
   }
 
   /** What ends without being known is not over: it may be done at any later time. */
-  private static long endedNanos(@Nullable Line end) {
-    return end == null || end.outcome() == Outcome.UNKNOWN ? Op.NEVER : end.t();
+  private static long endedNanos(@Nullable HistoryLine end) {
+    return end == null || end.outcome() == OpOutcome.UNKNOWN ? Op.NEVER : end.t();
   }
 
-  private void commit(Line begun, @Nullable Line end) {
+  private void commit(HistoryLine begun, @Nullable HistoryLine end) {
     found.accept(
         new Op.Commit(
             process,
@@ -123,7 +124,7 @@ final class OpReader {
             end == null ? "" : end.text("err")));
   }
 
-  private void reset(Line begun, @Nullable Line end) {
+  private void reset(HistoryLine begun, @Nullable HistoryLine end) {
     found.accept(
         new Op.Reset(
             process,
@@ -135,19 +136,19 @@ final class OpReader {
             begun.number("off")));
   }
 
-  private void fault(Line begun, @Nullable Line end) {
+  private void fault(HistoryLine begun, @Nullable HistoryLine end) {
     found.accept(
         new Op.Fault(
             begun.number("id"),
             begun.text("name"),
             begun.texts("targets"),
-            Impact.valueOf(begun.text("impact")),
+            FaultImpact.valueOf(begun.text("impact")),
             begun.t(),
             end == null ? Op.NEVER : end.t(),
             end == null ? "" : end.text("evidence")));
   }
 
-  private void own(Line line) {
+  private void own(HistoryLine line) {
     found.accept(
         new Op.Ownership(
             process,
@@ -160,7 +161,7 @@ final class OpReader {
             line.number("pos")));
   }
 
-  private void read(Line line) {
+  private void read(HistoryLine line) {
     found.accept(
         new Op.Read(
             process,
@@ -177,7 +178,7 @@ final class OpReader {
             line.bad()));
   }
 
-  private void sample(Line line) {
+  private void sample(HistoryLine line) {
     found.accept(
         new Op.Sample(
             line.t(),
@@ -192,7 +193,7 @@ final class OpReader {
             line.number("extraDisk", 0)));
   }
 
-  private void write(Line line) throws IOException {
+  private void write(HistoryLine line) throws IOException {
     long id = line.number("id");
     if (line.phase().equals("invoke")) {
       writes.put(id, new Writing(line));
@@ -210,11 +211,11 @@ final class OpReader {
 
   /** A write of which some records are not answered yet. */
   private static final class Writing {
-    private final Line begun;
+    private final HistoryLine begun;
     private final List<long[]> answered = new ArrayList<>(); // sequence, count
     private int left;
 
-    Writing(Line begun) {
+    Writing(HistoryLine begun) {
       this.begun = begun;
       this.left = begun.integer("n");
     }
@@ -223,14 +224,14 @@ final class OpReader {
       return left <= 0;
     }
 
-    Op.Write ended(String process, Line end) {
-      Outcome outcome = end.outcome();
+    Op.Write ended(String process, HistoryLine end) {
+      OpOutcome outcome = end.outcome();
       long seq = end.number("seq");
       int count = end.integer("n");
       answered.add(new long[] {seq, count});
       left -= count;
-      long endedNanos = outcome == Outcome.UNKNOWN ? Op.NEVER : end.t();
-      long offset = outcome == Outcome.OK ? end.number("off") : -1;
+      long endedNanos = outcome == OpOutcome.UNKNOWN ? Op.NEVER : end.t();
+      long offset = outcome == OpOutcome.OK ? end.number("off") : -1;
       return write(process, seq, count, outcome, endedNanos, offset, end.text("err"));
     }
 
@@ -238,7 +239,7 @@ final class OpReader {
         String process,
         long seq,
         int count,
-        Outcome outcome,
+        OpOutcome outcome,
         long endedNanos,
         long offset,
         String error) {
@@ -264,7 +265,8 @@ final class OpReader {
       for (long[] each : answered) {
         if (each[0] > first) {
           int count = (int) (each[0] - first);
-          found.accept(write(process, first, count, Outcome.UNKNOWN, Op.NEVER, -1, "no response"));
+          found.accept(
+              write(process, first, count, OpOutcome.UNKNOWN, Op.NEVER, -1, "no response"));
         }
         first = Math.max(first, each[0] + each[1]);
       }

@@ -1,7 +1,7 @@
 package dev.funes.chaos.history;
 
 /** An event of the queue workload. Records are named by ids that are unique in a run. */
-public sealed interface QueueOp extends Event {
+public sealed interface QueueOp extends WorkloadEvent {
   /** The offset and lease id of a delivery over AMQP, which has neither. */
   long UNKNOWN = -1;
 

@@ -28,7 +28,7 @@ public record RunInfo(
     List<TopicPlan> topics,
     List<Integer> idempotent,
     KafkaPlan kafka,
-    Limits limits,
+    CheckLimits limits,
     String repeat) {
   public RunInfo {
     topics = List.copyOf(topics);
@@ -44,7 +44,7 @@ public record RunInfo(
       long startedMillis,
       List<TopicPlan> topics,
       List<Integer> idempotent,
-      Limits limits,
+      CheckLimits limits,
       String repeat) {
     this(runId, seed, name, startedMillis, topics, idempotent, KafkaPlan.NONE, limits, repeat);
   }

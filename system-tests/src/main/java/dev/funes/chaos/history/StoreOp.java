@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /** An event of the workloads that use the object store. */
-public sealed interface StoreOp extends Event {
+public sealed interface StoreOp extends WorkloadEvent {
   String TIERED_TOPIC = "chaos-tiered";
   int TIERED_PARTITIONS = 3;
 

@@ -8,15 +8,15 @@ import java.util.List;
 
 /** Notes what one process of the workload does. Any thread uses it. */
 public final class WorkLog implements Closeable {
-  private final Recorder out;
+  private final HistoryRecorder out;
 
-  private WorkLog(Recorder out) {
+  private WorkLog(HistoryRecorder out) {
     this.out = out;
   }
 
   /** Opens the history of a process, which must not be there yet. */
   public static WorkLog open(Path dir, String process, RunClock clock) {
-    return new WorkLog(Recorder.open(dir, process, clock));
+    return new WorkLog(HistoryRecorder.open(dir, process, clock));
   }
 
   public String process() {
@@ -49,7 +49,7 @@ public final class WorkLog implements Closeable {
   public void written(long id, long firstSeq, int count, long firstOffset) {
     out.line(
         "write",
-        Outcome.OK.phase(),
+        OpOutcome.OK.phase(),
         json -> {
           json.writeNumberField("id", id);
           json.writeNumberField("seq", firstSeq);
@@ -59,7 +59,7 @@ public final class WorkLog implements Closeable {
   }
 
   /** Notes how these records of a write ended, when they are not known to be in the log. */
-  public void notWritten(long id, Outcome outcome, long firstSeq, int count, String error) {
+  public void notWritten(long id, OpOutcome outcome, long firstSeq, int count, String error) {
     out.line(
         "write",
         outcome.phase(),
@@ -152,11 +152,11 @@ public final class WorkLog implements Closeable {
   }
 
   /** Notes how a commit ended. */
-  public void committed(long id, Outcome outcome, String error) {
+  public void committed(long id, OpOutcome outcome, String error) {
     ended("commit", id, outcome, error);
   }
 
-  private void ended(String op, long id, Outcome outcome, String error) {
+  private void ended(String op, long id, OpOutcome outcome, String error) {
     out.line(
         op,
         outcome.phase(),
@@ -195,7 +195,7 @@ public final class WorkLog implements Closeable {
   }
 
   /** Notes how a reset ended. */
-  public void reset(long id, Outcome outcome, String error) {
+  public void reset(long id, OpOutcome outcome, String error) {
     ended("reset", id, outcome, error);
   }
 

@@ -3,10 +3,10 @@ package dev.funes.chaos.idempotence;
 import dev.funes.chaos.check.ExitCodes;
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ClusterOptions;
-import dev.funes.chaos.cluster.Machine;
+import dev.funes.chaos.cluster.MachineCapabilities;
 import dev.funes.chaos.proxy.UnsureAcks;
-import dev.funes.chaos.scenario.Places;
-import dev.funes.chaos.workload.Access;
+import dev.funes.chaos.scenario.PathOptions;
+import dev.funes.chaos.workload.ClientAccess;
 import dev.funes.chaos.workload.Quiescence;
 import dev.funes.client.NodeAddress;
 import java.io.IOException;
@@ -53,7 +53,7 @@ public final class IdempotenceCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Mixin private Places places;
+  @Mixin private PathOptions places;
 
   @Option(
       names = "--sends",
@@ -124,7 +124,7 @@ public final class IdempotenceCommand implements Callable<Integer> {
     long seed = chosenSeed == null ? System.nanoTime() & Integer.MAX_VALUE : chosenSeed;
     try {
       Path directory = places.directory("idempotence", seed);
-      Result result = run(directory, count, seed, err);
+      IdempotenceResult result = run(directory, count, seed, err);
       out.print(result.text());
       out.println("repeat with: " + repeat(seed));
       out.flush();
@@ -161,7 +161,7 @@ public final class IdempotenceCommand implements Callable<Integer> {
         spec.commandLine(), "--sends: '" + text + "' is not a positive number such as 10M");
   }
 
-  private Result run(Path directory, long count, long seed, PrintWriter err)
+  private IdempotenceResult run(Path directory, long count, long seed, PrintWriter err)
       throws IOException, InterruptedException {
     int runId = (int) seed;
     UnsureAcks acks = new UnsureAcks(seed, ONE_OF, !withoutDeduplication);
@@ -172,7 +172,7 @@ public final class IdempotenceCommand implements Callable<Integer> {
                 directory.resolve("cluster"),
                 "%04x".formatted(Math.floorMod(System.nanoTime(), 1 << 16)),
                 ClusterOptions.of(places.funes()),
-                Machine.plain(),
+                MachineCapabilities.plain(),
                 journal::println)) {
       cluster.startAll();
       cluster.awaitHealthy(FIRST_START);
@@ -180,8 +180,8 @@ public final class IdempotenceCommand implements Callable<Integer> {
       List<NodeAddress> nodes = addresses(cluster);
       IdempotenceRun run =
           new IdempotenceRun(nodes, "idempotence", runId, seed, count, producers, partitions);
-      Restarts restarts =
-          new Restarts(cluster, seed, Duration.ofSeconds(restartSeconds), err::println);
+      RestartLoop restarts =
+          new RestartLoop(cluster, seed, Duration.ofSeconds(restartSeconds), err::println);
       LeadMoves moves = new LeadMoves(nodes, seed, Duration.ofSeconds(moveSeconds), err::println);
       long begin = System.nanoTime();
       try (restarts;
@@ -202,7 +202,7 @@ public final class IdempotenceCommand implements Callable<Integer> {
       if (moves.asked() >= MOVES_UNSEEN_MAX && moves.seen() == 0) {
         throw new IOException("none of " + moves.asked() + " leadership transfers completed");
       }
-      String problem = Quiescence.await(nodes, Access.PLAINTEXT, QUIESCENT_SECONDS);
+      String problem = Quiescence.await(nodes, ClientAccess.PLAINTEXT, QUIESCENT_SECONDS);
       if (!problem.isEmpty()) {
         throw new IOException("the cluster did not become idle: " + problem);
       }

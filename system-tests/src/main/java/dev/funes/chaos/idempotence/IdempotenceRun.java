@@ -33,7 +33,7 @@ final class IdempotenceRun {
   private final long seed;
   private final long sends;
   private final int partitions;
-  private final Ledger[][] ledgers; // by producer and partition
+  private final SendLedger[][] ledgers; // by producer and partition
   private final AtomicLong acknowledged = new AtomicLong();
   private final AtomicLong failed = new AtomicLong();
 
@@ -55,10 +55,10 @@ final class IdempotenceRun {
     this.seed = seed;
     this.sends = sends;
     this.partitions = partitions;
-    this.ledgers = new Ledger[producers][partitions];
-    for (Ledger[] row : ledgers) {
+    this.ledgers = new SendLedger[producers][partitions];
+    for (SendLedger[] row : ledgers) {
       for (int i = 0; i < partitions; i++) {
-        row[i] = new Ledger();
+        row[i] = new SendLedger();
       }
     }
   }
@@ -82,8 +82,8 @@ final class IdempotenceRun {
       for (int i = 0; i < ledgers.length; i++) {
         int number = i;
         long share = sends / ledgers.length + (i < sends % ledgers.length ? 1 : 0);
-        Sends one =
-            new Sends(
+        SendLoop one =
+            new SendLoop(
                 runId, number, topic, ledgers[i], seed, acknowledged, why -> failed(why, progress));
         Thread thread =
             new Thread(
@@ -152,8 +152,8 @@ final class IdempotenceRun {
    *
    * @param progress hears of every partition that was read
    */
-  Result count(Consumer<String> progress) {
-    List<Tally> tallies = new ArrayList<>();
+  IdempotenceResult count(Consumer<String> progress) {
+    List<ReplicaTally> tallies = new ArrayList<>();
     try (Admin admin = admin();
         ReplicaReads reads = new ReplicaReads()) {
       for (PartitionDescription each : admin.describeTopic(topic).partitions()) {
@@ -166,20 +166,21 @@ final class IdempotenceRun {
                 "partition %d read from %d nodes; %,d records of %,d so far",
                 each.partition(),
                 each.replicas().size(),
-                tallies.stream().mapToLong(Tally::records).sum(),
+                tallies.stream().mapToLong(ReplicaTally::records).sum(),
                 acknowledged.get() * each.replicas().size()));
       }
     }
-    return Result.of(acknowledged.get(), failed.get(), tallies);
+    return IdempotenceResult.of(acknowledged.get(), failed.get(), tallies);
   }
 
-  private Tally tally(ReplicaReads reads, NodeAddress node, int partition) {
-    Ledger[] column = new Ledger[ledgers.length];
+  private ReplicaTally tally(ReplicaReads reads, NodeAddress node, int partition) {
+    SendLedger[] column = new SendLedger[ledgers.length];
     for (int i = 0; i < column.length; i++) {
       column[i] = ledgers[i][partition];
     }
     TopicPartition name = new TopicPartition(topic, partition);
-    Tally tally = new Tally(runId, "%s on %s".formatted(name, node), partition, column);
+    ReplicaTally tally =
+        new ReplicaTally(runId, "%s on %s".formatted(name, node), partition, column);
     reads.read(node, name, tally::record);
     tally.end();
     return tally;

@@ -1,8 +1,8 @@
 package dev.funes.chaos.knownbad;
 
 import dev.funes.chaos.cluster.ImageDisk;
-import dev.funes.chaos.cluster.Leftovers;
 import dev.funes.chaos.cluster.NodeCommand;
+import dev.funes.chaos.cluster.RunLeftovers;
 import dev.funes.chaos.cluster.Shell;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -28,7 +28,7 @@ final class TermProbe {
   static int termAfterPowerLoss(Path funes, List<Path> front, Path directory) throws IOException {
     Files.createDirectories(directory);
     String name = "fc" + Math.floorMod(System.nanoTime(), 100_000) + "t";
-    try (Leftovers leftovers = Leftovers.begin(name)) {
+    try (RunLeftovers leftovers = RunLeftovers.begin(name)) {
       ImageDisk disk =
           new ImageDisk(
               directory.resolve("disk.img"), directory.resolve("disk"), DISK_MIB, leftovers);

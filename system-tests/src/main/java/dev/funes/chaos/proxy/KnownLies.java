@@ -25,7 +25,7 @@ public final class KnownLies {
   private KnownLies() {}
 
   /** A lie that is told now and then. */
-  private abstract static class Sometimes extends Lies {
+  private abstract static class Sometimes extends ProxyBehavior {
     private final SplittableRandom random;
     private final int percent;
     private final AtomicLong count = new AtomicLong();
@@ -53,7 +53,7 @@ public final class KnownLies {
   }
 
   /** Says that records are written, and does not pass them on. */
-  public static Lies acknowledgesWithoutForwarding(long seed, int percent) {
+  public static ProxyBehavior acknowledgesWithoutForwarding(long seed, int percent) {
     return new Sometimes(seed, percent) {
       private final Map<String, Long> ends = new ConcurrentHashMap<>();
 
@@ -77,12 +77,12 @@ public final class KnownLies {
   }
 
   /** Passes records on without what tells a repetition, some of them twice. */
-  public static Lies doublesWithoutDeduplication(long seed, int percent) {
+  public static ProxyBehavior doublesWithoutDeduplication(long seed, int percent) {
     return new Sometimes(seed, percent) {
       @Override
       public void request(Wire wire, Message request) {
         if (request instanceof ProduceRequest produce && produce.hasBatch()) {
-          ProduceRequest plain = PlainRecords.of(produce);
+          ProduceRequest plain = SequenceStripper.of(produce);
           wire.toNode(plain);
           if (isTime()) {
             wire.toNodeApart(plain);
@@ -95,7 +95,7 @@ public final class KnownLies {
   }
 
   /** Answers where a partition ends with what it heard long ago. */
-  public static Lies repeatsOldEnds(long seed, int percent) {
+  public static ProxyBehavior repeatsOldEnds(long seed, int percent) {
     return new Sometimes(seed, percent) {
       private final Map<Message, Message> old = new ConcurrentHashMap<>();
       private final Map<Wire, Message> asked = new ConcurrentHashMap<>();
@@ -124,7 +124,7 @@ public final class KnownLies {
   }
 
   /** Says that a partition ends one record later than it does. */
-  public static Lies endsTooFar(long seed, int percent) {
+  public static ProxyBehavior endsTooFar(long seed, int percent) {
     return new Sometimes(seed, percent) {
       @Override
       public void response(Wire wire, Message response) {
@@ -143,7 +143,7 @@ public final class KnownLies {
   }
 
   /** Keeps pieces of what is read. */
-  public static Lies cutsFetches(long seed, int percent) {
+  public static ProxyBehavior cutsFetches(long seed, int percent) {
     return new Sometimes(seed, percent) {
       @Override
       public void response(Wire wire, Message response) {
@@ -164,7 +164,7 @@ public final class KnownLies {
   }
 
   /** Changes a bit of what is read. */
-  public static Lies changesBits(long seed, int percent) {
+  public static ProxyBehavior changesBits(long seed, int percent) {
     return new Sometimes(seed, percent) {
       @Override
       public void response(Wire wire, Message response) {
@@ -183,8 +183,8 @@ public final class KnownLies {
    * Says that offsets of a consumer group are stored, and does not pass them on: none after the
    * first ones, else the next that is passed on would cover up what was lost.
    */
-  public static Lies losesCommitsAfter(int honest) {
-    return new Lies() {
+  public static ProxyBehavior losesCommitsAfter(int honest) {
+    return new ProxyBehavior() {
       private final AtomicLong commits = new AtomicLong();
 
       @Override

@@ -28,8 +28,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A proxy before each node of a cluster, on loopback. It passes on every call of the API, and does
- * with the messages what its {@link Lies} say. Where a node names another one, it puts that one's
- * proxy. Thread-safe.
+ * with the messages what its {@link ProxyBehavior} say. Where a node names another one, it puts
+ * that one's proxy. Thread-safe.
  */
 public final class LyingProxy implements AutoCloseable {
   private static final int MESSAGE_BYTES_MAX = 72 << 20;
@@ -51,7 +51,7 @@ public final class LyingProxy implements AutoCloseable {
   private LyingProxy() {}
 
   /** Starts a proxy before each of these nodes. */
-  public static LyingProxy before(List<NodeAddress> nodes, Lies lies) {
+  public static LyingProxy before(List<NodeAddress> nodes, ProxyBehavior lies) {
     LyingProxy proxy = new LyingProxy();
     try {
       proxy.start(nodes, lies);
@@ -62,7 +62,7 @@ public final class LyingProxy implements AutoCloseable {
     }
   }
 
-  private void start(List<NodeAddress> nodes, Lies lies) throws IOException {
+  private void start(List<NodeAddress> nodes, ProxyBehavior lies) throws IOException {
     List<SwitchableRegistry> registries = new ArrayList<>();
     Map<dev.funes.proto.v1.NodeAddress, dev.funes.proto.v1.NodeAddress> map = new HashMap<>();
     for (NodeAddress node : nodes) {
@@ -81,7 +81,7 @@ public final class LyingProxy implements AutoCloseable {
       addresses.add(address);
       map.put(proto(node), proto(address));
     }
-    Addresses replaced = new Addresses(map);
+    ProxyAddresses replaced = new ProxyAddresses(map);
     for (int i = 0; i < nodes.size(); i++) {
       ManagedChannel channel =
           ManagedChannelBuilder.forAddress(nodes.get(i).host(), nodes.get(i).port())
@@ -90,7 +90,7 @@ public final class LyingProxy implements AutoCloseable {
               .maxInboundMessageSize(MESSAGE_BYTES_MAX)
               .build();
       channels.add(channel);
-      Route route = new Route(channel, lies, replaced, timer);
+      ProxyRoute route = new ProxyRoute(channel, lies, replaced, timer);
       SwitchableRegistry registry = registries.get(i);
       SERVICES.forEach(service -> registry.add(definition(service, route)));
     }
@@ -104,11 +104,11 @@ public final class LyingProxy implements AutoCloseable {
   }
 
   @SuppressWarnings("unchecked") // All messages of the API are protobuf messages.
-  private static ServerServiceDefinition definition(ServiceDescriptor service, Route route) {
+  private static ServerServiceDefinition definition(ServiceDescriptor service, ProxyRoute route) {
     ServerServiceDefinition.Builder definition = ServerServiceDefinition.builder(service.getName());
     for (MethodDescriptor<?, ?> method : service.getMethods()) {
       MethodDescriptor<Message, Message> known = (MethodDescriptor<Message, Message>) method;
-      definition.addMethod(known, (call, headers) -> Relay.start(call, headers, route));
+      definition.addMethod(known, (call, headers) -> CallRelay.start(call, headers, route));
     }
     return definition.build();
   }

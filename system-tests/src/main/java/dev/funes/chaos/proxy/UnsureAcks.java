@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * request comes twice, and of one either the acknowledgement or the request itself is late, some by
  * more than a minute. What is sent once must be in the log once all the same.
  */
-public final class UnsureAcks extends Lies {
+public final class UnsureAcks extends ProxyBehavior {
   private static final long DELAY_MILLIS_MIN = 50;
   private static final long DELAY_MILLIS_MAX = 3_000;
   private static final long LONG_DELAY_MILLIS_MIN = 61_000;
@@ -63,7 +63,7 @@ public final class UnsureAcks extends Lies {
       wire.toNode(request);
       return;
     }
-    ProduceRequest sent = deduplication ? produce : PlainRecords.of(produce);
+    ProduceRequest sent = deduplication ? produce : SequenceStripper.of(produce);
     if (oneIn(2 * of)) {
       wire.later(delay(), () -> wire.toNodeApart(sent));
       return; // the client hears nothing, and sends it again

@@ -1,6 +1,6 @@
 package dev.funes.chaos.scenario;
 
-import dev.funes.chaos.cluster.Leftovers;
+import dev.funes.chaos.cluster.RunLeftovers;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 public final class CleanCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
-    List<String> said = Leftovers.cleanAll();
+    List<String> said = RunLeftovers.cleanAll();
     if (said.isEmpty()) {
       System.out.println("nothing to clean up");
     }

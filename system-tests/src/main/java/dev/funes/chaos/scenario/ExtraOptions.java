@@ -1,6 +1,6 @@
 package dev.funes.chaos.scenario;
 
-import dev.funes.chaos.workload.Extra;
+import dev.funes.chaos.workload.OptionalWorkload;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -49,13 +49,13 @@ final class ExtraOptions {
       description = "Run all workloads together, at rates that two CPU cores can carry.")
   private boolean all;
 
-  Set<Extra> chosen() {
-    Set<Extra> chosen = EnumSet.allOf(Extra.class);
+  Set<OptionalWorkload> chosen() {
+    Set<OptionalWorkload> chosen = EnumSet.allOf(OptionalWorkload.class);
     chosen.removeIf(extra -> !all && !isGiven(extra));
     return chosen;
   }
 
-  private boolean isGiven(Extra extra) {
+  private boolean isGiven(OptionalWorkload extra) {
     return switch (extra) {
       case COMPACTION -> compaction;
       case TRANSACTIONS -> transactions;

@@ -2,12 +2,12 @@ package dev.funes.chaos.scenario;
 
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
-import dev.funes.chaos.cluster.Journal;
+import dev.funes.chaos.cluster.ClusterJournal;
 import dev.funes.chaos.cluster.Shell;
-import dev.funes.chaos.fault.Evidence;
 import dev.funes.chaos.fault.Fault;
-import dev.funes.chaos.fault.Members;
-import dev.funes.chaos.fault.Stage;
+import dev.funes.chaos.fault.FaultContext;
+import dev.funes.chaos.fault.FaultEvidence;
+import dev.funes.chaos.fault.MembershipListener;
 import dev.funes.chaos.fault.StuckReplicaException;
 import dev.funes.chaos.history.NemesisLog;
 import java.io.IOException;
@@ -31,10 +31,10 @@ final class FaultSequence {
   private final Scenario scenario;
   private final long seed;
   private final ChaosCluster cluster;
-  private final Journal journal;
+  private final ClusterJournal journal;
   private final NemesisLog history;
-  private final Members members;
-  private final Exits exits;
+  private final MembershipListener members;
+  private final UnexpectedExits exits;
   private final Runnable whole;
   private final List<Fault> possible = new ArrayList<>();
   private final Set<String> skipped = new TreeSet<>();
@@ -47,10 +47,10 @@ final class FaultSequence {
       Scenario scenario,
       long seed,
       ChaosCluster cluster,
-      Journal journal,
+      ClusterJournal journal,
       NemesisLog history,
-      Members members,
-      Exits exits,
+      MembershipListener members,
+      UnexpectedExits exits,
       Runnable whole) {
     this.exits = exits;
     this.whole = whole;
@@ -119,11 +119,12 @@ final class FaultSequence {
   }
 
   private void inflict(int number, Fault fault, SplittableRandom random) throws IOException {
-    Stage stage = new Stage(cluster, random, journal, history, members, scenario.holdMillisMax());
+    FaultContext stage =
+        new FaultContext(cluster, random, journal, history, members, scenario.holdMillisMax());
     stage.expectEnds(fault.endsProcesses());
     journal.say("fault " + (number + 1) + " is " + fault.name());
     try {
-      Evidence evidence = fault.inflict(stage);
+      FaultEvidence evidence = fault.inflict(stage);
       stage.end(evidence.text());
       journal.say("  evidence: " + evidence.text());
       inflicted++;

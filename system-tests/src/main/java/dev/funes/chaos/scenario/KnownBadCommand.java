@@ -1,6 +1,6 @@
 package dev.funes.chaos.scenario;
 
-import dev.funes.chaos.check.Report;
+import dev.funes.chaos.check.CheckReport;
 import dev.funes.chaos.knownbad.KnownBad;
 import dev.funes.chaos.knownbad.TermLoss;
 import java.io.IOException;
@@ -42,7 +42,7 @@ public final class KnownBadCommand implements Callable<Integer> {
   @Option(names = "--seed", description = "Random seed of the first attempt. Default: 1.")
   private long seed = 1;
 
-  @Mixin private Places places;
+  @Mixin private PathOptions places;
 
   @SuppressWarnings("NullAway.Init") // picocli fills the fields.
   public KnownBadCommand() {}
@@ -92,7 +92,7 @@ public final class KnownBadCommand implements Callable<Integer> {
       Path directory = places.directory(bad.command(), seed).resolve("try-" + (i + 1));
       Scenario scenario = Scenarios.knownBad(bad);
       Path front = bad.write(places.funes(), directory.resolve("front"));
-      Report report =
+      CheckReport report =
           ScenarioRun.run(
               new RunPlan(
                   scenario,

@@ -1,7 +1,7 @@
 package dev.funes.chaos.scenario;
 
-import dev.funes.chaos.check.Report;
-import dev.funes.chaos.workload.Extra;
+import dev.funes.chaos.check.CheckReport;
+import dev.funes.chaos.workload.OptionalWorkload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,7 +76,7 @@ public final class RunCommand implements Callable<Integer> {
       description = "Run with TLS, passwords and access rules. Not for scenarios that add nodes.")
   private boolean secure;
 
-  @Mixin private Places places;
+  @Mixin private PathOptions places;
 
   @SuppressWarnings("NullAway.Init") // picocli fills the fields.
   public RunCommand() {}
@@ -95,16 +95,18 @@ public final class RunCommand implements Callable<Integer> {
     if (kafka != null && kafka != chosen.load().kafka().isEnabled()) {
       chosen =
           chosen.withLoad(
-              kafka ? chosen.load().withKafka(Loads.KAFKA) : Loads.withoutKafka(chosen.load()));
+              kafka
+                  ? chosen.load().withKafka(ScenarioLoads.KAFKA)
+                  : ScenarioLoads.withoutKafka(chosen.load()));
     }
-    Set<Extra> extras = workloads.chosen();
+    Set<OptionalWorkload> extras = workloads.chosen();
     if (!extras.isEmpty()) {
-      chosen = chosen.withLoad(Loads.reduced(chosen.load(), extras));
+      chosen = chosen.withLoad(ScenarioLoads.reduced(chosen.load(), extras));
     }
     if (rate != null) {
       chosen = chosen.withLoad(chosen.load().withRecordsPerSecond(rate));
     }
-    for (Extra extra : extras) {
+    for (OptionalWorkload extra : extras) {
       if (secure && !extra.supportsSecurity()) {
         throw new ParameterException(
             spec.commandLine(), "--secure cannot be used with " + extra.option());
@@ -134,7 +136,7 @@ public final class RunCommand implements Callable<Integer> {
             places.keepData(),
             List.<Path>of(),
             repeat(usedSeed));
-    Report report = ScenarioRun.run(plan);
+    CheckReport report = ScenarioRun.run(plan);
     return report.isGreen() ? 0 : 1;
   }
 

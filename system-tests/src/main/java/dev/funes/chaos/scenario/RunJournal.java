@@ -1,6 +1,6 @@
 package dev.funes.chaos.scenario;
 
-import dev.funes.chaos.cluster.Journal;
+import dev.funes.chaos.cluster.ClusterJournal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /** Tells what happens in a run, with the time since its begin, on the screen and in a file. */
-final class RunJournal implements Journal, AutoCloseable {
+final class RunJournal implements ClusterJournal, AutoCloseable {
   private final long beginNanos = System.nanoTime();
   private final PrintWriter file;
 

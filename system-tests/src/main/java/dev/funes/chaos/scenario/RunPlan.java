@@ -1,6 +1,6 @@
 package dev.funes.chaos.scenario;
 
-import dev.funes.chaos.workload.Extra;
+import dev.funes.chaos.workload.OptionalWorkload;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.Set;
  */
 record RunPlan(
     Scenario scenario,
-    Set<Extra> extras,
+    Set<OptionalWorkload> extras,
     long seed,
     int faults,
     Duration duration,

@@ -3,9 +3,9 @@ package dev.funes.chaos.scenario;
 import dev.funes.chaos.cluster.ClusterOptions;
 import dev.funes.chaos.fault.Fault;
 import dev.funes.chaos.fault.ReplaceNode;
-import dev.funes.chaos.fault.Resize;
+import dev.funes.chaos.fault.ResizeFault;
 import dev.funes.chaos.fault.ScaleOut;
-import dev.funes.chaos.history.Limits;
+import dev.funes.chaos.history.CheckLimits;
 import dev.funes.chaos.workload.WorkloadSettings;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -29,7 +29,7 @@ public record Scenario(
     int faultCount,
     long holdMillisMax,
     long gapMillisMax,
-    Limits limits,
+    CheckLimits limits,
     WorkloadSettings load,
     UnaryOperator<ClusterOptions> options) {
   public Scenario {
@@ -41,7 +41,7 @@ public record Scenario(
     return faults.stream()
         .anyMatch(
             fault ->
-                fault instanceof Resize
+                fault instanceof ResizeFault
                     || fault instanceof ReplaceNode
                     || fault instanceof ScaleOut);
   }

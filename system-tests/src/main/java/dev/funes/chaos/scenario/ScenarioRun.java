@@ -1,24 +1,24 @@
 package dev.funes.chaos.scenario;
 
+import dev.funes.chaos.check.CheckReport;
 import dev.funes.chaos.check.Checks;
-import dev.funes.chaos.check.Report;
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
 import dev.funes.chaos.cluster.ClusterOptions;
-import dev.funes.chaos.cluster.Machine;
+import dev.funes.chaos.cluster.MachineCapabilities;
 import dev.funes.chaos.cluster.SecuritySetup;
 import dev.funes.chaos.cluster.Shell;
-import dev.funes.chaos.fault.Members;
+import dev.funes.chaos.fault.MembershipListener;
 import dev.funes.chaos.fault.ScaleOut;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.NemesisLog;
 import dev.funes.chaos.history.RunClock;
 import dev.funes.chaos.history.RunInfo;
 import dev.funes.chaos.timeline.Timeline;
-import dev.funes.chaos.workload.Access;
-import dev.funes.chaos.workload.Extra;
+import dev.funes.chaos.workload.ClientAccess;
 import dev.funes.chaos.workload.ExtraWorkload;
 import dev.funes.chaos.workload.FinalReads;
+import dev.funes.chaos.workload.OptionalWorkload;
 import dev.funes.chaos.workload.Quiescence;
 import dev.funes.chaos.workload.SecureAccess;
 import dev.funes.chaos.workload.Workload;
@@ -49,18 +49,18 @@ final class ScenarioRun {
   private final Path history;
   private final RunClock clock = RunClock.started();
   private final String runId;
-  private final Extras extras;
+  private final ExtraWorkloads extras;
 
   private ScenarioRun(RunPlan plan, RunJournal journal, String runId) {
     this.plan = plan;
     this.journal = journal;
     this.history = plan.directory().resolve("history");
     this.runId = runId;
-    this.extras = new Extras(plan.extras());
+    this.extras = new ExtraWorkloads(plan.extras());
   }
 
   /** Runs it and prints the verdicts. */
-  static Report run(RunPlan plan) throws IOException {
+  static CheckReport run(RunPlan plan) throws IOException {
     Files.createDirectories(plan.directory());
     String runId = "%04x".formatted(Math.floorMod(System.nanoTime(), 1 << 16));
     try (RunJournal journal = new RunJournal(plan.directory().resolve("run.log"))) {
@@ -75,7 +75,10 @@ final class ScenarioRun {
     journal.print(
         "scenario %s, seed %d, run %s: %s%ndirectory %s"
             .formatted(scenario.name(), plan.seed(), runId, scenario.text(), plan.directory()));
-    Machine machine = plan.plain() ? Machine.plain() : Machine.probe(plan.directory(), runId);
+    MachineCapabilities machine =
+        plan.plain()
+            ? MachineCapabilities.plain()
+            : MachineCapabilities.probe(plan.directory(), runId);
     machine.lacks().forEach(lack -> journal.print("this machine: " + lack));
     RunInfo info =
         new RunInfo(
@@ -110,9 +113,9 @@ final class ScenarioRun {
     Duration started = cluster.awaitHealthy(FIRST_START);
     journal.say(
         "%d nodes up after %.1f s".formatted(cluster.nodeIds().size(), started.toMillis() / 1e3));
-    Access access = access(cluster);
-    Sampling sampling = new Sampling(cluster, nemesis);
-    Exits exits = new Exits(cluster, journal, nemesis);
+    ClientAccess access = access(cluster);
+    ResourceSampling sampling = new ResourceSampling(cluster, nemesis);
+    UnexpectedExits exits = new UnexpectedExits(cluster, journal, nemesis);
     try (sampling;
         Workload load =
             Workload.start(
@@ -173,14 +176,14 @@ final class ScenarioRun {
   }
 
   /** Creates the workload's user if the cluster has security. */
-  private Access access(ChaosCluster cluster) throws IOException {
+  private ClientAccess access(ChaosCluster cluster) throws IOException {
     SecuritySetup security = cluster.security();
     if (security == null) {
-      return Access.PLAINTEXT;
+      return ClientAccess.PLAINTEXT;
     }
-    security.addUser(cluster.servers(), Loads.TOPIC_PREFIX);
-    if (plan.extras().contains(Extra.TRANSACTIONS)) {
-      security.allowTransactions(cluster.servers(), Loads.TOPIC_PREFIX);
+    security.addUser(cluster.servers(), ScenarioLoads.TOPIC_PREFIX);
+    if (plan.extras().contains(OptionalWorkload.TRANSACTIONS)) {
+      security.allowTransactions(cluster.servers(), ScenarioLoads.TOPIC_PREFIX);
     }
     journal.say("security is on: requests without credentials or rights are rejected");
     int node = cluster.nodeIds().getFirst();
@@ -194,8 +197,8 @@ final class ScenarioRun {
   }
 
   /** The load reads from nodes that join, too. */
-  private static Members following(Workload load) {
-    return new Members() {
+  private static MembershipListener following(Workload load) {
+    return new MembershipListener() {
       @Override
       public void joined(ChaosNode node) {
         load.addNode(address(node));
@@ -212,7 +215,11 @@ final class ScenarioRun {
    * @param patience for each replica
    */
   private void readBack(
-      ChaosCluster cluster, Access access, Duration patience, RunInfo info, Exits exits)
+      ChaosCluster cluster,
+      ClientAccess access,
+      Duration patience,
+      RunInfo info,
+      UnexpectedExits exits)
       throws IOException {
     journal.say("reading everything from every node");
     FinalReads.fromNodes(addresses(cluster), access, patience, info, history, clock);
@@ -232,7 +239,7 @@ final class ScenarioRun {
         clock,
         (node, partition, end, sha256) ->
             extras.forEach(workload -> workload.verified(node, partition, end, sha256)));
-    if (plan.extras().contains(Extra.BACKUPS)) {
+    if (plan.extras().contains(OptionalWorkload.BACKUPS)) {
       journal.say("restoring and verifying the backups");
     }
     extras.forEach(ExtraWorkload::finish);
@@ -250,9 +257,9 @@ final class ScenarioRun {
     }
   }
 
-  private Report judge() throws IOException {
+  private CheckReport judge() throws IOException {
     History loaded = History.load(history);
-    Report report = Checks.all().run(loaded);
+    CheckReport report = Checks.all().run(loaded);
     report.write(plan.directory().resolve("report.json"));
     Path picture = plan.directory().resolve("timeline.html");
     Timeline.write(loaded, report, picture);

@@ -1,38 +1,38 @@
 package dev.funes.chaos.scenario;
 
-import static dev.funes.chaos.scenario.Faults.CALLS;
-import static dev.funes.chaos.scenario.Faults.CLOCK;
-import static dev.funes.chaos.scenario.Faults.CUTS;
-import static dev.funes.chaos.scenario.Faults.FULL_ALL;
-import static dev.funes.chaos.scenario.Faults.FULL_ONE;
-import static dev.funes.chaos.scenario.Faults.KILL_ALL;
-import static dev.funes.chaos.scenario.Faults.KILL_ONE;
-import static dev.funes.chaos.scenario.Faults.KILL_TWO;
-import static dev.funes.chaos.scenario.Faults.LINKS;
-import static dev.funes.chaos.scenario.Faults.LONG_PAUSE;
-import static dev.funes.chaos.scenario.Faults.LOW_ONE;
-import static dev.funes.chaos.scenario.Faults.PAUSE;
-import static dev.funes.chaos.scenario.Faults.POWER_ALL;
-import static dev.funes.chaos.scenario.Faults.POWER_ONE;
-import static dev.funes.chaos.scenario.Faults.POWER_PAUSES;
-import static dev.funes.chaos.scenario.Faults.READ_ONLY;
-import static dev.funes.chaos.scenario.Faults.ROLLING;
-import static dev.funes.chaos.scenario.Faults.SLOW_NODE;
+import static dev.funes.chaos.scenario.FaultCatalog.CALLS;
+import static dev.funes.chaos.scenario.FaultCatalog.CLOCK;
+import static dev.funes.chaos.scenario.FaultCatalog.CUTS;
+import static dev.funes.chaos.scenario.FaultCatalog.FULL_ALL;
+import static dev.funes.chaos.scenario.FaultCatalog.FULL_ONE;
+import static dev.funes.chaos.scenario.FaultCatalog.KILL_ALL;
+import static dev.funes.chaos.scenario.FaultCatalog.KILL_ONE;
+import static dev.funes.chaos.scenario.FaultCatalog.KILL_TWO;
+import static dev.funes.chaos.scenario.FaultCatalog.LINKS;
+import static dev.funes.chaos.scenario.FaultCatalog.LONG_PAUSE;
+import static dev.funes.chaos.scenario.FaultCatalog.LOW_ONE;
+import static dev.funes.chaos.scenario.FaultCatalog.PAUSE;
+import static dev.funes.chaos.scenario.FaultCatalog.POWER_ALL;
+import static dev.funes.chaos.scenario.FaultCatalog.POWER_ONE;
+import static dev.funes.chaos.scenario.FaultCatalog.POWER_PAUSES;
+import static dev.funes.chaos.scenario.FaultCatalog.READ_ONLY;
+import static dev.funes.chaos.scenario.FaultCatalog.ROLLING;
+import static dev.funes.chaos.scenario.FaultCatalog.SLOW_NODE;
 
 import dev.funes.chaos.cluster.ClusterOptions;
 import dev.funes.chaos.fault.ClockJump;
-import dev.funes.chaos.fault.Damage;
+import dev.funes.chaos.fault.CorruptionFault;
 import dev.funes.chaos.fault.DeviceErrors;
 import dev.funes.chaos.fault.FailingCalls;
 import dev.funes.chaos.fault.Fault;
+import dev.funes.chaos.fault.FileCorruption;
 import dev.funes.chaos.fault.FileKind;
-import dev.funes.chaos.fault.Partition;
+import dev.funes.chaos.fault.PartitionFault;
 import dev.funes.chaos.fault.PauseUntilCheckpoint;
 import dev.funes.chaos.fault.ReplaceNode;
-import dev.funes.chaos.fault.Resize;
-import dev.funes.chaos.fault.Rot;
+import dev.funes.chaos.fault.ResizeFault;
 import dev.funes.chaos.fault.ScaleOut;
-import dev.funes.chaos.history.Limits;
+import dev.funes.chaos.history.CheckLimits;
 import dev.funes.chaos.knownbad.KnownBad;
 import dev.funes.chaos.workload.BulkLoad;
 import java.util.ArrayList;
@@ -44,10 +44,10 @@ import java.util.function.UnaryOperator;
 
 /** All scenarios, by name. */
 final class Scenarios {
-  private static final Limits LIMITS = Limits.DEFAULTS;
+  private static final CheckLimits LIMITS = CheckLimits.DEFAULTS;
 
   /** Where two cores build and test beside it: whether writes go on at all, not how soon. */
-  private static final Limits SLOW_MACHINE = new Limits(20_000, 30_000, 60_000, 50, 180);
+  private static final CheckLimits SLOW_MACHINE = new CheckLimits(20_000, 30_000, 60_000, 50, 180);
 
   private static final Map<String, Scenario> ALL_SCENARIOS = make();
 
@@ -68,7 +68,7 @@ final class Scenarios {
                 0,
                 6_000,
                 List.of(KILL_ONE, KILL_ONE, KILL_ONE, KILL_ONE, KILL_TWO, KILL_ALL))
-            .withLoad(Loads.WITH_KAFKA));
+            .withLoad(ScenarioLoads.WITH_KAFKA));
     add(
         all,
         scenario(
@@ -78,7 +78,7 @@ final class Scenarios {
                 0,
                 6_000,
                 List.of(POWER_ONE, POWER_ALL, POWER_PAUSES))
-            .withLoad(Loads.WITH_KAFKA));
+            .withLoad(ScenarioLoads.WITH_KAFKA));
     add(
         all,
         scenario(
@@ -89,7 +89,7 @@ final class Scenarios {
                 6_000,
                 join(CUTS, LINKS),
                 Scenarios::withRoomAndShortRaftLogs)
-            .withLoad(Loads.WITH_KAFKA));
+            .withLoad(ScenarioLoads.WITH_KAFKA));
     add(
         all,
         scenario(
@@ -98,7 +98,7 @@ final class Scenarios {
             6,
             15_000,
             6_000,
-            List.of(new Partition(Partition.Cut.FLAPPING))));
+            List.of(new PartitionFault(PartitionFault.Cut.FLAPPING))));
     add(
         all,
         scenario(
@@ -119,9 +119,9 @@ final class Scenarios {
                 1_000,
                 List.of(
                     new PauseUntilCheckpoint(
-                        "pause-until-checkpoint", Loads.MOSTLY_BULK.bulk().topic())),
+                        "pause-until-checkpoint", ScenarioLoads.MOSTLY_BULK.bulk().topic())),
                 Scenarios::purgingAtOnce)
-            .withLoad(Loads.MOSTLY_BULK));
+            .withLoad(ScenarioLoads.MOSTLY_BULK));
     add(
         all,
         scenario(
@@ -170,9 +170,9 @@ final class Scenarios {
                 15,
                 0,
                 6_000,
-                Faults.rot(),
+                FaultCatalog.rot(),
                 Scenarios::withRoomAndShortRaftLogs)
-            .withLoad(Loads.BOUNDED_REPLICAS));
+            .withLoad(ScenarioLoads.BOUNDED_REPLICAS));
     add(
         all,
         scenario(
@@ -181,7 +181,7 @@ final class Scenarios {
             8,
             8_000,
             4_000,
-            Faults.oldCopies()));
+            FaultCatalog.oldCopies()));
     add(
         all,
         scenario(
@@ -208,7 +208,7 @@ final class Scenarios {
             2,
             0,
             4_000,
-            List.of(new Resize("resize", false), new Resize("resize-with-kills", true))));
+            List.of(new ResizeFault("resize", false), new ResizeFault("resize-with-kills", true))));
     add(all, scaleOut("scale-out", 12));
     add(all, scaleOut("scale-out-small", 7));
     add(
@@ -233,7 +233,7 @@ final class Scenarios {
                     CUTS,
                     LINKS),
                 Scenarios::keepingLittle)
-            .withLoad(Loads.SHORT_RETENTION));
+            .withLoad(ScenarioLoads.SHORT_RETENTION));
     add(
         all,
         new Scenario(
@@ -244,13 +244,13 @@ final class Scenarios {
                 POWER_ALL,
                 CUTS.getFirst(),
                 FULL_ONE,
-                new Rot(FileKind.SEGMENT, Damage.FLIP)),
+                new CorruptionFault(FileKind.SEGMENT, FileCorruption.FLIP)),
             true,
             5,
             3_000,
             500,
             SLOW_MACHINE,
-            Loads.LIGHT,
+            ScenarioLoads.LIGHT,
             options -> options.withSetting("checkpoint-millis", "2000")));
     return Collections.unmodifiableMap(all);
   }
@@ -266,7 +266,7 @@ final class Scenarios {
         0,
         500,
         SLOW_MACHINE,
-        Loads.SMALL,
+        ScenarioLoads.SMALL,
         Scenarios::withRoomAndShortRaftLogs);
   }
 
@@ -287,7 +287,9 @@ final class Scenarios {
         0,
         1_000,
         LIMITS,
-        bulkOnly ? Loads.ONE_BULK_PARTITION : Loads.STANDARD.withRecordsPerSecond(1_500),
+        bulkOnly
+            ? ScenarioLoads.ONE_BULK_PARTITION
+            : ScenarioLoads.STANDARD.withRecordsPerSecond(1_500),
         bulkOnly ? Scenarios::bulkOnlyDirect : UnaryOperator.identity());
   }
 
@@ -359,7 +361,7 @@ final class Scenarios {
         holdMillisMax,
         gapMillisMax,
         LIMITS,
-        Loads.STANDARD,
+        ScenarioLoads.STANDARD,
         options);
   }
 

@@ -1,6 +1,6 @@
 package dev.funes.chaos.timeline;
 
-import dev.funes.chaos.check.Report;
+import dev.funes.chaos.check.CheckReport;
 import dev.funes.chaos.check.Verdict;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.Op;
@@ -28,7 +28,7 @@ public final class Timeline {
   private Timeline() {}
 
   /** Writes one HTML file that needs nothing else. */
-  public static void write(History history, Report report, Path file) {
+  public static void write(History history, CheckReport report, Path file) {
     try {
       Files.writeString(file, html(history, report));
     } catch (IOException e) {
@@ -36,8 +36,8 @@ public final class Timeline {
     }
   }
 
-  private static String html(History history, Report report) {
-    String name = Picture.escaped(history.info().name());
+  private static String html(History history, CheckReport report) {
+    String name = SvgBuilder.escaped(history.info().name());
     String colour = report.isGreen() ? "green" : "red";
     return """
     <!DOCTYPE html>
@@ -65,14 +65,14 @@ public final class Timeline {
             colour,
             report.isGreen() ? "green" : "red " + report.red(),
             Instant.ofEpochMilli(history.info().startedMillis()),
-            Picture.escaped(history.info().repeat()),
+            SvgBuilder.escaped(history.info().repeat()),
             picture(history, report),
             report.verdicts().stream().map(Timeline::row).collect(Collectors.joining()));
   }
 
-  private static String picture(History history, Report report) {
-    Buckets buckets = Buckets.of(history);
-    Picture picture = new Picture(buckets.endNanos);
+  private static String picture(History history, CheckReport report) {
+    TimeBuckets buckets = TimeBuckets.of(history);
+    SvgBuilder picture = new SvgBuilder(buckets.endNanos);
     List<Op.Fault> faults = history.all(Op.Fault.class);
     for (int i = 0; i < faults.size(); i++) {
       picture.fault(faults.get(i), i, faults.size());
@@ -114,15 +114,15 @@ public final class Timeline {
             .collect(Collectors.joining(", "));
     String findings =
         verdict.findings().stream()
-            .map(finding -> "<br>" + Picture.escaped(finding.text()))
+            .map(finding -> "<br>" + SvgBuilder.escaped(finding.text()))
             .collect(Collectors.joining());
     return "<tr><td>%s</td><td class=\"%s\">%s</td><td>%s</td><td>%s%s</td></tr>%n"
         .formatted(
             verdict.check(),
             verdict.green() ? "green" : "red",
             verdict.result().toLowerCase(Locale.ROOT),
-            Picture.escaped(verdict.title()),
-            Picture.escaped(numbers),
+            SvgBuilder.escaped(verdict.title()),
+            SvgBuilder.escaped(numbers),
             findings);
   }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Takes one backup after another. Once it is stopped, it goes on until one more is complete. */
-final class BackupTaker extends Client {
+final class BackupTaker extends WorkloadClient {
   private static final long PAUSE_MILLIS = 40_000;
   private static final long RETRY_MILLIS = 5_000;
   private static final long POLL_MILLIS = 500;

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  * The bursts of a {@link BulkLoad}: each fills one large batch. The records are large, because the
  * checks keep every record's identity in memory but not its value.
  */
-final class BulkBursts implements Bursts {
+final class BulkBursts implements BurstPlan {
   private static final int VALUE_BYTES_MIN = 8 << 10;
   private static final int VALUE_BYTES_MAX = 64 << 10;
 
@@ -25,7 +25,7 @@ final class BulkBursts implements Bursts {
 
   private final BulkLoad load;
   private final int[] partitions;
-  private final Pace pace;
+  private final ClientPace pace;
 
   /**
    * @param all the partitions of the workload, in the order that numbers them
@@ -36,7 +36,7 @@ final class BulkBursts implements Bursts {
         IntStream.range(0, all.size())
             .filter(number -> all.get(number).topic().equals(load.topic()))
             .toArray();
-    this.pace = new Pace(load.bytesPerSecond());
+    this.pace = new ClientPace(load.bytesPerSecond());
   }
 
   @Override

@@ -20,7 +20,7 @@ enum ClientKind {
   }
 
   /** Takes the transactional id over. */
-  Transactor transactor(KeyedRun run, String transactionalId) {
+  TransactionalWriter transactor(KeyedRun run, String transactionalId) {
     return this == KAFKA
         ? new KafkaKeyedProducer(run, transactionalId, transactionalId)
         : new NativeKeyedProducer(run, transactionalId);

@@ -12,16 +12,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Asks one node again and again where partitions end. */
-final class EndWatcher extends Client {
+final class EndWatcher extends WorkloadClient {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
   private static final int ANSWER_SECONDS_MAX = 5;
   private static final int PARTITIONS_MAX = 6; // in one question
 
-  private final Shared shared;
+  private final WorkloadContext shared;
   private final NodeAddress node;
   private final SplittableRandom random;
 
-  EndWatcher(Shared shared, NodeAddress node, String name) {
+  EndWatcher(WorkloadContext shared, NodeAddress node, String name) {
     super(shared, name);
     this.shared = shared;
     this.node = node;

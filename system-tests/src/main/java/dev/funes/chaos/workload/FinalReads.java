@@ -30,7 +30,7 @@ public final class FinalReads {
 
   private final RunInfo info;
   private final WorkLog log;
-  private final Channels channels;
+  private final RawChannels channels;
   private final Duration patience;
 
   /** Receives what {@code funes verify} found in one replica. */
@@ -39,7 +39,7 @@ public final class FinalReads {
     void accept(int node, TopicPartition partition, long endOffset, String sha256);
   }
 
-  private FinalReads(RunInfo info, WorkLog log, Channels channels, Duration patience) {
+  private FinalReads(RunInfo info, WorkLog log, RawChannels channels, Duration patience) {
     this.info = info;
     this.log = log;
     this.channels = channels;
@@ -55,7 +55,7 @@ public final class FinalReads {
    */
   public static void fromNodes(
       List<NodeAddress> nodes,
-      Access access,
+      ClientAccess access,
       Duration patience,
       RunInfo info,
       Path dir,
@@ -67,7 +67,7 @@ public final class FinalReads {
             .requestTimeout(ADMIN_TIMEOUT)
             .build();
     try (WorkLog log = WorkLog.open(dir, "final", clock);
-        Channels channels = new Channels(access.nodeChannel());
+        RawChannels channels = new RawChannels(access.nodeChannel());
         Admin admin = Admin.open(config)) {
       FinalReads reads = new FinalReads(info, log, channels, patience);
       Map<TopicPartition, Integer> numbers = info.numbers();
@@ -134,7 +134,7 @@ public final class FinalReads {
                     .setPartition(partition.partition())
                     .setOffset(fromOffset))
             .build();
-    Digest digest = new Digest();
+    BatchDigest digest = new BatchDigest();
     long next = fromOffset;
     long begun = log.now();
     try {

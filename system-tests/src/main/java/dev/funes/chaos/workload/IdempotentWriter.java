@@ -1,6 +1,6 @@
 package dev.funes.chaos.workload;
 
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import dev.funes.chaos.history.RecordKey;
 import dev.funes.chaos.history.RecordValue;
 import dev.funes.client.TopicPartition;
@@ -16,32 +16,36 @@ import java.util.function.IntFunction;
  * A producer as a program has it: sends with de-duplication, repeated by the client until they are
  * known to be done. Now and then it is closed, and its next epoch opened.
  */
-final class IdempotentWriter extends Client {
+final class IdempotentWriter extends WorkloadClient {
   private static final long LIFE_MILLIS_MIN = 30_000;
   private static final long LIFE_MILLIS_MAX = 120_000;
   private static final long IDLE_NANOS = 1_000_000;
 
-  private final Shared shared;
+  private final WorkloadContext shared;
   private final int producer;
   private final SplittableRandom random;
-  private final Bursts bursts;
-  private final IntFunction<Sender> senders; // By epoch.
+  private final BurstPlan bursts;
+  private final IntFunction<ProducerAdapter> senders; // By epoch.
   private final AtomicIntegerArray inFlight;
   private final long[] seqs;
 
-  static IdempotentWriter ofNative(Shared shared, int producer, Bursts bursts) {
+  static IdempotentWriter ofNative(WorkloadContext shared, int producer, BurstPlan bursts) {
     return new IdempotentWriter(
         shared, "producer-" + producer, producer, bursts, _ -> new NativeSender(shared, bursts));
   }
 
-  static IdempotentWriter ofKafka(Shared shared, int producer, Bursts bursts) {
+  static IdempotentWriter ofKafka(WorkloadContext shared, int producer, BurstPlan bursts) {
     String name = "kafka-producer-" + producer;
     return new IdempotentWriter(
         shared, name, producer, bursts, epoch -> new KafkaSender(shared, name, epoch == 0));
   }
 
   private IdempotentWriter(
-      Shared shared, String name, int producer, Bursts bursts, IntFunction<Sender> senders) {
+      WorkloadContext shared,
+      String name,
+      int producer,
+      BurstPlan bursts,
+      IntFunction<ProducerAdapter> senders) {
     super(shared, name);
     this.senders = senders;
     this.shared = shared;
@@ -64,7 +68,7 @@ final class IdempotentWriter extends Client {
     long life = random.nextLong(LIFE_MILLIS_MIN, LIFE_MILLIS_MAX);
     long end =
         epoch == RecordKey.EPOCH_MAX ? Long.MAX_VALUE : shared.clock.nanos() + life * 1_000_000;
-    try (Sender open = senders.apply(epoch)) {
+    try (ProducerAdapter open = senders.apply(epoch)) {
       while (!isStopped() && shared.clock.nanos() < end) {
         int part = bursts.nextPartition(random);
         if (inFlight.get(part) >= bursts.inFlightMax()) {
@@ -76,7 +80,7 @@ final class IdempotentWriter extends Client {
     }
   }
 
-  private void send(Sender open, int part, int epoch, int[] valueSizes) {
+  private void send(ProducerAdapter open, int part, int epoch, int[] valueSizes) {
     long first = seqs[part];
     seqs[part] += valueSizes.length;
     // Encoded first, so that the producer gets the burst at once and makes one batch of it.
@@ -111,8 +115,8 @@ final class IdempotentWriter extends Client {
       }
       if (begin.isCompletedExceptionally()) {
         Throwable failure = begin.exceptionNow();
-        Outcome outcome = Outcomes.of(failure);
-        log.notWritten(id, outcome, first + from, to - from, Outcomes.text(failure));
+        OpOutcome outcome = WriteOutcomes.of(failure);
+        log.notWritten(id, outcome, first + from, to - from, WriteOutcomes.text(failure));
       } else {
         log.written(id, first + from, to - from, begin.join());
         shared.acknowledged.addAndGet(to - from);
@@ -127,7 +131,8 @@ final class IdempotentWriter extends Client {
     if (begin.isCompletedExceptionally() || next.isCompletedExceptionally()) {
       return begin.isCompletedExceptionally()
           && next.isCompletedExceptionally()
-          && Outcomes.text(begin.exceptionNow()).equals(Outcomes.text(next.exceptionNow()));
+          && WriteOutcomes.text(begin.exceptionNow())
+              .equals(WriteOutcomes.text(next.exceptionNow()));
     }
     return next.join() == begin.join() + by;
   }

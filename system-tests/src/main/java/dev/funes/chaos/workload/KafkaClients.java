@@ -21,7 +21,7 @@ final class KafkaClients {
   private KafkaClients() {}
 
   /** Returns a map that the caller may add to. */
-  static Map<String, Object> config(Shared shared, String clientId) {
+  static Map<String, Object> config(WorkloadContext shared, String clientId) {
     Map<String, Object> config = new HashMap<>(shared.access.kafka());
     config.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, shared.kafkaServers.get());
     config.put(CommonClientConfigs.CLIENT_ID_CONFIG, clientId);

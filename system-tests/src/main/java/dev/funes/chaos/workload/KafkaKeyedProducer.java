@@ -13,7 +13,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends keyed records with Kafka's producer, compressed, with or without transactions. */
-final class KafkaKeyedProducer implements Transactor {
+final class KafkaKeyedProducer implements TransactionalWriter {
   private final KafkaProducer<byte[], byte[]> producer;
 
   KafkaKeyedProducer(KeyedRun run, String clientId, @Nullable String transactionalId) {

@@ -48,7 +48,7 @@ public record KafkaLoad(int producers, int recordsPerSecond, List<Protocol> grou
           ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG,
           assignor.getName(),
           ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG,
-          (int) Member.SESSION.toMillis(),
+          (int) MemberClient.SESSION.toMillis(),
           ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG,
           1_000);
     }

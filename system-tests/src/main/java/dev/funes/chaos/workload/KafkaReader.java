@@ -6,19 +6,19 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /** A Kafka consumer without a group that reads all partitions and requests their end offsets. */
-final class KafkaReader extends Client {
+final class KafkaReader extends WorkloadClient {
   static final String NAME = "kafka-reader";
 
   private static final long ENDS_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final Duration ENDS_TIMEOUT = Duration.ofSeconds(1);
 
-  private final Shared shared;
-  private final Positions positions;
+  private final WorkloadContext shared;
+  private final PositionTracker positions;
 
-  KafkaReader(Shared shared) {
+  KafkaReader(WorkloadContext shared) {
     super(shared, NAME);
     this.shared = shared;
-    this.positions = new Positions(shared, log, "");
+    this.positions = new PositionTracker(shared, log, "");
     shared.partitions.forEach(partition -> positions.set(partition, 0));
   }
 

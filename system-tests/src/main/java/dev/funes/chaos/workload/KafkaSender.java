@@ -9,14 +9,14 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Sends with Kafka's idempotent producer and {@code acks=all}. */
-final class KafkaSender implements Sender {
+final class KafkaSender implements ProducerAdapter {
   private final KafkaProducer<byte[], byte[]> producer;
 
   /**
    * @param warmUp whether to connect before the first send, so that C12 does not count the time
    *     that the client and the nodes take to load Kafka's classes
    */
-  KafkaSender(Shared shared, String clientId, boolean warmUp) {
+  KafkaSender(WorkloadContext shared, String clientId, boolean warmUp) {
     int deliveryMillis = (int) shared.settings.deliveryTimeout().toMillis();
     Map<String, Object> config = KafkaClients.config(shared, clientId);
     config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);

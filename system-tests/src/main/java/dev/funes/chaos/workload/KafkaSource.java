@@ -15,7 +15,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Consumes with Kafka's consumer, as a member of a group or with assigned partitions. */
-final class KafkaSource implements Source {
+final class KafkaSource implements ConsumerAdapter {
   private static final int API_TIMEOUT_MILLIS = 10_000;
   private static final int FETCH_WAIT_MILLIS = 200;
 
@@ -39,18 +39,20 @@ final class KafkaSource implements Source {
     return new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
   }
 
-  static KafkaSource member(Shared shared, KafkaLoad.Protocol protocol, String clientId) {
+  static KafkaSource member(WorkloadContext shared, KafkaLoad.Protocol protocol, String clientId) {
     Map<String, Object> config = KafkaClients.config(shared, clientId);
     config.putAll(protocol.config());
     config.put(ConsumerConfig.GROUP_ID_CONFIG, protocol.groupId());
     config.put(
-        ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG, (int) Member.POLL_INTERVAL_MAX.toMillis());
+        ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG,
+        (int) MemberClient.POLL_INTERVAL_MAX.toMillis());
     config.put(ConsumerConfig.FETCH_MIN_BYTES_CONFIG, MEMBER_FETCH_BYTES_MIN);
     return new KafkaSource(config);
   }
 
   /** A consumer without a group, which starts at these offsets. */
-  static KafkaSource assigned(Shared shared, String clientId, Map<TopicPartition, Long> offsets) {
+  static KafkaSource assigned(
+      WorkloadContext shared, String clientId, Map<TopicPartition, Long> offsets) {
     KafkaSource source = new KafkaSource(KafkaClients.config(shared, clientId));
     source.consumer.assign(toKafka(offsets.keySet()));
     offsets.forEach((partition, offset) -> source.consumer.seek(toKafka(partition), offset));

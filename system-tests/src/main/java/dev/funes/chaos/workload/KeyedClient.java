@@ -9,7 +9,7 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 
 /** A client of the keyed workloads. After an error it starts over with new connections. */
-abstract class KeyedClient extends Client {
+abstract class KeyedClient extends WorkloadClient {
   private static final long RECOVERY_PAUSE_MILLIS = 300;
 
   final KeyedRun run;

@@ -35,14 +35,14 @@ final class KeyedEnding implements AutoCloseable {
   private final ReplicaScanner scanner;
   private final Admin admin;
   private final Admin uncommitted;
-  private final Channels channels;
+  private final RawChannels channels;
 
   KeyedEnding(KeyedRun run, ReplicaScanner scanner, Admin admin) {
     this.run = run;
     this.scanner = scanner;
     this.admin = admin;
     this.uncommitted = run.admin(Isolation.READ_UNCOMMITTED);
-    this.channels = new Channels(run.shared.access.userChannel());
+    this.channels = new RawChannels(run.shared.access.userChannel());
   }
 
   Ending state() {

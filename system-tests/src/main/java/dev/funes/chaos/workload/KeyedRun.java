@@ -28,14 +28,14 @@ final class KeyedRun {
   private static final int WARM_KEYS = 12;
   private static final int RECORDS_PER_NEW_KEY = 10;
 
-  final Shared shared;
+  final WorkloadContext shared;
   final Plan plan;
   final EventLog<KeyedOp> log;
 
   private final AtomicLong ids = new AtomicLong();
   private final AtomicIntegerArray sent;
 
-  KeyedRun(Shared shared, Plan plan, EventLog<KeyedOp> log) {
+  KeyedRun(WorkloadContext shared, Plan plan, EventLog<KeyedOp> log) {
     this.shared = shared;
     this.plan = plan;
     this.log = log;

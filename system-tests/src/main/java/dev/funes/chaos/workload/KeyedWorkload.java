@@ -29,29 +29,29 @@ public final class KeyedWorkload implements ExtraWorkload {
   private static final int COPIERS_PER_GROUP = 2;
 
   private final KeyedRun run;
-  private final Waits waits;
+  private final HealingWaits waits;
   private final Admin admin;
-  private final Channels channels;
+  private final RawChannels channels;
   private final ReplicaScanner scanner;
   private final KeyedEnding ending;
   private final List<TransactionWriter> transactionWriters = new ArrayList<>();
   private final List<KeyedReader> readers = new ArrayList<>();
-  private final List<Client> writers = new ArrayList<>();
-  private final List<Client> copiers = new ArrayList<>();
+  private final List<WorkloadClient> writers = new ArrayList<>();
+  private final List<WorkloadClient> copiers = new ArrayList<>();
   private List<PartEnd> ends = List.of();
 
   private KeyedWorkload(KeyedRun run) {
     this.run = run;
-    this.waits = new Waits(run.shared, "keyed");
+    this.waits = new HealingWaits(run.shared, "keyed");
     this.admin = run.admin(Isolation.READ_COMMITTED);
-    this.channels = new Channels(run.shared.access.nodeChannel());
+    this.channels = new RawChannels(run.shared.access.nodeChannel());
     this.scanner = new ReplicaScanner(run, channels);
     this.ending = new KeyedEnding(run, scanner, admin);
   }
 
   /** Creates the topics and starts the clients, with Kafka's if the other workload has those. */
   public static KeyedWorkload start(Workload beside, KeyedLoad load) {
-    Shared shared = beside.shared();
+    WorkloadContext shared = beside.shared();
     List<ClientKind> kinds =
         shared.settings.kafka().isEnabled()
             ? List.of(ClientKind.values())
@@ -71,7 +71,7 @@ public final class KeyedWorkload implements ExtraWorkload {
         new KeyedWorkload(new KeyedRun(shared, plan, EventLog.open(shared.dir, KeyedOp.class)));
     workload.run.log.add(plan);
     kinds.forEach(kind -> workload.addClients(load, kind));
-    workload.clients().forEach(Client::start);
+    workload.clients().forEach(WorkloadClient::start);
     return workload;
   }
 
@@ -89,9 +89,9 @@ public final class KeyedWorkload implements ExtraWorkload {
     }
   }
 
-  private List<Client> clients() {
+  private List<WorkloadClient> clients() {
     return Stream.of(writers, copiers, readers, List.of(scanner))
-        .<Client>flatMap(List::stream)
+        .<WorkloadClient>flatMap(List::stream)
         .toList();
   }
 
@@ -110,7 +110,7 @@ public final class KeyedWorkload implements ExtraWorkload {
 
   @Override
   public void stopWriting() {
-    writers.forEach(Client::stop);
+    writers.forEach(WorkloadClient::stop);
   }
 
   /**
@@ -181,7 +181,7 @@ public final class KeyedWorkload implements ExtraWorkload {
 
   @Override
   public void close() {
-    clients().forEach(Client::stop);
+    clients().forEach(WorkloadClient::stop);
     ending.close();
     admin.close();
     channels.close();

@@ -13,12 +13,12 @@ final class KeyedWriter extends KeyedClient {
   private static final int BURST_MAX = 20;
 
   private final ClientKind kind;
-  private final Pace pace;
+  private final ClientPace pace;
 
   KeyedWriter(KeyedRun run, ClientKind kind, double rateShare) {
     super(run, "keyed-writer-" + kind.label());
     this.kind = kind;
-    this.pace = new Pace(RECORDS_PER_SECOND * rateShare);
+    this.pace = new ClientPace(RECORDS_PER_SECOND * rateShare);
   }
 
   @Override

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** What the clients of one MQTT topic or SQS queue share. Thread-safe. */
 final class MessageRun {
-  final Shared shared;
+  final WorkloadContext shared;
   final Destination destination;
   final EventLog<MessageOp> log;
 
@@ -20,7 +20,8 @@ final class MessageRun {
   private final Set<Long> accepted = ConcurrentHashMap.newKeySet();
   private final Set<Long> consumed = ConcurrentHashMap.newKeySet();
 
-  MessageRun(Shared shared, Destination destination, EventLog<MessageOp> log, AtomicLong ids) {
+  MessageRun(
+      WorkloadContext shared, Destination destination, EventLog<MessageOp> log, AtomicLong ids) {
     this.shared = shared;
     this.destination = destination;
     this.log = log;

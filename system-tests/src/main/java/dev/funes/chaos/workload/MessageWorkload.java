@@ -16,36 +16,36 @@ public final class MessageWorkload implements ExtraWorkload {
   private static final int MESSAGES_PER_SECOND = 10;
   private static final int SQS_WORKERS = 2;
 
-  private final Shared shared;
+  private final WorkloadContext shared;
   private final double rate;
   private final EventLog<MessageOp> log;
-  private final Waits waits;
+  private final HealingWaits waits;
   private final AtomicLong ids = new AtomicLong();
   private final List<MessageRun> runs = new ArrayList<>();
-  private final List<Client> writers = new ArrayList<>();
-  private final List<Client> consumers = new ArrayList<>();
+  private final List<WorkloadClient> writers = new ArrayList<>();
+  private final List<WorkloadClient> consumers = new ArrayList<>();
 
-  private MessageWorkload(Shared shared, double rateShare) {
+  private MessageWorkload(WorkloadContext shared, double rateShare) {
     this.shared = shared;
     this.rate = MESSAGES_PER_SECOND * rateShare;
     this.log = EventLog.open(shared.dir, MessageOp.class);
-    this.waits = new Waits(shared, "messages");
+    this.waits = new HealingWaits(shared, "messages");
   }
 
   /** Starts the clients of the chosen protocols. */
   public static MessageWorkload start(
-      Workload beside, ChaosCluster cluster, Set<Extra> chosen, double rateShare) {
+      Workload beside, ChaosCluster cluster, Set<OptionalWorkload> chosen, double rateShare) {
     MessageWorkload workload = new MessageWorkload(beside.shared(), rateShare);
     for (Destination destination : Destination.values()) {
-      if (chosen.contains(destination.isMqtt() ? Extra.MQTT : Extra.SQS)) {
+      if (chosen.contains(destination.isMqtt() ? OptionalWorkload.MQTT : OptionalWorkload.SQS)) {
         workload.add(
             destination,
             () ->
                 cluster.addresses(node -> destination.isMqtt() ? node.mqttPort() : node.awsPort()));
       }
     }
-    workload.consumers.forEach(Client::start);
-    workload.writers.forEach(Client::start);
+    workload.consumers.forEach(WorkloadClient::start);
+    workload.writers.forEach(WorkloadClient::start);
     return workload;
   }
 
@@ -58,9 +58,10 @@ public final class MessageWorkload implements ExtraWorkload {
       MqttSubscriber subscriber = new MqttSubscriber(run, new NodeRotation(servers, node + 1));
       consumers.add(subscriber);
       writers.add(
-          new MqttPublisher(run, new NodeRotation(servers, node), new Pace(rate), subscriber));
+          new MqttPublisher(
+              run, new NodeRotation(servers, node), new ClientPace(rate), subscriber));
     } else {
-      writers.add(new SqsWriter(run, new NodeRotation(servers, node), new Pace(rate)));
+      writers.add(new SqsWriter(run, new NodeRotation(servers, node), new ClientPace(rate)));
       for (int i = 1; i <= SQS_WORKERS; i++) {
         consumers.add(new SqsWorker(run, new NodeRotation(servers, node + i), i));
       }
@@ -80,7 +81,7 @@ public final class MessageWorkload implements ExtraWorkload {
 
   @Override
   public void stopWriting() {
-    writers.forEach(Client::stop);
+    writers.forEach(WorkloadClient::stop);
   }
 
   /** The checks report the messages that do not arrive in time. */
@@ -93,8 +94,8 @@ public final class MessageWorkload implements ExtraWorkload {
 
   @Override
   public void close() {
-    writers.forEach(Client::stop);
-    consumers.forEach(Client::stop);
+    writers.forEach(WorkloadClient::stop);
+    consumers.forEach(WorkloadClient::stop);
     waits.close();
     log.close();
   }

@@ -5,10 +5,10 @@ import org.eclipse.paho.client.mqttv3.MqttException;
 
 /** Publishes one message at a time. Paho repeats an unacknowledged one when the session resumes. */
 final class MqttPublisher extends MqttSessionClient {
-  private final Pace pace;
+  private final ClientPace pace;
   private final MqttSubscriber subscriber;
 
-  MqttPublisher(MessageRun run, NodeRotation nodes, Pace pace, MqttSubscriber subscriber) {
+  MqttPublisher(MessageRun run, NodeRotation nodes, ClientPace pace, MqttSubscriber subscriber) {
     super(run, "publisher", nodes);
     this.pace = pace;
     this.subscriber = subscriber;

@@ -13,7 +13,7 @@ import org.eclipse.paho.client.mqttv3.persist.MemoryPersistence;
  * An Eclipse Paho client with a persistent session, which it resumes on the next node after an
  * error.
  */
-abstract class MqttSessionClient extends Client {
+abstract class MqttSessionClient extends WorkloadClient {
   private static final int KEEP_ALIVE_SECONDS = 5;
 
   /** Keeps the messages in flight from one Paho instance to the next. */

@@ -40,7 +40,7 @@ final class NativeCopier extends KeyedClient {
   void session() {
     try (Pipeline pipeline =
         Pipeline.builder(run.nativeConfig().build(), group, "chaos-" + name())
-            .groupOptions(GroupOptions.builder().sessionTimeout(Member.SESSION).build())
+            .groupOptions(GroupOptions.builder().sessionTimeout(MemberClient.SESSION).build())
             .commitInterval(Duration.ofMillis(300))
             .transactionTimeout(KeyedRun.TRANSACTION_TIMEOUT)
             .open()) {

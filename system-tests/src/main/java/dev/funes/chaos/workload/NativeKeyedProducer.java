@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Sends keyed records in transactions of the Funes client. */
-final class NativeKeyedProducer implements Transactor {
+final class NativeKeyedProducer implements TransactionalWriter {
   private final TransactionalProducer producer;
   private @Nullable Transaction transaction;
 

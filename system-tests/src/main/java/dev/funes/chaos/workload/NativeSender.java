@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends with the producer of the Funes client. */
-final class NativeSender implements Sender {
+final class NativeSender implements ProducerAdapter {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
   private final Producer producer;
   private final long connectDeadlineNanos;
   private boolean hasQueued;
 
-  NativeSender(Shared shared, Bursts bursts) {
+  NativeSender(WorkloadContext shared, BurstPlan bursts) {
     connectDeadlineNanos = System.nanoTime() + shared.settings.deliveryTimeout().toNanos();
     producer =
         Producer.open(

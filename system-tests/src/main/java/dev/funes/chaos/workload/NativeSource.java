@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Map;
 
 /** Consumes with the group consumer of the Funes client. */
-final class NativeSource implements Source {
+final class NativeSource implements ConsumerAdapter {
   private final Consumer consumer;
 
-  NativeSource(Shared shared, String group, String clientId) {
+  NativeSource(WorkloadContext shared, String group, String clientId) {
     ClientConfig config =
         shared
             .access
@@ -28,8 +28,8 @@ final class NativeSource implements Source {
         GroupOptions.builder()
             .clientId(clientId)
             .delivery(Delivery.MANUAL)
-            .sessionTimeout(Member.SESSION)
-            .pollIntervalMax(Member.POLL_INTERVAL_MAX)
+            .sessionTimeout(MemberClient.SESSION)
+            .pollIntervalMax(MemberClient.POLL_INTERVAL_MAX)
             .build();
     consumer = Consumer.open(config, group, options);
   }

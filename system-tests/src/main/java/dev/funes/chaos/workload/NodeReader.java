@@ -17,16 +17,16 @@ import java.util.concurrent.locks.LockSupport;
  * Follows the replicas of one node, whether they lead or not: what a reader without a group gets
  * there, batch for batch. After a break it goes on where it was.
  */
-final class NodeReader extends Client {
+final class NodeReader extends WorkloadClient {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
   private static final long TROUBLE_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  private final Shared shared;
+  private final WorkloadContext shared;
   private final NodeAddress node;
   private final long[] positions;
 
-  NodeReader(Shared shared, NodeAddress node, String name) {
+  NodeReader(WorkloadContext shared, NodeAddress node, String name) {
     super(shared, name);
     this.shared = shared;
     this.node = node;

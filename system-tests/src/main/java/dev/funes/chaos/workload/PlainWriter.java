@@ -1,7 +1,7 @@
 package dev.funes.chaos.workload;
 
 import com.google.protobuf.UnsafeByteOperations;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import dev.funes.chaos.history.RecordValue;
 import dev.funes.client.NodeAddress;
 import dev.funes.client.TopicPartition;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * A program that speaks the API by hand, without a producer id: it sends plain records once, to
  * whichever node, and does not repeat what it heard nothing of.
  */
-final class PlainWriter extends Client {
+final class PlainWriter extends WorkloadClient {
   private static final int BURST_RECORDS_MAX = 4;
   private static final int UNDER_WAY_MAX = 64;
   private static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
@@ -33,20 +33,20 @@ final class PlainWriter extends Client {
 
   private record Sent(long id, long firstSeq, int count, long nanos) {}
 
-  private final Shared shared;
+  private final WorkloadContext shared;
   private final int producer;
   private final SplittableRandom random;
-  private final Pace pace;
+  private final ClientPace pace;
   private final long[] seqs;
   private final Map<Long, Sent> underWay = new ConcurrentHashMap<>();
   private long lastCorrelationId;
 
-  PlainWriter(Shared shared, int producer, double recordsPerSecond) {
+  PlainWriter(WorkloadContext shared, int producer, double recordsPerSecond) {
     super(shared, "plain-" + producer);
     this.shared = shared;
     this.producer = producer;
     this.random = new SplittableRandom(shared.info.seed() * 37 + producer);
-    this.pace = new Pace(recordsPerSecond);
+    this.pace = new ClientPace(recordsPerSecond);
     this.seqs = new long[shared.partitions.size()];
   }
 
@@ -96,7 +96,7 @@ final class PlainWriter extends Client {
     for (int i = 0; i < count; i++) {
       byte[] value =
           new RecordValue(shared.info.runId(), producer, 0, part, first + i)
-              .encode(Values.bytes(random, shared.settings.valueBytesMax()));
+              .encode(ValueSizes.bytes(random, shared.settings.valueBytesMax()));
       records.addRecords(Record.newBuilder().setValue(UnsafeByteOperations.unsafeWrap(value)));
     }
     long correlationId = ++lastCorrelationId;
@@ -113,7 +113,7 @@ final class PlainWriter extends Client {
     } catch (IllegalStateException broken) {
       Sent sent = underWay.remove(correlationId);
       if (sent != null) {
-        end(sent, Outcome.UNKNOWN, "the stream was broken");
+        end(sent, OpOutcome.UNKNOWN, "the stream was broken");
       }
     }
   }
@@ -123,12 +123,12 @@ final class PlainWriter extends Client {
       boolean late =
           sentBeforeNanos == Long.MAX_VALUE || each.getValue().nanos - sentBeforeNanos < 0;
       if (late && underWay.remove(each.getKey(), each.getValue())) {
-        end(each.getValue(), Outcome.UNKNOWN, why);
+        end(each.getValue(), OpOutcome.UNKNOWN, why);
       }
     }
   }
 
-  private void end(Sent sent, Outcome outcome, String error) {
+  private void end(Sent sent, OpOutcome outcome, String error) {
     log.notWritten(sent.id, outcome, sent.firstSeq, sent.count, error);
   }
 
@@ -148,7 +148,7 @@ final class PlainWriter extends Client {
       } else {
         dev.funes.proto.v1.ErrorCode code = response.getError().getCode();
         reportIfFatal(code);
-        end(sent, Outcomes.of(code), code.name());
+        end(sent, WriteOutcomes.of(code), code.name());
       }
     }
 

@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeoutException;
 
 /** A client of the queue workload. After an error it starts over with a new connection. */
-abstract class QueueClient extends Client {
+abstract class QueueClient extends WorkloadClient {
   final QueueRun run;
   final SplittableRandom random;
 

@@ -23,7 +23,7 @@ final class QueueRun {
 
   private static final int KEYS = 32;
 
-  final Shared shared;
+  final WorkloadContext shared;
   final double recordsPerSecond;
   final EventLog<QueueOp> log;
 
@@ -33,7 +33,7 @@ final class QueueRun {
   private final Set<Queue> confirmed = ConcurrentHashMap.newKeySet();
   private final AtomicLong ids = new AtomicLong();
 
-  QueueRun(Shared shared, double rateShare) {
+  QueueRun(WorkloadContext shared, double rateShare) {
     this.recordsPerSecond = RECORDS_PER_SECOND * rateShare;
     this.shared = shared;
     this.log = EventLog.open(shared.dir, QueueOp.class);

@@ -20,14 +20,14 @@ public final class QueueWorkload implements ExtraWorkload {
 
   private final QueueRun run;
   private final Admin admin;
-  private final Waits waits;
-  private final List<Client> writers = new ArrayList<>();
-  private final List<Client> workers = new ArrayList<>();
+  private final HealingWaits waits;
+  private final List<WorkloadClient> writers = new ArrayList<>();
+  private final List<WorkloadClient> workers = new ArrayList<>();
 
   private QueueWorkload(Workload beside, double rateShare) {
     this.run = new QueueRun(beside.shared(), rateShare);
     this.admin = beside.adminForTopics();
-    this.waits = new Waits(run.shared, "queues");
+    this.waits = new HealingWaits(run.shared, "queues");
   }
 
   /** Creates the queues and starts the clients. */
@@ -38,8 +38,8 @@ public final class QueueWorkload implements ExtraWorkload {
     workload.addNative(Queue.WORK);
     workload.addNative(Queue.ORDERED);
     workload.addAmqp(amqpServers);
-    workload.workers.forEach(Client::start);
-    workload.writers.forEach(Client::start);
+    workload.workers.forEach(WorkloadClient::start);
+    workload.writers.forEach(WorkloadClient::start);
     return workload;
   }
 
@@ -81,7 +81,7 @@ public final class QueueWorkload implements ExtraWorkload {
 
   @Override
   public void stopWriting() {
-    writers.forEach(Client::stop);
+    writers.forEach(WorkloadClient::stop);
     run.draining = true;
   }
 
@@ -109,8 +109,8 @@ public final class QueueWorkload implements ExtraWorkload {
 
   @Override
   public void close() {
-    writers.forEach(Client::stop);
-    workers.forEach(Client::stop);
+    writers.forEach(WorkloadClient::stop);
+    workers.forEach(WorkloadClient::stop);
     admin.close();
     waits.close();
     run.log.close();

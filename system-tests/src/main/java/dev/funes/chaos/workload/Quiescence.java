@@ -24,7 +24,7 @@ public final class Quiescence {
    *
    * @return empty, or what was still wrong after that time
    */
-  public static String await(List<NodeAddress> nodes, Access access, int secondsMax) {
+  public static String await(List<NodeAddress> nodes, ClientAccess access, int secondsMax) {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(secondsMax);
     ClientConfig config =
         access.admin().servers(nodes.stream().map(NodeAddress::server).toList()).build();

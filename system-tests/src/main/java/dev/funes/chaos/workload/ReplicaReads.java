@@ -20,7 +20,7 @@ public final class ReplicaReads implements AutoCloseable {
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final int READ_MINUTES_MAX = 30;
 
-  private final Channels channels = new Channels(Access.PLAINTEXT.nodeChannel());
+  private final RawChannels channels = new RawChannels(ClientAccess.PLAINTEXT.nodeChannel());
 
   /** Takes records in the order of their offsets, each once. */
   @FunctionalInterface

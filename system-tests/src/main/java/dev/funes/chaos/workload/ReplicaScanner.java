@@ -27,10 +27,10 @@ final class ReplicaScanner extends KeyedClient {
   private static final int RECORDS_MAX = 200;
   private static final Duration PIECE_TIMEOUT = Duration.ofSeconds(3);
 
-  private final Channels channels;
+  private final RawChannels channels;
   private final long[] reached;
 
-  ReplicaScanner(KeyedRun run, Channels channels) {
+  ReplicaScanner(KeyedRun run, RawChannels channels) {
     super(run, NAME);
     this.channels = channels;
     this.reached = new long[run.plan.parts().size()];

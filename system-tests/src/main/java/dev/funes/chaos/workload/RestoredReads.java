@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Reads all topics and committed offsets of a restored cluster. */
-record RestoredReads(Shared shared) {
+record RestoredReads(WorkloadContext shared) {
   private static final Duration POLL = Duration.ofMillis(200);
 
   /** Returns as much as it could read in the time that a cluster has to heal. */

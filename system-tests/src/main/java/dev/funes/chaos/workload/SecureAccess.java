@@ -20,7 +20,7 @@ import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.security.scram.ScramLoginModule;
 
 /** Access over TLS. Native clients send the user's password, and Kafka clients use SCRAM. */
-public final class SecureAccess implements Access {
+public final class SecureAccess implements ClientAccess {
   private static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 

@@ -5,18 +5,18 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
 /** A few small records at a time, to any partition. */
-final class SmallBursts implements Bursts {
+final class SmallBursts implements BurstPlan {
   private static final int RECORDS_MAX = 8;
   private static final int IN_FLIGHT_MAX = 16;
 
   private final int partitions;
   private final int valueBytesMax;
-  private final Pace pace;
+  private final ClientPace pace;
 
   SmallBursts(int partitions, int valueBytesMax, double recordsPerSecond) {
     this.partitions = partitions;
     this.valueBytesMax = valueBytesMax;
-    this.pace = new Pace(recordsPerSecond);
+    this.pace = new ClientPace(recordsPerSecond);
   }
 
   @Override
@@ -27,7 +27,7 @@ final class SmallBursts implements Bursts {
   @Override
   public int[] awaitNext(SplittableRandom random, BooleanSupplier stopped) {
     int[] sizes = new int[random.nextInt(1, RECORDS_MAX + 1)];
-    Arrays.setAll(sizes, _ -> Values.bytes(random, valueBytesMax));
+    Arrays.setAll(sizes, _ -> ValueSizes.bytes(random, valueBytesMax));
     pace.await(sizes.length, stopped);
     return sizes;
   }

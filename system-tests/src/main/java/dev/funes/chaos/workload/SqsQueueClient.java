@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import software.amazon.awssdk.services.sqs.model.QueueDoesNotExistException;
 
 /** An AWS SDK client of one queue, which moves to the next node after an error. */
-abstract class SqsQueueClient extends Client {
+abstract class SqsQueueClient extends WorkloadClient {
   final MessageRun run;
   final SplittableRandom random;
   final boolean fifo;

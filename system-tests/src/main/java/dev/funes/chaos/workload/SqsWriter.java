@@ -12,10 +12,10 @@ final class SqsWriter extends SqsQueueClient {
   private static final int GROUPS = 8;
   private static final int REPEAT_ONE_IN = 20;
 
-  private final Pace pace;
+  private final ClientPace pace;
   private @Nullable Sent repeated;
 
-  SqsWriter(MessageRun run, NodeRotation nodes, Pace pace) {
+  SqsWriter(MessageRun run, NodeRotation nodes, ClientPace pace) {
     super(run, "writer", nodes);
     this.pace = pace;
   }

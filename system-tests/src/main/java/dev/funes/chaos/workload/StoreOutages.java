@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * the objects of segments that the nodes must still have, so a node that deletes a segment without
  * asking the store loses records.
  */
-final class StoreOutages extends Client {
+final class StoreOutages extends WorkloadClient {
   private static final Pattern OBJECT = Pattern.compile("-(\\d+)/(\\d+)-[^/]+\\.data$");
 
   /** Longer than the local retention, so that segments are due for deletion meanwhile. */

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 
 /** What the clients that use the object store share. Thread-safe. */
-record StoreRun(Shared shared, EventLog<StoreOp> log, Admin admin) {
+record StoreRun(WorkloadContext shared, EventLog<StoreOp> log, Admin admin) {
   /** Long enough for an uploaded segment to be on the nodes too for several seconds. */
   static final Duration LOCAL_RETENTION = Duration.ofSeconds(12);
 

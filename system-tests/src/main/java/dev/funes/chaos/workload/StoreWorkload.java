@@ -35,17 +35,18 @@ public final class StoreWorkload implements ExtraWorkload {
 
   private final StoreRun run;
   private final Setup setup;
-  private final Waits waits;
+  private final HealingWaits waits;
   private final BackupCommands commands;
   private final TierWriter writer;
   private final TierReader reader;
   private final StoreOutages outages;
   private final BackupTaker backups;
 
-  private StoreWorkload(Shared shared, Setup setup, ChaosCluster cluster, StoreDirectory store) {
+  private StoreWorkload(
+      WorkloadContext shared, Setup setup, ChaosCluster cluster, StoreDirectory store) {
     this.run = new StoreRun(shared, EventLog.open(shared.dir, StoreOp.class), cluster.admin());
     this.setup = setup;
-    this.waits = new Waits(shared, "store");
+    this.waits = new HealingWaits(shared, "store");
     this.commands = new BackupCommands(cluster, store);
     this.writer = new TierWriter(run);
     this.reader = new TierReader(run);
@@ -55,13 +56,13 @@ public final class StoreWorkload implements ExtraWorkload {
 
   /** Starts tiering. Backups and outages begin in {@link #awaitStarted}. */
   public static StoreWorkload start(
-      Workload beside, ChaosCluster cluster, StoreDirectory store, Set<Extra> chosen) {
+      Workload beside, ChaosCluster cluster, StoreDirectory store, Set<OptionalWorkload> chosen) {
     Setup setup =
         new Setup(
             beside.shared().clock.nanos(),
-            chosen.contains(Extra.TIERING),
-            chosen.contains(Extra.BACKUPS),
-            chosen.contains(Extra.FAILING_STORE));
+            chosen.contains(OptionalWorkload.TIERING),
+            chosen.contains(OptionalWorkload.BACKUPS),
+            chosen.contains(OptionalWorkload.FAILING_STORE));
     StoreWorkload workload = new StoreWorkload(beside.shared(), setup, cluster, store);
     workload.run.log().add(setup);
     if (setup.tiering()) {
@@ -101,7 +102,7 @@ public final class StoreWorkload implements ExtraWorkload {
 
   @Override
   public void stopWriting() {
-    clients().forEach(Client::stop);
+    clients().forEach(WorkloadClient::stop);
   }
 
   /** Waits until the tiered records have left the nodes, so that the final read uses the store. */
@@ -158,7 +159,7 @@ public final class StoreWorkload implements ExtraWorkload {
     }
   }
 
-  private List<Client> clients() {
+  private List<WorkloadClient> clients() {
     return List.of(writer, reader, outages, backups);
   }
 

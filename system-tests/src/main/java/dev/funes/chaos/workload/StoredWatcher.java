@@ -10,14 +10,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Looks again and again how far the consumer groups have stored that they are. */
-final class StoredWatcher extends Client {
+final class StoredWatcher extends WorkloadClient {
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long NONE = -1;
 
-  private final Shared shared;
+  private final WorkloadContext shared;
   private final List<String> groups;
 
-  StoredWatcher(Shared shared, List<String> groups) {
+  StoredWatcher(WorkloadContext shared, List<String> groups) {
     super(shared, "stored");
     this.shared = shared;
     this.groups = groups;

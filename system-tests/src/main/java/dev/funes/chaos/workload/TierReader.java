@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /** Reads random ranges of the tiered topic that start in the object store. */
-final class TierReader extends Client {
+final class TierReader extends WorkloadClient {
   private static final long PAUSE_MILLIS = 2_000;
   private static final int RANGE_RECORDS = 20;
   private static final Duration RANGE_TIMEOUT = Duration.ofSeconds(5);

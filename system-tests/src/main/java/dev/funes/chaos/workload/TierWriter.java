@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Writes to each partition of the tiered topic in turn. */
-final class TierWriter extends Client {
+final class TierWriter extends WorkloadClient {
   private static final int RECORDS_PER_SECOND = 6;
 
   private record Position(int partition, long offset) {}
 
   private final StoreRun run;
-  private final Pace pace = new Pace(RECORDS_PER_SECOND);
+  private final ClientPace pace = new ClientPace(RECORDS_PER_SECOND);
   private final Map<Position, Long> sentNanos = new ConcurrentHashMap<>();
   private long lastId;
 

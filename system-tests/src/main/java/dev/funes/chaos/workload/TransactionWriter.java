@@ -30,15 +30,15 @@ final class TransactionWriter extends KeyedClient {
   }
 
   /** A producer whose transaction was abandoned. Closing it could abort the transaction. */
-  private record Zombie(Transactor producer, String transactionalId, long transaction) {}
+  private record Zombie(TransactionalWriter producer, String transactionalId, long transaction) {}
 
   private final ClientKind kind;
   private final Admin admin;
   private final List<Integer> parts;
-  private final Pace pace;
+  private final ClientPace pace;
   private final Deque<Way> first = new ArrayDeque<>(List.of(Way.COMMIT, Way.ABORT, Way.FENCE));
   private final List<Zombie> zombies = new CopyOnWriteArrayList<>();
-  private @Nullable Transactor producer;
+  private @Nullable TransactionalWriter producer;
   private int idNumber;
   private boolean committedAfterStop;
   private boolean done;
@@ -47,7 +47,7 @@ final class TransactionWriter extends KeyedClient {
   TransactionWriter(KeyedRun run, ClientKind kind, Admin admin, double rateShare) {
     super(run, name(kind));
     this.kind = kind;
-    this.pace = new Pace(TRANSACTIONS_PER_SECOND * rateShare);
+    this.pace = new ClientPace(TRANSACTIONS_PER_SECOND * rateShare);
     this.admin = admin;
     this.parts =
         IntStream.range(0, run.plan.parts().size())
@@ -118,7 +118,8 @@ final class TransactionWriter extends KeyedClient {
   }
 
   private void transact(Way way) {
-    Transactor current = producer == null ? kind.transactor(run, transactionalId()) : producer;
+    TransactionalWriter current =
+        producer == null ? kind.transactor(run, transactionalId()) : producer;
     producer = current;
     long transaction = run.nextId();
     current.begin();
@@ -157,7 +158,7 @@ final class TransactionWriter extends KeyedClient {
   }
 
   /** Tries to continue and commit a transaction that the cluster has aborted. */
-  private void commitTooLate(Transactor late, long transaction) {
+  private void commitTooLate(TransactionalWriter late, long transaction) {
     try (late) {
       send(late, transaction, random.nextInt(2));
       commit(late, transaction);
@@ -166,14 +167,14 @@ final class TransactionWriter extends KeyedClient {
     }
   }
 
-  private void send(Transactor through, long transaction, int count) {
+  private void send(TransactionalWriter through, long transaction, int count) {
     for (int i = 0; i < count; i++) {
       var _ =
           run.send(name(), through, transaction, parts.get(random.nextInt(parts.size())), random);
     }
   }
 
-  private void commit(Transactor through, long transaction) {
+  private void commit(TransactionalWriter through, long transaction) {
     step(transaction, Phase.COMMITTING);
     try {
       through.commit();

@@ -24,12 +24,12 @@ public final class Workload implements AutoCloseable {
   private static final long STOP_MILLIS_MAX = 60_000;
   private static final long CATCH_UP_POLL_MILLIS = 100;
 
-  private final Shared shared;
-  private final List<Client> writers = new ArrayList<>();
-  private final List<Client> readers = new ArrayList<>();
+  private final WorkloadContext shared;
+  private final List<WorkloadClient> writers = new ArrayList<>();
+  private final List<WorkloadClient> readers = new ArrayList<>();
   private int added;
 
-  private Workload(Shared shared) {
+  private Workload(WorkloadContext shared) {
     this.shared = shared;
   }
 
@@ -45,13 +45,13 @@ public final class Workload implements AutoCloseable {
   public static Workload start(
       List<NodeAddress> nodes,
       Supplier<String> kafkaServers,
-      Access access,
+      ClientAccess access,
       WorkloadSettings settings,
       RunInfo info,
       Path dir,
       RunClock clock) {
     Workload workload =
-        new Workload(new Shared(nodes, kafkaServers, access, settings, info, dir, clock));
+        new Workload(new WorkloadContext(nodes, kafkaServers, access, settings, info, dir, clock));
     workload.createTopics();
     workload.startClients();
     return workload;
@@ -60,10 +60,10 @@ public final class Workload implements AutoCloseable {
   /** Starts a workload without Kafka clients and without security. */
   public static Workload start(
       List<NodeAddress> nodes, WorkloadSettings settings, RunInfo info, Path dir, RunClock clock) {
-    return start(nodes, () -> "", Access.PLAINTEXT, settings, info, dir, clock);
+    return start(nodes, () -> "", ClientAccess.PLAINTEXT, settings, info, dir, clock);
   }
 
-  Shared shared() {
+  WorkloadContext shared() {
     return shared;
   }
 
@@ -108,7 +108,7 @@ public final class Workload implements AutoCloseable {
               : new PlainWriter(shared, i, rate));
     }
     if (settings.bulk().isEnabled()) {
-      Bursts bulk = new BulkBursts(settings.bulk(), shared.partitions);
+      BurstPlan bulk = new BulkBursts(settings.bulk(), shared.partitions);
       writers.add(IdempotentWriter.ofNative(shared, settings.bulkProducer(), bulk));
     }
     List<String> groups = shared.groups;
@@ -117,7 +117,7 @@ public final class Workload implements AutoCloseable {
       String group = "group-" + number;
       groups.add(group);
       for (int i = 0; i < settings.membersPerGroup(); i++) {
-        readers.add(new Member(shared, group, i, id -> new NativeSource(shared, group, id)));
+        readers.add(new MemberClient(shared, group, i, id -> new NativeSource(shared, group, id)));
       }
     }
     if (!groups.isEmpty()) {
@@ -126,8 +126,8 @@ public final class Workload implements AutoCloseable {
     if (settings.kafka().isEnabled()) {
       addKafkaClients(settings.kafka());
     }
-    writers.forEach(Client::start);
-    readers.forEach(Client::start);
+    writers.forEach(WorkloadClient::start);
+    readers.forEach(WorkloadClient::start);
     if (settings.nodeReaders()) {
       shared.nodes.forEach(this::watch);
     }
@@ -136,7 +136,7 @@ public final class Workload implements AutoCloseable {
   private void addKafkaClients(KafkaLoad load) {
     double rate = (double) load.recordsPerSecond() / load.producers();
     for (int producer : shared.settings.kafkaPlan().producers()) {
-      Bursts bursts =
+      BurstPlan bursts =
           new SmallBursts(shared.partitions.size(), shared.settings.valueBytesMax(), rate);
       writers.add(IdempotentWriter.ofKafka(shared, producer, bursts));
     }
@@ -144,7 +144,7 @@ public final class Workload implements AutoCloseable {
     for (KafkaLoad.Protocol protocol : load.groups()) {
       for (int i = 0; i < KafkaLoad.MEMBERS_PER_GROUP; i++) {
         readers.add(
-            new Member(
+            new MemberClient(
                 shared, protocol.groupId(), i, id -> KafkaSource.member(shared, protocol, id)));
       }
     }
@@ -217,10 +217,11 @@ public final class Workload implements AutoCloseable {
     }
   }
 
-  private static void stop(List<Client> clients, long millisMax) throws InterruptedException {
-    clients.forEach(Client::stop);
+  private static void stop(List<WorkloadClient> clients, long millisMax)
+      throws InterruptedException {
+    clients.forEach(WorkloadClient::stop);
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
-    for (Client client : clients) {
+    for (WorkloadClient client : clients) {
       if (!client.await(TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime()))) {
         throw new IllegalStateException("workload client " + client.name() + " did not stop");
       }

@@ -2,9 +2,9 @@ package dev.funes.aws.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.aws.api.ActionParams;
 import dev.funes.aws.api.AwsException;
-import dev.funes.aws.api.Params;
-import dev.funes.aws.api.Shape;
+import dev.funes.aws.api.CollectionShape;
 import dev.funes.aws.message.MessageAttributes;
 import dev.funes.fuzz.FuzzTarget;
 import java.nio.file.Path;
@@ -25,14 +25,16 @@ public final class AwsRequestTarget implements FuzzTarget {
   @Override
   public void parse(byte[] input) {
     try {
-      Params params =
+      ActionParams params =
           input.length > 0 && input[0] == '{'
               ? JsonParams.parse(input)
               : QueryParams.parse("", input);
-      var _ = params.texts(Shape.list("Names", "Name"));
-      var _ = params.textMap(Shape.map("Tags", "Tag", "K", "V"));
-      for (Params entry : params.structures(Shape.list("E", "E"))) {
-        var _ = MessageAttributes.read(entry.structureMap(Shape.map("A", "A", "K", "V"))).md5();
+      var _ = params.texts(CollectionShape.list("Names", "Name"));
+      var _ = params.textMap(CollectionShape.map("Tags", "Tag", "K", "V"));
+      for (ActionParams entry : params.structures(CollectionShape.list("E", "E"))) {
+        var _ =
+            MessageAttributes.read(entry.structureMap(CollectionShape.map("A", "A", "K", "V")))
+                .md5();
       }
     } catch (AwsException rejected) {
       // The response to a malformed request.

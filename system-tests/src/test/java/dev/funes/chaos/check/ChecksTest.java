@@ -2,10 +2,10 @@ package dev.funes.chaos.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.chaos.history.FaultImpact;
 import dev.funes.chaos.history.History;
-import dev.funes.chaos.history.Impact;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -28,7 +28,7 @@ final class ChecksTest {
     SplittableRandom seeds = new SplittableRandom(SEED);
     for (int i = 0; i < HISTORIES; i++) {
       long seed = i == 0 ? SEED : seeds.nextLong();
-      Report report = Checks.all().run(GoodHistory.random(seed));
+      CheckReport report = Checks.all().run(GoodHistory.random(seed));
       assertThat(report.isGreen()).as("-Dfunes.seed=%d%n%s", seed, report.text()).isTrue();
     }
   }
@@ -50,7 +50,7 @@ final class ChecksTest {
         continue;
       }
       applied++;
-      Report report = Checks.all().run(wrong);
+      CheckReport report = Checks.all().run(wrong);
       assertThat(report.verdicts())
           .as("%s, -Dfunes.seed=%d%n%s", mutator, seed, report.text())
           .filteredOn(verdict -> verdict.findingCount() > 0)
@@ -63,22 +63,25 @@ final class ChecksTest {
   @Test
   void aWriteThatStartsLongAfterAMajorityWasLostStillWaitsForIt() {
     long second = 1_000_000_000L;
-    Op.Write before = new Op.Write("p0", 0, second, Outcome.OK, 0, 0, 0, 0, 1, 0, "");
+    Op.Write before = new Op.Write("p0", 0, second, OpOutcome.OK, 0, 0, 0, 0, 1, 0, "");
     Op.Fault kill =
-        new Op.Fault(1, "kill-two", List.of(), Impact.MAJORITY, 2 * second, 2 * second, "killed");
-    Op.Write late = new Op.Write("p0", 6 * second, 17 * second, Outcome.OK, 0, 0, 0, 1, 1, 1, "");
+        new Op.Fault(
+            1, "kill-two", List.of(), FaultImpact.MAJORITY, 2 * second, 2 * second, "killed");
+    Op.Write late = new Op.Write("p0", 6 * second, 17 * second, OpOutcome.OK, 0, 0, 0, 1, 1, 1, "");
     Op.Write recovered =
-        new Op.Write("p0", 5 * second, 6 * second, Outcome.OK, 0, 0, 0, 2, 1, 2, "");
+        new Op.Write("p0", 5 * second, 6 * second, OpOutcome.OK, 0, 0, 0, 2, 1, 2, "");
     History good = GoodHistory.random(SEED);
 
-    assertThat(new Availability().run(good.with(List.of(before, kill, late))).green()).isTrue();
-    assertThat(new Availability().run(good.with(List.of(before, kill, recovered, late))).green())
+    assertThat(new AvailabilityCheck().run(good.with(List.of(before, kill, late))).green())
+        .isTrue();
+    assertThat(
+            new AvailabilityCheck().run(good.with(List.of(before, kill, recovered, late))).green())
         .isFalse();
   }
 
   @Test
   void noCheckPassesAnEmptyHistory() {
-    Report report = Checks.all().run(GoodHistory.random(SEED).with(List.of()));
+    CheckReport report = Checks.all().run(GoodHistory.random(SEED).with(List.of()));
 
     assertThat(report.verdicts()).noneMatch(Verdict::green);
     assertThat(report.text())
@@ -133,15 +136,15 @@ final class ChecksTest {
     History good = GoodHistory.random(SEED);
     Op.Write write =
         good.all(Op.Write.class).stream()
-            .filter(each -> each.outcome() == Outcome.OK)
+            .filter(each -> each.outcome() == OpOutcome.OK)
             .filter(each -> !good.info().idempotent().contains(each.producer()))
             .findAny()
             .orElseThrow();
     History lessKnown =
         Mutations.replace(
-            good, write, Mutations.with(write, write.invokedNanos(), Op.NEVER, Outcome.UNKNOWN));
+            good, write, Mutations.with(write, write.invokedNanos(), Op.NEVER, OpOutcome.UNKNOWN));
 
-    Report report = Checks.all().run(lessKnown);
+    CheckReport report = Checks.all().run(lessKnown);
 
     assertThat(report.red()).as("-Dfunes.seed=%d%n%s", SEED, report.text()).isEqualTo(List.of());
   }

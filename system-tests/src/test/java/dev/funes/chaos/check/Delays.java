@@ -1,8 +1,8 @@
 package dev.funes.chaos.check;
 
-import dev.funes.chaos.history.Event;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.Op;
+import dev.funes.chaos.history.WorkloadEvent;
 import java.util.function.LongUnaryOperator;
 
 /** Moves the later part of a history further back in time. */
@@ -18,7 +18,7 @@ final class Delays {
     long begin = later.applyAsLong(op.invokedNanos());
     long end = later.applyAsLong(op.endedNanos());
     return switch (op) {
-      case Event _ -> throw new IllegalArgumentException("cannot delay " + op);
+      case WorkloadEvent _ -> throw new IllegalArgumentException("cannot delay " + op);
       case Op.Write it -> Mutations.with(it, begin, end, it.outcome());
       case Op.Read it ->
           new Op.Read(

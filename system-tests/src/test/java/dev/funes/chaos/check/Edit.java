@@ -19,7 +19,7 @@ record Edit(String check, String finding, Predicate<Op> removed, List<Op> added)
   }
 
   void assertDetected(Checks checks, History good) {
-    Report report =
+    CheckReport report =
         checks.run(
             good.with(
                 Stream.concat(good.ops().stream().filter(removed.negate()), added.stream())

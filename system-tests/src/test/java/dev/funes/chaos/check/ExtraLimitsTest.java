@@ -5,13 +5,13 @@ import static dev.funes.chaos.check.Edit.replacing;
 import static dev.funes.chaos.check.KeyedHistory.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.chaos.history.CheckLimits;
+import dev.funes.chaos.history.FaultImpact;
 import dev.funes.chaos.history.History;
-import dev.funes.chaos.history.Impact;
 import dev.funes.chaos.history.KeyedOp;
-import dev.funes.chaos.history.Limits;
 import dev.funes.chaos.history.MessageOp;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import dev.funes.chaos.history.QueueOp;
 import dev.funes.chaos.history.RunInfo;
 import dev.funes.chaos.history.StoreOp;
@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** C12 and C13 in runs with extra workloads, frequent restarts or a scale-out. */
 final class ExtraLimitsTest {
-  private static final Checks CHECKS = new Checks(List.of(new Availability(), new Resources()));
+  private static final Checks CHECKS =
+      new Checks(List.of(new AvailabilityCheck(), new ResourceLeakCheck()));
   private static final int SECONDS = 720;
   private static final History GOOD = good();
 
@@ -33,7 +34,7 @@ final class ExtraLimitsTest {
             List.of(
                 new QueueOp.Plan(0, 5_000),
                 new Op.Mark(0, "load", ""),
-                new Op.Write("p", 0, 1, Outcome.OK, 0, 0, 0, 0, 1, 0, ""),
+                new Op.Write("p", 0, 1, OpOutcome.OK, 0, 0, 0, 0, 1, 0, ""),
                 new Op.Mark(seconds(SECONDS), "unload", "")));
     for (int i = 0; i < SECONDS; i += 4) {
       long now = seconds(i);
@@ -55,7 +56,7 @@ final class ExtraLimitsTest {
             0,
             List.of(RunInfo.TopicPlan.of("a", 1, 0).keeping(1 << 20)),
             List.of(),
-            Limits.DEFAULTS,
+            CheckLimits.DEFAULTS,
             ""),
         ops);
   }
@@ -90,7 +91,8 @@ final class ExtraLimitsTest {
   @Test
   void aNodeWhoseProcessesAreAllYoungIsComparedBetweenFaults() {
     Verdict verdict =
-        new Resources().run(GOOD.with(List.of(sample(0, 100, 1, 1), sample(SECONDS, 100, 1, 2))));
+        new ResourceLeakCheck()
+            .run(GOOD.with(List.of(sample(0, 100, 1, 1), sample(SECONDS, 100, 1, 2))));
 
     assertThat(verdict.green()).isTrue();
     assertThat(verdict.notes().getFirst()).contains("between faults");
@@ -104,7 +106,8 @@ final class ExtraLimitsTest {
   }
 
   private static Op scaleOut(int endSecond) {
-    return new Op.Fault(1, "scale-out", List.of(), Impact.MINORITY, 0, seconds(endSecond), "done");
+    return new Op.Fault(
+        1, "scale-out", List.of(), FaultImpact.MINORITY, 0, seconds(endSecond), "done");
   }
 
   private static Op sample(int second, long diskMib, long extraMib, long pid) {

@@ -1,10 +1,10 @@
 package dev.funes.chaos.check;
 
+import dev.funes.chaos.history.CheckLimits;
+import dev.funes.chaos.history.FaultImpact;
 import dev.funes.chaos.history.History;
-import dev.funes.chaos.history.Impact;
-import dev.funes.chaos.history.Limits;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import dev.funes.chaos.history.RecordKey;
 import dev.funes.chaos.history.RunInfo;
 import java.util.ArrayList;
@@ -93,7 +93,7 @@ final class GoodHistory {
         0,
         List.of(RunInfo.TopicPlan.of("t", PARTS, 0).keeping(retentionBytes)),
         List.of(0, 1),
-        Limits.DEFAULTS,
+        CheckLimits.DEFAULTS,
         "");
   }
 
@@ -120,14 +120,15 @@ final class GoodHistory {
           int count = random.nextInt(1, 5);
           long first = seqs.merge(List.of(producer, part), (long) count, Long::sum) - count;
           int fate = producer < IDEMPOTENT ? 19 : random.nextInt(20); // who repeats, gets there
-          Outcome outcome = fate > 2 ? Outcome.OK : fate > 0 ? Outcome.UNKNOWN : Outcome.FAIL;
-          boolean appended = outcome == Outcome.OK || (outcome == Outcome.UNKNOWN && fate == 1);
+          OpOutcome outcome =
+              fate > 2 ? OpOutcome.OK : fate > 0 ? OpOutcome.UNKNOWN : OpOutcome.FAIL;
+          boolean appended = outcome == OpOutcome.OK || (outcome == OpOutcome.UNKNOWN && fate == 1);
           long appendAt = invoked + soon();
           at(
               appendAt,
               () -> {
                 long offset = appended ? append(part, producer, first, count) : -1;
-                long ended = outcome == Outcome.UNKNOWN ? Op.NEVER : now + soon();
+                long ended = outcome == OpOutcome.UNKNOWN ? Op.NEVER : now + soon();
                 ops.add(
                     new Op.Write(
                         "p" + producer,
@@ -139,8 +140,8 @@ final class GoodHistory {
                         0,
                         first,
                         count,
-                        outcome == Outcome.OK ? offset : -1,
-                        outcome == Outcome.OK ? "" : "X"));
+                        outcome == OpOutcome.OK ? offset : -1,
+                        outcome == OpOutcome.OK ? "" : "X"));
                 write(producer, part, (ended == Op.NEVER ? now : ended) + soon());
               });
         });
@@ -277,7 +278,7 @@ final class GoodHistory {
     stored[part] = offset;
     ops.add(
         new Op.Commit(
-            "m" + member, now, now + 1, Outcome.OK, GROUP, "m" + member, 1, part, offset, ""));
+            "m" + member, now, now + 1, OpOutcome.OK, GROUP, "m" + member, 1, part, offset, ""));
     now += 2;
   }
 
@@ -285,7 +286,7 @@ final class GoodHistory {
     own(Op.Change.LOST, member, part, -1);
     long target = random.nextLong(stored[part] + 1);
     stored[part] = target;
-    ops.add(new Op.Reset("admin", now + 1, now + 2, Outcome.OK, GROUP, part, target));
+    ops.add(new Op.Reset("admin", now + 1, now + 2, OpOutcome.OK, GROUP, part, target));
     owners[part] = -1;
     gain(part, now + 10 + soon());
   }
@@ -307,7 +308,7 @@ final class GoodHistory {
             1,
             "kill",
             List.of("node 2"),
-            Impact.MINORITY,
+            FaultImpact.MINORITY,
             LOAD_NANOS / 2,
             LOAD_NANOS / 2 + 100_000_000,
             "pid 17 is gone"));

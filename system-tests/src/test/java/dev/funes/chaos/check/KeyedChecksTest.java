@@ -31,7 +31,7 @@ final class KeyedChecksTest {
     }
 
     History loaded = History.load(dir);
-    Report report = KEYED.run(loaded);
+    CheckReport report = KEYED.run(loaded);
 
     assertThat(loaded.ops()).isEqualTo(good.ops());
     assertThat(report.verdicts()).hasSize(7);
@@ -65,7 +65,7 @@ final class KeyedChecksTest {
     KeyedHistory history = new KeyedHistory();
     mutator.change().accept(history);
 
-    Report report = KEYED.run(history.build());
+    CheckReport report = KEYED.run(history.build());
 
     assertThat(report.red()).as(report.text()).containsExactly(mutator.check());
     assertThat(report.text()).contains(mutator.finding());

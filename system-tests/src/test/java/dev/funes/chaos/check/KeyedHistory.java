@@ -1,5 +1,6 @@
 package dev.funes.chaos.check;
 
+import dev.funes.chaos.history.CheckLimits;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.KeyedOp;
 import dev.funes.chaos.history.KeyedOp.Ack;
@@ -16,7 +17,6 @@ import dev.funes.chaos.history.KeyedOp.Seen;
 import dev.funes.chaos.history.KeyedOp.Send;
 import dev.funes.chaos.history.KeyedOp.Step;
 import dev.funes.chaos.history.KeyedOp.Stored;
-import dev.funes.chaos.history.Limits;
 import dev.funes.chaos.history.Op;
 import dev.funes.chaos.history.RunInfo;
 import java.util.ArrayList;
@@ -150,7 +150,7 @@ final class KeyedHistory {
       }
     }
     all.add(new Ending(seconds(60), unfinished, ends, List.of(groupOffset)));
-    RunInfo info = new RunInfo(1, 1, "keyed", 0, List.of(), List.of(), Limits.DEFAULTS, "");
+    RunInfo info = new RunInfo(1, 1, "keyed", 0, List.of(), List.of(), CheckLimits.DEFAULTS, "");
     return new History(info, all.stream().map(change).filter(Objects::nonNull).toList());
   }
 }

@@ -2,7 +2,7 @@ package dev.funes.chaos.check;
 
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -46,7 +46,7 @@ final class Mutations {
     return any(
         good,
         Op.Read.class,
-        read -> read.reader() == Op.Reader.FREE && Reads.count(read) >= records,
+        read -> read.reader() == Op.Reader.FREE && ReadQueries.count(read) >= records,
         random);
   }
 
@@ -114,7 +114,7 @@ final class Mutations {
         List.of());
   }
 
-  static Op.Write with(Op.Write write, long invokedNanos, long endedNanos, Outcome outcome) {
+  static Op.Write with(Op.Write write, long invokedNanos, long endedNanos, OpOutcome outcome) {
     return new Op.Write(
         write.process(),
         invokedNanos,
@@ -125,7 +125,7 @@ final class Mutations {
         write.epoch(),
         write.firstSeq(),
         write.count(),
-        outcome == Outcome.OK ? write.firstOffset() : -1,
+        outcome == OpOutcome.OK ? write.firstOffset() : -1,
         write.error());
   }
 
@@ -148,7 +148,7 @@ final class Mutations {
   /** Runs of one record each, with one changed, or left out when the new key is NONE. */
   static long[] changed(Op.Read read, long at, long newKey) {
     List<Long> runs = new ArrayList<>();
-    Reads.forEach(
+    ReadQueries.forEach(
         read,
         (offset, key) -> {
           long put = offset == at ? newKey : key;

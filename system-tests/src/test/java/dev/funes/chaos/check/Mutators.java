@@ -16,7 +16,7 @@ import static dev.funes.chaos.check.Mutations.with;
 
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import dev.funes.chaos.history.RecordKey;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -57,7 +57,7 @@ final class Mutators {
     return plus(
         good,
         new Op.Write(
-            "p0", nanos, nanos + 1, Outcome.OK, part, 0, NEW_EPOCH, 0, 1, end(good, part), ""));
+            "p0", nanos, nanos + 1, OpOutcome.OK, part, 0, NEW_EPOCH, 0, 1, end(good, part), ""));
   }
 
   private static @Nullable History duplicate(History good, SplittableRandom random) {
@@ -94,7 +94,7 @@ final class Mutators {
             good,
             Op.Write.class,
             each ->
-                each.outcome() == Outcome.OK
+                each.outcome() == OpOutcome.OK
                     && each.count() >= 2
                     && each.firstOffset() >= start(good, each.part())
                     && good.info().idempotent().contains(each.producer()),
@@ -135,7 +135,7 @@ final class Mutators {
         any(
             good,
             Op.Read.class,
-            each -> each.reader() == Op.Reader.GROUP && Reads.count(each) >= 3,
+            each -> each.reader() == Op.Reader.GROUP && ReadQueries.count(each) >= 3,
             random);
     return read == null
         ? null
@@ -168,7 +168,7 @@ final class Mutators {
     long nanos = afterLoad(good);
     return plus(
         good,
-        new Op.Write("p2", 1, Op.NEVER, Outcome.UNKNOWN, part, 2, NEW_EPOCH, 0, 1, -1, "TIMEOUT"),
+        new Op.Write("p2", 1, Op.NEVER, OpOutcome.UNKNOWN, part, 2, NEW_EPOCH, 0, 1, -1, "TIMEOUT"),
         newRead(
             "passer-by",
             nanos,
@@ -191,7 +191,7 @@ final class Mutators {
             good,
             Op.Write.class,
             each ->
-                each.outcome() == Outcome.UNKNOWN
+                each.outcome() == OpOutcome.UNKNOWN
                     && there.contains(
                         List.of(
                             (long) each.part(),
@@ -200,7 +200,9 @@ final class Mutators {
     return write == null
         ? null
         : replace(
-            good, write, with(write, write.invokedNanos(), write.invokedNanos() + 1, Outcome.FAIL));
+            good,
+            write,
+            with(write, write.invokedNanos(), write.invokedNanos() + 1, OpOutcome.FAIL));
   }
 
   private static @Nullable History overtaken(History good, SplittableRandom random) {
@@ -208,7 +210,7 @@ final class Mutators {
         any(
             good,
             Op.Write.class,
-            each -> each.outcome() == Outcome.OK && each.firstOffset() > 20,
+            each -> each.outcome() == OpOutcome.OK && each.firstOffset() > 20,
             random);
     if (newer == null) {
       return null;
@@ -218,7 +220,7 @@ final class Mutators {
             good,
             Op.Write.class,
             each ->
-                each.outcome() == Outcome.OK
+                each.outcome() == OpOutcome.OK
                     && each.part() == newer.part()
                     && each.producer() != newer.producer()
                     && each.invokedNanos() > 10
@@ -229,7 +231,7 @@ final class Mutators {
         : replace(
             good,
             newer,
-            with(newer, older.invokedNanos() - 3, older.invokedNanos() - 1, Outcome.OK));
+            with(newer, older.invokedNanos() - 3, older.invokedNanos() - 1, OpOutcome.OK));
   }
 
   private static @Nullable History wrongEnd(History good, SplittableRandom random, int by) {

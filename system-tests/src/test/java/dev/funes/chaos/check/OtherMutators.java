@@ -11,10 +11,10 @@ import static dev.funes.chaos.check.Mutations.replace;
 import static dev.funes.chaos.check.Mutations.with;
 import static dev.funes.chaos.check.Mutations.without;
 
+import dev.funes.chaos.history.FaultImpact;
 import dev.funes.chaos.history.History;
-import dev.funes.chaos.history.Impact;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -149,7 +149,7 @@ final class OtherMutators {
             last.process(),
             nanos,
             nanos + 1,
-            Outcome.OK,
+            OpOutcome.OK,
             last.group(),
             last.member(),
             1,
@@ -177,7 +177,8 @@ final class OtherMutators {
     long offset = commits.getLast().offset();
     return plus(
         good,
-        new Op.Commit("m9", nanos, nanos + 1, Outcome.OK, last.group(), "m9", 1, part, offset, ""));
+        new Op.Commit(
+            "m9", nanos, nanos + 1, OpOutcome.OK, last.group(), "m9", 1, part, offset, ""));
   }
 
   private static @Nullable History changedBit(History good, SplittableRandom random) {
@@ -299,7 +300,7 @@ final class OtherMutators {
 
   /** All that comes behind the beginning of one write is a minute later. */
   private static @Nullable History gap(History good, SplittableRandom random) {
-    Op.Write write = any(good, Op.Write.class, each -> each.outcome() == Outcome.OK, random);
+    Op.Write write = any(good, Op.Write.class, each -> each.outcome() == OpOutcome.OK, random);
     return write == null ? null : Delays.after(good, write.invokedNanos(), MINUTE_NANOS);
   }
 
@@ -315,12 +316,12 @@ final class OtherMutators {
   private static History gaveUp(History good, SplittableRandom random) {
     int part = random.nextInt(GoodHistory.PARTS);
     return plus(
-        good, new Op.Write("p0", 1, Op.NEVER, Outcome.UNKNOWN, part, 0, 9, 0, 1, -1, "TIMEOUT"));
+        good, new Op.Write("p0", 1, Op.NEVER, OpOutcome.UNKNOWN, part, 0, 9, 0, 1, -1, "TIMEOUT"));
   }
 
   /** A majority is lost for a moment; four seconds later all is well, and then not. */
   private static @Nullable History gapAfterwards(History good, SplittableRandom random) {
-    Op.Write first = any(good, Op.Write.class, each -> each.outcome() == Outcome.OK, random);
+    Op.Write first = any(good, Op.Write.class, each -> each.outcome() == OpOutcome.OK, random);
     if (first == null) {
       return null;
     }
@@ -333,16 +334,16 @@ final class OtherMutators {
     History stopped = Delays.after(good, later.invokedNanos(), 20 * SECOND_NANOS);
     return plus(
         Delays.after(stopped, lost, 4 * SECOND_NANOS),
-        fault("kill-all", Impact.MAJORITY, lost - 2, lost - 1));
+        fault("kill-all", FaultImpact.MAJORITY, lost - 2, lost - 1));
   }
 
   /** True if the write and an earlier one of its producer to its partition were acknowledged. */
   private static boolean wasAcknowledgedBefore(History good, Op.Write later, long sinceNanos) {
-    return later.outcome() == Outcome.OK
+    return later.outcome() == OpOutcome.OK
         && good.all(Op.Write.class).stream()
             .anyMatch(
                 each ->
-                    each.outcome() == Outcome.OK
+                    each.outcome() == OpOutcome.OK
                         && each.part() == later.part()
                         && each.producer() == later.producer()
                         && each.invokedNanos() > sinceNanos
@@ -351,17 +352,18 @@ final class OtherMutators {
 
   /** Each of a hundred kills falls into the same pause, which one of them may cause. */
   private static @Nullable History slowAfterKills(History good, SplittableRandom random) {
-    Op.Write write = any(good, Op.Write.class, each -> each.outcome() == Outcome.OK, random);
+    Op.Write write = any(good, Op.Write.class, each -> each.outcome() == OpOutcome.OK, random);
     if (write == null) {
       return null;
     }
     long nanos = write.invokedNanos();
     Op[] kills = new Op[100];
-    Arrays.setAll(kills, _ -> fault("kill-one", Impact.MINORITY, nanos - 2, nanos + SECOND_NANOS));
+    Arrays.setAll(
+        kills, _ -> fault("kill-one", FaultImpact.MINORITY, nanos - 2, nanos + SECOND_NANOS));
     return plus(Delays.after(good, nanos, 4 * SECOND_NANOS), kills);
   }
 
-  private static Op.Fault fault(String name, Impact impact, long from, long to) {
+  private static Op.Fault fault(String name, FaultImpact impact, long from, long to) {
     return new Op.Fault(99, name, List.of("node 1"), impact, from, to, "pid 18 is gone");
   }
 }

@@ -103,7 +103,7 @@ final class QueueChecksTest {
     }
 
     History loaded = History.load(dir);
-    Report report = QUEUES.run(loaded);
+    CheckReport report = QUEUES.run(loaded);
 
     assertThat(loaded.ops()).isEqualTo(GOOD);
     assertThat(report.verdicts()).hasSize(3);
@@ -124,7 +124,7 @@ final class QueueChecksTest {
   @ParameterizedTest
   @MethodSource("faults")
   void aFaultTurnsItsCheckRedAndNoOther(Fault fault) {
-    Report report = QUEUES.run(history(fault.added()));
+    CheckReport report = QUEUES.run(history(fault.added()));
 
     assertThat(report.red()).as(report.text()).containsExactly(fault.check());
     assertThat(report.text()).contains(fault.finding());

@@ -5,12 +5,12 @@ import static dev.funes.chaos.check.Edit.replacing;
 import static dev.funes.chaos.check.KeyedHistory.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.chaos.history.CheckLimits;
 import dev.funes.chaos.history.EventLog;
 import dev.funes.chaos.history.History;
-import dev.funes.chaos.history.Limits;
 import dev.funes.chaos.history.MessageOp;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import dev.funes.chaos.history.QueueOp;
 import dev.funes.chaos.history.RecordKey;
 import dev.funes.chaos.history.RunInfo;
@@ -72,7 +72,7 @@ final class StoreChecksTest {
             0,
             List.of(RunInfo.TopicPlan.of("a", 1, 0)),
             List.of(),
-            Limits.DEFAULTS,
+            CheckLimits.DEFAULTS,
             ""),
         ops);
   }
@@ -165,10 +165,10 @@ final class StoreChecksTest {
   }
 
   private static Op write(long nanos, long offset) {
-    return new Op.Write("p", 0, nanos, Outcome.OK, 0, 0, 0, offset, 1, offset, "");
+    return new Op.Write("p", 0, nanos, OpOutcome.OK, 0, 0, 0, offset, 1, offset, "");
   }
 
   private static Op commit(long offset) {
-    return new Op.Commit("m", 2, 3, Outcome.OK, "g", "m", 1, 0, offset, "");
+    return new Op.Commit("m", 2, 3, OpOutcome.OK, "g", "m", 1, 0, offset, "");
   }
 }

@@ -23,9 +23,10 @@ final class FaultyDeviceTest {
   @Test
   void aForceFailsAndWhatWasForcedBeforeIsThereAfterTheRepair() throws IOException {
     String name = "d" + ProcessHandle.current().pid();
-    assumeTrue(Machine.probe(directory, name).images(), "no file systems in files here");
+    assumeTrue(
+        MachineCapabilities.probe(directory, name).images(), "no file systems in files here");
     assumeTrue(FaultyDevice.isAvailable(), "no nbdkit and nbdfuse here");
-    try (Leftovers leftovers = Leftovers.begin(name)) {
+    try (RunLeftovers leftovers = RunLeftovers.begin(name)) {
       Path image = directory.resolve("disk.img");
       FaultyDevice device = new FaultyDevice(image, directory, leftovers);
       ImageDisk disk = new ImageDisk(image, directory.resolve("disk"), 16, leftovers, device);

@@ -34,13 +34,13 @@ class FailedForceTest {
   private static final int HELD_MILLIS = 2_000;
 
   @TempDir Path directory;
-  private Shim shim;
+  private LibcShim shim;
 
   @BeforeEach
   void buildOrSkip() throws Exception {
     try {
-      shim = Shim.build(directory);
-    } catch (Shim.UnavailableException e) {
+      shim = LibcShim.build(directory);
+    } catch (LibcShim.UnavailableException e) {
       Assumptions.abort("SKIPPED, no faults are injected here: " + e.getMessage());
     }
   }
@@ -107,7 +107,7 @@ class FailedForceTest {
     int heldMillis = isOfTheRaftLog ? HELD_MILLIS : 0;
     shim.rules(new ShimRule(operation, error, heldMillis, 0, 1, 1_000, path));
     await().atMost(Duration.ofSeconds(60)).until(() -> shim.fired().size() > firedBefore);
-    Shim.Fired call = shim.fired().getLast();
+    LibcShim.Fired call = shim.fired().getLast();
     if (isOfTheRaftLog) {
       await().during(Duration.ofMillis(HELD_MILLIS / 2)).until(nodes.process(1)::isAlive);
     }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.funes.chaos.cluster.ImageDisk;
-import dev.funes.chaos.cluster.Leftovers;
-import dev.funes.chaos.cluster.Machine;
+import dev.funes.chaos.cluster.MachineCapabilities;
+import dev.funes.chaos.cluster.RunLeftovers;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -20,9 +20,9 @@ class PowerLossTest {
 
   @Test
   void losesWhatWasNotForcedAndNothingElse() throws IOException {
-    try (Leftovers leftovers = Leftovers.begin(name())) {
+    try (RunLeftovers leftovers = RunLeftovers.begin(name())) {
       ImageDisk disk = disk(leftovers);
-      Canary canary = Canary.place(disk.mount());
+      PowerLossCanary canary = PowerLossCanary.place(disk.mount());
       canary.writeUnforced();
       disk.powerOff();
       disk.powerOn();
@@ -33,9 +33,9 @@ class PowerLossTest {
 
   @Test
   void isNoneWhenThePowerStayedOn() throws IOException {
-    try (Leftovers leftovers = Leftovers.begin(name())) {
+    try (RunLeftovers leftovers = RunLeftovers.begin(name())) {
       ImageDisk disk = disk(leftovers);
-      Canary canary = Canary.place(disk.mount());
+      PowerLossCanary canary = PowerLossCanary.place(disk.mount());
       canary.writeUnforced();
       disk.powerOn(); // unmounted in good order, so all was written
 
@@ -43,8 +43,9 @@ class PowerLossTest {
     }
   }
 
-  private ImageDisk disk(Leftovers leftovers) throws IOException {
-    assumeTrue(Machine.probe(directory, name()).images(), "no file systems in files here");
+  private ImageDisk disk(RunLeftovers leftovers) throws IOException {
+    assumeTrue(
+        MachineCapabilities.probe(directory, name()).images(), "no file systems in files here");
     ImageDisk disk =
         new ImageDisk(directory.resolve("disk.img"), directory.resolve("disk"), 8, leftovers);
     disk.open();

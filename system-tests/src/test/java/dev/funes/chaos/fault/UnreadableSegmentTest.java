@@ -25,10 +25,10 @@ class UnreadableSegmentTest {
 
   @Test
   void theNodeTakesItsReplicaFromTheOthers() throws Exception {
-    Shim shim = null;
+    LibcShim shim = null;
     try {
-      shim = Shim.build(directory);
-    } catch (Shim.UnavailableException e) {
+      shim = LibcShim.build(directory);
+    } catch (LibcShim.UnavailableException e) {
       Assumptions.abort("SKIPPED, no faults are injected here: " + e.getMessage());
     }
     String settings = "raft-groups: 1\ncheckpoint-bytes: 1048576\ncheckpoint-millis: 1000\n";

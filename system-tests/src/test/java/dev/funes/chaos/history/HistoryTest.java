@@ -21,7 +21,7 @@ final class HistoryTest {
           List.of(
               RunInfo.TopicPlan.of("a", 2, 0), RunInfo.TopicPlan.of("b", 1, 1 << 20).keeping(9)),
           List.of(0),
-          Limits.DEFAULTS,
+          CheckLimits.DEFAULTS,
           "funes-chaos run kill --seed 2");
 
   private static final Op.Replica REPLICA =
@@ -46,14 +46,14 @@ final class HistoryTest {
     try (WorkLog log = WorkLog.open(dir, "p", clock)) {
       long id = log.writing(1, 0, 3, 10, 4);
       log.written(id, 10, 2, 100);
-      log.notWritten(id, Outcome.FAIL, 12, 1, "INVALID_ARGUMENT");
-      log.notWritten(id, Outcome.UNKNOWN, 13, 1, "TIMEOUT");
+      log.notWritten(id, OpOutcome.FAIL, 12, 1, "INVALID_ARGUMENT");
+      log.notWritten(id, OpOutcome.UNKNOWN, 13, 1, "TIMEOUT");
       log.end(5, 2, 0, 42);
       long commit = log.committing("g", "m", 7, 1, 20);
-      log.committed(commit, Outcome.OK, "");
+      log.committed(commit, OpOutcome.OK, "");
       log.stored(6, "g", 1, 20);
       long reset = log.resetting("g", 1, 5);
-      log.reset(reset, Outcome.OK, "");
+      log.reset(reset, OpOutcome.OK, "");
       log.ownership(Op.Change.LOST, "g", "m", 7, 1, -1);
       log.replica(REPLICA);
       log.files(2, false, "t-0 is \"damaged\"");
@@ -73,7 +73,7 @@ final class HistoryTest {
               List.of(new Op.BadRecord(102, "has a wrong checksum"))));
     }
     try (NemesisLog log = NemesisLog.open(dir, clock)) {
-      long fault = log.begin("kill", List.of("node 1", "node 2"), Impact.MAJORITY);
+      long fault = log.begin("kill", List.of("node 1", "node 2"), FaultImpact.MAJORITY);
       log.end(fault, "pid 9 is gone");
       log.mark("healed", "1 fault");
       log.sample(new Op.Sample(0, 1, 2, 3, 4, 5, 6, true, 17));
@@ -90,9 +90,9 @@ final class HistoryTest {
         .containsExactly(new Op.Sample(0, 1, 2, 3, 4, 5, 6, true, 17));
     assertThat(history.all(Op.Write.class))
         .extracting(Op.Write::outcome)
-        .containsExactlyInAnyOrder(Outcome.OK, Outcome.FAIL, Outcome.UNKNOWN);
+        .containsExactlyInAnyOrder(OpOutcome.OK, OpOutcome.FAIL, OpOutcome.UNKNOWN);
     assertThat(history.all(Op.Write.class))
-        .filteredOn(write -> write.outcome() == Outcome.OK)
+        .filteredOn(write -> write.outcome() == OpOutcome.OK)
         .singleElement()
         .satisfies(
             write -> {
@@ -102,7 +102,7 @@ final class HistoryTest {
               assertThat(write.epoch()).isEqualTo(3);
             });
     assertThat(history.all(Op.Write.class))
-        .filteredOn(write -> write.outcome() == Outcome.UNKNOWN)
+        .filteredOn(write -> write.outcome() == OpOutcome.UNKNOWN)
         .singleElement()
         .satisfies(write -> assertThat(write.endedNanos()).isEqualTo(Op.NEVER));
     assertThat(history.all(Op.End.class).getFirst().endOffset()).isEqualTo(42);
@@ -142,12 +142,12 @@ final class HistoryTest {
     History history = History.load(dir);
 
     assertThat(history.all(Op.Write.class))
-        .filteredOn(write -> write.outcome() == Outcome.UNKNOWN)
+        .filteredOn(write -> write.outcome() == OpOutcome.UNKNOWN)
         .extracting(Op.Write::firstSeq, Op.Write::count)
         .containsExactlyInAnyOrder(
             org.assertj.core.groups.Tuple.tuple(10L, 2),
             org.assertj.core.groups.Tuple.tuple(13L, 2));
-    assertThat(history.all(Op.Commit.class).getFirst().outcome()).isEqualTo(Outcome.UNKNOWN);
+    assertThat(history.all(Op.Commit.class).getFirst().outcome()).isEqualTo(OpOutcome.UNKNOWN);
   }
 
   @Test

@@ -31,7 +31,7 @@ final class IdempotenceRunTest {
     return List.copyOf(nodes);
   }
 
-  private Result run(String topic, UnsureAcks acks) throws InterruptedException {
+  private IdempotenceResult run(String topic, UnsureAcks acks) throws InterruptedException {
     IdempotenceRun run = new IdempotenceRun(nodes(), topic, 1, SEED, SENDS, 3, 6);
     run.send(acks, 4_000, REQUEST_TIMEOUT, _ -> {});
     return run.count(_ -> {});
@@ -41,7 +41,7 @@ final class IdempotenceRunTest {
   void nothingIsThereTwiceLostOrOutOfOrder() throws InterruptedException {
     UnsureAcks acks = new UnsureAcks(SEED, ONE_OF, true);
 
-    Result result = run("once", acks);
+    IdempotenceResult result = run("once", acks);
 
     assertThat(result.isGreen()).as("-Dfunes.seed=%d%n%s", SEED, result.text()).isTrue();
     assertThat(result.acknowledged()).isEqualTo(SENDS);
@@ -50,7 +50,7 @@ final class IdempotenceRunTest {
 
   @Test
   void withoutDeduplicationItIsRed() throws InterruptedException {
-    Result result = run("doubled", new UnsureAcks(SEED, ONE_OF, false));
+    IdempotenceResult result = run("doubled", new UnsureAcks(SEED, ONE_OF, false));
 
     assertThat(result.isGreen()).as("-Dfunes.seed=%d%n%s", SEED, result.text()).isFalse();
     assertThat(result.duplicates()).isPositive();

@@ -2,7 +2,7 @@ package dev.funes.chaos.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.chaos.workload.Extra;
+import dev.funes.chaos.workload.OptionalWorkload;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -44,14 +44,17 @@ class RunCommandTest {
 
   @Test
   void eachWorkloadHasAnOptionAndOneOptionChoosesAll() {
-    for (Extra extra : Extra.values()) {
+    for (OptionalWorkload extra : OptionalWorkload.values()) {
       assertThat(chosen(extra.option()))
-          .isEqualTo(extra == Extra.FAILING_STORE ? Set.of(extra, Extra.TIERING) : Set.of(extra));
+          .isEqualTo(
+              extra == OptionalWorkload.FAILING_STORE
+                  ? Set.of(extra, OptionalWorkload.TIERING)
+                  : Set.of(extra));
     }
-    assertThat(chosen("--all-workloads")).containsExactly(Extra.values());
+    assertThat(chosen("--all-workloads")).containsExactly(OptionalWorkload.values());
   }
 
-  private static Set<Extra> chosen(String option) {
+  private static Set<OptionalWorkload> chosen(String option) {
     return CommandLine.populateCommand(new ExtraOptions(), option).chosen();
   }
 

@@ -2,13 +2,13 @@ package dev.funes.chaos.timeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.chaos.check.Report;
+import dev.funes.chaos.check.CheckReport;
 import dev.funes.chaos.check.Verdict;
+import dev.funes.chaos.history.CheckLimits;
+import dev.funes.chaos.history.FaultImpact;
 import dev.funes.chaos.history.History;
-import dev.funes.chaos.history.Impact;
-import dev.funes.chaos.history.Limits;
 import dev.funes.chaos.history.Op;
-import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.OpOutcome;
 import dev.funes.chaos.history.RunInfo;
 import java.io.IOException;
 import java.io.StringReader;
@@ -35,11 +35,17 @@ final class TimelineTest {
       long nanos = i * 100_000_000L;
       ops.add(
           new Op.Write(
-              "p", nanos, nanos + 5_000_000, Outcome.OK, 0, 0, 0, i * 10L, 10, i * 10L, ""));
+              "p", nanos, nanos + 5_000_000, OpOutcome.OK, 0, 0, 0, i * 10L, 10, i * 10L, ""));
     }
     ops.add(
         new Op.Fault(
-            1, "kill <9>", List.of("node 2"), Impact.MINORITY, 2_000_000_000L, Op.NEVER, "x & y"));
+            1,
+            "kill <9>",
+            List.of("node 2"),
+            FaultImpact.MINORITY,
+            2_000_000_000L,
+            Op.NEVER,
+            "x & y"));
     RunInfo info =
         new RunInfo(
             1,
@@ -48,7 +54,7 @@ final class TimelineTest {
             0,
             List.of(RunInfo.TopicPlan.of("t", 1, 0)),
             List.of(0),
-            Limits.DEFAULTS,
+            CheckLimits.DEFAULTS,
             "funes-chaos run kill --seed 77");
     Verdict red =
         new Verdict(
@@ -61,7 +67,7 @@ final class TimelineTest {
             1);
     Path file = dir.resolve("timeline.html");
 
-    Timeline.write(new History(info, ops), new Report(List.of(red)), file);
+    Timeline.write(new History(info, ops), new CheckReport(List.of(red)), file);
 
     String html = Files.readString(file);
     assertThat(html)

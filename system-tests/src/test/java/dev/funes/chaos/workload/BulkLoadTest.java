@@ -3,7 +3,7 @@ package dev.funes.chaos.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.funes.chaos.check.Report;
+import dev.funes.chaos.check.CheckReport;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.RunClock;
 import dev.funes.chaos.history.RunInfo;
@@ -64,10 +64,10 @@ final class BulkLoadTest {
                     .hasSizeGreaterThan(5);
               });
     }
-    assertThat(Quiescence.await(nodes, Access.PLAINTEXT, 60)).isEmpty();
-    FinalReads.fromNodes(nodes, Access.PLAINTEXT, Duration.ofMinutes(1), info, dir, clock);
+    assertThat(Quiescence.await(nodes, ClientAccess.PLAINTEXT, 60)).isEmpty();
+    FinalReads.fromNodes(nodes, ClientAccess.PLAINTEXT, Duration.ofMinutes(1), info, dir, clock);
 
-    Report report = Runs.check(History.load(dir));
+    CheckReport report = Runs.check(History.load(dir));
 
     assertThat(report.isGreen()).as(report.text()).isTrue();
     assertThat(info.idempotent()).contains(SETTINGS.bulkProducer());
@@ -79,7 +79,7 @@ final class BulkLoadTest {
             .addPartitions(FetchPartition.newBuilder().setTopic(TOPIC).setPartition(0).setOffset(0))
             .build();
     List<Integer> sizes = new ArrayList<>();
-    try (Channels channels = new Channels(Access.PLAINTEXT.nodeChannel())) {
+    try (RawChannels channels = new RawChannels(ClientAccess.PLAINTEXT.nodeChannel())) {
       LogServiceGrpc.newBlockingStub(channels.to(node))
           .fetch(request)
           .forEachRemaining(

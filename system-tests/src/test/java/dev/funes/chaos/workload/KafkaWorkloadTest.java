@@ -3,8 +3,8 @@ package dev.funes.chaos.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.chaos.check.CheckReport;
 import dev.funes.chaos.check.Checks;
-import dev.funes.chaos.check.Report;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.KafkaPlan;
 import dev.funes.chaos.history.Op;
@@ -56,7 +56,7 @@ final class KafkaWorkloadTest {
         Workload.start(
             nodes,
             () -> cluster.addresses("kafka"),
-            Access.PLAINTEXT,
+            ClientAccess.PLAINTEXT,
             SETTINGS,
             info,
             dir,
@@ -66,8 +66,8 @@ final class KafkaWorkloadTest {
           .pollInterval(Duration.ofMillis(500))
           .until(() -> workload.delivered() > 0 && hasEnoughOperations(History.load(dir)));
     }
-    assertThat(Quiescence.await(nodes, Access.PLAINTEXT, 60)).isEmpty();
-    FinalReads.fromNodes(nodes, Access.PLAINTEXT, Duration.ofMinutes(1), info, dir, clock);
+    assertThat(Quiescence.await(nodes, ClientAccess.PLAINTEXT, 60)).isEmpty();
+    FinalReads.fromNodes(nodes, ClientAccess.PLAINTEXT, Duration.ofMinutes(1), info, dir, clock);
     history = History.load(dir);
   }
 
@@ -88,7 +88,7 @@ final class KafkaWorkloadTest {
 
   @Test
   void theRecordedHistoryPasses() {
-    Report report = Runs.check(history);
+    CheckReport report = Runs.check(history);
 
     assertThat(report.isGreen()).as(report.text()).isTrue();
     assertThat(report.text()).contains("Kafka records acknowledged", "Kafka commits");
@@ -206,7 +206,7 @@ final class KafkaWorkloadTest {
     Checks one =
         new Checks(
             Checks.all().checks().stream().filter(each -> each.name().equals(check)).toList());
-    Report report = one.run(changed);
+    CheckReport report = one.run(changed);
 
     assertThat(report.red()).as(report.text()).containsExactly(check);
     assertThat(report.text()).contains(finding);

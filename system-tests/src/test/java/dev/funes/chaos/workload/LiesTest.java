@@ -3,13 +3,13 @@ package dev.funes.chaos.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.funes.chaos.check.Report;
+import dev.funes.chaos.check.CheckReport;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.RunClock;
 import dev.funes.chaos.history.RunInfo;
 import dev.funes.chaos.proxy.KnownLies;
-import dev.funes.chaos.proxy.Lies;
 import dev.funes.chaos.proxy.LyingProxy;
+import dev.funes.chaos.proxy.ProxyBehavior;
 import dev.funes.client.NodeAddress;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
@@ -36,7 +36,7 @@ final class LiesTest {
 
   @Test
   void withoutALieItIsGreen() throws IOException {
-    Report report = run("honest", new Lies(), 0);
+    CheckReport report = run("honest", new ProxyBehavior(), 0);
 
     assertThat(report.isGreen()).as(report.text()).isTrue();
   }
@@ -76,12 +76,12 @@ final class LiesTest {
     assertThat(red("commits", KnownLies.losesCommitsAfter(10))).contains("C11");
   }
 
-  private List<String> red(String topic, Lies lies) throws IOException {
+  private List<String> red(String topic, ProxyBehavior lies) throws IOException {
     return run(topic, lies, LIES_MIN).red();
   }
 
   /** Works through the proxy until it has lied a few times; reads past it at the end. */
-  private Report run(String topic, Lies lies, long liesMin) throws IOException {
+  private CheckReport run(String topic, ProxyBehavior lies, long liesMin) throws IOException {
     List<NodeAddress> nodes = Runs.nodes(cluster);
     WorkloadSettings settings = Runs.settings(topic);
     RunInfo info = Runs.info(settings, SEED);
@@ -97,7 +97,7 @@ final class LiesTest {
                       && workload.delivered() > 300
                       && lies.count() >= liesMin);
     }
-    FinalReads.fromNodes(nodes, Access.PLAINTEXT, Duration.ofMinutes(1), info, dir, clock);
+    FinalReads.fromNodes(nodes, ClientAccess.PLAINTEXT, Duration.ofMinutes(1), info, dir, clock);
     return Runs.check(History.load(dir));
   }
 }

@@ -1,9 +1,9 @@
 package dev.funes.chaos.workload;
 
+import dev.funes.chaos.check.CheckReport;
 import dev.funes.chaos.check.Checks;
-import dev.funes.chaos.check.Report;
+import dev.funes.chaos.history.CheckLimits;
 import dev.funes.chaos.history.History;
-import dev.funes.chaos.history.Limits;
 import dev.funes.chaos.history.RunInfo;
 import dev.funes.client.NodeAddress;
 import dev.funes.client.ServerAddress;
@@ -25,7 +25,7 @@ final class Runs {
   }
 
   /** Runs every check but C13, because nodes in this process cannot be sampled. */
-  static Report check(History history) {
+  static CheckReport check(History history) {
     return new Checks(
             Checks.all().checks().stream().filter(check -> !check.name().equals("C13")).toList())
         .run(history);
@@ -55,7 +55,7 @@ final class Runs {
         settings.topics(),
         settings.idempotent(),
         settings.kafkaPlan(),
-        new Limits(30_000, 30_000, 30_000, 10, 60), // a slow machine is no violation here
+        new CheckLimits(30_000, 30_000, 30_000, 10, 60), // a slow machine is no violation here
         "");
   }
 }

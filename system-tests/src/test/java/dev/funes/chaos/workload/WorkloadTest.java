@@ -3,7 +3,7 @@ package dev.funes.chaos.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.funes.chaos.check.Report;
+import dev.funes.chaos.check.CheckReport;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.RunClock;
 import dev.funes.chaos.history.RunInfo;
@@ -42,10 +42,10 @@ final class WorkloadTest {
       cluster.restart(2);
       await().atMost(PATIENCE).until(() -> workload.delivered() > 600);
     }
-    assertThat(Quiescence.await(nodes, Access.PLAINTEXT, 60)).isEmpty();
-    FinalReads.fromNodes(nodes, Access.PLAINTEXT, Duration.ofMinutes(1), info, dir, clock);
+    assertThat(Quiescence.await(nodes, ClientAccess.PLAINTEXT, 60)).isEmpty();
+    FinalReads.fromNodes(nodes, ClientAccess.PLAINTEXT, Duration.ofMinutes(1), info, dir, clock);
 
-    Report report = Runs.check(History.load(dir));
+    CheckReport report = Runs.check(History.load(dir));
 
     assertThat(report.isGreen()).as(report.text()).isTrue();
     assertThat(report.text()).contains("replicas by fetch 9");

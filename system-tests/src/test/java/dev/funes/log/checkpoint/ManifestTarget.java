@@ -23,7 +23,7 @@ public final class ManifestTarget implements FuzzTarget {
       FuzzTarget.putChecksum(input, end, 0, end);
     }
     Path file = Path.of("manifest");
-    Manifest manifest;
+    CheckpointManifest manifest;
     try {
       manifest = ManifestFile.decode(input, file);
     } catch (IOException e) {

@@ -66,19 +66,19 @@ public final class EntryTarget implements FuzzTarget {
                 "g",
                 new ClassicRecord(
                     1, 1, ClassicRecord.Phase.STABLE, "consumer", "p", "m", 0, List.of(classic))))
-        .map(command -> FuzzTarget.bytes(new Entry(1, List.of(command)).encode()))
+        .map(command -> FuzzTarget.bytes(new DataEntry(1, List.of(command)).encode()))
         .toList();
   }
 
   @Override
   public void parse(byte[] input) {
-    Entry entry;
+    DataEntry entry;
     try {
-      entry = Entry.decode(ByteBuffer.wrap(input));
+      entry = DataEntry.decode(ByteBuffer.wrap(input));
     } catch (MalformedEntryException | UnknownCommandException e) {
       return;
     }
     ByteBuffer encoded = entry.encode();
-    assertThat(Entry.decode(encoded.duplicate()).encode()).isEqualTo(encoded);
+    assertThat(DataEntry.decode(encoded.duplicate()).encode()).isEqualTo(encoded);
   }
 }

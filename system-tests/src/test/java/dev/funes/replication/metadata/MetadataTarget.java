@@ -12,7 +12,7 @@ import dev.funes.log.LogSettings;
 import dev.funes.replication.command.MalformedEntryException;
 import dev.funes.replication.command.UnknownCommandException;
 import dev.funes.replication.security.ProducerOwners;
-import dev.funes.replication.security.SecurityCommand;
+import dev.funes.replication.security.SecurityMetadataCommand;
 import dev.funes.security.Acl;
 import dev.funes.security.Operation;
 import dev.funes.security.Quota;
@@ -91,14 +91,18 @@ public final class MetadataTarget implements FuzzTarget {
                     10,
                     1_000)
                 .encode()),
-        encode(new SecurityCommand.AddAcls(List.of(acl), 10)),
-        encode(new SecurityCommand.AlterQuota("alice", quota, 10)),
+        encode(new SecurityMetadataCommand.AddAcls(List.of(acl), 10)),
+        encode(new SecurityMetadataCommand.AlterQuota("alice", quota, 10)),
         encode(
-            new SecurityCommand.AlterUser(
-                "alice", SecurityCommand.Condition.NONE, List.of(credential), List.of(), 10)));
+            new SecurityMetadataCommand.AlterUser(
+                "alice",
+                SecurityMetadataCommand.Condition.NONE,
+                List.of(credential),
+                List.of(),
+                10)));
   }
 
-  private static byte[] encode(SecurityCommand command) {
+  private static byte[] encode(SecurityMetadataCommand command) {
     return FuzzTarget.bytes(new MetadataCommand.ChangeSecurity(command).encode());
   }
 

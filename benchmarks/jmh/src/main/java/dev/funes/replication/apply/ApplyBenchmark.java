@@ -1,7 +1,7 @@
 package dev.funes.replication.apply;
 
-import dev.funes.benchmarks.Batches;
-import dev.funes.benchmarks.Directories;
+import dev.funes.benchmarks.SampleBatches;
+import dev.funes.benchmarks.ScratchDirectories;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.log.LogSettings;
@@ -11,8 +11,8 @@ import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.checkpoint.CatchUp;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.CommandCodec;
-import dev.funes.replication.command.Entry;
-import dev.funes.replication.command.Wire;
+import dev.funes.replication.command.DataEntry;
+import dev.funes.replication.command.WireFormat;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.propose.SmallProducers;
 import java.io.IOException;
@@ -70,7 +70,7 @@ public class ApplyBenchmark {
 
   @Setup(Level.Iteration)
   public void prepare() throws IOException {
-    directory = Directories.create();
+    directory = ScratchDirectories.create();
     state =
         DataGroupState.restore(
             new RaftGroupId(1),
@@ -95,7 +95,7 @@ public class ApplyBenchmark {
       PartitionId id = new PartitionId(TOPIC, i);
       partitions.add(new Command.PutPartition(id, "benchmark", LogSettings.DEFAULTS));
     }
-    state.apply(1, ++index, new Entry(0, partitions).encode());
+    state.apply(1, ++index, new DataEntry(0, partitions).encode());
     entry = appends();
   }
 
@@ -105,13 +105,13 @@ public class ApplyBenchmark {
     for (int i = 0; i < ENTRY_BYTES / batchBytes; i++) {
       ByteBuffer batch =
           idempotent
-              ? Batches.batch(batchBytes, 1000, i)
-              : Batches.batch(Compression.NONE, batchBytes, 1000);
+              ? SampleBatches.batch(batchBytes, 1000, i)
+              : SampleBatches.batch(Compression.NONE, batchBytes, 1000);
       recordsPerBatch = RecordBatch.at(batch, 0).recordCount();
       appends.add(new Command.Append(new PartitionId(TOPIC, i % PARTITIONS), batch));
     }
     commandBytes = CommandCodec.sizeBytes(appends.getFirst());
-    return new Entry(0, appends).encode();
+    return new DataEntry(0, appends).encode();
   }
 
   @Benchmark
@@ -124,7 +124,7 @@ public class ApplyBenchmark {
 
   /** The checksums do not hold after that; apply does not look at them, the leader did. */
   private void numberBatches() {
-    int batch = Entry.HEADER_BYTES + CommandCodec.HEADER_BYTES + Wire.PARTITION_BYTES;
+    int batch = DataEntry.HEADER_BYTES + CommandCodec.HEADER_BYTES + WireFormat.PARTITION_BYTES;
     while (batch < entry.limit()) {
       entry.putInt(batch + SEQUENCE_IN_BATCH, sequence);
       batch += commandBytes;
@@ -135,6 +135,6 @@ public class ApplyBenchmark {
   @TearDown(Level.Iteration)
   public void remove() throws IOException {
     state.abandon();
-    Directories.delete(directory);
+    ScratchDirectories.delete(directory);
   }
 }

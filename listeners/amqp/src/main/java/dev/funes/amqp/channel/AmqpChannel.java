@@ -1,8 +1,8 @@
 package dev.funes.amqp.channel;
 
 import dev.funes.amqp.wire.AmqpException;
-import dev.funes.amqp.wire.Frame;
-import dev.funes.amqp.wire.Method;
+import dev.funes.amqp.wire.AmqpFrame;
+import dev.funes.amqp.wire.AmqpMethod;
 import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the commands of one channel in order, and closes it. */
 final class AmqpChannel {
-  private final Channels owner;
-  private final Session session;
-  private final Responder responder;
-  private final Assembler assembler;
+  private final AmqpChannels owner;
+  private final AmqpSession session;
+  private final ChannelResponder responder;
+  private final CommandAssembler assembler;
   private final ChannelMethods methods;
-  private final Queue<Command> backlog = new ArrayDeque<>();
+  private final Queue<AmqpCommand> backlog = new ArrayDeque<>();
   private final CompletableFuture<Void> released = new CompletableFuture<>();
 
   /** The command that holds back the next one; null if none does. */
-  private @Nullable Command current;
+  private @Nullable AmqpCommand current;
 
   private int ticksWaited;
 
@@ -38,24 +38,24 @@ final class AmqpChannel {
 
   private long countedBytes;
 
-  AmqpChannel(Channels owner, Session session, int number) {
+  AmqpChannel(AmqpChannels owner, AmqpSession session, int number) {
     this.owner = owner;
     this.session = session;
-    this.responder = new Responder(session, number);
-    this.assembler = new Assembler(session.limits().recordBytesMax());
+    this.responder = new ChannelResponder(session, number);
+    this.assembler = new CommandAssembler(session.limits().recordBytesMax());
     this.methods = new ChannelMethods(responder, this::fail);
   }
 
-  void accept(Frame frame) {
+  void accept(AmqpFrame frame) {
     if (ending) {
       acceptWhileEnding(frame);
       return;
     }
-    Command command = assembler.add(frame);
-    if (command != null && command.method() == Method.CHANNEL_CLOSE) {
+    AmqpCommand command = assembler.add(frame);
+    if (command != null && command.method() == AmqpMethod.CHANNEL_CLOSE) {
       clientClosed = true;
       ending = true;
-    } else if (command != null && command.method() != Method.CHANNEL_CLOSE_OK) {
+    } else if (command != null && command.method() != AmqpMethod.CHANNEL_CLOSE_OK) {
       backlog.add(command);
       owner.countBacklog(command.heapBytes());
     }
@@ -75,7 +75,7 @@ final class AmqpChannel {
     methods.abort();
     backlog.forEach(command -> owner.countBacklog(-command.heapBytes()));
     backlog.clear();
-    if (current != null && current.method() == Method.BASIC_PUBLISH) {
+    if (current != null && current.method() == AmqpMethod.BASIC_PUBLISH) {
       endCurrent(); // It may be waiting for a quota, and now takes no further step.
     }
   }
@@ -90,12 +90,12 @@ final class AmqpChannel {
   boolean tick() {
     methods.consumers().tick();
     countMemory();
-    return current != null && current.method() == Method.BASIC_PUBLISH && ++ticksWaited > 1;
+    return current != null && current.method() == AmqpMethod.BASIC_PUBLISH && ++ticksWaited > 1;
   }
 
   private void run() {
     while (current == null && !backlog.isEmpty() && session.output().acceptsResponses()) {
-      Command command = backlog.remove();
+      AmqpCommand command = backlog.remove();
       owner.countBacklog(-command.heapBytes());
       start(command);
     }
@@ -107,7 +107,7 @@ final class AmqpChannel {
     countMemory();
   }
 
-  private void start(Command command) {
+  private void start(AmqpCommand command) {
     CompletableFuture<Void> result;
     try {
       result = methods.execute(command);
@@ -122,10 +122,10 @@ final class AmqpChannel {
     }
   }
 
-  private void completed(Command command, @Nullable Throwable failure) {
+  private void completed(AmqpCommand command, @Nullable Throwable failure) {
     endCurrent();
     if (failure != null) {
-      fail(Failures.of(failure), command.method());
+      fail(AmqpFailures.of(failure), command.method());
     }
     run();
   }
@@ -137,7 +137,7 @@ final class AmqpChannel {
     }
   }
 
-  private void fail(AmqpException error, Method method) {
+  private void fail(AmqpException error, AmqpMethod method) {
     if (errorClose != null) {
       return;
     }
@@ -146,7 +146,7 @@ final class AmqpChannel {
       return;
     }
     session.meters().countError(error.code());
-    errorClose = WireWriter.close(Method.CHANNEL_CLOSE, error, method.id());
+    errorClose = WireWriter.close(AmqpMethod.CHANNEL_CLOSE, error, method.id());
     abort();
     run();
   }
@@ -163,23 +163,23 @@ final class AmqpChannel {
     }
   }
 
-  private void acceptWhileEnding(Frame frame) {
-    Method method =
-        frame.type() == Frame.METHOD ? Method.read(new WireReader(frame.payload())) : null;
-    if (method == Method.CHANNEL_CLOSE) {
+  private void acceptWhileEnding(AmqpFrame frame) {
+    AmqpMethod method =
+        frame.type() == AmqpFrame.METHOD ? AmqpMethod.read(new WireReader(frame.payload())) : null;
+    if (method == AmqpMethod.CHANNEL_CLOSE) {
       clientClosed = true;
       if (released.isDone()) {
         confirmClose();
       }
-    } else if (method == Method.CHANNEL_CLOSE_OK && released.isDone()) {
+    } else if (method == AmqpMethod.CHANNEL_CLOSE_OK && released.isDone()) {
       owner.remove(responder.channel());
-    } else if (method == Method.CHANNEL_OPEN) {
+    } else if (method == AmqpMethod.CHANNEL_OPEN) {
       throw ReplyCode.CHANNEL_ERROR.error("second 'channel.open' seen");
     }
   }
 
   private void confirmClose() {
-    responder.send(WireWriter.of(Method.CHANNEL_CLOSE_OK));
+    responder.send(WireWriter.of(AmqpMethod.CHANNEL_CLOSE_OK));
     owner.remove(responder.channel());
   }
 

@@ -1,12 +1,12 @@
 package dev.funes.amqp.channel;
 
 import dev.funes.amqp.wire.AmqpException;
-import dev.funes.amqp.wire.Method;
+import dev.funes.amqp.wire.AmqpMethod;
 import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
 import dev.funes.gateway.Disposition;
-import dev.funes.gateway.Taken;
+import dev.funes.gateway.GetResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  * close the channel or the connection.
  */
 final class ChannelMethods {
-  private final Session session;
-  private final Responder responder;
-  private final Declarations declarations;
-  private final Publishes publishes;
-  private final Unacked unacked = new Unacked();
-  private final Settlements settlements;
-  private final Consumers consumers;
-  private @Nullable Transaction transaction;
+  private final AmqpSession session;
+  private final ChannelResponder responder;
+  private final ChannelDeclarations declarations;
+  private final ChannelPublishes publishes;
+  private final UnackedDeliveries unacked = new UnackedDeliveries();
+  private final ChannelSettlements settlements;
+  private final ChannelConsumers consumers;
+  private @Nullable ChannelTransaction transaction;
   private boolean failed;
 
   /**
@@ -34,22 +34,23 @@ final class ChannelMethods {
    *
    * @param failChannel receives the errors that occur after their method has completed
    */
-  ChannelMethods(Responder responder, BiConsumer<AmqpException, Method> failChannel) {
+  ChannelMethods(ChannelResponder responder, BiConsumer<AmqpException, AmqpMethod> failChannel) {
     this.session = responder.session();
     this.responder = responder;
-    this.declarations = new Declarations(responder);
-    this.publishes = new Publishes(responder, e -> failChannel.accept(e, Method.BASIC_PUBLISH));
-    this.settlements = new Settlements(session);
+    this.declarations = new ChannelDeclarations(responder);
+    this.publishes =
+        new ChannelPublishes(responder, e -> failChannel.accept(e, AmqpMethod.BASIC_PUBLISH));
+    this.settlements = new ChannelSettlements(session);
     this.consumers =
-        new Consumers(
-            responder, unacked, settlements, e -> failChannel.accept(e, Method.BASIC_CONSUME));
+        new ChannelConsumers(
+            responder, unacked, settlements, e -> failChannel.accept(e, AmqpMethod.BASIC_CONSUME));
   }
 
   /** Returns a future that completes when the next method may start. */
-  CompletableFuture<Void> execute(Command command) {
+  CompletableFuture<Void> execute(AmqpCommand command) {
     WireReader in = command.fields();
     return switch (command.method()) {
-      case BASIC_PUBLISH -> publish(Publish.of(command, session, consumers.replyAddress()));
+      case BASIC_PUBLISH -> publish(BasicPublish.of(command, session, consumers.replyAddress()));
       case BASIC_ACK, BASIC_NACK, BASIC_REJECT -> acknowledge(command.method(), in);
       default -> whenIdle(() -> executeSynchronous(command.method(), in));
     };
@@ -60,10 +61,10 @@ final class ChannelMethods {
     return after(CompletableFuture.allOf(publishes.idle(), settlements.idle()), step);
   }
 
-  private CompletableFuture<Void> executeSynchronous(Method method, WireReader in) {
+  private CompletableFuture<Void> executeSynchronous(AmqpMethod method, WireReader in) {
     return switch (method) {
       case CHANNEL_FLOW -> flow(in.bits().has(0));
-      case ACCESS_REQUEST -> respond(WireWriter.of(Method.ACCESS_REQUEST_OK).uint16(1));
+      case ACCESS_REQUEST -> respond(WireWriter.of(AmqpMethod.ACCESS_REQUEST_OK).uint16(1));
       case EXCHANGE_DECLARE -> declarations.declareExchange(in);
       case EXCHANGE_DELETE -> declarations.deleteExchange(in);
       case EXCHANGE_BIND -> declarations.changeExchangeBinding(in, true);
@@ -76,9 +77,9 @@ final class ChannelMethods {
       case BASIC_QOS -> consumers.qos(in);
       case BASIC_CONSUME -> consumers.consume(declarations.readQueue(in), in);
       case BASIC_CANCEL -> consumers.cancel(in);
-      case BASIC_CANCEL_OK -> Session.DONE; // Some clients respond to a cancel notification.
+      case BASIC_CANCEL_OK -> AmqpSession.DONE; // Some clients respond to a cancel notification.
       case BASIC_GET -> get(declarations.readQueue(in), in.bits().has(0));
-      case BASIC_RECOVER -> responder.ok(recover(in), false, Method.BASIC_RECOVER_OK);
+      case BASIC_RECOVER -> responder.ok(recover(in), false, AmqpMethod.BASIC_RECOVER_OK);
       case BASIC_RECOVER_ASYNC -> recover(in);
       case CONFIRM_SELECT -> selectConfirms(in.bits().has(0));
       case TX_SELECT -> selectTransactions();
@@ -115,7 +116,7 @@ final class ChannelMethods {
     return CompletableFuture.allOf(cancelled, publishes.idle());
   }
 
-  Consumers consumers() {
+  ChannelConsumers consumers() {
     return consumers;
   }
 
@@ -124,36 +125,36 @@ final class ChannelMethods {
     return buffered + publishes.heapBytes() + unacked.heapBytes() + consumers.heapBytes();
   }
 
-  private CompletableFuture<Void> publish(Publish publish) {
+  private CompletableFuture<Void> publish(BasicPublish publish) {
     if (transaction == null) {
       return send(publish);
     }
     transaction.add(publish);
-    return Session.DONE;
+    return AmqpSession.DONE;
   }
 
   /** Waits before the publish, so that a new channel or connection is no way around a quota. */
-  private CompletableFuture<Void> send(Publish publish) {
+  private CompletableFuture<Void> send(BasicPublish publish) {
     return after(session.gateway().capacity(), () -> publishes.send(publish));
   }
 
-  private CompletableFuture<Void> acknowledge(Method method, WireReader in) {
+  private CompletableFuture<Void> acknowledge(AmqpMethod method, WireReader in) {
     long tag = in.int64();
     WireReader.Bits flags = in.bits();
-    boolean multiple = method != Method.BASIC_REJECT && flags.has(0);
-    boolean requeue = flags.has(method == Method.BASIC_REJECT ? 0 : 1);
+    boolean multiple = method != AmqpMethod.BASIC_REJECT && flags.has(0);
+    boolean requeue = flags.has(method == AmqpMethod.BASIC_REJECT ? 0 : 1);
     Disposition negative = requeue ? Disposition.REQUEUE : Disposition.REJECT;
-    Disposition disposition = method == Method.BASIC_ACK ? Disposition.ACK : negative;
-    List<Unacked.Entry> entries = unacked.remove(tag, multiple);
+    Disposition disposition = method == AmqpMethod.BASIC_ACK ? Disposition.ACK : negative;
+    List<UnackedDeliveries.Entry> entries = unacked.remove(tag, multiple);
     if (transaction == null) {
       settle(entries, disposition);
     } else {
       transaction.add(entries, disposition);
     }
-    return Session.DONE;
+    return AmqpSession.DONE;
   }
 
-  private void settle(List<Unacked.Entry> entries, Disposition disposition) {
+  private void settle(List<UnackedDeliveries.Entry> entries, Disposition disposition) {
     if (disposition == Disposition.REQUEUE) {
       var _ = settleFirst(entries, disposition);
       return;
@@ -164,40 +165,42 @@ final class ChannelMethods {
 
   /** Gives new credit only after the result, so that no later message overtakes a requeued one. */
   private CompletableFuture<Void> settleFirst(
-      List<Unacked.Entry> entries, Disposition disposition) {
+      List<UnackedDeliveries.Entry> entries, Disposition disposition) {
     return settlements
-        .settle(entries.stream().map(Unacked.Entry::message).toList(), disposition)
+        .settle(entries.stream().map(UnackedDeliveries.Entry::message).toList(), disposition)
         .whenCompleteAsync((_, _) -> entries.forEach(consumers::settled), session.loop());
   }
 
   private CompletableFuture<Void> get(String queue, boolean noAck) {
-    if (!noAck && unacked.size() >= Unacked.COUNT_MAX) {
+    if (!noAck && unacked.size() >= UnackedDeliveries.COUNT_MAX) {
       throw ReplyCode.PRECONDITION_FAILED.error(
-          "a channel must have at most " + Unacked.COUNT_MAX + " unacknowledged messages");
+          "a channel must have at most "
+              + UnackedDeliveries.COUNT_MAX
+              + " unacknowledged messages");
     }
     return session.then(
         session.gateway().get(queue),
         result ->
             result.ifPresentOrElse(
                 taken -> sendTaken(taken, noAck),
-                () -> responder.send(WireWriter.of(Method.BASIC_GET_EMPTY).string(""))));
+                () -> responder.send(WireWriter.of(AmqpMethod.BASIC_GET_EMPTY).string(""))));
   }
 
-  private void sendTaken(Taken taken, boolean noAck) {
+  private void sendTaken(GetResult taken, boolean noAck) {
     if (!session.output().isOpen()) {
       settlements.add(taken.received(), Disposition.RETURN);
       return;
     }
-    Outgoing message = Outgoing.of(taken.received(), session);
+    EncodedDelivery message = EncodedDelivery.of(taken.received(), session);
     long tag = unacked.nextTag();
     WireWriter method =
-        message.describe(WireWriter.of(Method.BASIC_GET_OK), tag).uint32(taken.remaining());
+        message.describe(WireWriter.of(AmqpMethod.BASIC_GET_OK), tag).uint32(taken.remaining());
     session.output().send(responder.channel(), method, message.header(), message.body());
     session.meters().count(AmqpMeters.Event.DELIVERED, 1);
     if (noAck) {
       settlements.add(taken.received(), Disposition.ACK);
     } else {
-      unacked.add(new Unacked.Entry(tag, taken.received(), null));
+      unacked.add(new UnackedDeliveries.Entry(tag, taken.received(), null));
     }
   }
 
@@ -213,7 +216,7 @@ final class ChannelMethods {
     if (!active) {
       throw ReplyCode.NOT_IMPLEMENTED.error("active=false");
     }
-    return respond(WireWriter.of(Method.CHANNEL_FLOW_OK).bit(true));
+    return respond(WireWriter.of(AmqpMethod.CHANNEL_FLOW_OK).bit(true));
   }
 
   private CompletableFuture<Void> selectConfirms(boolean noWait) {
@@ -221,7 +224,7 @@ final class ChannelMethods {
       throw ReplyCode.PRECONDITION_FAILED.error("cannot switch from tx to confirm mode");
     }
     publishes.selectConfirms();
-    return noWait ? Session.DONE : responder.ok(Method.CONFIRM_SELECT_OK);
+    return noWait ? AmqpSession.DONE : responder.ok(AmqpMethod.CONFIRM_SELECT_OK);
   }
 
   private CompletableFuture<Void> selectTransactions() {
@@ -229,12 +232,12 @@ final class ChannelMethods {
       throw ReplyCode.PRECONDITION_FAILED.error("cannot switch from confirm to tx mode");
     }
     if (transaction == null) {
-      transaction = new Transaction(session.limits().connectionBytesMax());
+      transaction = new ChannelTransaction(session.limits().connectionBytesMax());
     }
-    return responder.ok(Method.TX_SELECT_OK);
+    return responder.ok(AmqpMethod.TX_SELECT_OK);
   }
 
-  private Transaction transaction() {
+  private ChannelTransaction transaction() {
     if (transaction == null) {
       throw ReplyCode.PRECONDITION_FAILED.error("channel is not transactional");
     }
@@ -244,7 +247,7 @@ final class ChannelMethods {
   /**
    * Acknowledges only after the publishes are committed, so a crash repeats work but loses none.
    */
-  private CompletableFuture<Void> commit(Transaction open) {
+  private CompletableFuture<Void> commit(ChannelTransaction open) {
     while (!open.publishes.isEmpty()) {
       CompletableFuture<Void> sent = send(open.publishes.remove());
       if (!sent.isDone()) {
@@ -258,29 +261,29 @@ final class ChannelMethods {
               (disposition, entries) -> settled.add(settleFirst(entries, disposition)));
           open.clear();
           var all = CompletableFuture.allOf(settled.toArray(CompletableFuture[]::new));
-          return responder.ok(all, false, Method.TX_COMMIT_OK);
+          return responder.ok(all, false, AmqpMethod.TX_COMMIT_OK);
         });
   }
 
-  private CompletableFuture<Void> rollBack(Transaction open) {
+  private CompletableFuture<Void> rollBack(ChannelTransaction open) {
     discard(open);
-    return responder.ok(Method.TX_ROLLBACK_OK);
+    return responder.ok(AmqpMethod.TX_ROLLBACK_OK);
   }
 
-  private void discard(Transaction open) {
+  private void discard(ChannelTransaction open) {
     open.acknowledged.values().forEach(entries -> entries.forEach(unacked::add));
     open.clear();
   }
 
   private CompletableFuture<Void> respond(WireWriter method) {
     responder.send(method);
-    return Session.DONE;
+    return AmqpSession.DONE;
   }
 
   private CompletableFuture<Void> after(
       CompletableFuture<Void> wait, Supplier<CompletableFuture<Void>> step) {
     return wait.isDone()
         ? step.get()
-        : wait.thenComposeAsync(_ -> failed ? Session.DONE : step.get(), session.loop());
+        : wait.thenComposeAsync(_ -> failed ? AmqpSession.DONE : step.get(), session.loop());
   }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import dev.funes.amqp.wire.AmqpException;
-import dev.funes.amqp.wire.Field;
+import dev.funes.amqp.wire.FieldValue;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
 import java.util.Arrays;
@@ -21,14 +21,14 @@ public final class FieldText {
   private FieldText() {}
 
   /** Returns null for the void type. */
-  public static byte @Nullable [] plain(Field field) {
+  public static byte @Nullable [] plain(FieldValue field) {
     if (field.isString()) {
       return field.value();
     }
     return field.type() == 'V' ? null : text(field).getBytes(UTF_8);
   }
 
-  public static String text(Field field) {
+  public static String text(FieldValue field) {
     return switch (field.type()) {
       case 'S', 'x' -> field.asString();
       case 'V' -> "null";
@@ -45,7 +45,7 @@ public final class FieldText {
     };
   }
 
-  static String hint(Field field, byte @Nullable [] plain) {
+  static String hint(FieldValue field, byte @Nullable [] plain) {
     if (field.type() == 'V' || (plain != null && field.equals(parse(field.type(), plain)))) {
       return String.valueOf(field.type());
     }
@@ -57,32 +57,32 @@ public final class FieldText {
    * Returns the field that a header value stands for. Any producer can write or change a hint, so
    * one that does not fit the value is ignored.
    */
-  static Field restore(byte @Nullable [] plain, @Nullable String hint) {
+  static FieldValue restore(byte @Nullable [] plain, @Nullable String hint) {
     if (plain == null) {
-      return Field.VOID;
+      return FieldValue.VOID;
     }
     if (hint != null) {
-      Field field = hint.length() == 1 ? parse(hint.charAt(0), plain) : decode(hint);
+      FieldValue field = hint.length() == 1 ? parse(hint.charAt(0), plain) : decode(hint);
       if (field != null && Arrays.equals(plain(field), plain)) {
         return field;
       }
     }
-    return new Field('S', plain);
+    return new FieldValue('S', plain);
   }
 
   /** Returns null if the text alone does not determine a field of the type. */
-  static @Nullable Field parse(char type, byte[] plain) {
+  static @Nullable FieldValue parse(char type, byte[] plain) {
     if (type == 'S' || type == 'x') {
-      return new Field(type, plain);
+      return new FieldValue(type, plain);
     }
     String text = new String(plain, UTF_8);
     try {
       return switch (type) {
-        case 't' -> Field.of(text.equals("true"));
-        case 'f' -> Field.number(type, Float.floatToIntBits(Float.parseFloat(text)));
-        case 'd' -> Field.number(type, Double.doubleToLongBits(Double.parseDouble(text)));
+        case 't' -> FieldValue.of(text.equals("true"));
+        case 'f' -> FieldValue.number(type, Float.floatToIntBits(Float.parseFloat(text)));
+        case 'd' -> FieldValue.number(type, Double.doubleToLongBits(Double.parseDouble(text)));
         case 'b', 'B', 's', 'U', 'u', 'I', 'i', 'l', 'L', 'T' ->
-            Field.number(type, Long.parseLong(text));
+            FieldValue.number(type, Long.parseLong(text));
         default -> null;
       };
     } catch (NumberFormatException e) {
@@ -90,7 +90,7 @@ public final class FieldText {
     }
   }
 
-  private static @Nullable Field decode(String hint) {
+  private static @Nullable FieldValue decode(String hint) {
     try {
       return new WireReader(Base64.getUrlDecoder().decode(hint)).field();
     } catch (IllegalArgumentException | AmqpException e) {
@@ -98,7 +98,7 @@ public final class FieldText {
     }
   }
 
-  private static String json(Field field) {
+  private static String json(FieldValue field) {
     String text = text(field);
     boolean notFinite = text.equals("NaN") || text.endsWith("Infinity");
     return field.isString() || notFinite ? quote(text) : text;

@@ -1,6 +1,6 @@
 package dev.funes.amqp.message;
 
-import dev.funes.amqp.wire.Property;
+import dev.funes.amqp.wire.AmqpProperty;
 import dev.funes.record.MessageHeaders;
 import java.util.Map;
 
@@ -10,14 +10,14 @@ final class HeaderNames {
   static final String CC = "CC";
   static final String BCC = "BCC";
 
-  /** The properties that have a record header of their own. The others are {@link Notes}. */
-  static final Map<Property, String> OF_PROPERTIES =
+  /** The properties that have a record header of their own. The others are {@link AmqpHeader}. */
+  static final Map<AmqpProperty, String> OF_PROPERTIES =
       Map.of(
-          Property.CONTENT_TYPE, MessageHeaders.CONTENT_TYPE,
-          Property.MESSAGE_ID, MessageHeaders.MESSAGE_ID,
-          Property.CORRELATION_ID, MessageHeaders.CORRELATION_ID,
-          Property.REPLY_TO, MessageHeaders.REPLY_TO,
-          Property.EXPIRATION, MessageHeaders.EXPIRATION);
+          AmqpProperty.CONTENT_TYPE, MessageHeaders.CONTENT_TYPE,
+          AmqpProperty.MESSAGE_ID, MessageHeaders.MESSAGE_ID,
+          AmqpProperty.CORRELATION_ID, MessageHeaders.CORRELATION_ID,
+          AmqpProperty.REPLY_TO, MessageHeaders.REPLY_TO,
+          AmqpProperty.EXPIRATION, MessageHeaders.EXPIRATION);
 
   private HeaderNames() {}
 }

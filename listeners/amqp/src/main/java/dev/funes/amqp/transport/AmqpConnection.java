@@ -2,18 +2,18 @@ package dev.funes.amqp.transport;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.funes.amqp.channel.Channels;
-import dev.funes.amqp.channel.Failures;
-import dev.funes.amqp.channel.Session;
+import dev.funes.amqp.channel.AmqpChannels;
+import dev.funes.amqp.channel.AmqpFailures;
+import dev.funes.amqp.channel.AmqpSession;
 import dev.funes.amqp.wire.AmqpException;
-import dev.funes.amqp.wire.Frame;
-import dev.funes.amqp.wire.Input;
-import dev.funes.amqp.wire.Method;
-import dev.funes.amqp.wire.Output;
+import dev.funes.amqp.wire.AmqpFrame;
+import dev.funes.amqp.wire.AmqpInput;
+import dev.funes.amqp.wire.AmqpMethod;
+import dev.funes.amqp.wire.AmqpOutput;
 import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
-import dev.funes.listener.Client;
+import dev.funes.listener.AcceptedClient;
 import dev.funes.listener.MemoryBudget;
 import dev.funes.listener.ProtocolConnection;
 import io.netty.buffer.ByteBuf;
@@ -48,22 +48,23 @@ final class AmqpConnection extends ProtocolConnection {
 
   private final AmqpServer server;
   private final SocketChannel socket;
-  private final Output output;
-  private final Heartbeats heartbeats;
-  private final Handshake handshake;
-  private final Input input = new Input();
+  private final AmqpOutput output;
+  private final AmqpHeartbeats heartbeats;
+  private final AmqpHandshake handshake;
+  private final AmqpInput input = new AmqpInput();
   private State state = State.GREETING;
   private boolean inHandshakeStep;
   private boolean closeSent;
-  private @Nullable Channels channels;
+  private @Nullable AmqpChannels channels;
 
-  AmqpConnection(AmqpServer server, Client client, MemoryBudget memory) {
+  AmqpConnection(AmqpServer server, AcceptedClient client, MemoryBudget memory) {
     super(client, memory);
     this.server = server;
     this.socket = client.channel();
-    this.output = new Output(socket, Handshake.FIRST_FRAME_BYTES_MAX, () -> execute(() -> {}));
-    this.heartbeats = new Heartbeats(output);
-    this.handshake = new Handshake(server, client, output, heartbeats, this);
+    this.output =
+        new AmqpOutput(socket, AmqpHandshake.FIRST_FRAME_BYTES_MAX, () -> execute(() -> {}));
+    this.heartbeats = new AmqpHeartbeats(output);
+    this.handshake = new AmqpHandshake(server, client, output, heartbeats, this);
   }
 
   @Override
@@ -128,12 +129,13 @@ final class AmqpConnection extends ProtocolConnection {
     } else {
       state = State.DEAF;
       client.log("it did not send the protocol header of AMQP 0-9-1", null);
-      var _ = socket.writeAndFlush(Input.protocolHeader()).addListener(ChannelFutureListener.CLOSE);
+      var _ =
+          socket.writeAndFlush(AmqpInput.protocolHeader()).addListener(ChannelFutureListener.CLOSE);
     }
   }
 
   private boolean readFrame() {
-    Frame frame;
+    AmqpFrame frame;
     try {
       frame = input.readFrame(output.frameBytesMax());
     } catch (AmqpException e) {
@@ -151,28 +153,28 @@ final class AmqpConnection extends ProtocolConnection {
     return frame != null;
   }
 
-  private void accept(Frame frame) {
+  private void accept(AmqpFrame frame) {
     if (frame.channel() != 0) {
-      if (channels == null || frame.type() == Frame.HEARTBEAT) {
+      if (channels == null || frame.type() == AmqpFrame.HEARTBEAT) {
         throw ReplyCode.UNEXPECTED_FRAME.error("unexpected frame on channel " + frame.channel());
       }
       if (state == State.RUNNING) {
         channels.accept(frame);
       }
-    } else if (frame.type() == Frame.METHOD) {
+    } else if (frame.type() == AmqpFrame.METHOD) {
       WireReader in = new WireReader(frame.payload());
-      acceptMethod(Method.read(in), in);
-    } else if (frame.type() != Frame.HEARTBEAT) {
+      acceptMethod(AmqpMethod.read(in), in);
+    } else if (frame.type() != AmqpFrame.HEARTBEAT) {
       throw ReplyCode.UNEXPECTED_FRAME.error("unexpected content frame on channel 0");
     }
   }
 
-  private void acceptMethod(Method method, WireReader in) {
-    if (method == Method.CONNECTION_CLOSE) {
+  private void acceptMethod(AmqpMethod method, WireReader in) {
+    if (method == AmqpMethod.CONNECTION_CLOSE) {
       state = State.CLOSING;
       var _ = release(DRAIN_MILLIS_MAX).thenRunAsync(this::confirmClose, this);
     } else if (state == State.CLOSING) {
-      if (method == Method.CONNECTION_CLOSE_OK) {
+      if (method == AmqpMethod.CONNECTION_CLOSE_OK) {
         closeSocket();
       }
     } else if (channels == null) {
@@ -181,7 +183,7 @@ final class AmqpConnection extends ProtocolConnection {
       var _ =
           step.whenComplete(
               (session, failure) -> execute(() -> handshakeStepDone(method, session, failure)));
-    } else if (method == Method.CONNECTION_UPDATE_SECRET) {
+    } else if (method == AmqpMethod.CONNECTION_UPDATE_SECRET) {
       fail(ReplyCode.NOT_IMPLEMENTED.error("Funes does not support " + method), method.id());
     } else {
       fail(ReplyCode.CHANNEL_ERROR.error("unexpected '" + method + "' on channel 0"), method.id());
@@ -189,17 +191,17 @@ final class AmqpConnection extends ProtocolConnection {
   }
 
   private void handshakeStepDone(
-      Method method, Optional<Session> session, @Nullable Throwable failure) {
+      AmqpMethod method, Optional<AmqpSession> session, @Nullable Throwable failure) {
     inHandshakeStep = false;
     if (failure != null) {
-      fail(Failures.of(failure), method.id());
+      fail(AmqpFailures.of(failure), method.id());
     } else if (session.isPresent() && state != State.RUNNING) {
       var _ = session.get().gateway().close();
     } else if (session.isPresent()) {
       channels =
-          new Channels(
+          new AmqpChannels(
               session.get(), handshake.channelMax(), (error, cause) -> fail(error, cause.id()));
-      output.send(0, WireWriter.of(Method.CONNECTION_OPEN_OK).string(""));
+      output.send(0, WireWriter.of(AmqpMethod.CONNECTION_OPEN_OK).string(""));
     }
   }
 
@@ -241,7 +243,7 @@ final class AmqpConnection extends ProtocolConnection {
     if (!closeSent) {
       closeSent = true;
       state = state == State.DEAF ? state : State.CLOSING;
-      output.sendLast(WireWriter.close(Method.CONNECTION_CLOSE, reason, methodId));
+      output.sendLast(WireWriter.close(AmqpMethod.CONNECTION_CLOSE, reason, methodId));
       closeSoon();
     }
   }
@@ -249,7 +251,7 @@ final class AmqpConnection extends ProtocolConnection {
   private void confirmClose() {
     state = State.DEAF;
     closeSent = true;
-    output.sendLast(WireWriter.of(Method.CONNECTION_CLOSE_OK));
+    output.sendLast(WireWriter.of(AmqpMethod.CONNECTION_CLOSE_OK));
     closeSoon();
   }
 

@@ -4,10 +4,10 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /** The frame that precedes the body of a message. */
-public record ContentHeader(long bodyBytes, Map<Property, Field> properties) {
+public record ContentHeader(long bodyBytes, Map<AmqpProperty, FieldValue> properties) {
   private static final int BASIC_CLASS = 60;
   private static final int UNDEFINED_FLAGS = 0b11;
-  private static final Property[] PROPERTIES = Property.values();
+  private static final AmqpProperty[] PROPERTIES = AmqpProperty.values();
 
   /** Reads and validates the payload of a header frame. */
   public static ContentHeader read(byte[] payload) {
@@ -23,17 +23,17 @@ public record ContentHeader(long bodyBytes, Map<Property, Field> properties) {
     if (bodyBytes < 0 || (flags & UNDEFINED_FLAGS) != 0) {
       throw ReplyCode.FRAME_ERROR.error("a content header has an invalid size or property flag");
     }
-    Map<Property, Field> properties = new EnumMap<>(Property.class);
-    for (Property property : PROPERTIES) {
+    Map<AmqpProperty, FieldValue> properties = new EnumMap<>(AmqpProperty.class);
+    for (AmqpProperty property : PROPERTIES) {
       if ((flags & property.flag()) != 0) {
         char type = property.type();
         byte[] value =
             switch (type) {
               case 'S' -> in.shortBytes();
-              case 'F' -> Field.table(in.table()).value();
-              default -> in.bytes(Field.width(type));
+              case 'F' -> FieldValue.table(in.table()).value();
+              default -> in.bytes(FieldValue.width(type));
             };
-        properties.put(property, new Field(type, value));
+        properties.put(property, new FieldValue(type, value));
       }
     }
     return new ContentHeader(bodyBytes, properties);
@@ -41,12 +41,12 @@ public record ContentHeader(long bodyBytes, Map<Property, Field> properties) {
 
   public WireWriter write() {
     int flags = 0;
-    for (Property property : properties.keySet()) {
+    for (AmqpProperty property : properties.keySet()) {
       flags |= property.flag();
     }
     WireWriter out = new WireWriter().uint16(BASIC_CLASS).uint16(0).int64(bodyBytes).uint16(flags);
-    for (Property property : PROPERTIES) {
-      Field field = properties.get(property);
+    for (AmqpProperty property : PROPERTIES) {
+      FieldValue field = properties.get(property);
       if (field != null) {
         switch (property.type()) {
           case 'S' -> out.uint8(field.value().length).bytes(field.value());

@@ -76,13 +76,13 @@ public final class WireReader {
   }
 
   /** Reads a field table, and validates all that it contains. */
-  public Map<String, Field> table() {
+  public Map<String, FieldValue> table() {
     return nested().entries();
   }
 
   /** Reads the remaining bytes as the entries of a table. Of equal names, the last one counts. */
-  public Map<String, Field> entries() {
-    Map<String, Field> entries = new LinkedHashMap<>();
+  public Map<String, FieldValue> entries() {
+    Map<String, FieldValue> entries = new LinkedHashMap<>();
     while (position < end) {
       entries.put(string(), field());
     }
@@ -90,8 +90,8 @@ public final class WireReader {
   }
 
   /** Reads the remaining bytes as the elements of an array. */
-  List<Field> elements() {
-    List<Field> elements = new ArrayList<>();
+  List<FieldValue> elements() {
+    List<FieldValue> elements = new ArrayList<>();
     while (position < end) {
       elements.add(field());
     }
@@ -99,17 +99,17 @@ public final class WireReader {
   }
 
   /** Reads a type octet and its value. */
-  public Field field() {
+  public FieldValue field() {
     char type = (char) uint8();
     int start = skipValue(type, 1);
-    return new Field(type, Arrays.copyOfRange(bytes, start, position));
+    return new FieldValue(type, Arrays.copyOfRange(bytes, start, position));
   }
 
   /** Returns where the value starts, after any length prefix. */
   private int skipValue(char type, int depth) {
     if (type != 'F' && type != 'A') {
-      int width = Field.width(type);
-      return skip(width == Field.VARIABLE ? uint32() : width);
+      int width = FieldValue.width(type);
+      return skip(width == FieldValue.VARIABLE ? uint32() : width);
     }
     if (depth >= DEPTH_MAX) {
       throw ReplyCode.SYNTAX_ERROR.error(

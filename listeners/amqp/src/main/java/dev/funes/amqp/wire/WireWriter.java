@@ -13,12 +13,12 @@ public final class WireWriter {
   private int size;
 
   /** Starts the payload of a method frame. */
-  public static WireWriter of(Method method) {
+  public static WireWriter of(AmqpMethod method) {
     return new WireWriter().uint32(method.id());
   }
 
   /** Builds {@code connection.close} or {@code channel.close}. */
-  public static WireWriter close(Method close, AmqpException error, int failedMethodId) {
+  public static WireWriter close(AmqpMethod close, AmqpException error, int failedMethodId) {
     return of(close).uint16(error.code().number()).string(error.text()).uint32(failedMethodId);
   }
 
@@ -68,13 +68,13 @@ public final class WireWriter {
     return uint8(value.length).bytes(value);
   }
 
-  public WireWriter table(Map<String, Field> table) {
-    return longBytes(Field.table(table).value());
+  public WireWriter table(Map<String, FieldValue> table) {
+    return longBytes(FieldValue.table(table).value());
   }
 
-  public WireWriter field(Field field) {
+  public WireWriter field(FieldValue field) {
     uint8(field.type());
-    return Field.width(field.type()) == Field.VARIABLE
+    return FieldValue.width(field.type()) == FieldValue.VARIABLE
         ? longBytes(field.value())
         : bytes(field.value());
   }

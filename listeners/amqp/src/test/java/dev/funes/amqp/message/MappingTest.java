@@ -3,9 +3,9 @@ package dev.funes.amqp.message;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.amqp.wire.AmqpProperty;
 import dev.funes.amqp.wire.ContentHeader;
-import dev.funes.amqp.wire.Field;
-import dev.funes.amqp.wire.Property;
+import dev.funes.amqp.wire.FieldValue;
 import dev.funes.gateway.Message;
 import dev.funes.record.Header;
 import java.util.LinkedHashMap;
@@ -22,50 +22,51 @@ class MappingTest {
   void everyFieldTypeAndValueSurvivesARecord() {
     Random random = new Random(7);
     for (int round = 0; round < 300; round++) {
-      Map<String, Field> table = new LinkedHashMap<>();
+      Map<String, FieldValue> table = new LinkedHashMap<>();
       for (char type : "tbBsUuIilLfdDT".toCharArray()) {
-        table.put(type + " =&%ü", Field.number(type, random.nextLong() >> random.nextInt(64)));
+        table.put(type + " =&%ü", FieldValue.number(type, random.nextLong() >> random.nextInt(64)));
       }
       byte[] bytes = new byte[5];
       random.nextBytes(bytes);
-      table.put("S", new Field('S', bytes));
-      table.put("x", new Field('x', bytes));
-      table.put("V", Field.VOID);
-      table.put("F", Field.table(table));
-      table.put("funes-key", Field.of(round));
+      table.put("S", new FieldValue('S', bytes));
+      table.put("x", new FieldValue('x', bytes));
+      table.put("V", FieldValue.VOID);
+      table.put("F", FieldValue.table(table));
+      table.put("funes-key", FieldValue.of(round));
       assertRoundTrip(
           Map.of(
-              Property.HEADERS,
-              Field.table(table),
-              Property.CORRELATION_ID,
-              new Field('S', bytes),
-              Property.TYPE,
-              new Field('S', bytes),
-              Property.TIMESTAMP,
-              Field.number('T', random.nextLong())));
+              AmqpProperty.HEADERS,
+              FieldValue.table(table),
+              AmqpProperty.CORRELATION_ID,
+              new FieldValue('S', bytes),
+              AmqpProperty.TYPE,
+              new FieldValue('S', bytes),
+              AmqpProperty.TIMESTAMP,
+              FieldValue.number('T', random.nextLong())));
     }
   }
 
   @Test
   void aHeaderNamedContentTypeIsNotTheProperty() {
-    Field header = Field.table(Map.of("content-type", Field.of("header")));
+    FieldValue header = FieldValue.table(Map.of("content-type", FieldValue.of("header")));
 
-    assertRoundTrip(Map.of(Property.HEADERS, header));
-    assertRoundTrip(Map.of(Property.HEADERS, header, Property.CONTENT_TYPE, Field.of("property")));
-    assertRoundTrip(Map.of(Property.HEADERS, Field.table(Map.of())));
+    assertRoundTrip(Map.of(AmqpProperty.HEADERS, header));
+    assertRoundTrip(
+        Map.of(AmqpProperty.HEADERS, header, AmqpProperty.CONTENT_TYPE, FieldValue.of("property")));
+    assertRoundTrip(Map.of(AmqpProperty.HEADERS, FieldValue.table(Map.of())));
   }
 
   @Test
   void otherProtocolsSeeText() {
-    Map<String, Field> table = new LinkedHashMap<>();
-    table.put("x-delay", Field.number('I', 500));
-    table.put("name", Field.of("a"));
+    Map<String, FieldValue> table = new LinkedHashMap<>();
+    table.put("x-delay", FieldValue.number('I', 500));
+    table.put("name", FieldValue.of("a"));
     Message message =
         publish(
             Map.of(
-                Property.HEADERS, Field.table(table),
-                Property.DELIVERY_MODE, Field.number('B', 2),
-                Property.EXPIRATION, Field.of("60")));
+                AmqpProperty.HEADERS, FieldValue.table(table),
+                AmqpProperty.DELIVERY_MODE, FieldValue.number('B', 2),
+                AmqpProperty.EXPIRATION, FieldValue.of("60")));
 
     assertThat(message.headers())
         .containsExactlyInAnyOrder(
@@ -78,13 +79,15 @@ class MappingTest {
     assertThat(amqpNotes(message).split("&", -1))
         .containsExactlyInAnyOrder("delivery-mode=2", "h.x-delay=I");
     assertThat(
-            FieldText.text(Field.array(List.of(Field.of("\"\n"), Field.VOID, Field.table(table)))))
+            FieldText.text(
+                FieldValue.array(
+                    List.of(FieldValue.of("\"\n"), FieldValue.VOID, FieldValue.table(table)))))
         .isEqualTo("[\"\\\"\\u000a\",null,{\"x-delay\":500,\"name\":\"a\"}]");
   }
 
   @Test
   void notesThatDoNotFitTheirHeadersAreIgnored() {
-    Map<Property, Field> properties =
+    Map<AmqpProperty, FieldValue> properties =
         deliver(
             header("funes-amqp", "h.a=I&h.b=b&h.c=Rv____8&h.d=F&%zz&=&priority=high"),
             header("a", "changed"),
@@ -92,23 +95,23 @@ class MappingTest {
             header("c", "x"),
             header("d", "{}"));
 
-    assertThat(properties).containsOnlyKeys(Property.HEADERS);
-    assertThat(properties.get(Property.HEADERS).asTable())
+    assertThat(properties).containsOnlyKeys(AmqpProperty.HEADERS);
+    assertThat(properties.get(AmqpProperty.HEADERS).asTable())
         .containsAllEntriesOf(
             Map.of(
                 "a",
-                Field.of("changed"),
+                FieldValue.of("changed"),
                 "b",
-                Field.of("300"),
+                FieldValue.of("300"),
                 "c",
-                Field.of("x"),
+                FieldValue.of("x"),
                 "d",
-                Field.of("{}")));
+                FieldValue.of("{}")));
   }
 
   @Test
   void headersThatAmqpCannotCarryAreCounted() {
-    Map<Property, Field> properties =
+    Map<AmqpProperty, FieldValue> properties =
         deliver(
             header("n".repeat(256), "long name"),
             header("large", "x".repeat(FRAME_BYTES)),
@@ -116,25 +119,26 @@ class MappingTest {
             header("funes-expires-at", "1000250"),
             header("small", "kept"));
 
-    assertThat(properties.get(Property.HEADERS).asTable())
-        .isEqualTo(Map.of("small", Field.of("kept"), "x-funes-omitted-headers", Field.of(3)));
-    assertThat(properties).containsEntry(Property.EXPIRATION, Field.of("250"));
+    assertThat(properties.get(AmqpProperty.HEADERS).asTable())
+        .isEqualTo(
+            Map.of("small", FieldValue.of("kept"), "x-funes-omitted-headers", FieldValue.of(3)));
+    assertThat(properties).containsEntry(AmqpProperty.EXPIRATION, FieldValue.of("250"));
   }
 
-  private static void assertRoundTrip(Map<Property, Field> properties) {
+  private static void assertRoundTrip(Map<AmqpProperty, FieldValue> properties) {
     assertThat(deliver(publish(properties))).isEqualTo(properties);
   }
 
-  private static Message publish(Map<Property, Field> properties) {
-    return Published.of("", "q", properties, new byte[0], NOW).message();
+  private static Message publish(Map<AmqpProperty, FieldValue> properties) {
+    return InboundAmqpMessage.of("", "q", properties, new byte[0], NOW).message();
   }
 
-  private static Map<Property, Field> deliver(Header... headers) {
+  private static Map<AmqpProperty, FieldValue> deliver(Header... headers) {
     return deliver(new Message("", "q", null, null, List.of(headers)));
   }
 
-  private static Map<Property, Field> deliver(Message message) {
-    return ContentHeader.read(Delivered.header(message, 1, FRAME_BYTES, NOW).toBytes())
+  private static Map<AmqpProperty, FieldValue> deliver(Message message) {
+    return ContentHeader.read(OutboundAmqpMessage.header(message, 1, FRAME_BYTES, NOW).toBytes())
         .properties();
   }
 

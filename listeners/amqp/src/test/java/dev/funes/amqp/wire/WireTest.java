@@ -12,23 +12,25 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class WireTest {
-  private static final Map<String, Field> TABLE =
+  private static final Map<String, FieldValue> TABLE =
       Map.of(
-          "text", Field.of("ü"),
+          "text", FieldValue.of("ü"),
           "list",
-              Field.array(List.of(Field.VOID, Field.table(Map.of("n", Field.number('u', -1))))));
+              FieldValue.array(
+                  List.of(
+                      FieldValue.VOID, FieldValue.table(Map.of("n", FieldValue.number('u', -1))))));
   private static final ContentHeader HEADER =
       new ContentHeader(
           5,
           Map.of(
-              Property.HEADERS, Field.table(TABLE),
-              Property.PRIORITY, Field.number('B', 200),
-              Property.TIMESTAMP, Field.number('T', 1),
-              Property.APP_ID, Field.of("app")));
+              AmqpProperty.HEADERS, FieldValue.table(TABLE),
+              AmqpProperty.PRIORITY, FieldValue.number('B', 200),
+              AmqpProperty.TIMESTAMP, FieldValue.number('T', 1),
+              AmqpProperty.APP_ID, FieldValue.of("app")));
 
   @Test
   void integersHaveTheSignOfTheirType() {
-    assertThat("bsUIlLBui".chars().mapToLong(type -> Field.number((char) type, -1).asLong()))
+    assertThat("bsUIlLBui".chars().mapToLong(type -> FieldValue.number((char) type, -1).asLong()))
         .containsExactly(-1L, -1L, -1L, -1L, -1L, -1L, 255L, 65_535L, 4_294_967_295L);
   }
 
@@ -55,12 +57,12 @@ class WireTest {
 
   @Test
   void nestingIsLimited() {
-    Field nested = Field.VOID;
+    FieldValue nested = FieldValue.VOID;
     for (int depth = 1; depth < WireReader.DEPTH_MAX; depth++) {
-      nested = Field.array(List.of(nested));
+      nested = FieldValue.array(List.of(nested));
     }
-    Field deepest = Field.table(Map.of("a", nested));
-    Field tooDeep = Field.table(Map.of("a", deepest));
+    FieldValue deepest = FieldValue.table(Map.of("a", nested));
+    FieldValue tooDeep = FieldValue.table(Map.of("a", deepest));
 
     assertThat(deepest.asTable()).containsEntry("a", nested);
     assertThatThrownBy(tooDeep::asTable).hasMessageContaining("nested at most 32 deep");
@@ -78,12 +80,12 @@ class WireTest {
   @Test
   void aFrameIsReadOnlyWhenItIsComplete() {
     ByteBuf whole = Unpooled.buffer();
-    Frame.writeBody(whole, 3, new byte[] {1, 2, 3}, 10);
+    AmqpFrame.writeBody(whole, 3, new byte[] {1, 2, 3}, 10);
 
     for (int length = 0; length < 10; length++) {
-      assertThat(Frame.read(whole.slice(0, length), 10)).isNull();
+      assertThat(AmqpFrame.read(whole.slice(0, length), 10)).isNull();
     }
-    assertThat(Frame.read(whole, 10).payload()).containsExactly(1, 2);
-    assertThat(Frame.read(whole, 10).payload()).containsExactly(3);
+    assertThat(AmqpFrame.read(whole, 10).payload()).containsExactly(1, 2);
+    assertThat(AmqpFrame.read(whole, 10).payload()).containsExactly(3);
   }
 }

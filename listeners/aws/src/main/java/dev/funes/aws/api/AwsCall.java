@@ -1,7 +1,7 @@
 package dev.funes.aws.api;
 
 import dev.funes.broker.RequestContext;
-import dev.funes.gateway.Caller;
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayClient;
 import java.util.concurrent.CompletableFuture;
 
@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
  * @param abandoned completes if the connection ends or the node stops before the response
  */
 public record AwsCall(
-    Params params,
-    Caller caller,
+    ActionParams params,
+    GatewayCaller caller,
     GatewayClient gateway,
     String endpoint,
     String path,

@@ -1,6 +1,6 @@
 package dev.funes.aws.api;
 
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.gateway.GatewayException;
 
 /** An error response. It reports no fault of the node, so it has no stack trace. */
@@ -40,7 +40,7 @@ public final class AwsException extends RuntimeException {
 
   /** Explains a failure of an action, the gateway or the broker with the errors common to AWS. */
   public static AwsException from(Throwable failure) {
-    if (Errors.unwrap(failure) instanceof AwsException known) {
+    if (BrokerErrors.unwrap(failure) instanceof AwsException known) {
       return known;
     }
     GatewayException cause = GatewayException.from(failure);

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 public interface AwsService extends AutoCloseable {
   /** One action. It is called on an event loop and must not block. It may throw. */
   interface Action {
-    CompletableFuture<Result> run(AwsCall call);
+    CompletableFuture<ActionResult> run(AwsCall call);
   }
 
   /** The name in ARNs, signatures and metrics, such as {@code sqs}. */

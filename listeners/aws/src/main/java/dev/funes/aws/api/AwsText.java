@@ -34,7 +34,7 @@ public final class AwsText {
 
   /** Returns the bytes as text; empty unless they are UTF-8 of allowed characters. */
   public static Optional<String> decode(byte[] bytes) {
-    return Utf8.decode(bytes, bytes.length).filter(text -> firstForbidden(text) < 0);
+    return StrictUtf8.decode(bytes, bytes.length).filter(text -> firstForbidden(text) < 0);
   }
 
   /** Empty unless the text is a decimal integer within the bounds. */

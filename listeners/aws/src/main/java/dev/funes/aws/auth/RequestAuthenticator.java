@@ -2,12 +2,12 @@ package dev.funes.aws.auth;
 
 import dev.funes.broker.Authenticator;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.ConnectionLogins;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.ListenerContext;
-import dev.funes.broker.Logins;
 import dev.funes.broker.RequestContext;
-import dev.funes.listener.Client;
+import dev.funes.listener.AcceptedClient;
 import dev.funes.security.Principal;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.ssl.SslHandler;
@@ -23,18 +23,18 @@ public final class RequestAuthenticator {
   private static final String MECHANISM = "SigV4";
 
   private final ListenerContext node;
-  private final Client client;
-  private final Logins logins;
+  private final AcceptedClient client;
+  private final ConnectionLogins logins;
 
-  public RequestAuthenticator(ListenerContext node, Client client) {
+  public RequestAuthenticator(ListenerContext node, AcceptedClient client) {
     this.node = node;
     this.client = client;
-    this.logins = new Logins(node.broker(), client.connection());
+    this.logins = new ConnectionLogins(node.broker(), client.connection());
   }
 
   /**
-   * Returns the origin of a request, which the caller then passes to {@link Client#admit}. The
-   * future fails only with an {@link AuthenticationException}, and may complete on any thread.
+   * Returns the origin of a request, which the caller then passes to {@link AcceptedClient#admit}.
+   * The future fails only with an {@link AuthenticationException}, and may complete on any thread.
    */
   public CompletableFuture<RequestContext> authenticate(HttpRequest request, byte[] body) {
     SslHandler tls = client.tls();
@@ -46,7 +46,7 @@ public final class RequestAuthenticator {
           .handle(
               (principal, failure) -> {
                 if (failure != null) {
-                  throw translate(Errors.from(failure));
+                  throw translate(BrokerErrors.from(failure));
                 }
                 return context(principal);
               });

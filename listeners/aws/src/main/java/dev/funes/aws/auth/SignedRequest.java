@@ -27,16 +27,16 @@ final class SignedRequest {
   private static final int QUERY_PARAMETERS_MAX = 10_000;
   private static final Pattern WHITESPACE = Pattern.compile("\\s+");
 
-  private final Signature signature;
+  private final RequestSignature signature;
   private final String stringToSign;
 
-  private SignedRequest(Signature signature, String canonical) {
+  private SignedRequest(RequestSignature signature, String canonical) {
     this.signature = signature;
     // Netty decodes each byte of a header as one character.
     this.stringToSign =
         String.join(
             "\n",
-            Signature.ALGORITHM,
+            RequestSignature.ALGORITHM,
             signature.timestamp(),
             String.join("/", signature.scope()),
             sha256(canonical.getBytes(ISO_8859_1)));
@@ -46,7 +46,7 @@ final class SignedRequest {
   static @Nullable SignedRequest of(HttpRequest request, byte[] body) {
     var target = new QueryStringDecoder(request.uri(), UTF_8, true, QUERY_PARAMETERS_MAX + 1, true);
     Map<String, List<String>> query = parameters(target);
-    Signature signature = Signature.of(request.headers(), query);
+    RequestSignature signature = RequestSignature.of(request.headers(), query);
     return signature == null
         ? null
         : new SignedRequest(
@@ -61,7 +61,7 @@ final class SignedRequest {
                 sha256(body)));
   }
 
-  Signature signature() {
+  RequestSignature signature() {
     return signature;
   }
 
@@ -111,7 +111,7 @@ final class SignedRequest {
     parameters.forEach(
         (name, values) ->
             sorted.put(escape(name), values.stream().map(SignedRequest::escape).sorted().toList()));
-    sorted.remove(Signature.QUERY_PARAMETER);
+    sorted.remove(RequestSignature.QUERY_PARAMETER);
     StringJoiner text = new StringJoiner("&");
     sorted.forEach((name, values) -> values.forEach(value -> text.add(name + "=" + value)));
     return text.toString();

@@ -1,8 +1,8 @@
 package dev.funes.aws.message;
 
+import dev.funes.aws.api.ActionParams;
 import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsText;
-import dev.funes.aws.api.Params;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -13,7 +13,7 @@ public final class FifoIds {
   private FifoIds() {}
 
   /** Reads MessageGroupId or MessageDeduplicationId. Throws InvalidParameterValue. */
-  public static Optional<String> read(Params params, String name) {
+  public static Optional<String> read(ActionParams params, String name) {
     Optional<String> id = params.text(name);
     if (id.isPresent() && !isValid(id.get())) {
       throw AwsException.invalid(

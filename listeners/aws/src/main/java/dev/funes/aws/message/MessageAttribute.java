@@ -2,9 +2,9 @@ package dev.funes.aws.message;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.aws.api.ActionParams;
 import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsText;
-import dev.funes.aws.api.Params;
 import java.math.BigDecimal;
 import java.util.Base64;
 import java.util.regex.Pattern;
@@ -30,7 +30,7 @@ public record MessageAttribute(String name, String dataType, byte[] value) {
   }
 
   /** Reads {@code DataType} and the value. Throws InvalidParameterValue. */
-  public static MessageAttribute read(String name, Params params) {
+  public static MessageAttribute read(String name, ActionParams params) {
     if (!isName(name)) {
       throw invalid(
           name,

@@ -2,9 +2,9 @@ package dev.funes.aws.message;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.aws.api.ActionParams;
 import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsText;
-import dev.funes.aws.api.Params;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,8 +20,8 @@ public record MessageAttributes(List<MessageAttribute> all) {
     all = all.stream().sorted(Comparator.comparing(MessageAttribute::name)).toList();
   }
 
-  /** Reads the result of {@link Params#structureMap}. Throws InvalidParameterValue. */
-  public static MessageAttributes read(Map<String, Params> attributes) {
+  /** Reads the result of {@link ActionParams#structureMap}. Throws InvalidParameterValue. */
+  public static MessageAttributes read(Map<String, ActionParams> attributes) {
     if (attributes.size() > COUNT_MAX) {
       throw AwsException.invalid(
           "a message must have at most %d attributes, had %d"

@@ -60,8 +60,8 @@ final class DeliveryPolicy {
 
   /** Parses the policies of a topic and its subscription, which may be empty. */
   static DeliveryPolicy of(String topic, String subscription) {
-    JsonNode http = Values.object(NAME, topic.isEmpty() ? "{}" : topic);
-    JsonNode own = Values.object(NAME, subscription.isEmpty() ? "{}" : subscription);
+    JsonNode http = SnsValues.object(NAME, topic.isEmpty() ? "{}" : topic);
+    JsonNode own = SnsValues.object(NAME, subscription.isEmpty() ? "{}" : subscription);
     requireOnly(http, List.of("http"));
     requireOnly(
         http.path("http"), List.of(inTopic(RETRY), inTopic(THROTTLE), inTopic(REQUEST), FIXED));

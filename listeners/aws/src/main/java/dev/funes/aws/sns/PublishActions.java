@@ -1,13 +1,13 @@
 package dev.funes.aws.sns;
 
+import dev.funes.aws.api.ActionParams;
+import dev.funes.aws.api.ActionResult;
 import dev.funes.aws.api.AwsCall;
 import dev.funes.aws.api.AwsText;
-import dev.funes.aws.api.Batches;
-import dev.funes.aws.api.Params;
-import dev.funes.aws.api.Result;
-import dev.funes.aws.api.Shape;
+import dev.funes.aws.api.BatchActionRules;
+import dev.funes.aws.api.CollectionShape;
 import dev.funes.aws.message.FifoIds;
-import dev.funes.gateway.Published;
+import dev.funes.gateway.PublishResult;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.security.Operation;
 import java.util.List;
@@ -17,52 +17,58 @@ import java.util.concurrent.CompletableFuture;
 final class PublishActions {
   private PublishActions() {}
 
-  static CompletableFuture<Result> publish(AwsCall call) {
-    Params params = call.params();
+  static CompletableFuture<ActionResult> publish(AwsCall call) {
+    ActionParams params = call.params();
     if (params.text("PhoneNumber").isPresent()) {
       throw SnsErrors.unsupported("SMS (PhoneNumber)");
     }
     boolean byTarget = params.text("TopicArn").isEmpty() && params.text("TargetArn").isPresent();
     String name = SnsArns.topicName(params, byTarget ? "TargetArn" : "TopicArn");
-    Publication message = Publication.read(params);
+    SnsPublication message = SnsPublication.read(params);
     return call.gateway()
         .notifications()
         .describe(name, false)
         .thenCompose(topic -> send(call, topic, message));
   }
 
-  static CompletableFuture<Result> publishBatch(AwsCall call) {
+  static CompletableFuture<ActionResult> publishBatch(AwsCall call) {
     String name = SnsArns.topicName(call.params(), "TopicArn");
-    List<Params> entries = call.params().structures(Shape.members("PublishBatchRequestEntries"));
-    Batches.check(entries, "");
-    List<CompletableFuture<Publication>> messages = Batches.read(entries, Publication::read);
-    Batches.checkBytes(
-        Batches.valid(messages).mapToInt(Publication::bytes).sum(), Publication.BYTES_MAX, "");
+    List<ActionParams> entries =
+        call.params().structures(CollectionShape.members("PublishBatchRequestEntries"));
+    BatchActionRules.check(entries, "");
+    List<CompletableFuture<SnsPublication>> messages =
+        BatchActionRules.read(entries, SnsPublication::read);
+    BatchActionRules.checkBytes(
+        BatchActionRules.valid(messages).mapToInt(SnsPublication::bytes).sum(),
+        SnsPublication.BYTES_MAX,
+        "");
     return call.caller()
         .requireOnExchange(Operation.WRITE, name)
         .thenCompose(_ -> call.gateway().notifications().describe(name, false))
         .thenCompose(
             topic ->
-                Batches.collect(
+                BatchActionRules.collect(
                     entries,
                     messages.stream()
                         .map(each -> each.thenCompose(message -> send(call, topic, message)))
                         .toList(),
-                    Shape.members("Successful"),
-                    Shape.members("Failed"),
+                    CollectionShape.members("Successful"),
+                    CollectionShape.members("Failed"),
                     SnsErrors::explain));
   }
 
-  private static CompletableFuture<Result> send(AwsCall call, Exchange topic, Publication message) {
+  private static CompletableFuture<ActionResult> send(
+      AwsCall call, Exchange topic, SnsPublication message) {
     String id = AwsText.newId();
     return call.gateway()
         .publishAndLocate(message.to(topic, id), List.of())
         .thenApply(
             published -> {
-              Published.Position position =
+              PublishResult.Position position =
                   published.position().orElseThrow(() -> call.caller().noExchange(topic.getName()));
-              Result result =
-                  new Result().put("MessageId", position.duplicate() ? position.messageId() : id);
+              ActionResult result =
+                  new ActionResult()
+                      .put("MessageId", position.duplicate() ? position.messageId() : id);
               return topic.getOrdered()
                   ? result.put("SequenceNumber", FifoIds.sequenceNumber(position.offset()))
                   : result;

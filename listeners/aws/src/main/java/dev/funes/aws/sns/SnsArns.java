@@ -1,8 +1,8 @@
 package dev.funes.aws.sns;
 
+import dev.funes.aws.api.ActionParams;
 import dev.funes.aws.api.Arns;
 import dev.funes.aws.api.AwsText;
-import dev.funes.aws.api.Params;
 import dev.funes.proto.v1.Subscriber;
 
 /** The ARNs of topics and subscriptions. */
@@ -20,11 +20,11 @@ final class SnsArns {
     return topic(topic) + ":" + subscriber.getId();
   }
 
-  static String topicName(Params params, String parameter) {
+  static String topicName(ActionParams params, String parameter) {
     return resource("sns", parameter, params.required(parameter));
   }
 
-  static SubscriptionName subscriptionName(Params params) {
+  static SubscriptionName subscriptionName(ActionParams params) {
     String resource = topicName(params, "SubscriptionArn");
     int colon = resource.lastIndexOf(':');
     if (colon <= 0) {

@@ -1,7 +1,7 @@
 package dev.funes.aws.sns;
 
 import dev.funes.aws.api.AwsException;
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayException.Kind;
 
@@ -21,7 +21,7 @@ final class SnsErrors {
   static AwsException explain(Throwable failure) {
     AwsException error = AwsException.from(failure);
     String message = error.getMessage();
-    if (!(Errors.unwrap(failure) instanceof AwsException)
+    if (!(BrokerErrors.unwrap(failure) instanceof AwsException)
         && GatewayException.from(failure).kind() == Kind.NOT_FOUND) {
       return new AwsException(404, "NotFound", message);
     }

@@ -21,16 +21,16 @@ public final class SnsFormat implements NotificationFormat {
     String arn = SnsArns.topic(exchange.getName());
     String type = "SubscriptionConfirmation";
     ObjectNode body =
-        Envelopes.start(type, id, exchange, subscriber.getRequestedMillis())
+        SnsEnvelopes.start(type, id, exchange, subscriber.getRequestedMillis())
             .put("Token", subscriber.getToken())
             .put("Message", "To receive the messages of " + arn + ", open the SubscribeURL.")
             .put(
                 "SubscribeURL",
-                Envelopes.link(subscriber, "ConfirmSubscription", "TopicArn", arn)
+                SnsEnvelopes.link(subscriber, "ConfirmSubscription", "TopicArn", arn)
                     + "&Token="
                     + subscriber.getToken());
     return new Notification.Post(
-        Envelopes.httpHeaders(type, id, exchange, subscriber), Envelopes.bytes(body));
+        SnsEnvelopes.httpHeaders(type, id, exchange, subscriber), SnsEnvelopes.bytes(body));
   }
 
   @Override

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.funes.aws.api.AwsText;
-import dev.funes.aws.api.Utf8;
+import dev.funes.aws.api.StrictUtf8;
 import dev.funes.aws.message.AwsHeaders;
 import dev.funes.aws.message.FifoIds;
 import dev.funes.aws.message.MessageAttribute;
@@ -86,18 +86,18 @@ final class SnsNotification implements Notification {
   @Override
   public Post toUrl(Subscriber subscriber) {
     String protocol = SubscriptionAttributes.protocol(subscriber);
-    Map<String, String> headers = Envelopes.httpHeaders(TYPE, id, topic, subscriber);
+    Map<String, String> headers = SnsEnvelopes.httpHeaders(TYPE, id, topic, subscriber);
     if (subscriber.getRaw()) {
       headers.put("x-amz-sns-rawdelivery", "true");
       return new Post(headers, body(protocol));
     }
     String link =
-        Envelopes.link(
+        SnsEnvelopes.link(
             subscriber,
             "Unsubscribe",
             "SubscriptionArn",
             SnsArns.subscription(topic.getName(), subscriber));
-    return new Post(headers, Envelopes.bytes(envelope(protocol).put("UnsubscribeURL", link)));
+    return new Post(headers, SnsEnvelopes.bytes(envelope(protocol).put("UnsubscribeURL", link)));
   }
 
   private Message copy(Form form) {
@@ -106,23 +106,24 @@ final class SnsNotification implements Notification {
             .filter(
                 each ->
                     form.raw()
-                        ? !each.name().startsWith(Publication.BODY_FOR)
+                        ? !each.name().startsWith(SnsPublication.BODY_FOR)
                         : KEPT.contains(each.name()))
             .toList();
-    byte[] value = form.raw() ? body(form.protocol()) : Envelopes.bytes(envelope(form.protocol()));
+    byte[] value =
+        form.raw() ? body(form.protocol()) : SnsEnvelopes.bytes(envelope(form.protocol()));
     return new Message(message.exchange(), message.routingKey(), message.key(), value, headers);
   }
 
   private ObjectNode envelope(String protocol) {
-    ObjectNode envelope = Envelopes.start(TYPE, id, topic, timestampMillis);
+    ObjectNode envelope = SnsEnvelopes.start(TYPE, id, topic, timestampMillis);
     header(MessageHeaders.SEQUENCE)
         .filter(offset -> topic.getOrdered() && offset.matches("[0-9]{1,18}"))
         .ifPresent(
             offset ->
                 envelope.put("SequenceNumber", FifoIds.sequenceNumber(Long.parseLong(offset))));
-    header(Publication.SUBJECT).ifPresent(subject -> envelope.put("Subject", subject));
+    header(SnsPublication.SUBJECT).ifPresent(subject -> envelope.put("Subject", subject));
     byte[] body = body(protocol);
-    Optional<String> text = Utf8.decode(body, body.length);
+    Optional<String> text = StrictUtf8.decode(body, body.length);
     List<MessageAttribute> attributes = new ArrayList<>(attributes());
     if (text.isEmpty()) {
       attributes.add(MessageAttribute.ofText(AwsHeaders.ENCODING, "base64"));
@@ -139,7 +140,7 @@ final class SnsNotification implements Notification {
   }
 
   private byte[] body(String protocol) {
-    String name = Publication.BODY_FOR + protocol;
+    String name = SnsPublication.BODY_FOR + protocol;
     byte[] body = message.value();
     for (Header header : message.headers()) {
       if (header.name().equals(name)) {

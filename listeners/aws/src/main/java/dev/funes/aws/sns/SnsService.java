@@ -30,9 +30,9 @@ public final class SnsService implements AwsService {
     actions.put("ListTopics", TopicActions::list);
     actions.put("GetTopicAttributes", TopicActions::attributes);
     actions.put("SetTopicAttributes", TopicActions::setAttribute);
-    actions.put("TagResource", Tags::add);
-    actions.put("UntagResource", Tags::remove);
-    actions.put("ListTagsForResource", Tags::list);
+    actions.put("TagResource", SnsTags::add);
+    actions.put("UntagResource", SnsTags::remove);
+    actions.put("ListTagsForResource", SnsTags::list);
     actions.put("Subscribe", SubscriptionActions::subscribe);
     actions.put("ConfirmSubscription", SubscriptionActions::confirm);
     actions.put("Unsubscribe", SubscriptionActions::unsubscribe);

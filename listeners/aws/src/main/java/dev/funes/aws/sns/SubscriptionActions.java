@@ -1,12 +1,12 @@
 package dev.funes.aws.sns;
 
+import dev.funes.aws.api.ActionParams;
+import dev.funes.aws.api.ActionResult;
 import dev.funes.aws.api.Arns;
 import dev.funes.aws.api.AwsCall;
 import dev.funes.aws.api.AwsText;
-import dev.funes.aws.api.Params;
-import dev.funes.aws.api.Result;
-import dev.funes.gateway.Notifications;
-import dev.funes.gateway.Notifications.Listed;
+import dev.funes.gateway.NotificationApi;
+import dev.funes.gateway.NotificationApi.Listed;
 import dev.funes.proto.v1.Subscriber;
 import java.util.Map;
 import java.util.Optional;
@@ -18,14 +18,15 @@ final class SubscriptionActions {
 
   private SubscriptionActions() {}
 
-  static CompletableFuture<Result> subscribe(AwsCall call) {
-    Params params = call.params();
+  static CompletableFuture<ActionResult> subscribe(AwsCall call) {
+    ActionParams params = call.params();
     String name = SnsArns.topicName(params, "TopicArn");
-    Map<String, String> given = params.textMap(Values.ATTRIBUTES);
+    Map<String, String> given = params.textMap(SnsValues.ATTRIBUTES);
     Subscriber wanted = SubscriptionAttributes.with(destination(call), given);
     boolean alwaysArn =
-        Values.bool("ReturnSubscriptionArn", params.text("ReturnSubscriptionArn").orElse("false"));
-    Notifications notifications = call.gateway().notifications();
+        SnsValues.bool(
+            "ReturnSubscriptionArn", params.text("ReturnSubscriptionArn").orElse("false"));
+    NotificationApi notifications = call.gateway().notifications();
     return notifications
         .describe(name, true)
         .thenCompose(
@@ -44,7 +45,7 @@ final class SubscriptionActions {
                 throw SnsErrors.invalid(
                     "the subscription already exists with different attributes");
               }
-              return new Result()
+              return new ActionResult()
                   .put(
                       ARN,
                       current.getPending() && !alwaysArn
@@ -53,37 +54,37 @@ final class SubscriptionActions {
             });
   }
 
-  static CompletableFuture<Result> confirm(AwsCall call) {
+  static CompletableFuture<ActionResult> confirm(AwsCall call) {
     String name = SnsArns.topicName(call.params(), "TopicArn");
     return call.gateway()
         .notifications()
         .confirm(name, call.params().required("Token"))
-        .thenApply(confirmed -> new Result().put(ARN, SnsArns.subscription(name, confirmed)));
+        .thenApply(confirmed -> new ActionResult().put(ARN, SnsArns.subscription(name, confirmed)));
   }
 
-  static CompletableFuture<Result> unsubscribe(AwsCall call) {
+  static CompletableFuture<ActionResult> unsubscribe(AwsCall call) {
     var name = SnsArns.subscriptionName(call.params());
     return call.gateway()
         .notifications()
         .unsubscribe(name.topic(), name.id())
-        .thenApply(_ -> Result.none());
+        .thenApply(_ -> ActionResult.none());
   }
 
-  static CompletableFuture<Result> attributes(AwsCall call) {
+  static CompletableFuture<ActionResult> attributes(AwsCall call) {
     var name = SnsArns.subscriptionName(call.params());
     return call.gateway()
         .notifications()
         .subscriber(name.topic(), name.id())
         .thenApply(
             found ->
-                new Result()
+                new ActionResult()
                     .put(
-                        Values.ATTRIBUTES,
+                        SnsValues.ATTRIBUTES,
                         SubscriptionAttributes.shown(found.exchange(), found.subscriber())));
   }
 
-  static CompletableFuture<Result> setAttribute(AwsCall call) {
-    Params params = call.params();
+  static CompletableFuture<ActionResult> setAttribute(AwsCall call) {
+    ActionParams params = call.params();
     var name = SnsArns.subscriptionName(params);
     Map<String, String> given =
         Map.of(params.required("AttributeName"), params.text("AttributeValue").orElse(""));
@@ -91,24 +92,24 @@ final class SubscriptionActions {
         .notifications()
         .alterSubscriber(
             name.topic(), name.id(), current -> SubscriptionAttributes.with(current, given))
-        .thenApply(_ -> Result.none());
+        .thenApply(_ -> ActionResult.none());
   }
 
-  static CompletableFuture<Result> listAll(AwsCall call) {
+  static CompletableFuture<ActionResult> listAll(AwsCall call) {
     return list(call, Optional.empty());
   }
 
-  static CompletableFuture<Result> listOfTopic(AwsCall call) {
+  static CompletableFuture<ActionResult> listOfTopic(AwsCall call) {
     return list(call, Optional.of(SnsArns.topicName(call.params(), "TopicArn")));
   }
 
-  private static CompletableFuture<Result> list(AwsCall call, Optional<String> topic) {
+  private static CompletableFuture<ActionResult> list(AwsCall call, Optional<String> topic) {
     return call.gateway()
         .notifications()
         .subscribers(topic)
         .thenApply(
             all ->
-                Pages.of(
+                SnsPagination.of(
                     call.params().text("NextToken"),
                     "Subscriptions",
                     all,
@@ -116,10 +117,10 @@ final class SubscriptionActions {
                     SubscriptionActions::item));
   }
 
-  private static Result item(Listed listed) {
+  private static ActionResult item(Listed listed) {
     String topic = listed.exchange().getName();
     Subscriber subscriber = listed.subscriber();
-    return new Result()
+    return new ActionResult()
         .put(
             ARN,
             subscriber.getPending()

@@ -24,7 +24,7 @@ final class SubscriptionAttributes {
   /** Returns the subscriber with the given attributes, which it checks. */
   static Subscriber with(Subscriber current, Map<String, String> given) {
     Subscriber.Builder changed = current.toBuilder();
-    given.forEach((name, value) -> set(changed, name, Values.stripped(value)));
+    given.forEach((name, value) -> set(changed, name, SnsValues.stripped(value)));
     return changed.build();
   }
 
@@ -75,16 +75,17 @@ final class SubscriptionAttributes {
 
   private static void set(Subscriber.Builder subscriber, String name, String text) {
     switch (name) {
-      case "RawMessageDelivery" -> subscriber.setRaw(Values.bool(name, text));
+      case "RawMessageDelivery" -> subscriber.setRaw(SnsValues.bool(name, text));
       case "FilterPolicyScope" ->
-          subscriber.setFiltersBody(Values.oneOf(name, text, ATTRIBUTES, BODY).equals(BODY));
+          subscriber.setFiltersBody(SnsValues.oneOf(name, text, ATTRIBUTES, BODY).equals(BODY));
       case "FilterPolicy" ->
           subscriber.setFilterPolicy(filterPolicy(text, subscriber.getFilterPolicy()));
       case "RedrivePolicy" -> {
         String queue =
             text.isEmpty()
                 ? ""
-                : SnsArns.resource("sqs", TARGET, Values.object(name, text).path(TARGET).asText());
+                : SnsArns.resource(
+                    "sqs", TARGET, SnsValues.object(name, text).path(TARGET).asText());
         if (!queue.equals(subscriber.getDeadLetterQueue())) {
           subscriber.setDeadLetterQueue(queue).clearDeadLetterQueueId();
         }
@@ -97,7 +98,7 @@ final class SubscriptionAttributes {
         } else {
           var _ = DeliveryPolicy.of("", text);
           subscriber.putAttributes(
-              name, Values.json(name, text, subscriber.getAttributesOrDefault(name, "")));
+              name, SnsValues.json(name, text, subscriber.getAttributesOrDefault(name, "")));
         }
       }
       case "ReplayPolicy", "SubscriptionRoleArn" ->
@@ -114,6 +115,6 @@ final class SubscriptionAttributes {
       return "";
     }
     var _ = FilterPolicy.parse(text, true);
-    return Values.json("FilterPolicy", text, current);
+    return SnsValues.json("FilterPolicy", text, current);
   }
 }

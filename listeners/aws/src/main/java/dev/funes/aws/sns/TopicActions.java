@@ -1,11 +1,11 @@
 package dev.funes.aws.sns;
 
+import dev.funes.aws.api.ActionParams;
+import dev.funes.aws.api.ActionResult;
 import dev.funes.aws.api.AwsCall;
 import dev.funes.aws.api.AwsText;
-import dev.funes.aws.api.Params;
-import dev.funes.aws.api.Result;
 import dev.funes.gateway.GatewayLimits;
-import dev.funes.gateway.Notifications;
+import dev.funes.gateway.NotificationApi;
 import dev.funes.proto.v1.Exchange;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,8 +21,8 @@ final class TopicActions {
 
   private TopicActions() {}
 
-  static CompletableFuture<Result> create(AwsCall call) {
-    Params params = call.params();
+  static CompletableFuture<ActionResult> create(AwsCall call) {
+    ActionParams params = call.params();
     String name = params.required("Name");
     if (name.length() > GatewayLimits.NAME_BYTES_MAX || !NAME.matcher(name).matches()) {
       throw SnsErrors.invalid(
@@ -32,16 +32,16 @@ final class TopicActions {
     if (!params.text("DataProtectionPolicy").orElse("").isEmpty()) {
       throw SnsErrors.unsupported("DataProtectionPolicy");
     }
-    Map<String, String> given = new HashMap<>(params.textMap(Values.ATTRIBUTES));
+    Map<String, String> given = new HashMap<>(params.textMap(SnsValues.ATTRIBUTES));
     boolean fifo =
-        Values.bool("FifoTopic", Objects.requireNonNullElse(given.remove("FifoTopic"), "false"));
+        SnsValues.bool("FifoTopic", Objects.requireNonNullElse(given.remove("FifoTopic"), "false"));
     if (fifo != name.endsWith(".fifo")) {
       throw SnsErrors.invalid(
           "Name must end with .fifo if, and only if, the attribute FifoTopic is true");
     }
-    Map<String, String> tags = Tags.read(params);
+    Map<String, String> tags = SnsTags.read(params);
     UnaryOperator<Map<String, String>> configure =
-        stored -> Tags.with(TopicAttributes.with(stored, given, fifo), tags);
+        stored -> SnsTags.with(TopicAttributes.with(stored, given, fifo), tags);
     return call.gateway()
         .notifications()
         .create(name, fifo, configure.apply(Map.of()))
@@ -52,33 +52,33 @@ final class TopicActions {
                 throw SnsErrors.invalid(
                     "topic %s already exists with different attributes or tags".formatted(name));
               }
-              return new Result().put("TopicArn", SnsArns.topic(name));
+              return new ActionResult().put("TopicArn", SnsArns.topic(name));
             });
   }
 
-  static CompletableFuture<Result> delete(AwsCall call) {
+  static CompletableFuture<ActionResult> delete(AwsCall call) {
     return call.gateway()
         .deleteExchange(SnsArns.topicName(call.params(), "TopicArn"), false)
-        .thenApply(_ -> Result.none());
+        .thenApply(_ -> ActionResult.none());
   }
 
-  static CompletableFuture<Result> list(AwsCall call) {
+  static CompletableFuture<ActionResult> list(AwsCall call) {
     return call.gateway()
         .notifications()
         .list()
         .thenApply(
             topics ->
-                Pages.of(
+                SnsPagination.of(
                     call.params().text("NextToken"),
                     "Topics",
                     topics,
                     Exchange::getName,
-                    topic -> new Result().put("TopicArn", SnsArns.topic(topic.getName()))));
+                    topic -> new ActionResult().put("TopicArn", SnsArns.topic(topic.getName()))));
   }
 
-  static CompletableFuture<Result> attributes(AwsCall call) {
+  static CompletableFuture<ActionResult> attributes(AwsCall call) {
     String name = SnsArns.topicName(call.params(), "TopicArn");
-    Notifications notifications = call.gateway().notifications();
+    NotificationApi notifications = call.gateway().notifications();
     return notifications
         .subscribers(Optional.of(name))
         .thenCompose(
@@ -93,12 +93,12 @@ final class TopicActions {
                           shown.put("SubscriptionsConfirmed", Long.toString(all.size() - pending));
                           shown.put("SubscriptionsPending", Long.toString(pending));
                           shown.put("SubscriptionsDeleted", "0");
-                          return new Result().put(Values.ATTRIBUTES, shown);
+                          return new ActionResult().put(SnsValues.ATTRIBUTES, shown);
                         }));
   }
 
-  static CompletableFuture<Result> setAttribute(AwsCall call) {
-    Params params = call.params();
+  static CompletableFuture<ActionResult> setAttribute(AwsCall call) {
+    ActionParams params = call.params();
     Map<String, String> given =
         Map.of(params.required("AttributeName"), params.text("AttributeValue").orElse(""));
     return call.gateway()
@@ -106,6 +106,6 @@ final class TopicActions {
         .alter(
             SnsArns.topicName(params, "TopicArn"),
             topic -> TopicAttributes.with(topic.getAttributesMap(), given, topic.getOrdered()))
-        .thenApply(_ -> Result.none());
+        .thenApply(_ -> ActionResult.none());
   }
 }

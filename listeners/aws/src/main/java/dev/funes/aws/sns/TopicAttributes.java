@@ -69,17 +69,20 @@ final class TopicAttributes {
 
   /** Returns the value to store; empty for the default. */
   private static String checked(String name, String value, String current, boolean fifo) {
-    String text = Values.stripped(value);
+    String text = SnsValues.stripped(value);
     return switch (name) {
-      case BY_CONTENT -> onlyFifo(name, Values.bool(name, text), "true", fifo);
+      case BY_CONTENT -> onlyFifo(name, SnsValues.bool(name, text), "true", fifo);
       case SCOPE ->
           onlyFifo(
-              name, !Values.oneOf(name, text, "Topic", "MessageGroup").equals("Topic"), text, fifo);
+              name,
+              !SnsValues.oneOf(name, text, "Topic", "MessageGroup").equals("Topic"),
+              text,
+              fifo);
       case "DisplayName", "TracingConfig" -> shortText(name, value);
       case "Policy" -> text.isEmpty() ? "" : policy(text, current);
       case DELIVERY_POLICY -> {
         var _ = DeliveryPolicy.of(text, "");
-        yield text.isEmpty() ? "" : Values.json(name, text, current);
+        yield text.isEmpty() ? "" : SnsValues.json(name, text, current);
       }
       case "KmsMasterKeyId", "SignatureVersion", "ArchivePolicy" -> {
         if (!text.isEmpty()) {
@@ -114,11 +117,11 @@ final class TopicAttributes {
   }
 
   private static String policy(String text, String current) {
-    if (Values.object("Policy", text).findValuesAsText("Effect").stream()
+    if (SnsValues.object("Policy", text).findValuesAsText("Effect").stream()
         .anyMatch("Deny"::equalsIgnoreCase)) {
       throw SnsErrors.unsupported(
           "a Policy that denies, because it does not enforce policies; use access rules");
     }
-    return Values.json("Policy", text, current);
+    return SnsValues.json("Policy", text, current);
   }
 }

@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsText;
-import dev.funes.gateway.Caller;
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSettings;
@@ -35,7 +35,7 @@ final class AttributeChange {
   final List<String> removed = new ArrayList<>();
 
   private final boolean fifo;
-  private Policies.@Nullable Redrive redrive;
+  private SqsPolicies.@Nullable Redrive redrive;
 
   /** Throws {@link AwsException} if an attribute is invalid. */
   AttributeChange(Map<String, String> attributes, boolean fifo) {
@@ -44,12 +44,12 @@ final class AttributeChange {
   }
 
   /** Finds the dead-letter queue, if one is named, and checks that the queue may use it. */
-  CompletableFuture<Void> resolve(Caller caller, String queue) {
-    Policies.Redrive policy = redrive;
+  CompletableFuture<Void> resolve(GatewayCaller caller, String queue) {
+    SqsPolicies.Redrive policy = redrive;
     if (policy == null) {
       return completedFuture(null);
     }
-    return Queues.findToWrite(caller, policy.target())
+    return SqsQueueLookup.findToWrite(caller, policy.target())
         .exceptionallyCompose(
             failure ->
                 failedFuture(
@@ -67,7 +67,7 @@ final class AttributeChange {
                         + (fifo ? "FIFO" : "standard")
                         + " queue, like its source");
               }
-              if (!Policies.allowsSource(target, queue)) {
+              if (!SqsPolicies.allowsSource(target, queue)) {
                 throw AwsException.invalid(
                     "the RedriveAllowPolicy of the dead-letter queue does not allow this queue");
               }
@@ -130,10 +130,10 @@ final class AttributeChange {
       case "DeduplicationScope" -> store(name, choice(name, value, "queue", "messageGroup"));
       case "FifoThroughputLimit" ->
           store(name, choice(name, value, "perQueue", "perMessageGroupId"));
-      case "Policy" -> store(name, Policies.access(value));
-      case "RedriveAllowPolicy" -> store(name, Policies.redriveAllow(value));
+      case "Policy" -> store(name, SqsPolicies.access(value));
+      case "RedriveAllowPolicy" -> store(name, SqsPolicies.redriveAllow(value));
       case "RedrivePolicy" -> {
-        redrive = Policies.redrive(value).orElse(null);
+        redrive = SqsPolicies.redrive(value).orElse(null);
         settings.mergeFrom(NO_REDRIVE);
       }
       case "FifoQueue" -> {

@@ -2,11 +2,11 @@ package dev.funes.aws.sqs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.aws.api.ActionParams;
+import dev.funes.aws.api.ActionResult;
 import dev.funes.aws.api.Arns;
 import dev.funes.aws.api.AwsText;
-import dev.funes.aws.api.Params;
-import dev.funes.aws.api.Result;
-import dev.funes.aws.api.Shape;
+import dev.funes.aws.api.CollectionShape;
 import dev.funes.aws.message.AwsHeaders;
 import dev.funes.aws.message.FifoIds;
 import dev.funes.aws.message.MessageAttribute;
@@ -35,20 +35,21 @@ final class MessageView {
   private final Set<String> systemNames = new HashSet<>();
   private final List<String> names;
 
-  MessageView(Params params) {
-    systemNames.addAll(params.texts(QueueActions.ATTRIBUTE_NAMES));
+  MessageView(ActionParams params) {
+    systemNames.addAll(params.texts(SqsQueueActions.ATTRIBUTE_NAMES));
     systemNames.addAll(
-        params.texts(Shape.list("MessageSystemAttributeNames", "MessageSystemAttributeName")));
-    names = params.texts(Shape.list("MessageAttributeNames", "MessageAttributeName"));
+        params.texts(
+            CollectionShape.list("MessageSystemAttributeNames", "MessageSystemAttributeName")));
+    names = params.texts(CollectionShape.list("MessageAttributeNames", "MessageAttributeName"));
   }
 
-  Result of(SqsQueue queue, Delivery delivery, long nowMillis) {
+  ActionResult of(SqsQueue queue, Delivery delivery, long nowMillis) {
     Message message = Message.of(delivery.getRecord(), "");
     byte[] value = Objects.requireNonNullElse(message.value(), new byte[0]);
     Optional<String> text = AwsText.decode(value);
     String body = text.orElseGet(() -> Base64.getEncoder().encodeToString(value));
-    Result result =
-        new Result()
+    ActionResult result =
+        new ActionResult()
             .put("MessageId", id(queue, message, delivery.getReceipt()))
             .put("ReceiptHandle", ReceiptHandles.encode(delivery.getReceipt()))
             .put("MD5OfBody", AwsText.md5(text.isPresent() ? value : body.getBytes(UTF_8)))
@@ -56,16 +57,16 @@ final class MessageView {
     Map<String, String> system =
         systemNames.isEmpty() ? Map.of() : system(queue, delivery, message, nowMillis);
     if (!system.isEmpty()) {
-      result.put(QueueActions.ATTRIBUTES, system);
+      result.put(SqsQueueActions.ATTRIBUTES, system);
     }
     MessageAttributes attributes =
         names.isEmpty() ? MessageAttributes.NONE : attributes(message, text.isEmpty());
     if (!attributes.isEmpty()) {
-      Map<String, Result> values = new LinkedHashMap<>();
+      Map<String, ActionResult> values = new LinkedHashMap<>();
       for (MessageAttribute each : attributes.all()) {
         values.put(
             each.name(),
-            new Result()
+            new ActionResult()
                 .put(each.isBinary() ? "BinaryValue" : "StringValue", each.text())
                 .put("DataType", each.dataType()));
       }

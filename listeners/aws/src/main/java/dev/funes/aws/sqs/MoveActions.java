@@ -3,13 +3,13 @@ package dev.funes.aws.sqs;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import dev.funes.aws.api.ActionResult;
 import dev.funes.aws.api.Arns;
 import dev.funes.aws.api.AwsCall;
 import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsText;
-import dev.funes.aws.api.Result;
-import dev.funes.aws.api.Shape;
-import dev.funes.gateway.Caller;
+import dev.funes.aws.api.CollectionShape;
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.move.MoveTasks;
 import dev.funes.proto.v1.MoveHistory.Task;
 import dev.funes.proto.v1.Queue;
@@ -37,8 +37,8 @@ final class MoveActions {
     this.clock = clock;
   }
 
-  CompletableFuture<Result> start(AwsCall call) {
-    Caller caller = call.caller();
+  CompletableFuture<ActionResult> start(AwsCall call) {
+    GatewayCaller caller = call.caller();
     Task.Builder task =
         Task.newBuilder()
             .setId(AwsText.newId())
@@ -49,7 +49,7 @@ final class MoveActions {
         .thenCompose(
             source ->
                 addDestinations(call, source, task)
-                    .thenCompose(_ -> QueueActions.figures(call, source))
+                    .thenCompose(_ -> SqsQueueActions.figures(call, source))
                     .thenCompose(
                         figures ->
                             caller.audited(
@@ -63,10 +63,11 @@ final class MoveActions {
                                                 + figures.getLeased()
                                                 + figures.getBehindTransaction())
                                         .build())))
-                    .thenApply(_ -> new Result().put("TaskHandle", handle(source, task.getId()))));
+                    .thenApply(
+                        _ -> new ActionResult().put("TaskHandle", handle(source, task.getId()))));
   }
 
-  CompletableFuture<Result> cancel(AwsCall call) {
+  CompletableFuture<ActionResult> cancel(AwsCall call) {
     String[] handle = call.params().required("TaskHandle").strip().split(":", 2);
     if (handle.length < 2 || handle[1].isEmpty()) {
       throw noTask();
@@ -81,21 +82,23 @@ final class MoveActions {
                         "",
                         tasks.cancel(source.definition(), handle[0])))
         .thenApply(
-            task -> new Result().put(MOVED, task.orElseThrow(MoveActions::noTask).getMoved()));
+            task ->
+                new ActionResult().put(MOVED, task.orElseThrow(MoveActions::noTask).getMoved()));
   }
 
-  CompletableFuture<Result> list(AwsCall call) {
+  CompletableFuture<ActionResult> list(AwsCall call) {
     int max = call.params().integer("MaxResults", 1, MoveTasks.HISTORY_MAX).orElse(1);
-    return existing(Queues.find(call.caller(), queueIn(call, "SourceArn")))
+    return existing(SqsQueueLookup.find(call.caller(), queueIn(call, "SourceArn")))
         .thenCompose(
             source ->
                 tasks
                     .list(source.definition())
                     .thenApply(
                         all ->
-                            new Result()
+                            new ActionResult()
                                 .put(
-                                    Shape.list("Results", "ListMessageMoveTasksResultEntry"),
+                                    CollectionShape.list(
+                                        "Results", "ListMessageMoveTasksResultEntry"),
                                     all.stream()
                                         .limit(max)
                                         .map(task -> describe(call.caller(), source, task))
@@ -104,7 +107,7 @@ final class MoveActions {
 
   private static CompletableFuture<Void> addDestinations(
       AwsCall call, SqsQueue source, Task.Builder task) {
-    Caller caller = call.caller();
+    GatewayCaller caller = call.caller();
     List<Queue> origins =
         caller.broker().queueLookup().all().values().stream()
             .filter(
@@ -116,7 +119,7 @@ final class MoveActions {
     }
     if (call.params().text("DestinationArn").orElse("").isEmpty()) {
       origins.stream()
-          .filter(queue -> Queues.mayWrite(caller, queue.getTopic()))
+          .filter(queue -> SqsQueueLookup.mayWrite(caller, queue.getTopic()))
           .forEach(queue -> task.addAllowedQueueIds(queue.getQueueId()));
       if (task.getAllowedQueueIdsCount() == 0) {
         throw new AwsException(
@@ -127,7 +130,7 @@ final class MoveActions {
       }
       return completedFuture(null);
     }
-    return existing(Queues.findToWrite(caller, queueIn(call, "DestinationArn")))
+    return existing(SqsQueueLookup.findToWrite(caller, queueIn(call, "DestinationArn")))
         .thenAccept(
             destination -> {
               if (destination.isFifo() != source.isFifo()
@@ -139,8 +142,8 @@ final class MoveActions {
             });
   }
 
-  private static CompletableFuture<SqsQueue> readable(Caller caller, String name) {
-    return existing(Queues.find(caller, name))
+  private static CompletableFuture<SqsQueue> readable(GatewayCaller caller, String name) {
+    return existing(SqsQueueLookup.find(caller, name))
         .thenCompose(
             queue ->
                 caller
@@ -161,9 +164,9 @@ final class MoveActions {
                     : failure));
   }
 
-  private static Result describe(Caller caller, SqsQueue source, Task task) {
-    Result result =
-        new Result()
+  private static ActionResult describe(GatewayCaller caller, SqsQueue source, Task task) {
+    ActionResult result =
+        new ActionResult()
             .put("Status", task.getStatus().name())
             .put("SourceArn", source.arn())
             .put(MOVED, task.getMoved())
@@ -172,7 +175,7 @@ final class MoveActions {
     if (task.getStatus() == Task.Status.RUNNING) {
       result.put("TaskHandle", handle(source, task.getId()));
     }
-    if (!task.getDestination().isEmpty() && Queues.mayKnow(caller, task.getDestination())) {
+    if (!task.getDestination().isEmpty() && SqsQueueLookup.mayKnow(caller, task.getDestination())) {
       result.put("DestinationArn", Arns.of(SqsService.NAME, task.getDestination()));
     }
     if (task.getMessagesPerSecond() > 0) {

@@ -2,17 +2,17 @@ package dev.funes.aws.sqs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.aws.api.ActionParams;
+import dev.funes.aws.api.ActionResult;
 import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsText;
-import dev.funes.aws.api.Params;
-import dev.funes.aws.api.Result;
-import dev.funes.aws.api.Shape;
+import dev.funes.aws.api.CollectionShape;
 import dev.funes.aws.message.AwsHeaders;
 import dev.funes.aws.message.FifoIds;
 import dev.funes.aws.message.MessageAttribute;
 import dev.funes.aws.message.MessageAttributes;
 import dev.funes.gateway.Message;
-import dev.funes.gateway.Published;
+import dev.funes.gateway.PublishResult;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
 import java.util.List;
@@ -21,12 +21,12 @@ import java.util.OptionalInt;
 
 /** A message of SendMessage or SendMessageBatch, validated for its queue. */
 final class NewMessage {
-  static final Shape ATTRIBUTES =
-      Shape.map("MessageAttributes", "MessageAttribute", "Name", "Value");
+  static final CollectionShape ATTRIBUTES =
+      CollectionShape.map("MessageAttributes", "MessageAttribute", "Name", "Value");
   static final String TRACE = "AWSTraceHeader";
 
-  private static final Shape SYSTEM_ATTRIBUTES =
-      Shape.map("MessageSystemAttributes", "MessageSystemAttribute", "Name", "Value");
+  private static final CollectionShape SYSTEM_ATTRIBUTES =
+      CollectionShape.map("MessageSystemAttributes", "MessageSystemAttribute", "Name", "Value");
   private static final int TRACE_BYTES_MAX = 1 << 10;
 
   private final SqsQueue queue;
@@ -39,7 +39,7 @@ final class NewMessage {
   private final OptionalInt delaySeconds;
 
   /** Throws {@link AwsException} if the message is invalid. */
-  NewMessage(SqsQueue queue, Params params) {
+  NewMessage(SqsQueue queue, ActionParams params) {
     String text = params.required("MessageBody");
     int forbidden = AwsText.firstForbidden(text);
     if (forbidden >= 0) {
@@ -95,9 +95,9 @@ final class NewMessage {
   }
 
   /** A duplicate gets the id and sequence number of the first version. */
-  Result result(Published.Position position) {
-    Result result =
-        new Result()
+  ActionResult result(PublishResult.Position position) {
+    ActionResult result =
+        new ActionResult()
             .put("MessageId", position.messageId().isEmpty() ? id : position.messageId())
             .put("MD5OfMessageBody", AwsText.md5(body));
     if (!attributes.isEmpty()) {

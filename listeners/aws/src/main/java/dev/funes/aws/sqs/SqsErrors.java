@@ -1,7 +1,7 @@
 package dev.funes.aws.sqs;
 
 import dev.funes.aws.api.AwsException;
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.gateway.GatewayException;
 
 /** The errors of SQS. SDKs choose their exceptions by these exact names. */
@@ -12,7 +12,7 @@ final class SqsErrors {
   private SqsErrors() {}
 
   static AwsException explain(Throwable failure) {
-    if (Errors.unwrap(failure) instanceof AwsException known) {
+    if (BrokerErrors.unwrap(failure) instanceof AwsException known) {
       return known;
     }
     GatewayException cause = GatewayException.from(failure);

@@ -20,24 +20,24 @@ public final class SqsService implements AwsService {
 
   public SqsService(ListenerContext node) {
     SqsMeters meters = new SqsMeters(node.broker().metrics().registry());
-    QueueActions queues = new QueueActions(node.clock());
-    Sends sends = new Sends(node.clock(), meters);
-    Settles settles = new Settles(meters);
+    SqsQueueActions queues = new SqsQueueActions(node.clock());
+    SendActions sends = new SendActions(node.clock(), meters);
+    SettleActions settles = new SettleActions(meters);
     MoveActions moves = new MoveActions(new MoveTasks(node.broker()), node.clock());
     actions.put("CreateQueue", queues::create);
-    actions.put("GetQueueUrl", QueueActions::url);
-    actions.put("GetQueueAttributes", QueueActions::attributes);
+    actions.put("GetQueueUrl", SqsQueueActions::url);
+    actions.put("GetQueueAttributes", SqsQueueActions::attributes);
     actions.put("SetQueueAttributes", queues::alter);
-    actions.put("DeleteQueue", QueueActions::delete);
-    actions.put("PurgeQueue", QueueActions::purge);
-    actions.put("ListQueues", Listings::queues);
-    actions.put("ListDeadLetterSourceQueues", Listings::deadLetterSources);
-    actions.put("TagQueue", Tags::add);
-    actions.put("UntagQueue", Tags::remove);
-    actions.put("ListQueueTags", Tags::list);
+    actions.put("DeleteQueue", SqsQueueActions::delete);
+    actions.put("PurgeQueue", SqsQueueActions::purge);
+    actions.put("ListQueues", QueueUrlListings::queues);
+    actions.put("ListDeadLetterSourceQueues", QueueUrlListings::deadLetterSources);
+    actions.put("TagQueue", SqsTags::add);
+    actions.put("UntagQueue", SqsTags::remove);
+    actions.put("ListQueueTags", SqsTags::list);
     actions.put("SendMessage", sends::send);
     actions.put("SendMessageBatch", sends::sendBatch);
-    actions.put("ReceiveMessage", new Receives(node.clock(), meters));
+    actions.put("ReceiveMessage", new ReceiveAction(node.clock(), meters));
     actions.put("DeleteMessage", settles::delete);
     actions.put("DeleteMessageBatch", settles::deleteBatch);
     actions.put("ChangeMessageVisibility", settles::changeVisibility);

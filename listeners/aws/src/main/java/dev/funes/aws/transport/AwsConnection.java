@@ -2,7 +2,7 @@ package dev.funes.aws.transport;
 
 import dev.funes.aws.api.AwsException;
 import dev.funes.aws.auth.RequestAuthenticator;
-import dev.funes.listener.Client;
+import dev.funes.listener.AcceptedClient;
 import dev.funes.listener.MemoryBudget;
 import dev.funes.listener.ProtocolConnection;
 import io.netty.buffer.ByteBufUtil;
@@ -38,15 +38,15 @@ final class AwsConnection extends ProtocolConnection {
   private static final int IDLE_TICKS_MAX = 120_000 / TICK_MILLIS;
   private static final int REQUEST_TICKS_MAX = 30_000 / TICK_MILLIS;
 
-  private final Transport transport;
+  private final AwsTransport transport;
   private final SocketChannel channel;
   private final RequestAuthenticator authenticator;
-  private final Session session;
+  private final AwsSession session;
 
   /** What has arrived of pipelined requests. */
   private final ArrayDeque<Object> unread = new ArrayDeque<>();
 
-  private @Nullable Exchange exchange;
+  private @Nullable AwsHttpExchange exchange;
   private @Nullable ByteArrayOutputStream body;
   private long heldBytes;
   private int ticksLeft = IDLE_TICKS_MAX;
@@ -54,12 +54,12 @@ final class AwsConnection extends ProtocolConnection {
   private boolean stopping;
   private boolean discarding;
 
-  AwsConnection(Transport transport, Client client, MemoryBudget budget) {
+  AwsConnection(AwsTransport transport, AcceptedClient client, MemoryBudget budget) {
     super(client, budget);
     this.transport = transport;
     this.channel = client.channel();
     this.authenticator = new RequestAuthenticator(transport.node(), client);
-    this.session = new Session(transport.gateway(), client);
+    this.session = new AwsSession(transport.gateway(), client);
     var limits =
         new HttpDecoderConfig()
             .setMaxInitialLineLength(HEAD_BYTES_MAX)
@@ -131,7 +131,7 @@ final class AwsConnection extends ProtocolConnection {
   }
 
   private void begin(HttpRequest request) {
-    exchange = new Exchange(transport, client, request);
+    exchange = new AwsHttpExchange(transport, client, request);
     AwsException problem = problem(request);
     if (problem != null) {
       rejectUnread(exchange, problem);
@@ -160,7 +160,7 @@ final class AwsConnection extends ProtocolConnection {
     return HttpUtil.getContentLength(request, 0L) > BODY_BYTES_MAX ? tooLarge() : null;
   }
 
-  private void append(Exchange current, ByteArrayOutputStream bytes, HttpContent content) {
+  private void append(AwsHttpExchange current, ByteArrayOutputStream bytes, HttpContent content) {
     int size = bytes.size() + content.content().readableBytes();
     if (content.decoderResult().isFailure()) {
       rejectUnread(
@@ -186,7 +186,7 @@ final class AwsConnection extends ProtocolConnection {
     }
   }
 
-  private void respond(Exchange current, FullHttpResponse response) {
+  private void respond(AwsHttpExchange current, FullHttpResponse response) {
     if (!channel.isActive()) {
       return;
     }
@@ -211,7 +211,7 @@ final class AwsConnection extends ProtocolConnection {
                         }));
   }
 
-  private void rejectUnread(Exchange current, AwsException problem) {
+  private void rejectUnread(AwsHttpExchange current, AwsException problem) {
     discarding = true;
     body = null;
     heldBytes = 0;

@@ -12,7 +12,7 @@ import java.util.List;
 
 /** Serves AWS services on one port. Thread-safe. */
 public final class AwsServer implements Listener.Running {
-  private final Services services;
+  private final ActionDispatcher services;
   private final ProtocolServer server;
 
   /**
@@ -22,9 +22,9 @@ public final class AwsServer implements Listener.Running {
    */
   public AwsServer(ListenerContext node, ListenerAddress address, List<AwsService> served)
       throws IOException {
-    services = new Services(served, node.broker().metrics().registry());
-    Transport transport =
-        new Transport(node, node.component(Gateway.class), services, new KnownHosts(address));
+    services = new ActionDispatcher(served, node.broker().metrics().registry());
+    AwsTransport transport =
+        new AwsTransport(node, node.component(Gateway.class), services, new KnownHosts(address));
     try {
       server =
           new ProtocolServer(

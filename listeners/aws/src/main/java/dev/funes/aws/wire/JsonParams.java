@@ -7,10 +7,10 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.funes.aws.api.ActionParams;
 import dev.funes.aws.api.AwsException;
-import dev.funes.aws.api.Params;
-import dev.funes.aws.api.Shape;
-import dev.funes.aws.api.Utf8;
+import dev.funes.aws.api.CollectionShape;
+import dev.funes.aws.api.StrictUtf8;
 import dev.funes.broker.PrintableText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The parameters of a request in the JSON protocol. A null counts as absent. */
-public final class JsonParams implements Params {
+public final class JsonParams implements ActionParams {
   private static final int DEPTH_MAX = 16;
   private static final int TOKENS_MAX = 10_000;
   private static final int REASON_LENGTH_MAX = 200;
@@ -45,9 +45,9 @@ public final class JsonParams implements Params {
   }
 
   /** Reads the body of a request. An empty one has no parameters. */
-  public static Params parse(byte[] body) {
+  public static ActionParams parse(byte[] body) {
     String text =
-        Utf8.decode(body, body.length).orElseThrow(() -> malformed("the body is not UTF-8"));
+        StrictUtf8.decode(body, body.length).orElseThrow(() -> malformed("the body is not UTF-8"));
     return of(parse(text, reason -> malformed("the body " + reason)));
   }
 
@@ -58,7 +58,7 @@ public final class JsonParams implements Params {
    */
   public static JsonNode parse(String text, Function<String, AwsException> error) {
     try {
-      JsonNode node = JSON.readTree(Utf8.withoutBom(text));
+      JsonNode node = JSON.readTree(StrictUtf8.withoutBom(text));
       if (!node.isObject() && !node.isMissingNode()) {
         throw error.apply("is not a JSON object");
       }
@@ -69,7 +69,7 @@ public final class JsonParams implements Params {
     }
   }
 
-  public static Params of(JsonNode object) {
+  public static ActionParams of(JsonNode object) {
     return new JsonParams(object);
   }
 
@@ -81,22 +81,22 @@ public final class JsonParams implements Params {
   }
 
   @Override
-  public List<String> texts(Shape list) {
+  public List<String> texts(CollectionShape list) {
     return list(list.json(), JsonParams::scalar);
   }
 
   @Override
-  public List<Params> structures(Shape list) {
+  public List<ActionParams> structures(CollectionShape list) {
     return list(list.json(), JsonParams::structure);
   }
 
   @Override
-  public Map<String, String> textMap(Shape map) {
+  public Map<String, String> textMap(CollectionShape map) {
     return map(map.json(), JsonParams::scalar);
   }
 
   @Override
-  public Map<String, Params> structureMap(Shape map) {
+  public Map<String, ActionParams> structureMap(CollectionShape map) {
     return map(map.json(), JsonParams::structure);
   }
 
@@ -127,7 +127,7 @@ public final class JsonParams implements Params {
     return node.asText();
   }
 
-  private static Params structure(String name, JsonNode node) {
+  private static ActionParams structure(String name, JsonNode node) {
     if (!node.isObject()) {
       throw malformed(name + " must be an object");
     }

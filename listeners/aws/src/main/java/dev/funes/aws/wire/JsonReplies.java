@@ -2,9 +2,9 @@ package dev.funes.aws.wire;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.funes.aws.api.ActionResult;
 import dev.funes.aws.api.AwsException;
-import dev.funes.aws.api.Result;
-import dev.funes.aws.api.Shape;
+import dev.funes.aws.api.CollectionShape;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,7 +19,7 @@ public final class JsonReplies {
 
   private JsonReplies() {}
 
-  public static byte[] result(Result result) {
+  public static byte[] result(ActionResult result) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(512);
     try (JsonGenerator json = JSON.createGenerator(bytes)) {
       write(json, result);
@@ -31,7 +31,7 @@ public final class JsonReplies {
 
   public static byte[] error(String service, AwsException error) {
     return result(
-        new Result()
+        new ActionResult()
             .put("__type", "com.amazonaws." + service + "#" + error.type())
             .put("message", error.getMessage()));
   }
@@ -43,9 +43,9 @@ public final class JsonReplies {
 
   private static void write(JsonGenerator json, Object value) throws IOException {
     switch (value) {
-      case Result result -> {
+      case ActionResult result -> {
         json.writeStartObject();
-        for (Result.Member member : result.members()) {
+        for (ActionResult.Member member : result.members()) {
           writeMember(json, member);
         }
         json.writeEndObject();
@@ -56,20 +56,21 @@ public final class JsonReplies {
     }
   }
 
-  private static void writeMember(JsonGenerator json, Result.Member member) throws IOException {
+  private static void writeMember(JsonGenerator json, ActionResult.Member member)
+      throws IOException {
     switch (member) {
-      case Result.Single(String name, Object value) -> {
+      case ActionResult.Single(String name, Object value) -> {
         json.writeFieldName(name);
         write(json, value);
       }
-      case Result.Items(Shape shape, List<?> items) -> {
+      case ActionResult.Items(CollectionShape shape, List<?> items) -> {
         json.writeArrayFieldStart(shape.json());
         for (Object item : items) {
           write(json, item);
         }
         json.writeEndArray();
       }
-      case Result.Entries(Shape shape, Map<String, ?> entries) -> {
+      case ActionResult.Entries(CollectionShape shape, Map<String, ?> entries) -> {
         json.writeObjectFieldStart(shape.json());
         for (Map.Entry<String, ?> entry : entries.entrySet()) {
           json.writeFieldName(entry.getKey());

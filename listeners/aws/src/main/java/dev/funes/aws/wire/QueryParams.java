@@ -2,11 +2,11 @@ package dev.funes.aws.wire;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.funes.aws.api.ActionParams;
 import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsText;
-import dev.funes.aws.api.Params;
-import dev.funes.aws.api.Shape;
-import dev.funes.aws.api.Utf8;
+import dev.funes.aws.api.CollectionShape;
+import dev.funes.aws.api.StrictUtf8;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -22,7 +22,7 @@ import java.util.function.Function;
 /**
  * The parameters of a request in the query protocol, whose names are paths such as {@code A.1.B}.
  */
-public final class QueryParams implements Params {
+public final class QueryParams implements ActionParams {
   private static final int PARAMETERS_MAX = 2_000;
   private static final int NUMBER_MAX = 999_999;
 
@@ -35,7 +35,7 @@ public final class QueryParams implements Params {
   }
 
   /** Reads the query of the URL and the body, which are both form-encoded. */
-  public static Params parse(String query, byte[] body) {
+  public static ActionParams parse(String query, byte[] body) {
     NavigableMap<String, String> values = new TreeMap<>();
     read(query.getBytes(ISO_8859_1), values);
     read(body, values);
@@ -48,26 +48,26 @@ public final class QueryParams implements Params {
   }
 
   @Override
-  public List<String> texts(Shape list) {
+  public List<String> texts(CollectionShape list) {
     return items(list).stream().map(this::value).toList();
   }
 
   @Override
-  public List<Params> structures(Shape list) {
+  public List<ActionParams> structures(CollectionShape list) {
     return items(list).stream().map(this::structure).toList();
   }
 
   @Override
-  public Map<String, String> textMap(Shape map) {
+  public Map<String, String> textMap(CollectionShape map) {
     return map(map, this::value);
   }
 
   @Override
-  public Map<String, Params> structureMap(Shape map) {
+  public Map<String, ActionParams> structureMap(CollectionShape map) {
     return map(map, this::structure);
   }
 
-  private <T> Map<String, T> map(Shape map, Function<String, T> reader) {
+  private <T> Map<String, T> map(CollectionShape map, Function<String, T> reader) {
     Map<String, T> entries = new LinkedHashMap<>();
     for (String item : items(map)) {
       String key = value(item + "." + map.key());
@@ -79,7 +79,7 @@ public final class QueryParams implements Params {
   }
 
   /** Returns the paths of the items by their numbers. A single item may have no number. */
-  private Collection<String> items(Shape shape) {
+  private Collection<String> items(CollectionShape shape) {
     String path = prefix + shape.query();
     SortedMap<Integer, String> items = new TreeMap<>();
     if (!values.getOrDefault(path, "").isEmpty()) {
@@ -102,7 +102,7 @@ public final class QueryParams implements Params {
     return value;
   }
 
-  private Params structure(String path) {
+  private ActionParams structure(String path) {
     return new QueryParams(values, path + ".");
   }
 
@@ -115,7 +115,7 @@ public final class QueryParams implements Params {
       int to = find(form, '&', from, length);
       int equals = find(form, '=', from, to);
       if (to > from) {
-        String name = Utf8.withoutBom(decode(form, from, equals));
+        String name = StrictUtf8.withoutBom(decode(form, from, equals));
         String value = decode(form, Math.min(equals + 1, to), to);
         if (values.put(name, value) != null) {
           throw malformed("the parameter " + AwsText.quoted(name) + " is given twice");
@@ -154,7 +154,8 @@ public final class QueryParams implements Params {
         throw malformed("a percent sign must be followed by two hexadecimal digits");
       }
     }
-    return Utf8.decode(bytes, length).orElseThrow(() -> malformed("a parameter is not UTF-8"));
+    return StrictUtf8.decode(bytes, length)
+        .orElseThrow(() -> malformed("a parameter is not UTF-8"));
   }
 
   private static AwsException malformed(String message) {

@@ -2,10 +2,10 @@ package dev.funes.aws.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.aws.api.ActionResult;
 import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsText;
-import dev.funes.aws.api.Result;
-import dev.funes.aws.api.Shape;
+import dev.funes.aws.api.CollectionShape;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -25,12 +25,13 @@ public final class XmlReplies {
     xml.append(" xmlns=\"").append(namespace).append("\">");
   }
 
-  public static byte[] result(String namespace, String action, Result result, String requestId) {
+  public static byte[] result(
+      String namespace, String action, ActionResult result, String requestId) {
     XmlReplies reply = new XmlReplies(action + "Response", namespace);
     if (result.isPresent()) {
       reply.element(action + "Result", result);
     }
-    reply.element("ResponseMetadata", new Result().put("RequestId", requestId));
+    reply.element("ResponseMetadata", new ActionResult().put("RequestId", requestId));
     return reply.finish();
   }
 
@@ -38,7 +39,7 @@ public final class XmlReplies {
     XmlReplies reply = new XmlReplies("ErrorResponse", namespace);
     reply.element(
         "Error",
-        new Result()
+        new ActionResult()
             .put("Type", error.isSenderFault() ? "Sender" : "Receiver")
             .put("Code", error.code())
             .put("Message", error.getMessage()));
@@ -53,7 +54,7 @@ public final class XmlReplies {
 
   private void element(String name, Object value) {
     open(name);
-    if (value instanceof Result result) {
+    if (value instanceof ActionResult result) {
       result.members().forEach(this::member);
     } else {
       text(value.toString());
@@ -61,12 +62,12 @@ public final class XmlReplies {
     close(name);
   }
 
-  private void member(Result.Member member) {
+  private void member(ActionResult.Member member) {
     switch (member) {
-      case Result.Single(String name, Object value) -> element(name, value);
-      case Result.Items(Shape shape, List<?> items) ->
+      case ActionResult.Single(String name, Object value) -> element(name, value);
+      case ActionResult.Items(CollectionShape shape, List<?> items) ->
           collection(shape, name -> items.forEach(item -> element(name, item)));
-      case Result.Entries(Shape shape, Map<String, ?> entries) ->
+      case ActionResult.Entries(CollectionShape shape, Map<String, ?> entries) ->
           collection(
               shape,
               name ->
@@ -81,7 +82,7 @@ public final class XmlReplies {
   }
 
   /** Passes the name of the items to the writer, inside their parent if the shape has one. */
-  private void collection(Shape shape, Consumer<String> writer) {
+  private void collection(CollectionShape shape, Consumer<String> writer) {
     int dot = shape.query().indexOf('.');
     if (dot < 0) {
       writer.accept(shape.query());

@@ -80,7 +80,7 @@ class SignedRequestTest {
   @ParameterizedTest
   @CsvSource({"HEADER, 900", "QUERY_STRING, 3600"})
   void aSignatureIsValidForALimitedTime(AuthLocation location, int seconds) {
-    Signature signature = SignedRequest.of(sign("/", location), BODY).signature();
+    RequestSignature signature = SignedRequest.of(sign("/", location), BODY).signature();
 
     signature.requireCurrent(NOW.minusSeconds(900));
     signature.requireCurrent(NOW.plusSeconds(seconds));

@@ -4,8 +4,8 @@ import static dev.funes.aws.sns.Clients.fails;
 import static dev.funes.aws.sns.Clients.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.aws.api.ActionResult;
 import dev.funes.aws.api.Arns;
-import dev.funes.aws.api.Result;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,27 +100,27 @@ class SnsTopicsTest extends SnsFixture {
     List<String> names = IntStream.range(1_000, 1_101).mapToObj(Integer::toString).toList();
 
     var page =
-        Pages.of(
+        SnsPagination.of(
                 Optional.empty(),
                 "Items",
                 names,
                 name -> name,
-                name -> new Result().put("Name", name))
+                name -> new ActionResult().put("Name", name))
             .members();
-    String token = (String) ((Result.Single) page.getLast()).value();
+    String token = (String) ((ActionResult.Single) page.getLast()).value();
     var last =
-        Pages.of(
+        SnsPagination.of(
                 Optional.of(token),
                 "Items",
                 names,
                 name -> name,
-                name -> new Result().put("Name", name))
+                name -> new ActionResult().put("Name", name))
             .members();
 
-    assertThat(((Result.Items) page.getFirst()).items()).hasSize(100);
+    assertThat(((ActionResult.Items) page.getFirst()).items()).hasSize(100);
     assertThat(last)
         .singleElement()
-        .satisfies(each -> assertThat(((Result.Items) each).items()).hasSize(1));
+        .satisfies(each -> assertThat(((ActionResult.Items) each).items()).hasSize(1));
     fails("InvalidParameter", "NextToken", () -> sns.listTopics(r -> r.nextToken("?")));
   }
 }

@@ -3,7 +3,7 @@ package dev.funes.http.admin;
 import dev.funes.broker.Broker;
 import dev.funes.broker.ListenerContext;
 import dev.funes.http.openapi.OpenApiRoutes;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.HttpRoute;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,7 +21,7 @@ public final class AdminRoutes {
 
   private AdminRoutes() {}
 
-  public static List<Route> of(ListenerContext node) {
+  public static List<HttpRoute> of(ListenerContext node) {
     Broker broker = node.broker();
     return Stream.of(
             new TopicRoutes(broker).routes(),
@@ -34,7 +34,7 @@ public final class AdminRoutes {
             new TransactionRoutes(broker).routes(),
             new QueueRoutes(broker).routes(),
             new ExchangeRoutes(broker).routes(),
-            new SubjectRoutes(broker).routes(),
+            new SubjectAdminRoutes(broker).routes(),
             new ClusterRoutes(broker).routes(),
             new ExplanationRoutes(broker).routes(),
             OpenApiRoutes.of())

@@ -4,7 +4,7 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Retry;
-import dev.funes.http.web.Request;
+import dev.funes.http.web.WebRequest;
 import dev.funes.proto.v1.GroupSummary;
 import dev.funes.proto.v1.ListGroupsRequest;
 import dev.funes.proto.v1.ListGroupsResponse;
@@ -22,7 +22,7 @@ final class BestEffort {
   private BestEffort() {}
 
   /** Returns empty if the cluster stays unavailable for a moment, and throws any other error. */
-  static <T> Optional<T> read(Request request, Supplier<CompletableFuture<T>> operation) {
+  static <T> Optional<T> read(WebRequest request, Supplier<CompletableFuture<T>> operation) {
     try {
       return request.await(
           Retry.forMillis(WAIT_MILLIS_MAX)
@@ -39,7 +39,7 @@ final class BestEffort {
   }
 
   /** The current consumer groups, ordered by name; empty if a coordinator does not respond. */
-  static Optional<List<GroupSummary>> groups(Broker broker, Request request) {
+  static Optional<List<GroupSummary>> groups(Broker broker, WebRequest request) {
     return read(
             request,
             () -> broker.groups().list(request.context(), ListGroupsRequest.getDefaultInstance()))

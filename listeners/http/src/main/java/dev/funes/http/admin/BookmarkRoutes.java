@@ -1,11 +1,11 @@
 package dev.funes.http.admin;
 
 import dev.funes.broker.Broker;
-import dev.funes.http.web.Fields;
-import dev.funes.http.web.Inputs;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.ErrorFieldNames;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.InputChecks;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.Bookmark;
 import dev.funes.proto.v1.DeleteBookmarkRequest;
 import dev.funes.proto.v1.ListBookmarksRequest;
@@ -31,21 +31,22 @@ record BookmarkRoutes(Broker broker) {
     }
   }
 
-  List<Route> routes() {
+  List<HttpRoute> routes() {
     String path = AdminRoutes.GROUP + "/bookmarks";
     return List.of(
-        Route.get(path, this::list),
-        Route.put(path + "/{name}", this::put),
-        Route.delete(path + "/{name}", Fields.renamed(Map.of("bookmark", "name"), this::delete)));
+        HttpRoute.get(path, this::list),
+        HttpRoute.put(path + "/{name}", this::put),
+        HttpRoute.delete(
+            path + "/{name}", ErrorFieldNames.renamed(Map.of("bookmark", "name"), this::delete)));
   }
 
-  private Response list(Request request) {
+  private WebResponse list(WebRequest request) {
     request.allowQuery();
     ListBookmarksRequest list =
         ListBookmarksRequest.newBuilder().setGroup(request.path("group")).build();
     ListBookmarksResponse found =
         request.call(() -> broker.offsets().listBookmarks(request.context(), list));
-    return Response.json(
+    return WebResponse.json(
         new All(
             found.getBookmarksList().stream()
                 .map(Summary::of)
@@ -53,9 +54,9 @@ record BookmarkRoutes(Broker broker) {
                 .toList()));
   }
 
-  private Response put(Request request) {
+  private WebResponse put(WebRequest request) {
     request.allowQuery("replace");
-    Inputs.requireNoBody(request);
+    InputChecks.requireNoBody(request);
     PutBookmarkRequest put =
         PutBookmarkRequest.newBuilder()
             .setGroup(request.path("group"))
@@ -64,18 +65,18 @@ record BookmarkRoutes(Broker broker) {
             .build();
     PutBookmarkResponse saved =
         request.call(() -> broker.offsets().putBookmark(request.context(), put));
-    return Response.json(Summary.of(saved.getBookmark()));
+    return WebResponse.json(Summary.of(saved.getBookmark()));
   }
 
-  private Response delete(Request request) {
+  private WebResponse delete(WebRequest request) {
     request.allowQuery();
-    Inputs.requireNoBody(request);
+    InputChecks.requireNoBody(request);
     DeleteBookmarkRequest delete =
         DeleteBookmarkRequest.newBuilder()
             .setGroup(request.path("group"))
             .setName(request.path("name"))
             .build();
     request.call(() -> broker.offsets().deleteBookmark(request.context(), delete));
-    return Response.noContent();
+    return WebResponse.noContent();
   }
 }

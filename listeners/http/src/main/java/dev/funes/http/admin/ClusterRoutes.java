@@ -3,11 +3,11 @@ package dev.funes.http.admin;
 import dev.funes.broker.Broker;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.ClusterView;
-import dev.funes.http.web.Fields;
-import dev.funes.http.web.Inputs;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.ErrorFieldNames;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.InputChecks;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.GetActivityHistoryRequest;
@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 record ClusterRoutes(Broker broker) {
   record Activity(List<Long> timeMillis, Map<String, List<@Nullable Double>> series) {}
 
-  List<Route> routes() {
+  List<HttpRoute> routes() {
     return List.of(
-        Route.get("/api/v1/cluster", this::cluster),
-        Route.get("/api/v1/activity", Fields.renamed(this::activity)));
+        HttpRoute.get("/api/v1/cluster", this::cluster),
+        HttpRoute.get("/api/v1/activity", ErrorFieldNames.renamed(this::activity)));
   }
 
-  private Response cluster(Request request) {
+  private WebResponse cluster(WebRequest request) {
     request.allowQuery();
     RequestContext context = request.context();
     DescribeClusterResponse cluster =
@@ -43,25 +43,26 @@ record ClusterRoutes(Broker broker) {
             .withOnly(
                 topic ->
                     broker.authorizer().allows(context, Operation.DESCRIBE, Resource.topic(topic)));
-    return Response.json(ClusterJson.of(cluster, visible, Sample.latest(broker, request)));
+    return WebResponse.json(
+        ClusterResponses.of(cluster, visible, VisibleActivity.latest(broker, request)));
   }
 
-  private Response activity(Request request) {
+  private WebResponse activity(WebRequest request) {
     request.allowQuery("topic", "group", "node", "after");
-    Inputs.requireAtMostOne(request, "topic", "group", "node");
+    InputChecks.requireAtMostOne(request, "topic", "group", "node");
     GetActivityHistoryRequest.Builder get = GetActivityHistoryRequest.newBuilder();
     request.query("topic").ifPresent(get::setTopic);
     request.query("group").ifPresent(get::setGroup);
-    request.query("node").map(Inputs::nodeId).ifPresent(get::setNodeId);
-    Inputs.natural(request, "after").ifPresent(get::setAfterMillis);
+    request.query("node").map(InputChecks::nodeId).ifPresent(get::setNodeId);
+    InputChecks.natural(request, "after").ifPresent(get::setAfterMillis);
     GetActivityHistoryResponse history =
         request.call(() -> broker.activity().history(request.context(), get.build()));
     Map<String, List<@Nullable Double>> series = new LinkedHashMap<>();
     for (Series each : history.getSeriesList()) {
       List<@Nullable Double> values = new ArrayList<>();
-      each.getValuesList().forEach(value -> values.add(Values.finite(value)));
+      each.getValuesList().forEach(value -> values.add(ApiValues.finite(value)));
       series.put(each.getName(), values);
     }
-    return Response.json(new Activity(history.getTimeMillisList(), series));
+    return WebResponse.json(new Activity(history.getTimeMillisList(), series));
   }
 }

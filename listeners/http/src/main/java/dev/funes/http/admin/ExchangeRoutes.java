@@ -2,10 +2,10 @@ package dev.funes.http.admin;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.funes.broker.Broker;
-import dev.funes.http.web.Fields;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.ErrorFieldNames;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.DescribeExchangeRequest;
 import dev.funes.proto.v1.DescribeExchangeResponse;
@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 record ExchangeRoutes(Broker broker) {
   private static final String EXCHANGES = "/api/v1/exchanges";
 
-  private static final Map<String, Listing.Key<Summary>> KEYS =
+  private static final Map<String, ListQuery.Key<Summary>> KEYS =
       Map.of(
-          "name", Listing.key(Summary::name),
-          "vhost", Listing.key(Summary::vhost),
-          "type", Listing.key(Summary::type),
-          "bindingCount", Listing.key(Summary::bindingCount));
+          "name", ListQuery.key(Summary::name),
+          "vhost", ListQuery.key(Summary::vhost),
+          "type", ListQuery.key(Summary::type),
+          "bindingCount", ListQuery.key(Summary::bindingCount));
 
   record Page(int total, List<Summary> exchanges) {}
 
@@ -48,12 +48,12 @@ record ExchangeRoutes(Broker broker) {
       return new Summary(
           exchange.getVirtualHost(),
           exchange.getName(),
-          Values.name(exchange.getType()),
+          ApiValues.name(exchange.getType()),
           exchange.getTopic(),
           exchange.getDurable(),
           exchange.getAutoDelete(),
           exchange.getInternal(),
-          Values.when(exchange.hasAlternateExchange(), exchange.getAlternateExchange()),
+          ApiValues.when(exchange.hasAlternateExchange(), exchange.getAlternateExchange()),
           summary.getBindingCount());
     }
   }
@@ -83,16 +83,17 @@ record ExchangeRoutes(Broker broker) {
     }
   }
 
-  List<Route> routes() {
+  List<HttpRoute> routes() {
     return List.of(
-        Route.get(EXCHANGES, this::list),
-        Route.get(
-            EXCHANGES + "/{exchange}", Fields.renamed(Map.of("name", "exchange"), this::get)));
+        HttpRoute.get(EXCHANGES, this::list),
+        HttpRoute.get(
+            EXCHANGES + "/{exchange}",
+            ErrorFieldNames.renamed(Map.of("name", "exchange"), this::get)));
   }
 
-  private Response list(Request request) {
+  private WebResponse list(WebRequest request) {
     request.allowQuery("search", "sort", "order", "offset", "limit");
-    Listing listing = Listing.of(request, KEYS.keySet(), "name");
+    ListQuery listing = ListQuery.of(request, KEYS.keySet(), "name");
     ListExchangesRequest.Builder list = ListExchangesRequest.newBuilder();
     List<Summary> found = new ArrayList<>();
     ListExchangesResponse page;
@@ -105,10 +106,10 @@ record ExchangeRoutes(Broker broker) {
         list.setAfterTopic(each.getExchange().getTopic());
       }
     } while (page.getMore());
-    return Response.json(new Page(found.size(), listing.sortedPage(found, KEYS)));
+    return WebResponse.json(new Page(found.size(), listing.sortedPage(found, KEYS)));
   }
 
-  private Response get(Request request) {
+  private WebResponse get(WebRequest request) {
     request.allowQuery("vhost");
     DescribeExchangeRequest describe =
         DescribeExchangeRequest.newBuilder()
@@ -117,7 +118,7 @@ record ExchangeRoutes(Broker broker) {
             .build();
     DescribeExchangeResponse found =
         request.call(() -> broker.exchanges().describe(request.context(), describe));
-    return Response.json(
+    return WebResponse.json(
         new Details(
             Summary.of(found.getSummary()),
             found.getBindingsList().stream().map(BindingRow::of).toList(),

@@ -1,11 +1,11 @@
 package dev.funes.http.admin;
 
 import dev.funes.broker.Broker;
-import dev.funes.http.web.Fields;
-import dev.funes.http.web.Inputs;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.ErrorFieldNames;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.InputChecks;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.ExplainRequest;
 import dev.funes.proto.v1.ExplainResponse;
 import dev.funes.proto.v1.Figure;
@@ -23,10 +23,10 @@ record ExplanationRoutes(Broker broker) {
       String severity, String code, String text, @Nullable String advice, List<FigureRow> figures) {
     static FindingRow of(Finding finding) {
       return new FindingRow(
-          Values.name(finding.getSeverity()),
+          ApiValues.name(finding.getSeverity()),
           finding.getCode(),
           finding.getText(),
-          Values.text(finding.getAdvice()),
+          ApiValues.text(finding.getAdvice()),
           finding.getFiguresList().stream().map(FigureRow::of).toList());
     }
   }
@@ -34,24 +34,25 @@ record ExplanationRoutes(Broker broker) {
   record FigureRow(String name, @Nullable Double value, @Nullable String unit) {
     static FigureRow of(Figure figure) {
       return new FigureRow(
-          figure.getName(), Values.finite(figure.getValue()), Values.text(figure.getUnit()));
+          figure.getName(), ApiValues.finite(figure.getValue()), ApiValues.text(figure.getUnit()));
     }
   }
 
-  List<Route> routes() {
+  List<HttpRoute> routes() {
     return List.of(
         route(AdminRoutes.TOPIC, (explain, request) -> explain.setTopic(request.path("topic"))),
         route(AdminRoutes.GROUP, (explain, request) -> explain.setGroup(request.path("group"))),
         route(AdminRoutes.QUEUE, (explain, request) -> explain.setQueue(request.path("queue"))),
         route(
             "/api/v1/nodes/{node}",
-            (explain, request) -> explain.setNodeId(Inputs.nodeId(request.path("node")))));
+            (explain, request) -> explain.setNodeId(InputChecks.nodeId(request.path("node")))));
   }
 
-  private Route route(String subjectPath, BiConsumer<ExplainRequest.Builder, Request> subject) {
-    return Route.get(
+  private HttpRoute route(
+      String subjectPath, BiConsumer<ExplainRequest.Builder, WebRequest> subject) {
+    return HttpRoute.get(
         subjectPath + "/explanation",
-        Fields.renamed(
+        ErrorFieldNames.renamed(
             TopicRoutes.PATH_FIELDS,
             request -> {
               request.allowQuery();
@@ -61,12 +62,12 @@ record ExplanationRoutes(Broker broker) {
             }));
   }
 
-  private Response explain(Request request, ExplainRequest explain) {
+  private WebResponse explain(WebRequest request, ExplainRequest explain) {
     ExplainResponse found =
         request.call(() -> broker.diagnostics().explain(request.context(), explain));
-    return Response.json(
+    return WebResponse.json(
         new Explanation(
-            Values.name(found.getSeverity()),
+            ApiValues.name(found.getSeverity()),
             found.getSummary(),
             found.getFindingsList().stream().map(FindingRow::of).toList(),
             found.getFiguresList().stream().map(FigureRow::of).toList()));

@@ -1,12 +1,12 @@
 package dev.funes.http.admin;
 
 import dev.funes.broker.Broker;
-import dev.funes.http.admin.GroupJson.PartitionRow;
-import dev.funes.http.admin.GroupJson.Summary;
-import dev.funes.http.web.Inputs;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.admin.GroupResponses.PartitionRow;
+import dev.funes.http.admin.GroupResponses.Summary;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.InputChecks;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.DeleteGroupRequest;
 import dev.funes.proto.v1.DescribeGroupRequest;
 import dev.funes.proto.v1.DescribeGroupResponse;
@@ -24,43 +24,43 @@ record GroupRoutes(Broker broker) {
   private static final List<String> STATES =
       Stream.of(GroupState.values())
           .filter(state -> state != GroupState.UNRECOGNIZED)
-          .map(Values::name)
+          .map(ApiValues::name)
           .toList();
 
-  private static final Map<String, Listing.Key<Summary>> GROUP_KEYS =
+  private static final Map<String, ListQuery.Key<Summary>> GROUP_KEYS =
       Map.of(
-          "name", Listing.key(Summary::name),
-          "state", Listing.key(Summary::state),
-          "memberCount", Listing.key(Summary::memberCount),
-          "lagRecords", Listing.key(Summary::lagRecords),
-          "lagMillis", Listing.key(Summary::lagMillis),
-          "recordsPerSecond", Listing.key(Summary::recordsPerSecond));
+          "name", ListQuery.key(Summary::name),
+          "state", ListQuery.key(Summary::state),
+          "memberCount", ListQuery.key(Summary::memberCount),
+          "lagRecords", ListQuery.key(Summary::lagRecords),
+          "lagMillis", ListQuery.key(Summary::lagMillis),
+          "recordsPerSecond", ListQuery.key(Summary::recordsPerSecond));
 
   private static final Comparator<PartitionRow> BY_PARTITION =
       Comparator.comparing(PartitionRow::topic).thenComparingInt(PartitionRow::partition);
 
-  private static final Map<String, Listing.Key<PartitionRow>> PARTITION_KEYS =
+  private static final Map<String, ListQuery.Key<PartitionRow>> PARTITION_KEYS =
       Map.of(
           "partition", descending -> descending ? BY_PARTITION.reversed() : BY_PARTITION,
-          "lagRecords", Listing.key(PartitionRow::lagRecords),
-          "lagMillis", Listing.key(PartitionRow::lagMillis));
+          "lagRecords", ListQuery.key(PartitionRow::lagRecords),
+          "lagMillis", ListQuery.key(PartitionRow::lagMillis));
 
-  List<Route> routes() {
+  List<HttpRoute> routes() {
     return List.of(
-        Route.get(AdminRoutes.GROUPS, this::list),
-        Route.get(AdminRoutes.GROUP, this::get),
-        Route.delete(AdminRoutes.GROUP, this::delete),
-        Route.post(AdminRoutes.GROUP + "/pause", request -> pause(request, true)),
-        Route.post(AdminRoutes.GROUP + "/resume", request -> pause(request, false)),
-        Route.get(AdminRoutes.GROUP + "/partitions", this::partitions));
+        HttpRoute.get(AdminRoutes.GROUPS, this::list),
+        HttpRoute.get(AdminRoutes.GROUP, this::get),
+        HttpRoute.delete(AdminRoutes.GROUP, this::delete),
+        HttpRoute.post(AdminRoutes.GROUP + "/pause", request -> pause(request, true)),
+        HttpRoute.post(AdminRoutes.GROUP + "/resume", request -> pause(request, false)),
+        HttpRoute.get(AdminRoutes.GROUP + "/partitions", this::partitions));
   }
 
-  private Response list(Request request) {
+  private WebResponse list(WebRequest request) {
     request.allowQuery("search", "state", "sort", "order", "offset", "limit");
-    Listing listing = Listing.of(request, GROUP_KEYS.keySet(), "name");
-    Optional<String> state = Inputs.oneOf(request, "state", STATES);
+    ListQuery listing = ListQuery.of(request, GROUP_KEYS.keySet(), "name");
+    Optional<String> state = InputChecks.oneOf(request, "state", STATES);
     Optional<List<GroupSummary>> current = BestEffort.groups(broker, request);
-    Sample sample = Sample.latest(broker, request);
+    VisibleActivity sample = VisibleActivity.latest(broker, request);
 
     List<Summary> groups =
         current.orElseGet(sample::groups).stream()
@@ -68,54 +68,54 @@ record GroupRoutes(Broker broker) {
             .map(group -> Summary.of(group, sample))
             .filter(group -> state.map(group.state()::equals).orElse(true))
             .toList();
-    return Response.json(
-        new GroupJson.Page(
+    return WebResponse.json(
+        new GroupResponses.Page(
             groups.size(),
             sample.timeMillis(),
             current.isEmpty(),
             listing.sortedPage(groups, GROUP_KEYS)));
   }
 
-  private Response get(Request request) {
+  private WebResponse get(WebRequest request) {
     request.allowQuery();
-    return Response.json(GroupJson.Details.of(describe(request)));
+    return WebResponse.json(GroupResponses.Details.of(describe(request)));
   }
 
-  private Response partitions(Request request) {
+  private WebResponse partitions(WebRequest request) {
     request.allowQuery("topic", "sort", "order", "offset", "limit");
-    Listing listing = Listing.of(request, PARTITION_KEYS.keySet(), "partition");
+    ListQuery listing = ListQuery.of(request, PARTITION_KEYS.keySet(), "partition");
     Optional<String> topic = request.query("topic");
     List<PartitionRow> partitions =
         describe(request).getPartitionsList().stream()
             .filter(partition -> topic.map(partition.getTopic()::equals).orElse(true))
             .map(PartitionRow::of)
             .toList();
-    return Response.json(
-        new GroupJson.PartitionPage(
+    return WebResponse.json(
+        new GroupResponses.PartitionPage(
             partitions.size(), listing.sortedPage(partitions, PARTITION_KEYS)));
   }
 
-  private DescribeGroupResponse describe(Request request) {
+  private DescribeGroupResponse describe(WebRequest request) {
     DescribeGroupRequest describe =
         DescribeGroupRequest.newBuilder().setGroup(request.path("group")).build();
     return request.call(() -> broker.groups().describe(request.context(), describe));
   }
 
-  private Response delete(Request request) {
+  private WebResponse delete(WebRequest request) {
     request.allowQuery();
-    Inputs.requireNoBody(request);
+    InputChecks.requireNoBody(request);
     DeleteGroupRequest delete =
         DeleteGroupRequest.newBuilder().setGroup(request.path("group")).build();
     request.call(() -> broker.groups().delete(request.context(), delete));
-    return Response.noContent();
+    return WebResponse.noContent();
   }
 
-  private Response pause(Request request, boolean paused) {
+  private WebResponse pause(WebRequest request, boolean paused) {
     request.allowQuery();
-    Inputs.requireNoBody(request);
+    InputChecks.requireNoBody(request);
     PauseGroupRequest pause =
         PauseGroupRequest.newBuilder().setGroup(request.path("group")).setPaused(paused).build();
     request.call(() -> broker.groups().pause(request.context(), pause));
-    return Response.noContent();
+    return WebResponse.noContent();
   }
 }

@@ -1,9 +1,9 @@
 package dev.funes.http.admin;
 
 import dev.funes.broker.Broker;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.HistoryEntry;
 import dev.funes.proto.v1.OffsetChange;
 import dev.funes.proto.v1.OffsetHistoryRequest;
@@ -32,7 +32,7 @@ record HistoryRoutes(Broker broker) {
       long backwardRecords,
       int changeCount,
       List<Change> changes) {
-    static Entry of(HistoryEntry entry, Undos undos, long changesMax) {
+    static Entry of(HistoryEntry entry, UndoTracker undos, long changesMax) {
       long forward = 0;
       long backward = 0;
       for (OffsetChange change : entry.getChangesList()) {
@@ -44,9 +44,9 @@ record HistoryRoutes(Broker broker) {
       return new Entry(
           entry.getId(),
           entry.getTimeMillis(),
-          Values.name(entry.getCause()),
-          Values.text(entry.getMemberId()),
-          Values.nonZero(entry.getUndoneId()),
+          ApiValues.name(entry.getCause()),
+          ApiValues.text(entry.getMemberId()),
+          ApiValues.nonZero(entry.getUndoneId()),
           undos.undoneBy(entry.getId()),
           entry.getId() == undos.undoableId(),
           forward,
@@ -61,33 +61,33 @@ record HistoryRoutes(Broker broker) {
       return new Change(
           change.getTopic(),
           change.getPartition(),
-          Values.when(change.hasFromOffset(), change.getFromOffset()),
-          Values.when(change.hasToOffset(), change.getToOffset()));
+          ApiValues.when(change.hasFromOffset(), change.getFromOffset()),
+          ApiValues.when(change.hasToOffset(), change.getToOffset()));
     }
   }
 
-  List<Route> routes() {
-    return List.of(Route.get(AdminRoutes.GROUP + "/history", this::get));
+  List<HttpRoute> routes() {
+    return List.of(HttpRoute.get(AdminRoutes.GROUP + "/history", this::get));
   }
 
-  private Response get(Request request) {
+  private WebResponse get(WebRequest request) {
     request.allowQuery("before", "limit", "resetsOnly", "changesLimit");
     long before = request.queryLong("before", 1, Long.MAX_VALUE, 0);
     int limit = (int) request.queryLong("limit", 1, ENTRIES_MAX, LIMIT_DEFAULT);
     long changesMax = request.queryLong("changesLimit", 0, CHANGES_MAX, LIMIT_DEFAULT);
     OffsetHistoryResponse page = read(request, before, limit, request.queryFlag("resetsOnly"));
-    Undos undos = undos(request, before);
+    UndoTracker undos = undos(request, before);
     page.getEntriesList().forEach(undos::add);
-    return Response.json(
+    return WebResponse.json(
         new Page(
             page.getEntriesList().stream().map(each -> Entry.of(each, undos, changesMax)).toList(),
             page.getMore() ? page.getEntriesList().getLast().getId() : null,
-            Values.nonZero(undos.undoableId())));
+            ApiValues.nonZero(undos.undoableId())));
   }
 
   /** Reads the resets down to the one that can be undone, and at least to the page's start. */
-  private Undos undos(Request request, long pageBefore) {
-    Undos undos = new Undos();
+  private UndoTracker undos(WebRequest request, long pageBefore) {
+    UndoTracker undos = new UndoTracker();
     long before = 0;
     do {
       OffsetHistoryResponse resets = read(request, before, SCAN_ENTRIES, true);
@@ -100,7 +100,8 @@ record HistoryRoutes(Broker broker) {
     return undos;
   }
 
-  private OffsetHistoryResponse read(Request request, long before, int limit, boolean resetsOnly) {
+  private OffsetHistoryResponse read(
+      WebRequest request, long before, int limit, boolean resetsOnly) {
     OffsetHistoryRequest read =
         OffsetHistoryRequest.newBuilder()
             .setGroup(request.path("group"))

@@ -1,6 +1,6 @@
 package dev.funes.http.admin;
 
-import dev.funes.http.web.Problem;
+import dev.funes.http.web.HttpProblem;
 import dev.funes.proto.v1.OffsetTargets;
 import dev.funes.proto.v1.ResetTopic;
 import dev.funes.proto.v1.StoredOffset;
@@ -17,7 +17,7 @@ final class HistoryTargets {
 
   private HistoryTargets() {}
 
-  /** Throws {@link Problem} if a selected topic or partition had no offset. */
+  /** Throws {@link HttpProblem} if a selected topic or partition had no offset. */
   static OffsetTargets of(long historyId, List<StoredOffset> past, List<ResetTopic> selected) {
     Map<String, Map<Integer, StoredOffset>> byTopic =
         past.stream()
@@ -44,7 +44,7 @@ final class HistoryTargets {
       throw missing("historyId", "any existing topic", historyId);
     }
     if (chosen.size() > TARGETS_MAX) {
-      throw Problem.invalid(
+      throw HttpProblem.invalid(
           "topics",
           "topics must select at most %d partitions when to is history, selects %d"
               .formatted(TARGETS_MAX, chosen.size()));
@@ -60,8 +60,8 @@ final class HistoryTargets {
     return targets.build();
   }
 
-  private static Problem missing(String field, String what, long historyId) {
-    return Problem.invalid(
+  private static HttpProblem missing(String field, String what, long historyId) {
+    return HttpProblem.invalid(
         field, "the group had no offset for %s after history entry %d".formatted(what, historyId));
   }
 }

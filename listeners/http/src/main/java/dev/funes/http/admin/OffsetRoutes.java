@@ -2,11 +2,11 @@ package dev.funes.http.admin;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.OffsetCommit;
-import dev.funes.http.web.Fields;
-import dev.funes.http.web.Inputs;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.ErrorFieldNames;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.InputChecks;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.FetchOffsetsRequest;
 import dev.funes.proto.v1.StoredOffset;
 import java.util.ArrayList;
@@ -30,8 +30,8 @@ record OffsetRoutes(Broker broker) {
           stored.getTopic(),
           stored.getPartition(),
           stored.getOffset(),
-          Values.nonZero(stored.getCommitTimeMillis()),
-          Values.text(stored.getMetadata()));
+          ApiValues.nonZero(stored.getCommitTimeMillis()),
+          ApiValues.text(stored.getMetadata()));
     }
   }
 
@@ -43,53 +43,54 @@ record OffsetRoutes(Broker broker) {
       @Nullable Long offset,
       @Nullable String metadata) {}
 
-  List<Route> routes() {
+  List<HttpRoute> routes() {
     String path = AdminRoutes.GROUP + "/offsets";
     return List.of(
-        Route.get(path, Fields.renamed(Map.of("topics", "topic"), this::get)),
-        Route.post(
+        HttpRoute.get(path, ErrorFieldNames.renamed(Map.of("topics", "topic"), this::get)),
+        HttpRoute.post(
             path,
-            Fields.renamed(Map.of("topic", "offsets", "partition", "offsets"), this::commit)));
+            ErrorFieldNames.renamed(
+                Map.of("topic", "offsets", "partition", "offsets"), this::commit)));
   }
 
-  private Response get(Request request) {
+  private WebResponse get(WebRequest request) {
     request.allowQuery("topic", "timeMillis", "historyId", "bookmark", "offset", "limit");
-    Inputs.requireAtMostOne(request, "timeMillis", "historyId", "bookmark");
-    Listing listing = Listing.of(request);
+    InputChecks.requireAtMostOne(request, "timeMillis", "historyId", "bookmark");
+    ListQuery listing = ListQuery.of(request);
     FetchOffsetsRequest.Builder fetch =
         FetchOffsetsRequest.newBuilder()
             .setGroup(request.path("group"))
             .addAllTopics(request.queryAll("topic"));
-    Inputs.natural(request, "timeMillis").ifPresent(fetch::setTimestampMillis);
-    Inputs.natural(request, "historyId").ifPresent(fetch::setHistoryId);
+    InputChecks.natural(request, "timeMillis").ifPresent(fetch::setTimestampMillis);
+    InputChecks.natural(request, "historyId").ifPresent(fetch::setHistoryId);
     request.query("bookmark").ifPresent(fetch::setBookmark);
     List<StoredOffset> offsets =
         request
             .call(() -> broker.offsets().fetch(request.context(), fetch.build()))
             .getOffsetsList();
-    return Response.json(
+    return WebResponse.json(
         new Page(offsets.size(), listing.page(offsets).stream().map(Offset::of).toList()));
   }
 
-  private Response commit(Request request) {
+  private WebResponse commit(WebRequest request) {
     request.allowQuery();
     List<@Nullable NewOffset> given =
-        Inputs.required("offsets", request.json(Commit.class).offsets());
-    Inputs.requireCount("offsets", given, OffsetCommit.PARTITIONS_MAX);
+        InputChecks.required("offsets", request.json(Commit.class).offsets());
+    InputChecks.requireCount("offsets", given, OffsetCommit.PARTITIONS_MAX);
     List<OffsetCommit> offsets = new ArrayList<>();
     for (int i = 0; i < given.size(); i++) {
       String field = "offsets[" + i + "]";
-      NewOffset offset = Inputs.required(field, given.get(i));
+      NewOffset offset = InputChecks.required(field, given.get(i));
       offsets.add(
           new OffsetCommit(
-              Inputs.required(field + ".topic", offset.topic()),
-              Inputs.required(field + ".partition", offset.partition()),
-              Inputs.required(field + ".offset", offset.offset()),
+              InputChecks.required(field + ".topic", offset.topic()),
+              InputChecks.required(field + ".partition", offset.partition()),
+              InputChecks.required(field + ".offset", offset.offset()),
               OffsetCommit.EPOCH_UNKNOWN,
               Objects.requireNonNullElse(offset.metadata(), ""),
               0));
     }
     request.call(() -> broker.offsets().commit(request.context(), request.path("group"), offsets));
-    return Response.noContent();
+    return WebResponse.noContent();
   }
 }

@@ -1,7 +1,7 @@
 package dev.funes.http.admin;
 
-import dev.funes.http.web.Inputs;
-import dev.funes.http.web.Problem;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.InputChecks;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeadLetterPolicy;
@@ -30,12 +30,12 @@ record QueueBody(
 
   CreateQueueRequest create() {
     return CreateQueueRequest.newBuilder()
-        .setName(Inputs.required("name", name))
+        .setName(InputChecks.required("name", name))
         .setTopic(Objects.requireNonNullElse(topic, ""))
         .setPartitionCount(
             partitionCount == null
                 ? 0
-                : (int) Inputs.atLeast("partitionCount", 1, partitionCount.longValue()))
+                : (int) InputChecks.atLeast("partitionCount", 1, partitionCount.longValue()))
         .setStartAtEnd(Boolean.TRUE.equals(startAtEnd))
         .setSettings(settings())
         .build();
@@ -49,7 +49,7 @@ record QueueBody(
     requireAbsent("orderedByKey", orderedByKey);
     QueueSettings settings = settings();
     if (settings.equals(QueueSettings.getDefaultInstance())) {
-      throw Problem.invalid("body", "at least one setting is required");
+      throw HttpProblem.invalid("body", "at least one setting is required");
     }
     return AlterQueueRequest.newBuilder().setName(queue).setSettings(settings).build();
   }
@@ -96,7 +96,7 @@ record QueueBody(
     }
     if (deadLetterRoutingKey != null) {
       if (settings.getDeadLetters().getAction() != DeadLetterPolicy.Action.TO_EXCHANGE) {
-        throw Problem.invalid(
+        throw HttpProblem.invalid(
             "deadLetterRoutingKey",
             "deadLetterRoutingKey requires deadLetters to be exchange:NAME");
       }
@@ -114,7 +114,7 @@ record QueueBody(
           case String _ when text.startsWith(EXCHANGE_PREFIX) ->
               DeadLetterPolicy.Action.TO_EXCHANGE;
           default ->
-              throw Problem.invalid(
+              throw HttpProblem.invalid(
                   "deadLetters",
                   "deadLetters must be keep, discard, queue:NAME or exchange:NAME, was '"
                       + text
@@ -128,7 +128,7 @@ record QueueBody(
 
   private static void requireAbsent(String field, @Nullable Object value) {
     if (value != null) {
-      throw Problem.invalid(field, field + " can only be set when a queue is created");
+      throw HttpProblem.invalid(field, field + " can only be set when a queue is created");
     }
   }
 }

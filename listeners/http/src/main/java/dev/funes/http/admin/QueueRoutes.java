@@ -1,13 +1,13 @@
 package dev.funes.http.admin;
 
 import dev.funes.broker.Broker;
-import dev.funes.http.admin.QueueJson.Definition;
-import dev.funes.http.admin.QueueJson.Summary;
-import dev.funes.http.web.Fields;
-import dev.funes.http.web.Inputs;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.admin.QueueResponses.Definition;
+import dev.funes.http.admin.QueueResponses.Summary;
+import dev.funes.http.web.ErrorFieldNames;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.InputChecks;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeleteQueueRequest;
@@ -26,29 +26,31 @@ import java.util.Map;
 record QueueRoutes(Broker broker) {
   private static final Map<String, String> PATH_FIELDS = Map.of("name", "queue");
 
-  private static final Map<String, Listing.Key<Summary>> KEYS =
+  private static final Map<String, ListQuery.Key<Summary>> KEYS =
       Map.of(
-          "name", Listing.key(each -> each.queue().name()),
-          "ready", Listing.key(each -> each.figures().ready()),
-          "leased", Listing.key(each -> each.figures().leased()),
-          "delayed", Listing.key(each -> each.figures().delayed()),
-          "dead", Listing.key(each -> each.figures().dead()),
-          "oldestAgeMillis", Listing.key(each -> each.figures().oldestAgeMillis()),
-          "consumerCount", Listing.key(Summary::consumerCount));
+          "name", ListQuery.key(each -> each.queue().name()),
+          "ready", ListQuery.key(each -> each.figures().ready()),
+          "leased", ListQuery.key(each -> each.figures().leased()),
+          "delayed", ListQuery.key(each -> each.figures().delayed()),
+          "dead", ListQuery.key(each -> each.figures().dead()),
+          "oldestAgeMillis", ListQuery.key(each -> each.figures().oldestAgeMillis()),
+          "consumerCount", ListQuery.key(Summary::consumerCount));
 
-  List<Route> routes() {
+  List<HttpRoute> routes() {
     return List.of(
-        Route.get(AdminRoutes.QUEUES, this::list),
-        Route.post(AdminRoutes.QUEUES, Fields.renamed(Map.of("queue", "name"), this::create)),
-        Route.get(AdminRoutes.QUEUE, Fields.renamed(PATH_FIELDS, this::get)),
-        Route.patch(AdminRoutes.QUEUE, Fields.renamed(PATH_FIELDS, this::alter)),
-        Route.delete(AdminRoutes.QUEUE, Fields.renamed(PATH_FIELDS, this::delete)),
-        Route.post(AdminRoutes.QUEUE + "/purge", Fields.renamed(PATH_FIELDS, this::purge)));
+        HttpRoute.get(AdminRoutes.QUEUES, this::list),
+        HttpRoute.post(
+            AdminRoutes.QUEUES, ErrorFieldNames.renamed(Map.of("queue", "name"), this::create)),
+        HttpRoute.get(AdminRoutes.QUEUE, ErrorFieldNames.renamed(PATH_FIELDS, this::get)),
+        HttpRoute.patch(AdminRoutes.QUEUE, ErrorFieldNames.renamed(PATH_FIELDS, this::alter)),
+        HttpRoute.delete(AdminRoutes.QUEUE, ErrorFieldNames.renamed(PATH_FIELDS, this::delete)),
+        HttpRoute.post(
+            AdminRoutes.QUEUE + "/purge", ErrorFieldNames.renamed(PATH_FIELDS, this::purge)));
   }
 
-  private Response list(Request request) {
+  private WebResponse list(WebRequest request) {
     request.allowQuery("search", "topic", "sort", "order", "offset", "limit");
-    Listing listing = Listing.of(request, KEYS.keySet(), "name");
+    ListQuery listing = ListQuery.of(request, KEYS.keySet(), "name");
     ListQueuesRequest.Builder list =
         ListQueuesRequest.newBuilder().setTopic(request.query("topic").orElse(""));
     List<Summary> found = new ArrayList<>();
@@ -65,37 +67,37 @@ record QueueRoutes(Broker broker) {
         list.setAfter(queue.name());
       }
     } while (page.getMore());
-    return Response.json(new QueueJson.Page(found.size(), listing.sortedPage(found, KEYS)));
+    return WebResponse.json(new QueueResponses.Page(found.size(), listing.sortedPage(found, KEYS)));
   }
 
-  private Response create(Request request) {
+  private WebResponse create(WebRequest request) {
     request.allowQuery();
     CreateQueueRequest create = request.json(QueueBody.class).create();
     Queue queue = request.call(() -> broker.queues().create(request.context(), create)).getQueue();
-    return Response.json(201, Definition.of(queue))
+    return WebResponse.json(201, Definition.of(queue))
         .withHeader("Location", AdminRoutes.QUEUES + "/" + queue.getName());
   }
 
-  private Response get(Request request) {
+  private WebResponse get(WebRequest request) {
     request.allowQuery();
     DescribeQueueRequest describe =
         DescribeQueueRequest.newBuilder().setName(request.path("queue")).build();
-    return Response.json(
-        QueueJson.Details.of(
+    return WebResponse.json(
+        QueueResponses.Details.of(
             request.call(() -> broker.queues().describe(request.context(), describe))));
   }
 
-  private Response alter(Request request) {
+  private WebResponse alter(WebRequest request) {
     request.allowQuery();
     AlterQueueRequest alter = request.json(QueueBody.class).alter(request.path("queue"));
-    return Response.json(
+    return WebResponse.json(
         Definition.of(
             request.call(() -> broker.queues().alter(request.context(), alter)).getQueue()));
   }
 
-  private Response delete(Request request) {
+  private WebResponse delete(WebRequest request) {
     request.allowQuery("id");
-    Inputs.requireNoBody(request);
+    InputChecks.requireNoBody(request);
     DeleteQueueRequest delete =
         DeleteQueueRequest.newBuilder()
             .setName(request.path("queue"))
@@ -103,15 +105,16 @@ record QueueRoutes(Broker broker) {
             .build();
     DeleteQueueResponse deleted =
         request.call(() -> broker.queues().delete(request.context(), delete));
-    return Response.json(new QueueJson.Deleted(delete.getName(), deleted.getTopicDeleted()));
+    return WebResponse.json(
+        new QueueResponses.Deleted(delete.getName(), deleted.getTopicDeleted()));
   }
 
-  private Response purge(Request request) {
+  private WebResponse purge(WebRequest request) {
     request.allowQuery();
-    Inputs.requireNoBody(request);
+    InputChecks.requireNoBody(request);
     PurgeQueueRequest purge =
         PurgeQueueRequest.newBuilder().setQueue(request.path("queue")).build();
     long count = request.call(() -> broker.queues().purge(request.context(), purge)).getCount();
-    return Response.json(new QueueJson.Purged(purge.getQueue(), count));
+    return WebResponse.json(new QueueResponses.Purged(purge.getQueue(), count));
   }
 }

@@ -11,7 +11,7 @@ record RatesJson(
     double fetchedBytes,
     double errors) {
   static @Nullable RatesJson when(boolean isKnown, Rates rates) {
-    return Values.when(
+    return ApiValues.when(
         isKnown,
         new RatesJson(
             rates.getProducedRecords(),

@@ -1,14 +1,14 @@
 package dev.funes.http.admin;
 
-import dev.funes.http.web.Inputs;
-import dev.funes.http.web.Problem;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.InputChecks;
 import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetTopic;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The schema Reset. Its methods throw {@link Problem}. */
+/** The schema Reset. Its methods throw {@link HttpProblem}. */
 record ResetBody(
     @Nullable To to,
     @Nullable Long timeMillis,
@@ -34,7 +34,7 @@ record ResetBody(
 
   /** With {@link To#HISTORY}, the result still lacks its targets. */
   ResetOffsetsRequest.Builder toRequest(String group) {
-    To target = Inputs.required("to", to);
+    To target = InputChecks.required("to", to);
     requireOnlyWith(To.TIME, "timeMillis", timeMillis);
     requireOnlyWith(To.OFFSET, "offset", offset);
     requireOnlyWith(To.SHIFT, "shiftBy", shiftBy);
@@ -48,17 +48,18 @@ record ResetBody(
     return switch (target) {
       case START -> reset.setStart(true);
       case END -> reset.setEnd(true);
-      case TIME -> reset.setTimestampMillis(Inputs.atLeast("timeMillis", 0, timeMillis));
-      case OFFSET -> reset.setOffset(Inputs.atLeast("offset", 0, offset));
-      case SHIFT -> reset.setShiftBy(Inputs.required("shiftBy", shiftBy));
-      case BOOKMARK -> reset.setBookmark(Inputs.required("bookmark", bookmark));
+      case TIME -> reset.setTimestampMillis(InputChecks.atLeast("timeMillis", 0, timeMillis));
+      case OFFSET -> reset.setOffset(InputChecks.atLeast("offset", 0, offset));
+      case SHIFT -> reset.setShiftBy(InputChecks.required("shiftBy", shiftBy));
+      case BOOKMARK -> reset.setBookmark(InputChecks.required("bookmark", bookmark));
       case HISTORY -> reset;
     };
   }
 
   private void requireOnlyWith(To target, String field, @Nullable Object value) {
     if (value != null && to != target) {
-      throw Problem.invalid(field, field + " is allowed only when to is " + Values.name(target));
+      throw HttpProblem.invalid(
+          field, field + " is allowed only when to is " + ApiValues.name(target));
     }
   }
 
@@ -67,18 +68,20 @@ record ResetBody(
     if (topics == null) {
       return List.of();
     }
-    Inputs.requireCount("topics", topics, SELECTED_MAX);
+    InputChecks.requireCount("topics", topics, SELECTED_MAX);
     List<ResetTopic> selected = new ArrayList<>();
     for (int i = 0; i < topics.size(); i++) {
       String field = "topics[" + i + "]";
-      Selection selection = Inputs.required(field, topics.get(i));
+      Selection selection = InputChecks.required(field, topics.get(i));
       ResetTopic.Builder topic =
-          ResetTopic.newBuilder().setTopic(Inputs.required(field + ".topic", selection.topic()));
+          ResetTopic.newBuilder()
+              .setTopic(InputChecks.required(field + ".topic", selection.topic()));
       List<@Nullable Integer> partitions = selection.partitions();
       if (partitions != null) {
-        Inputs.requireCount(field + ".partitions", partitions, SELECTED_MAX);
+        InputChecks.requireCount(field + ".partitions", partitions, SELECTED_MAX);
         for (int j = 0; j < partitions.size(); j++) {
-          topic.addPartitions(Inputs.required(field + ".partitions[" + j + "]", partitions.get(j)));
+          topic.addPartitions(
+              InputChecks.required(field + ".partitions[" + j + "]", partitions.get(j)));
         }
       }
       selected.add(topic.build());

@@ -17,8 +17,8 @@ record ResetJson(
     List<Move> moves = reset.getResetsList().stream().map(Move::of).toList();
     return new ResetJson(
         dryRun,
-        Values.nonZero(reset.getHistoryId()),
-        Values.nonZero(reset.getUndoneId()),
+        ApiValues.nonZero(reset.getHistoryId()),
+        ApiValues.nonZero(reset.getUndoneId()),
         moves.stream().mapToLong(Move::readAgainRecords).sum(),
         moves.stream().mapToLong(Move::skippedRecords).sum(),
         moves);
@@ -46,9 +46,9 @@ record ResetJson(
       return new Move(
           reset.getTopic(),
           reset.getPartition(),
-          Values.when(reset.hasFromOffset(), reset.getFromOffset()),
-          Values.when(reset.hasToOffset(), reset.getToOffset()),
-          Values.when(reset.hasAskedOffset(), reset.getAskedOffset()),
+          ApiValues.when(reset.hasFromOffset(), reset.getFromOffset()),
+          ApiValues.when(reset.hasToOffset(), reset.getToOffset()),
+          ApiValues.when(reset.hasAskedOffset(), reset.getAskedOffset()),
           start,
           end,
           Math.max(0, -distance),

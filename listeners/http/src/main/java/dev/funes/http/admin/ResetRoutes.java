@@ -1,13 +1,13 @@
 package dev.funes.http.admin;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
-import dev.funes.http.web.Fields;
-import dev.funes.http.web.Inputs;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.ErrorFieldNames;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.InputChecks;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.FetchOffsetsRequest;
 import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetOffsetsResponse;
@@ -24,18 +24,18 @@ record ResetRoutes(Broker broker) {
 
   record Undo(@Nullable Long historyId, @Nullable Boolean dryRun) {}
 
-  List<Route> routes() {
+  List<HttpRoute> routes() {
     return List.of(
-        Route.post(AdminRoutes.GROUP + "/reset", Fields.renamed(FIELDS, this::reset)),
-        Route.post(AdminRoutes.GROUP + "/undo", Fields.renamed(this::undo)));
+        HttpRoute.post(AdminRoutes.GROUP + "/reset", ErrorFieldNames.renamed(FIELDS, this::reset)),
+        HttpRoute.post(AdminRoutes.GROUP + "/undo", ErrorFieldNames.renamed(this::undo)));
   }
 
-  private Response reset(Request request) {
+  private WebResponse reset(WebRequest request) {
     request.allowQuery();
     ResetBody body = request.json(ResetBody.class);
     ResetOffsetsRequest.Builder reset = body.toRequest(request.path("group"));
     if (body.to() == ResetBody.To.HISTORY) {
-      long historyId = Inputs.atLeast("historyId", 0, body.historyId());
+      long historyId = InputChecks.atLeast("historyId", 0, body.historyId());
       FetchOffsetsRequest fetch =
           FetchOffsetsRequest.newBuilder()
               .setGroup(reset.getGroup())
@@ -47,27 +47,27 @@ record ResetRoutes(Broker broker) {
           request.call(() -> broker.offsets().fetch(request.context(), fetch)).getOffsetsList();
       reset.setTargets(HistoryTargets.of(historyId, past, reset.getTopicsList())).clearTopics();
     }
-    return Response.json(ResetJson.of(execute(request, reset.build()), reset.getDryRun()));
+    return WebResponse.json(ResetJson.of(execute(request, reset.build()), reset.getDryRun()));
   }
 
-  private Response undo(Request request) {
+  private WebResponse undo(WebRequest request) {
     request.allowQuery();
     Undo body = request.body().length == 0 ? new Undo(null, null) : request.json(Undo.class);
     ResetOffsetsRequest.Builder undo =
         ResetOffsetsRequest.newBuilder().setGroup(request.path("group")).setUndo(true);
     if (body.historyId() != null) {
-      undo.setUndoId(Inputs.atLeast("historyId", 1, body.historyId()));
+      undo.setUndoId(InputChecks.atLeast("historyId", 1, body.historyId()));
       // The coordinator checks the id atomically, unless it runs a version that ignores it.
       long undoneId = execute(request, undo.setDryRun(true).build()).getUndoneId();
       if (undoneId != undo.getUndoId()) {
-        throw new BrokerException(Errors.undoConflict(undoneId, undo.getUndoId()));
+        throw new BrokerException(BrokerErrors.undoConflict(undoneId, undo.getUndoId()));
       }
     }
     undo.setDryRun(Boolean.TRUE.equals(body.dryRun()));
-    return Response.json(ResetJson.of(execute(request, undo.build()), undo.getDryRun()));
+    return WebResponse.json(ResetJson.of(execute(request, undo.build()), undo.getDryRun()));
   }
 
-  private ResetOffsetsResponse execute(Request request, ResetOffsetsRequest reset) {
+  private ResetOffsetsResponse execute(WebRequest request, ResetOffsetsRequest reset) {
     return request.call(() -> broker.offsets().reset(request.context(), reset));
   }
 }

@@ -6,12 +6,12 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.PrintableText;
-import dev.funes.http.web.Fields;
-import dev.funes.http.web.Inputs;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.ErrorFieldNames;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.InputChecks;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.AddPartitionsRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
 import dev.funes.proto.v1.ConfigChange;
@@ -31,18 +31,21 @@ record TopicChangeRoutes(Broker broker) {
 
   record TopicChange(@Nullable Integer partitionCount, @Nullable Map<String, JsonNode> configs) {}
 
-  List<Route> routes() {
+  List<HttpRoute> routes() {
     return List.of(
-        Route.post(AdminRoutes.TOPICS, Fields.renamed(Map.of("topic", "name"), this::create)),
-        Route.patch(AdminRoutes.TOPIC, Fields.renamed(TopicRoutes.PATH_FIELDS, this::alter)),
-        Route.delete(AdminRoutes.TOPIC, Fields.renamed(TopicRoutes.PATH_FIELDS, this::delete)));
+        HttpRoute.post(
+            AdminRoutes.TOPICS, ErrorFieldNames.renamed(Map.of("topic", "name"), this::create)),
+        HttpRoute.patch(
+            AdminRoutes.TOPIC, ErrorFieldNames.renamed(TopicRoutes.PATH_FIELDS, this::alter)),
+        HttpRoute.delete(
+            AdminRoutes.TOPIC, ErrorFieldNames.renamed(TopicRoutes.PATH_FIELDS, this::delete)));
   }
 
-  private Response create(Request request) {
+  private WebResponse create(WebRequest request) {
     request.allowQuery();
     NewTopic body = request.json(NewTopic.class);
     CreateTopicRequest.Builder create =
-        CreateTopicRequest.newBuilder().setName(Inputs.required("name", body.name()));
+        CreateTopicRequest.newBuilder().setName(InputChecks.required("name", body.name()));
     if (body.partitionCount() != null) {
       create.setPartitionCount(partitionCount(body.partitionCount()));
     }
@@ -51,11 +54,11 @@ record TopicChangeRoutes(Broker broker) {
     }
     Topic topic =
         request.call(() -> broker.topics().create(request.context(), create.build())).getTopic();
-    return Response.json(201, new TopicReader(broker, request).changed(topic))
+    return WebResponse.json(201, new TopicReader(broker, request).changed(topic))
         .withHeader("Location", AdminRoutes.TOPICS + "/" + topic.getName());
   }
 
-  private Response alter(Request request) {
+  private WebResponse alter(WebRequest request) {
     request.allowQuery();
     TopicChange body = request.json(TopicChange.class);
     TopicReader reader = new TopicReader(broker, request);
@@ -83,21 +86,21 @@ record TopicChangeRoutes(Broker broker) {
       }
     }
     if (topic == null) {
-      throw Problem.invalid("body", "partitionCount or at least one of configs is required");
+      throw HttpProblem.invalid("body", "partitionCount or at least one of configs is required");
     }
-    return Response.json(reader.changed(topic));
+    return WebResponse.json(reader.changed(topic));
   }
 
   /** Reports a failure to add partitions without implying that nothing has changed. */
-  static Problem afterConfigs(BrokerError error) {
+  static HttpProblem afterConfigs(BrokerError error) {
     if (error.code() == ErrorCode.UNKNOWN_OUTCOME) {
-      return Problem.of(error);
+      return HttpProblem.of(error);
     }
     String detail = "the configs were changed, but no partitions were added: " + error.message();
-    return new Problem(409, "PARTIALLY_WRITTEN", detail, "partitionCount", 0);
+    return new HttpProblem(409, "PARTIALLY_WRITTEN", detail, "partitionCount", 0);
   }
 
-  private Topic alterConfigs(Request request, Map<String, JsonNode> configs) {
+  private Topic alterConfigs(WebRequest request, Map<String, JsonNode> configs) {
     AlterTopicConfigsRequest.Builder alter =
         AlterTopicConfigsRequest.newBuilder().setName(request.path("topic"));
     configs.forEach(
@@ -112,7 +115,7 @@ record TopicChangeRoutes(Broker broker) {
         .getTopic();
   }
 
-  private Topic addPartitions(Request request, int count, boolean dryRun) {
+  private Topic addPartitions(WebRequest request, int count, boolean dryRun) {
     AddPartitionsRequest add =
         AddPartitionsRequest.newBuilder()
             .setName(request.path("topic"))
@@ -122,9 +125,9 @@ record TopicChangeRoutes(Broker broker) {
     return request.call(() -> broker.topics().addPartitions(request.context(), add)).getTopic();
   }
 
-  private Response delete(Request request) {
+  private WebResponse delete(WebRequest request) {
     request.allowQuery("id", "force");
-    Inputs.requireNoBody(request);
+    InputChecks.requireNoBody(request);
     DeleteTopicRequest delete =
         DeleteTopicRequest.newBuilder()
             .setName(request.path("topic"))
@@ -132,16 +135,16 @@ record TopicChangeRoutes(Broker broker) {
             .setForce(request.queryFlag("force"))
             .build();
     request.call(() -> broker.topics().delete(request.context(), delete));
-    return Response.noContent();
+    return WebResponse.noContent();
   }
 
   private static int partitionCount(int count) {
-    return (int) Inputs.atLeast("partitionCount", 1, (long) count);
+    return (int) InputChecks.atLeast("partitionCount", 1, (long) count);
   }
 
   private static String text(String name, JsonNode value) {
     if (value.isNull() || value.isContainerNode()) {
-      throw Problem.invalid(
+      throw HttpProblem.invalid(
           "configs",
           "the value of %s must be a string, a number or a boolean"
               .formatted(PrintableText.of(name, 100)));

@@ -2,12 +2,12 @@ package dev.funes.http.admin;
 
 import dev.funes.broker.Broker;
 import dev.funes.cluster.TopicConfig;
-import dev.funes.http.admin.TopicJson.Config;
-import dev.funes.http.admin.TopicJson.Details;
-import dev.funes.http.admin.TopicJson.Group;
-import dev.funes.http.admin.TopicJson.PartitionRow;
-import dev.funes.http.admin.TopicJson.Summary;
-import dev.funes.http.web.Request;
+import dev.funes.http.admin.TopicResponses.Config;
+import dev.funes.http.admin.TopicResponses.Details;
+import dev.funes.http.admin.TopicResponses.Group;
+import dev.funes.http.admin.TopicResponses.PartitionRow;
+import dev.funes.http.admin.TopicResponses.Summary;
+import dev.funes.http.web.WebRequest;
 import dev.funes.proto.v1.DescribeTopicRequest;
 import dev.funes.proto.v1.DescribeTopicResponse;
 import dev.funes.proto.v1.GroupSummary;
@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Collects what one request's principal may see of a topic. */
-record TopicReader(Broker broker, Request request) {
+record TopicReader(Broker broker, WebRequest request) {
   CompletableFuture<DescribeTopicResponse> describe(String name) {
     return broker
         .topics()
@@ -32,7 +32,7 @@ record TopicReader(Broker broker, Request request) {
     String name = topic.getName();
     List<PartitionRow> partitions =
         described.getPartitionsList().stream().map(PartitionRow::of).toList();
-    Sample sample = Sample.latest(broker, request);
+    VisibleActivity sample = VisibleActivity.latest(broker, request);
     List<Group> groups = groupsByTopic(sample).getOrDefault(name, List.of());
     return Details.of(
         Summary.of(
@@ -44,7 +44,7 @@ record TopicReader(Broker broker, Request request) {
             groups),
         partitions,
         allows(Operation.DESCRIBE_CONFIGS, name) ? Config.of(topic.getConfigsMap()) : List.of(),
-        topic.hasSchema() ? TopicJson.Schema.of(topic.getSchema()) : null);
+        topic.hasSchema() ? TopicResponses.Schema.of(topic.getSchema()) : null);
   }
 
   /** Describes a topic after a change, which must not appear to have failed if only this does. */
@@ -61,7 +61,7 @@ record TopicReader(Broker broker, Request request) {
   }
 
   /** Omits the groups that have been deleted since the sample, if the cluster can tell. */
-  Map<String, List<Group>> groupsByTopic(Sample sample) {
+  Map<String, List<Group>> groupsByTopic(VisibleActivity sample) {
     List<GroupSummary> sampled = sample.groups();
     return Group.byTopic(
         sampled.isEmpty() || !broker.isServing()

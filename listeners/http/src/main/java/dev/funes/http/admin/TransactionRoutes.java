@@ -1,11 +1,11 @@
 package dev.funes.http.admin;
 
 import dev.funes.broker.Broker;
-import dev.funes.http.web.Fields;
-import dev.funes.http.web.Inputs;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.ErrorFieldNames;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.InputChecks;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.AbortTransactionRequest;
 import dev.funes.proto.v1.DescribeTransactionRequest;
 import dev.funes.proto.v1.ListTransactionsRequest;
@@ -28,28 +28,28 @@ record TransactionRoutes(Broker broker) {
   private static final Map<String, TransactionState> STATES =
       Stream.of(TransactionState.values())
           .filter(state -> state != TransactionState.UNRECOGNIZED && state.getNumber() > 0)
-          .collect(Collectors.toUnmodifiableMap(Values::name, state -> state));
+          .collect(Collectors.toUnmodifiableMap(ApiValues::name, state -> state));
 
   private static final String TRANSACTIONS = "/api/v1/transactions";
   private static final String TRANSACTION = TRANSACTIONS + "/{id}";
 
-  List<Route> routes() {
+  List<HttpRoute> routes() {
     return List.of(
-        Route.get(TRANSACTIONS, Fields.renamed(this::list)),
-        Route.get(TRANSACTION, Fields.renamed(this::get)),
-        Route.post(TRANSACTION + "/abort", Fields.renamed(this::abort)));
+        HttpRoute.get(TRANSACTIONS, ErrorFieldNames.renamed(this::list)),
+        HttpRoute.get(TRANSACTION, ErrorFieldNames.renamed(this::get)),
+        HttpRoute.post(TRANSACTION + "/abort", ErrorFieldNames.renamed(this::abort)));
   }
 
-  private Response list(Request request) {
+  private WebResponse list(WebRequest request) {
     request.allowQuery("prefix", "state", "offset", "limit");
-    Listing listing = Listing.of(request);
+    ListQuery listing = ListQuery.of(request);
     // A list has a limit. The second one keeps idle ids from crowding out an open transaction.
     List<List<TransactionState>> parts =
-        Inputs.oneOf(request, "state", STATES.keySet())
+        InputChecks.oneOf(request, "state", STATES.keySet())
             .map(STATES::get)
             .map(state -> List.of(List.of(state)))
             .orElse(List.of(List.of(), INCOMPLETE));
-    Map<String, TransactionJson.Summary> found = new TreeMap<>();
+    Map<String, TransactionResponses.Summary> found = new TreeMap<>();
     boolean truncated = false;
     for (List<TransactionState> states : parts) {
       ListTransactionsRequest list =
@@ -60,35 +60,37 @@ record TransactionRoutes(Broker broker) {
       ListTransactionsResponse part =
           request.call(() -> broker.transactions().list(request.context(), list));
       part.getTransactionsList()
-          .forEach(each -> found.put(each.getTransactionalId(), TransactionJson.Summary.of(each)));
+          .forEach(
+              each -> found.put(each.getTransactionalId(), TransactionResponses.Summary.of(each)));
       truncated |= part.getTruncated();
     }
-    List<TransactionJson.Summary> sorted =
+    List<TransactionResponses.Summary> sorted =
         found.values().stream()
-            .sorted(Listing.key(TransactionJson.Summary::openMillis).comparator(true))
+            .sorted(ListQuery.key(TransactionResponses.Summary::openMillis).comparator(true))
             .toList();
-    return Response.json(new TransactionJson.Page(sorted.size(), truncated, listing.page(sorted)));
+    return WebResponse.json(
+        new TransactionResponses.Page(sorted.size(), truncated, listing.page(sorted)));
   }
 
-  private Response get(Request request) {
+  private WebResponse get(WebRequest request) {
     request.allowQuery();
     DescribeTransactionRequest describe =
         DescribeTransactionRequest.newBuilder().setTransactionalId(request.path("id")).build();
-    return Response.json(
-        TransactionJson.Details.of(
+    return WebResponse.json(
+        TransactionResponses.Details.of(
             request.call(() -> broker.transactions().describe(request.context(), describe))));
   }
 
-  private Response abort(Request request) {
+  private WebResponse abort(WebRequest request) {
     request.allowQuery("number");
-    Inputs.requireNoBody(request);
+    InputChecks.requireNoBody(request);
     AbortTransactionRequest abort =
         AbortTransactionRequest.newBuilder()
             .setTransactionalId(request.path("id"))
             .setNumber(request.queryLong("number", 1, Long.MAX_VALUE, 0))
             .build();
-    return Response.json(
-        TransactionJson.Summary.of(
+    return WebResponse.json(
+        TransactionResponses.Summary.of(
             request
                 .call(() -> broker.transactions().abort(request.context(), abort))
                 .getTransaction()));

@@ -1,9 +1,9 @@
 package dev.funes.http.console;
 
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,9 +28,9 @@ public final class ConsoleRoutes {
 
   private ConsoleRoutes() {}
 
-  public static List<Route> of() {
+  public static List<HttpRoute> of() {
     return List.of(
-        Route.get("/", request -> file(request, CONSOLE, "index.html")).asPublic(),
+        HttpRoute.get("/", request -> file(request, CONSOLE, "index.html")).asPublic(),
         files("/console/lib/lit-html/", webJar("lit-html")),
         files("/console/lib/uplot/", webJar("uplot") + "dist/"),
         files("/console/", CONSOLE));
@@ -51,24 +51,26 @@ public final class ConsoleRoutes {
     return "META-INF/resources/webjars/" + name + "/" + properties.getProperty("version") + "/";
   }
 
-  private static Route files(String path, String directory) {
-    return Route.get(path + "{file...}", request -> file(request, directory, request.path("file")))
+  private static HttpRoute files(String path, String directory) {
+    return HttpRoute.get(
+            path + "{file...}", request -> file(request, directory, request.path("file")))
         .asPublic();
   }
 
-  private static Response file(Request request, String directory, String name) {
+  private static WebResponse file(WebRequest request, String directory, String name) {
     String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
     byte[] content = type != null && FILE.matcher(name).matches() ? read(directory + name) : null;
     if (type == null || content == null) {
-      throw new Problem(404, "NOT_FOUND", "the console has no such file; it starts at /", "", 0);
+      throw new HttpProblem(
+          404, "NOT_FOUND", "the console has no such file; it starts at /", "", 0);
     }
     CRC32C checksum = new CRC32C();
     checksum.update(content);
     String tag = "\"%x-%x\"".formatted(content.length, checksum.getValue());
-    Response.Full response =
+    WebResponse.Full response =
         request.header("If-None-Match").orElse("").contains(tag)
-            ? new Response.Full(304, Map.of(), new byte[0])
-            : Response.of(200, type, content);
+            ? new WebResponse.Full(304, Map.of(), new byte[0])
+            : WebResponse.of(200, type, content);
     // The tag is weak because the transport may compress the file.
     return response.withHeader("ETag", "W/" + tag).withHeader("Cache-Control", "no-cache");
   }

@@ -4,10 +4,10 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.MetricsApi;
 import dev.funes.broker.Readiness;
-import dev.funes.http.web.Json;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.ApiJson;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.WebResponse;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,28 +20,29 @@ public final class MonitoringRoutes {
 
   private MonitoringRoutes() {}
 
-  public static List<Route> of(ListenerContext node) {
+  public static List<HttpRoute> of(ListenerContext node) {
     MetricsApi metrics = node.broker().metrics();
     return List.of(
-        Route.get(
+        HttpRoute.get(
             "/metrics",
             request ->
-                Response.of(
+                WebResponse.of(
                     200, PROMETHEUS_TEXT, request.await(metrics.scrape(request.context())))),
         // A node that cannot continue exits, so a response is the whole check.
-        Route.get("/healthz", _ -> Response.json(new Status("ok"))).asPublic(),
-        Route.get("/readyz", request -> response(request.await(metrics.readiness()))).asPublic());
+        HttpRoute.get("/healthz", _ -> WebResponse.json(new Status("ok"))).asPublic(),
+        HttpRoute.get("/readyz", request -> response(request.await(metrics.readiness())))
+            .asPublic());
   }
 
-  private static Response response(Readiness readiness) {
+  private static WebResponse response(Readiness readiness) {
     if (readiness.isReady()) {
-      return Response.json(new Status("ready"));
+      return WebResponse.json(new Status("ready"));
     }
     String detail = "the node is not ready: " + String.join("; ", readiness.reasons());
     Map<String, Object> document =
         new LinkedHashMap<>(
-            new Problem(503, ErrorCode.UNAVAILABLE.name(), detail, "", 0).document());
+            new HttpProblem(503, ErrorCode.UNAVAILABLE.name(), detail, "", 0).document());
     document.put("reasons", readiness.reasons());
-    return Response.of(503, "application/problem+json", Json.write(document));
+    return WebResponse.of(503, "application/problem+json", ApiJson.write(document));
   }
 }

@@ -1,9 +1,9 @@
 package dev.funes.http.openapi;
 
-import dev.funes.http.web.Json;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.ApiJson;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -37,16 +37,16 @@ public final class OpenApiRoutes {
 
   /** Defers the parsing, so that it does not delay the start of a node. */
   private static final class Lazy {
-    static final byte[] JSON = Json.write(description());
+    static final byte[] JSON = ApiJson.write(description());
   }
 
-  public static List<Route> of() {
-    return List.of(Route.get("/api/v1/openapi.json", OpenApiRoutes::get).asPublic());
+  public static List<HttpRoute> of() {
+    return List.of(HttpRoute.get("/api/v1/openapi.json", OpenApiRoutes::get).asPublic());
   }
 
-  private static Response get(Request request) {
+  private static WebResponse get(WebRequest request) {
     request.allowQuery();
-    return Response.of(200, "application/json", Lazy.JSON);
+    return WebResponse.of(200, "application/json", Lazy.JSON);
   }
 
   /** Returns a new copy of the description. */

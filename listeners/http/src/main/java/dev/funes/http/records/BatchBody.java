@@ -1,10 +1,10 @@
 package dev.funes.http.records;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
-import dev.funes.http.web.Json;
-import dev.funes.http.web.Problem;
+import dev.funes.http.web.ApiJson;
+import dev.funes.http.web.HttpProblem;
 import dev.funes.record.Header;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -42,10 +42,11 @@ final class BatchBody {
   static List<NewRecord> records(String text, NewRecord defaults) {
     if (JsonSyntax.check(text, 1) - 1 > OBJECTS_MAX) {
       String message = "a batch may have at most " + OBJECTS_MAX + " records and headers together";
-      throw Problem.of(Errors.overLimit(ErrorCode.BATCH_TOO_LARGE, "body", message, OBJECTS_MAX));
+      throw HttpProblem.of(
+          BrokerErrors.overLimit(ErrorCode.BATCH_TOO_LARGE, "body", message, OBJECTS_MAX));
     }
     List<@Nullable Item> items =
-        required("records", Json.read(NewRecord.utf8(text), Batch.class).records());
+        required("records", ApiJson.read(NewRecord.utf8(text), Batch.class).records());
     NewRecord.requireCount(items.size());
     List<NewRecord> records = new ArrayList<>();
     for (int i = 0; i < items.size(); i++) {
@@ -120,7 +121,7 @@ final class BatchBody {
     return value;
   }
 
-  private static Problem invalid(String field, String complaint) {
-    return Problem.invalid(field, field + " " + complaint);
+  private static HttpProblem invalid(String field, String complaint) {
+    return HttpProblem.invalid(field, field + " " + complaint);
   }
 }

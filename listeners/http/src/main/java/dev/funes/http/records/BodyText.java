@@ -1,6 +1,6 @@
 package dev.funes.http.records;
 
-import dev.funes.http.web.Problem;
+import dev.funes.http.web.HttpProblem;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -28,7 +28,7 @@ final class BodyText {
 
   private BodyText() {}
 
-  /** Returns the text without a byte order mark. Throws a {@link Problem} on invalid bytes. */
+  /** Returns the text without a byte order mark. Throws a {@link HttpProblem} on invalid bytes. */
   static String decode(byte[] body, String contentType) {
     return decode(body, charset(body, contentType).orElse(StandardCharsets.UTF_8));
   }
@@ -39,7 +39,7 @@ final class BodyText {
       String text = charset.newDecoder().decode(bytes).toString();
       return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
     } catch (CharacterCodingException e) {
-      throw Problem.invalid(
+      throw HttpProblem.invalid(
           "body",
           "the body is not valid %s at byte %d; name its charset in Content-Type, or send it as application/octet-stream"
               .formatted(charset.name(), bytes.position() + 1));
@@ -58,7 +58,7 @@ final class BodyText {
     try {
       return named.find() ? Optional.of(Charset.forName(named.group(1))) : Optional.empty();
     } catch (IllegalArgumentException e) {
-      throw new Problem(
+      throw new HttpProblem(
           415,
           "UNSUPPORTED_MEDIA_TYPE",
           "the charset '" + named.group(1) + "' is not supported",

@@ -7,9 +7,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
-import dev.funes.http.web.Problem;
+import dev.funes.http.web.HttpProblem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -31,14 +31,14 @@ final class JsonSyntax {
   private JsonSyntax() {}
 
   /**
-   * Throws a {@link Problem} that names the position of the first error.
+   * Throws a {@link HttpProblem} that names the position of the first error.
    *
    * @param firstLine the line of the body on which the text begins
    * @return the number of objects in the value
    */
   static int check(String text, int firstLine) {
     if (text.isBlank()) {
-      throw Problem.invalid("body", "the body is empty; expected JSON");
+      throw HttpProblem.invalid("body", "the body is empty; expected JSON");
     }
     try (JsonParser parser = PARSERS.createParser(text)) {
       int objects = 0;
@@ -54,7 +54,8 @@ final class JsonSyntax {
       return objects;
     } catch (StreamConstraintsException e) {
       String message = "the JSON has more than " + DEPTH_MAX + " levels of nesting";
-      throw Problem.of(Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, "body", message, DEPTH_MAX));
+      throw HttpProblem.of(
+          BrokerErrors.overLimit(ErrorCode.LIMIT_EXCEEDED, "body", message, DEPTH_MAX));
     } catch (JsonProcessingException e) {
       throw invalid(cause(e.getOriginalMessage()), e.getLocation(), firstLine);
     } catch (IOException e) {
@@ -78,8 +79,8 @@ final class JsonSyntax {
     return "unexpected character";
   }
 
-  private static Problem invalid(String cause, JsonLocation at, int firstLine) {
-    return Problem.invalid(
+  private static HttpProblem invalid(String cause, JsonLocation at, int firstLine) {
+    return HttpProblem.invalid(
         "body",
         "the body is not valid JSON: %s at line %d, column %d"
             .formatted(cause, firstLine - 1 + at.getLineNr(), at.getColumnNr()));

@@ -1,10 +1,10 @@
 package dev.funes.http.records;
 
 import dev.funes.broker.Broker;
-import dev.funes.http.web.Inputs;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.InputChecks;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.Receipt;
@@ -20,7 +20,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Leases the records of a queue and settles them. Thread-safe. */
-record LeaseRoutes(Broker broker, Slots waiting) {
+record LeaseRoutes(Broker broker, ConcurrencyLimit waiting) {
   static final int RECORDS_MAX = 1_000;
   private static final int WAIT_MILLIS_MAX = 20_000;
   private static final int SETTLEMENTS_MAX = 10_000;
@@ -45,9 +45,9 @@ record LeaseRoutes(Broker broker, Slots waiting) {
     EXTEND
   }
 
-  Response receive(Request request) {
+  WebResponse receive(WebRequest request) {
     request.allowQuery("limit", "waitMillis", "leaseMillis");
-    Inputs.requireNoBody(request);
+    InputChecks.requireNoBody(request);
     ReceiveRequest receive =
         ReceiveRequest.newBuilder()
             .setQueue(request.path("queue"))
@@ -56,19 +56,19 @@ record LeaseRoutes(Broker broker, Slots waiting) {
             .setLeaseMillis(request.queryLong("leaseMillis", 1, Long.MAX_VALUE, 0))
             .build();
     Queue queue = request.call(() -> broker.queues().find(request.context(), receive.getQueue()));
-    Quotas.await(request, request.context().fetchThrottle());
+    QuotaDelay.await(request, request.context().fetchThrottle());
     ReceiveResponse received =
         receive.getWaitMillis() > 0
             ? await(request, receive)
             : request.call(() -> broker.queues().receive(request.context(), receive));
-    return Response.json(
+    return WebResponse.json(
         Map.of(
             "records",
             received.getDeliveriesList().stream().map(each -> json(queue, each)).toList()));
   }
 
   /** The wait ends with the connection, so that a client that has gone is given no record. */
-  private ReceiveResponse await(Request request, ReceiveRequest receive) {
+  private ReceiveResponse await(WebRequest request, ReceiveRequest receive) {
     waiting.take(Duration.ZERO);
     try {
       return request.call(
@@ -87,38 +87,39 @@ record LeaseRoutes(Broker broker, Slots waiting) {
         new Lease(
             queue.getName(),
             delivery.getDeliveryCount(),
-            Receipts.format(receipt),
+            ReceiptCodec.format(receipt),
             receipt.getLeaseId(),
             delivery.getDeadlineMillis());
     return RecordJson.ofQueue(
         queue.getTopic(), receipt.getPartition(), delivery.getRecord(), RecordJson.WHOLE, lease);
   }
 
-  Response settle(Request request) {
+  WebResponse settle(WebRequest request) {
     request.allowQuery();
     List<@Nullable Entry> entries =
-        Inputs.required("settlements", request.json(SettleBody.class).settlements());
-    Inputs.requireCount("settlements", entries, SETTLEMENTS_MAX);
+        InputChecks.required("settlements", request.json(SettleBody.class).settlements());
+    InputChecks.requireCount("settlements", entries, SETTLEMENTS_MAX);
     SettleRequest.Builder settle = SettleRequest.newBuilder().setQueue(request.path("queue"));
     for (int i = 0; i < entries.size(); i++) {
       String field = "settlements[" + i + "]";
-      settle.addSettlements(settlement(field, Inputs.required(field, entries.get(i))));
+      settle.addSettlements(settlement(field, InputChecks.required(field, entries.get(i))));
     }
     SettleResponse settled =
         request.call(() -> broker.queues().settle(request.context(), settle.build()));
-    return Response.json(
+    return WebResponse.json(
         Map.of("outcomes", settled.getResultsList().stream().map(LeaseRoutes::outcome).toList()));
   }
 
   private static Settlement settlement(String field, Entry entry) {
     Receipt receipt =
-        Receipts.parse(field + ".receipt", Inputs.required(field + ".receipt", entry.receipt()));
-    Action action = Inputs.required(field + ".action", entry.action());
+        ReceiptCodec.parse(
+            field + ".receipt", InputChecks.required(field + ".receipt", entry.receipt()));
+    Action action = InputChecks.required(field + ".action", entry.action());
     if (entry.millis() != null && action != Action.NACK && action != Action.EXTEND) {
-      throw Problem.invalid(field + ".millis", "millis applies only to nack and extend");
+      throw HttpProblem.invalid(field + ".millis", "millis applies only to nack and extend");
     }
     if (entry.reason() != null && action != Action.REJECT) {
-      throw Problem.invalid(field + ".reason", "reason applies only to reject");
+      throw HttpProblem.invalid(field + ".reason", "reason applies only to reject");
     }
     return Settlement.newBuilder()
         .setReceipt(receipt)

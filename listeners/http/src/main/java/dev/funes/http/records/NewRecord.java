@@ -1,9 +1,9 @@
 package dev.funes.http.records;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Request;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.WebRequest;
 import dev.funes.record.Header;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -31,12 +31,12 @@ record NewRecord(
   private static final String CONTENT_TYPE = "content-type";
 
   /** Reads what the query says about the records of a request. The result has no value. */
-  static NewRecord ofQuery(Request request, long nowMillis) {
+  static NewRecord ofQuery(WebRequest request, long nowMillis) {
     request.allowQuery("key", "partition", "header", "timestamp");
     return new NewRecord(
         request
             .query("partition")
-            .map(text -> (int) Request.number("partition", text, 0, Integer.MAX_VALUE))
+            .map(text -> (int) WebRequest.number("partition", text, 0, Integer.MAX_VALUE))
             .orElse(null),
         request.query("timestamp").map(text -> timestamp(text, nowMillis)).orElse(nowMillis),
         request.query("key").map(NewRecord::utf8).orElse(null),
@@ -46,10 +46,10 @@ record NewRecord(
 
   static void requireCount(int count) {
     if (count == 0) {
-      throw Problem.invalid("body", "the body has no records");
+      throw HttpProblem.invalid("body", "the body has no records");
     }
     if (count > COUNT_MAX) {
-      throw new Problem(
+      throw new HttpProblem(
           413,
           ErrorCode.BATCH_TOO_LARGE.name(),
           "a request may have at most " + COUNT_MAX + " records",
@@ -77,10 +77,10 @@ record NewRecord(
   }
 
   private static long timestamp(String text, long nowMillis) {
-    return Times.parse(text, nowMillis)
+    return QueryTimes.parse(text, nowMillis)
         .orElseThrow(
             () ->
-                Problem.invalid(
+                HttpProblem.invalid(
                     "timestamp",
                     "timestamp must be milliseconds since the epoch or an ISO 8601 time from 1970 on, was '%s'"
                         .formatted(text)));
@@ -89,8 +89,8 @@ record NewRecord(
   private static List<Header> headers(List<String> texts) {
     if (texts.size() > QUERY_HEADERS_MAX) {
       String message = "header may be given at most " + QUERY_HEADERS_MAX + " times";
-      throw Problem.of(
-          Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, "header", message, QUERY_HEADERS_MAX));
+      throw HttpProblem.of(
+          BrokerErrors.overLimit(ErrorCode.LIMIT_EXCEEDED, "header", message, QUERY_HEADERS_MAX));
     }
     return texts.stream().map(NewRecord::header).toList();
   }
@@ -98,7 +98,7 @@ record NewRecord(
   private static Header header(String text) {
     int equals = text.indexOf('=');
     if (equals < 1) {
-      throw Problem.invalid("header", "header must be name=value, was '" + text + "'");
+      throw HttpProblem.invalid("header", "header must be name=value, was '" + text + "'");
     }
     return new Header(text.substring(0, equals), utf8(text.substring(equals + 1)));
   }

@@ -1,10 +1,10 @@
 package dev.funes.http.records;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.cluster.Topic;
-import dev.funes.http.web.Problem;
+import dev.funes.http.web.HttpProblem;
 import dev.funes.record.BatchValidator;
 import dev.funes.record.Compression;
 import dev.funes.record.Murmur2;
@@ -68,8 +68,8 @@ record PartitionBatches(List<Integer> partitions, SortedMap<Integer, ByteBuffer>
           }
           // The builder makes no other kind of invalid batch.
           if (validator.validate(batch) instanceof BatchValidator.Validation.Invalid invalid) {
-            throw Problem.of(
-                Errors.overLimit(
+            throw HttpProblem.of(
+                BrokerErrors.overLimit(
                     ErrorCode.RECORD_TOO_LARGE,
                     "body",
                     invalid.message() + " (record-bytes-max)",
@@ -86,7 +86,8 @@ record PartitionBatches(List<Integer> partitions, SortedMap<Integer, ByteBuffer>
     return record.key() == null ? keyless : Murmur2.partition(record.key(), topic.partitionCount());
   }
 
-  private static Problem tooLarge(String message, int limit) {
-    return Problem.of(Errors.overLimit(ErrorCode.BATCH_TOO_LARGE, "body", message, limit));
+  private static HttpProblem tooLarge(String message, int limit) {
+    return HttpProblem.of(
+        BrokerErrors.overLimit(ErrorCode.BATCH_TOO_LARGE, "body", message, limit));
   }
 }

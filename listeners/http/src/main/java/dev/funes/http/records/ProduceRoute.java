@@ -5,11 +5,11 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.ListenerContext;
-import dev.funes.http.web.Json;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.ApiJson;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.security.Operation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the records of a request, writes them, and reports where they are. Thread-safe. */
-final class ProduceRoute implements Route.Handler {
+final class ProduceRoute implements HttpRoute.Handler {
   private record Produced(String topic, List<Written> records) {}
 
   private record Written(int partition, long offset, long timestamp) {}
@@ -44,10 +44,10 @@ final class ProduceRoute implements Route.Handler {
   }
 
   @Override
-  public Response handle(Request request) {
+  public WebResponse handle(WebRequest request) {
     NewRecord defaults = NewRecord.ofQuery(request, node.clock().millis());
     TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.WRITE);
-    List<NewRecord> records = Bodies.records(request, defaults);
+    List<NewRecord> records = RecordBodies.records(request, defaults);
     topic =
         topic.withPartition(
             records.stream()
@@ -61,7 +61,8 @@ final class ProduceRoute implements Route.Handler {
       SchemaErrors.check(topic, records);
     }
     SortedMap<Integer, AppendResult> results =
-        SchemaErrors.locate(request, batches.partitions(), Appends.write(topic, batches.batches()));
+        SchemaErrors.locate(
+            request, batches.partitions(), RequestAppends.write(topic, batches.batches()));
     return response(topic.name(), records, batches.partitions(), results);
   }
 
@@ -70,7 +71,7 @@ final class ProduceRoute implements Route.Handler {
    *
    * @param partitions the partition of each record
    */
-  static Response.Full response(
+  static WebResponse.Full response(
       String topic,
       List<NewRecord> records,
       List<Integer> partitions,
@@ -101,7 +102,7 @@ final class ProduceRoute implements Route.Handler {
       }
     }
     if (errors.isEmpty()) {
-      return Response.json(new Produced(topic, written));
+      return WebResponse.json(new Produced(topic, written));
     }
     // An unknown outcome comes first, because every other error says that nothing was written.
     BrokerError first = errors.getFirst();
@@ -112,12 +113,13 @@ final class ProduceRoute implements Route.Handler {
   }
 
   /** Uses a status that clients do not retry by themselves, because that would make duplicates. */
-  private static Response.Full partial(int written, List<Fate> fates, BrokerError cause) {
+  private static WebResponse.Full partial(int written, List<Fate> fates, BrokerError cause) {
     String detail =
         "%d of %d records were written; %s".formatted(written, fates.size(), cause.message());
-    Problem problem = new Problem(409, "PARTIALLY_WRITTEN", detail, "", 0);
+    HttpProblem problem = new HttpProblem(409, "PARTIALLY_WRITTEN", detail, "", 0);
     Map<String, Object> document = new LinkedHashMap<>(problem.document());
     document.put("records", fates);
-    return new Response.Full(problem.status(), problem.response().headers(), Json.write(document));
+    return new WebResponse.Full(
+        problem.status(), problem.response().headers(), ApiJson.write(document));
   }
 }

@@ -1,9 +1,9 @@
 package dev.funes.http.records;
 
 import dev.funes.broker.ListenerContext;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.record.LogRecord;
 import dev.funes.security.Operation;
 import java.time.Duration;
@@ -29,17 +29,17 @@ final class ReadRoute {
   private record NextOffset(String topic, int partition, long offset) {}
 
   private final ListenerContext node;
-  private final Cursors cursors;
-  private final Slots followers;
-  private final Slots scans = new Slots(SCANS_MAX, "concurrent reads");
+  private final CursorCodec cursors;
+  private final ConcurrencyLimit followers;
+  private final ConcurrencyLimit scans = new ConcurrencyLimit(SCANS_MAX, "concurrent reads");
 
-  ReadRoute(ListenerContext node, Cursors cursors, Slots followers) {
+  ReadRoute(ListenerContext node, CursorCodec cursors, ConcurrencyLimit followers) {
     this.node = node;
     this.cursors = cursors;
     this.followers = followers;
   }
 
-  Response page(Request request) {
+  WebResponse page(WebRequest request) {
     request.allowQuery(
         "partition",
         "from",
@@ -53,19 +53,20 @@ final class ReadRoute {
         "limit",
         "waitMillis",
         "isolation");
-    int limit = (int) request.queryLong("limit", 1, Page.RECORDS_MAX, LIMIT_DEFAULT);
+    int limit = (int) request.queryLong("limit", 1, RecordPage.RECORDS_MAX, LIMIT_DEFAULT);
     long waitMillis = request.queryLong("waitMillis", 0, WAIT_MILLIS_MAX, 0);
     TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.READ);
-    RecordOptions options = RecordOptions.of(topic, DECODING_MAX);
-    Quotas.await(request, request.context().fetchThrottle());
+    RecordQueryOptions options = RecordQueryOptions.of(topic, DECODING_MAX);
+    QuotaDelay.await(request, request.context().fetchThrottle());
     // Each attempt selects again, because retention may have deleted records in between.
     return request.call(
         () -> {
-          Selection selection = select(topic);
+          OffsetSelection selection = select(topic);
           if (waitMillis > 0 && !selection.cursor().isOpen()) {
-            throw Problem.invalid("waitMillis", "waitMillis requires order=oldest and no until");
+            throw HttpProblem.invalid(
+                "waitMillis", "waitMillis requires order=oldest and no until");
           }
-          Page page = scan(selection, options, limit);
+          RecordPage page = scan(selection, options, limit);
           if (page.records().isEmpty() && !page.more() && waitMillis > 0) {
             page = await(selection, page.cursor(), options, limit, waitMillis);
           }
@@ -74,28 +75,28 @@ final class ReadRoute {
   }
 
   /** The headers make a browser save the value, whatever it contains. */
-  Response value(Request request) {
+  WebResponse value(WebRequest request) {
     request.allowQuery("isolation");
     int partition =
-        (int) Request.number("partition", request.path("partition"), 0, Integer.MAX_VALUE);
-    long offset = Request.number("offset", request.path("offset"), 0, Long.MAX_VALUE);
+        (int) WebRequest.number("partition", request.path("partition"), 0, Integer.MAX_VALUE);
+    long offset = WebRequest.number("offset", request.path("offset"), 0, Long.MAX_VALUE);
     TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.READ);
-    Quotas.await(request, request.context().fetchThrottle());
+    QuotaDelay.await(request, request.context().fetchThrottle());
     byte[] value =
         request
             .call(() -> CompletableFuture.completedFuture(record(topic, partition, offset)))
             .value();
     if (value == null) {
-      return Response.noContent();
+      return WebResponse.noContent();
     }
     // A topic name has only characters that are safe here.
     String file = "%s-%d-%d.bin".formatted(topic.name(), partition, offset);
-    return Response.of(200, "application/octet-stream", value)
+    return WebResponse.of(200, "application/octet-stream", value)
         .withHeader("Content-Disposition", "attachment; filename=\"" + file + "\"");
   }
 
   private static LogRecord record(TopicAccess topic, int partition, long offset) {
-    Span log = Selection.logs(topic, List.of(partition)).getFirst();
+    OffsetSpan log = OffsetSelection.logs(topic, List.of(partition)).getFirst();
     if (offset < log.low() || offset >= log.high()) {
       String detail =
           "partition %d has no record at offset %d; its log start offset is %d and its %s offset is %d"
@@ -105,58 +106,66 @@ final class ReadRoute {
                   log.low(),
                   isOpenTransaction(topic, log) ? "stable" : "end",
                   log.high());
-      throw new Problem(404, "OFFSET_OUT_OF_RANGE", detail, "offset", 0);
+      throw new HttpProblem(404, "OFFSET_OUT_OF_RANGE", detail, "offset", 0);
     }
-    try (Fetch fetch = Fetch.start(topic, List.of(new Span(partition, offset, offset + 1)), "")) {
-      long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(Request.WAIT_SECONDS_MAX);
-      List<LogRecord> records = Chunk.of(topic, WindowLoad.next(fetch, deadlineNanos)).records();
+    try (BlockingFetch fetch =
+        BlockingFetch.start(topic, List.of(new OffsetSpan(partition, offset, offset + 1)), "")) {
+      long deadlineNanos =
+          System.nanoTime() + TimeUnit.SECONDS.toNanos(WebRequest.WAIT_SECONDS_MAX);
+      List<LogRecord> records =
+          FetchedChunk.of(topic, WindowLoad.next(fetch, deadlineNanos)).records();
       if (records.isEmpty()) {
         String detail =
             "partition %d has no record at offset %d; it was compacted or aborted, or the offset is that of a transaction marker"
                 .formatted(partition, offset);
-        throw new Problem(404, "NOT_FOUND", detail, "offset", 0);
+        throw new HttpProblem(404, "NOT_FOUND", detail, "offset", 0);
       }
       return records.getFirst();
     }
   }
 
-  private static boolean isOpenTransaction(TopicAccess topic, Span log) {
-    return log.high() < Selection.endOffsets(topic, List.of(log)).getFirst();
+  private static boolean isOpenTransaction(TopicAccess topic, OffsetSpan log) {
+    return log.high() < OffsetSelection.endOffsets(topic, List.of(log)).getFirst();
   }
 
-  private Selection select(TopicAccess topic) {
+  private OffsetSelection select(TopicAccess topic) {
     return topic
         .request()
         .query("cursor")
         .filter(text -> !text.isEmpty())
-        .map(text -> Selection.resume(topic, "cursor", cursors.parse("cursor", text)))
-        .orElseGet(() -> Selection.start(topic, Position.start(), node.clock().millis()));
+        .map(text -> OffsetSelection.resume(topic, "cursor", cursors.parse("cursor", text)))
+        .orElseGet(
+            () -> OffsetSelection.start(topic, QueryPosition.start(), node.clock().millis()));
   }
 
-  private Page scan(Selection selection, RecordOptions options, int limit) {
+  private RecordPage scan(OffsetSelection selection, RecordQueryOptions options, int limit) {
     scans.take(SCAN_WAIT_MAX);
     try {
-      return Scan.read(selection, options, limit);
+      return PageScan.read(selection, options, limit);
     } finally {
       scans.release();
     }
   }
 
   /** Returns the first records that arrive in any partition. */
-  private Page await(
-      Selection selection, Cursor end, RecordOptions options, int limit, long waitMillis) {
+  private RecordPage await(
+      OffsetSelection selection,
+      ReadCursor end,
+      RecordQueryOptions options,
+      int limit,
+      long waitMillis) {
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
     TopicAccess topic = selection.topic();
     List<RecordJson> records = new ArrayList<>();
     boolean more = false;
     followers.take(Duration.ZERO);
-    try (Follower follower = new Follower(topic, end, options.filter())) {
+    try (CursorFollower follower = new CursorFollower(topic, end, options.filter())) {
       while (records.isEmpty() && deadlineNanos - System.nanoTime() > 0) {
-        Chunk chunk = follower.next(deadlineNanos - System.nanoTime());
+        FetchedChunk chunk = follower.next(deadlineNanos - System.nanoTime());
         if (chunk != null) {
           Iterator<RecordJson> arrived = options.json(topic, chunk.partition(), chunk.records());
           long bytes = 0;
-          while (records.size() < limit && bytes < Page.BYTES_MAX && arrived.hasNext()) {
+          while (records.size() < limit && bytes < RecordPage.BYTES_MAX && arrived.hasNext()) {
             records.add(arrived.next());
             bytes += records.getLast().sizeBytes();
           }
@@ -168,13 +177,13 @@ final class ReadRoute {
           more = next < chunk.endOffset();
         }
       }
-      return Page.of(selection, records, follower.cursor(), more);
+      return RecordPage.of(selection, records, follower.cursor(), more);
     } finally {
       followers.release();
     }
   }
 
-  private Response response(Selection selection, Page page) {
+  private WebResponse response(OffsetSelection selection, RecordPage page) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("records", page.records().stream().map(RecordJson::fields).toList());
     json.put("more", page.more());
@@ -189,6 +198,6 @@ final class ReadRoute {
               .map(span -> new NextOffset(selection.topic().name(), span.partition(), span.low()))
               .toList());
     }
-    return Response.json(json);
+    return WebResponse.json(json);
   }
 }

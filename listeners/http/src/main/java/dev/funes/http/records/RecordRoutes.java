@@ -1,8 +1,8 @@
 package dev.funes.http.records;
 
 import dev.funes.broker.ListenerContext;
-import dev.funes.http.web.Fields;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.ErrorFieldNames;
+import dev.funes.http.web.HttpRoute;
 import java.util.List;
 
 /** The routes that produce and read records, and that take them from queues. */
@@ -12,22 +12,23 @@ public final class RecordRoutes {
 
   private RecordRoutes() {}
 
-  public static List<Route> of(ListenerContext node) {
-    Cursors cursors = new Cursors(Cursors.STORED_BYTES_MAX);
-    Slots followers = new Slots(TailRoute.TAILS_MAX, "tails and waiting reads");
+  public static List<HttpRoute> of(ListenerContext node) {
+    CursorCodec cursors = new CursorCodec(CursorCodec.STORED_BYTES_MAX);
+    ConcurrencyLimit followers =
+        new ConcurrencyLimit(TailRoute.TAILS_MAX, "tails and waiting reads");
     ReadRoute read = new ReadRoute(node, cursors, followers);
     LeaseRoutes leases = new LeaseRoutes(node.broker(), followers);
     RedeliveryRoutes redelivery = new RedeliveryRoutes(node);
     return List.of(
-        Route.post(QUEUE + "/receive", Fields.renamed(leases::receive)),
-        Route.post(QUEUE + "/settle", Fields.renamed(leases::settle)),
-        Route.get(QUEUE + "/dead-letters", redelivery::deadLetters),
-        Route.post(QUEUE + "/redrive", redelivery::redrive),
-        Route.post(QUEUE + "/rewind", redelivery::rewind),
-        Route.post(RECORDS, new ProduceRoute(node)),
-        Route.get(RECORDS, read::page),
-        Route.get(RECORDS + "/tail", new TailRoute(node, cursors, followers)),
-        Route.get(
+        HttpRoute.post(QUEUE + "/receive", ErrorFieldNames.renamed(leases::receive)),
+        HttpRoute.post(QUEUE + "/settle", ErrorFieldNames.renamed(leases::settle)),
+        HttpRoute.get(QUEUE + "/dead-letters", redelivery::deadLetters),
+        HttpRoute.post(QUEUE + "/redrive", redelivery::redrive),
+        HttpRoute.post(QUEUE + "/rewind", redelivery::rewind),
+        HttpRoute.post(RECORDS, new ProduceRoute(node)),
+        HttpRoute.get(RECORDS, read::page),
+        HttpRoute.get(RECORDS + "/tail", new TailRoute(node, cursors, followers)),
+        HttpRoute.get(
             "/api/v1/topics/{topic}/partitions/{partition}/records/{offset}/value", read::value));
   }
 }

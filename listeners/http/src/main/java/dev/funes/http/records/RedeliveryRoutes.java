@@ -1,10 +1,10 @@
 package dev.funes.http.records;
 
 import dev.funes.broker.ListenerContext;
-import dev.funes.http.web.Inputs;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.InputChecks;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.ListDeadLettersRequest;
 import dev.funes.proto.v1.ListDeadLettersResponse;
@@ -45,7 +45,7 @@ record RedeliveryRoutes(ListenerContext node) {
 
   private record NextOffset(int partition, long nextOffset) {}
 
-  Response deadLetters(Request request) {
+  WebResponse deadLetters(WebRequest request) {
     request.allowQuery("from", "limit", "truncate");
     int truncate = (int) request.queryLong("truncate", 0, Integer.MAX_VALUE, RecordJson.WHOLE);
     ListDeadLettersRequest list =
@@ -57,10 +57,10 @@ record RedeliveryRoutes(ListenerContext node) {
             .build();
     Queue queue =
         request.call(() -> node.broker().queues().find(request.context(), list.getQueue()));
-    Quotas.await(request, request.context().fetchThrottle());
+    QuotaDelay.await(request, request.context().fetchThrottle());
     ListDeadLettersResponse page =
         request.call(() -> node.broker().queues().deadLetters(request.context(), list));
-    return Response.json(
+    return WebResponse.json(
         new DeadLetterPage(
             page.getDeadLettersList().stream().map(each -> json(queue, each, truncate)).toList(),
             page.hasNext()
@@ -96,7 +96,7 @@ record RedeliveryRoutes(ListenerContext node) {
             !letter.hasRecord()));
   }
 
-  Response redrive(Request request) {
+  WebResponse redrive(WebRequest request) {
     request.allowQuery();
     RedriveBody body = request.json(RedriveBody.class);
     RedriveRequest.Builder redrive =
@@ -106,7 +106,7 @@ record RedeliveryRoutes(ListenerContext node) {
     List<@Nullable String> positions = body.positions();
     if (positions != null) {
       // To the broker, an empty list means all dead letters.
-      Inputs.requireCount("positions", positions, LeaseRoutes.RECORDS_MAX);
+      InputChecks.requireCount("positions", positions, LeaseRoutes.RECORDS_MAX);
       positions.forEach(each -> redrive.addPositions(position("positions", String.valueOf(each))));
     }
     RedriveResponse done =
@@ -115,31 +115,32 @@ record RedeliveryRoutes(ListenerContext node) {
     json.put("name", redrive.getQueue());
     json.put(redrive.getDiscard() ? "discarded" : "redriven", done.getCount());
     json.put("more", done.getMore());
-    return Response.json(json);
+    return WebResponse.json(json);
   }
 
-  Response rewind(Request request) {
+  WebResponse rewind(WebRequest request) {
     request.allowQuery();
     RewindBody body = request.json(RewindBody.class);
-    String to = Inputs.required("to", body.to());
+    String to = InputChecks.required("to", body.to());
     Integer partition = body.partition();
     RewindQueueRequest.Builder rewind =
         RewindQueueRequest.newBuilder().setQueue(request.path("queue"));
-    switch (Position.parse("to", to, node.clock().millis())) {
-      case Position.Offset(long offset) when partition != null ->
+    switch (QueryPosition.parse("to", to, node.clock().millis())) {
+      case QueryPosition.Offset(long offset) when partition != null ->
           rewind.getPositionBuilder().setPartition(partition).setOffset(offset);
-      case Position.Time(long millis) when partition == null -> rewind.setTimeMillis(millis);
-      case Position.Offset _ when to.equals("start") -> rewind.clearTo();
-      case Position.Offset _ ->
-          throw Problem.invalid("partition", "partition is required with an offset");
-      case Position.Time _ ->
-          throw Problem.invalid("partition", "partition cannot be combined with a time");
-      case Position.BeforeEnd _ ->
-          throw Problem.invalid("to", "to must be start, an offset or a time, was '" + to + "'");
+      case QueryPosition.Time(long millis) when partition == null -> rewind.setTimeMillis(millis);
+      case QueryPosition.Offset _ when to.equals("start") -> rewind.clearTo();
+      case QueryPosition.Offset _ ->
+          throw HttpProblem.invalid("partition", "partition is required with an offset");
+      case QueryPosition.Time _ ->
+          throw HttpProblem.invalid("partition", "partition cannot be combined with a time");
+      case QueryPosition.BeforeEnd _ ->
+          throw HttpProblem.invalid(
+              "to", "to must be start, an offset or a time, was '" + to + "'");
     }
     RewindQueueResponse done =
         request.call(() -> node.broker().queues().rewind(request.context(), rewind.build()));
-    return Response.json(
+    return WebResponse.json(
         new Rewound(
             rewind.getQueue(),
             done.getPositionsList().stream()
@@ -150,7 +151,7 @@ record RedeliveryRoutes(ListenerContext node) {
   private static QueuePosition position(String field, String text) {
     Matcher parts = POSITION.matcher(text);
     if (!parts.matches()) {
-      throw Problem.invalid(
+      throw HttpProblem.invalid(
           field, "%s: '%s' is not PARTITION:OFFSET, such as 0:17".formatted(field, text));
     }
     return QueuePosition.newBuilder()

@@ -2,10 +2,10 @@ package dev.funes.http.records;
 
 import dev.funes.broker.AppendResult;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
-import dev.funes.http.web.Request;
+import dev.funes.http.web.WebRequest;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,14 +30,14 @@ final class SchemaErrors {
     if (topic.topic().schemaSubject() == null) {
       return;
     }
-    Request request = topic.request();
+    WebRequest request = topic.request();
     long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(CHECK_SECONDS_MAX);
     for (int i = 0; i < records.size(); i++) {
       if (System.nanoTime() - deadlineNanos > 0) {
         String message =
             "validating the records took more than %d s; send fewer".formatted(CHECK_SECONDS_MAX);
         throw new BrokerException(
-            Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, "body", message, CHECK_SECONDS_MAX));
+            BrokerErrors.overLimit(ErrorCode.LIMIT_EXCEEDED, "body", message, CHECK_SECONDS_MAX));
       }
       byte[] value = records.get(i).value();
       try {
@@ -56,7 +56,7 @@ final class SchemaErrors {
    * @param partitions the partition of each record
    */
   static SortedMap<Integer, AppendResult> locate(
-      Request request, List<Integer> partitions, SortedMap<Integer, AppendResult> results) {
+      WebRequest request, List<Integer> partitions, SortedMap<Integer, AppendResult> results) {
     SortedMap<Integer, AppendResult> located = new TreeMap<>(results);
     results.forEach(
         (partition, result) -> {
@@ -76,11 +76,11 @@ final class SchemaErrors {
     return located;
   }
 
-  private static BrokerError at(Request request, int index, BrokerError error) {
-    String place = Bodies.place(request, index);
+  private static BrokerError at(WebRequest request, int index, BrokerError error) {
+    String place = RecordBodies.place(request, index);
     int start = error.message().indexOf(MISMATCH);
     String rest = start < 0 ? ": " + error.message() : error.message().substring(start);
-    return Errors.of(error.code(), place + rest)
-        .withField(request.mediaType().equals(Bodies.BATCH) ? place : "body");
+    return BrokerErrors.of(error.code(), place + rest)
+        .withField(request.mediaType().equals(RecordBodies.BATCH) ? place : "body");
   }
 }

@@ -2,10 +2,10 @@ package dev.funes.http.records;
 
 import dev.funes.broker.ListenerContext;
 import dev.funes.http.web.EventStream;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.security.Operation;
 import java.time.Duration;
 import java.util.Iterator;
@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Sends records as server-sent events until the client leaves. Thread-safe. */
-final class TailRoute implements Route.Handler {
+final class TailRoute implements HttpRoute.Handler {
   static final int TAILS_MAX = 256;
 
   /** With more partitions, a cursor would be much longer than a typical record. */
@@ -24,27 +24,27 @@ final class TailRoute implements Route.Handler {
   private static final String LAST_EVENT_ID = "Last-Event-ID";
 
   private final ListenerContext node;
-  private final Cursors cursors;
-  private final Slots followers;
+  private final CursorCodec cursors;
+  private final ConcurrencyLimit followers;
 
-  TailRoute(ListenerContext node, Cursors cursors, Slots followers) {
+  TailRoute(ListenerContext node, CursorCodec cursors, ConcurrencyLimit followers) {
     this.node = node;
     this.cursors = cursors;
     this.followers = followers;
   }
 
   @Override
-  public Response handle(Request request) {
+  public WebResponse handle(WebRequest request) {
     request.allowQuery(
         "partition", "from", "group", "filter", "truncate", "decode", "cursor", "isolation");
     TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.READ);
-    RecordOptions options = RecordOptions.of(topic, null);
-    Selection selection = select(topic);
+    RecordQueryOptions options = RecordQueryOptions.of(topic, null);
+    OffsetSelection selection = select(topic);
     followers.take(Duration.ZERO);
-    return new Response.Events(
+    return new WebResponse.Events(
         events -> {
-          try (Follower follower =
-              new Follower(selection.topic(), selection.cursor(), options.filter())) {
+          try (CursorFollower follower =
+              new CursorFollower(selection.topic(), selection.cursor(), options.filter())) {
             send(topic, follower, options, events);
           } finally {
             followers.release();
@@ -52,24 +52,26 @@ final class TailRoute implements Route.Handler {
         });
   }
 
-  private Selection select(TopicAccess topic) {
-    Request request = topic.request();
+  private OffsetSelection select(TopicAccess topic) {
+    WebRequest request = topic.request();
     String lastId = request.header(LAST_EVENT_ID).orElse("");
     String field = lastId.isEmpty() ? "cursor" : LAST_EVENT_ID;
     String text = lastId.isEmpty() ? request.query("cursor").orElse("") : lastId;
     if (text.isEmpty()) {
-      Position from = request.query("group").isPresent() ? Position.start() : Position.end();
-      return Selection.start(topic, from, node.clock().millis());
+      QueryPosition from =
+          request.query("group").isPresent() ? QueryPosition.start() : QueryPosition.end();
+      return OffsetSelection.start(topic, from, node.clock().millis());
     }
-    Cursor cursor = cursors.parse(field, text);
+    ReadCursor cursor = cursors.parse(field, text);
     if (!cursor.isOpen()) {
-      throw Problem.invalid(field, field + " must be from a read with order=oldest and no until");
+      throw HttpProblem.invalid(
+          field, field + " must be from a read with order=oldest and no until");
     }
-    return Selection.resume(topic, field, cursor);
+    return OffsetSelection.resume(topic, field, cursor);
   }
 
   private void send(
-      TopicAccess topic, Follower follower, RecordOptions options, EventStream events) {
+      TopicAccess topic, CursorFollower follower, RecordQueryOptions options, EventStream events) {
     AtomicBoolean closed = new AtomicBoolean();
     events.whenClosed(() -> closed.set(true));
     boolean unreported = true;
@@ -82,7 +84,7 @@ final class TailRoute implements Route.Handler {
         unreported = false;
         positionNanos = System.nanoTime() + POSITION_NANOS;
       }
-      Chunk chunk = follower.next(POSITION_NANOS);
+      FetchedChunk chunk = follower.next(POSITION_NANOS);
       if (chunk == null) {
         continue;
       }

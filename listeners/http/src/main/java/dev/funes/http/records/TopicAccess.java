@@ -2,16 +2,16 @@ package dev.funes.http.records;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.Isolation;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicName;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Request;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.WebRequest;
 import dev.funes.proto.v1.DescribeTopicRequest;
 import dev.funes.proto.v1.FetchOffsetsRequest;
 import dev.funes.proto.v1.StoredOffset;
@@ -22,9 +22,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** A topic that the principal of a request may use, and the broker's operations on it. */
-record TopicAccess(Broker broker, Request request, Topic topic) {
+record TopicAccess(Broker broker, WebRequest request, Topic topic) {
   /** Checks the permission first, so that a denial does not reveal whether the topic exists. */
-  static TopicAccess require(Broker broker, Request request, Operation operation) {
+  static TopicAccess require(Broker broker, WebRequest request, Operation operation) {
     String name = request.path("topic");
     request.call(
         () -> broker.authorizer().require(request.context(), operation, Resource.topic(name)));
@@ -47,14 +47,16 @@ record TopicAccess(Broker broker, Request request, Topic topic) {
     return new TopicAccess(broker, request, current());
   }
 
-  /** Returns the isolation that the request asks for; throws a {@link Problem} if it is invalid. */
+  /**
+   * Returns the isolation that the request asks for; throws a {@link HttpProblem} if it is invalid.
+   */
   Isolation isolation() {
     String text = request.query("isolation").orElse("committed");
     return switch (text) {
       case "committed", "read_committed" -> Isolation.READ_COMMITTED;
       case "uncommitted", "read_uncommitted" -> Isolation.READ_UNCOMMITTED;
       default ->
-          throw Problem.invalid(
+          throw HttpProblem.invalid(
               "isolation", "isolation must be committed or uncommitted, was '" + text + "'");
     };
   }
@@ -74,7 +76,8 @@ record TopicAccess(Broker broker, Request request, Topic topic) {
 
   BrokerException deleted() {
     return new BrokerException(
-        Errors.of(ErrorCode.UNKNOWN_TOPIC, "topic " + name() + " was deleted").withField("topic"));
+        BrokerErrors.of(ErrorCode.UNKNOWN_TOPIC, "topic " + name() + " was deleted")
+            .withField("topic"));
   }
 
   /**
@@ -116,16 +119,16 @@ record TopicAccess(Broker broker, Request request, Topic topic) {
   }
 
   /** A topic that was just created on another node is visible here after it has been described. */
-  private static Topic latest(Broker broker, Request request, String name) {
+  private static Topic latest(Broker broker, WebRequest request, String name) {
     String problem = TopicName.problem(name);
     if (problem != null) {
-      throw Problem.invalid("topic", problem);
+      throw HttpProblem.invalid("topic", problem);
     }
     DescribeTopicRequest describe = DescribeTopicRequest.newBuilder().setName(name).build();
     request.call(() -> broker.topics().describe(request.context(), describe));
     Topic topic = broker.view().topic(name);
     if (topic == null) {
-      throw new BrokerException(Errors.unknownTopic(name));
+      throw new BrokerException(BrokerErrors.unknownTopic(name));
     }
     return topic;
   }

@@ -1,9 +1,9 @@
 package dev.funes.http.records;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.FetchResult;
-import dev.funes.http.web.Request;
+import dev.funes.http.web.WebRequest;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -18,25 +18,25 @@ final class WindowLoad {
    * Returns complete windows by partition. The first is always among them; the others are left out
    * if they would exceed the size.
    */
-  static Map<Integer, Window> load(
-      TopicAccess topic, RecordOptions options, List<Window> windows, long bytesMax) {
-    Map<Integer, Window> filling = new HashMap<>();
+  static Map<Integer, SpanCollector> load(
+      TopicAccess topic, RecordQueryOptions options, List<SpanCollector> windows, long bytesMax) {
+    Map<Integer, SpanCollector> filling = new HashMap<>();
     windows.forEach(window -> filling.put(window.covered().partition(), window));
-    Map<Integer, Window> complete = new HashMap<>();
+    Map<Integer, SpanCollector> complete = new HashMap<>();
     int first = windows.getFirst().covered().partition();
     long sizeBytes = 0;
-    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(Request.WAIT_SECONDS_MAX);
-    List<Span> spans = windows.stream().map(Window::covered).toList();
-    try (Fetch fetch = Fetch.start(topic, spans, options.filter())) {
+    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(WebRequest.WAIT_SECONDS_MAX);
+    List<OffsetSpan> spans = windows.stream().map(SpanCollector::covered).toList();
+    try (BlockingFetch fetch = BlockingFetch.start(topic, spans, options.filter())) {
       while (!filling.isEmpty()) {
         FetchResult result = next(fetch, deadlineNanos);
         int partition = result.partition();
-        Window window = filling.get(partition);
+        SpanCollector window = filling.get(partition);
         if (window == null) {
           continue;
         }
         sizeBytes -= window.sizeBytes();
-        Chunk chunk = Chunk.of(topic, result);
+        FetchedChunk chunk = FetchedChunk.of(topic, result);
         Iterator<RecordJson> records = options.json(topic, partition, chunk.records());
         while (!window.isComplete() && records.hasNext()) {
           window.add(records.next());
@@ -58,12 +58,12 @@ final class WindowLoad {
   }
 
   /** Waits for a result that is certain to come unless the replica is stuck. */
-  static FetchResult next(Fetch fetch, long deadlineNanos) {
+  static FetchResult next(BlockingFetch fetch, long deadlineNanos) {
     FetchResult result = fetch.next(deadlineNanos);
     if (result == null) {
       throw new BrokerException(
-          Errors.unavailable(
-              "the records could not be read within " + Request.WAIT_SECONDS_MAX + " seconds"));
+          BrokerErrors.unavailable(
+              "the records could not be read within " + WebRequest.WAIT_SECONDS_MAX + " seconds"));
     }
     return result;
   }

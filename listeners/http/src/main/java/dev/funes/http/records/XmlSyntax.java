@@ -1,7 +1,7 @@
 package dev.funes.http.records;
 
 import dev.funes.broker.PrintableText;
-import dev.funes.http.web.Problem;
+import dev.funes.http.web.HttpProblem;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
@@ -28,7 +28,7 @@ final class XmlSyntax {
   private XmlSyntax() {}
 
   /**
-   * Throws a {@link Problem} that names the position of the first error.
+   * Throws a {@link HttpProblem} that names the position of the first error.
    *
    * @param charset if present, it overrides the XML declaration (RFC 7303)
    */
@@ -40,15 +40,15 @@ final class XmlSyntax {
     try {
       parser().parse(source, new DefaultHandler());
     } catch (SAXParseException e) {
-      throw Problem.invalid(
+      throw HttpProblem.invalid(
           "body",
           "the XML is rejected at line %d, column %d: %s"
               .formatted(
                   Math.max(1, e.getLineNumber()), Math.max(1, e.getColumnNumber()), cause(e)));
     } catch (UnsupportedEncodingException e) {
-      throw Problem.invalid("body", "the encoding in the XML declaration is not supported");
+      throw HttpProblem.invalid("body", "the encoding in the XML declaration is not supported");
     } catch (SAXException | IOException e) {
-      throw Problem.invalid("body", "the body is not well-formed XML");
+      throw HttpProblem.invalid("body", "the body is not well-formed XML");
     }
   }
 

@@ -9,10 +9,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.SchemaApi;
-import dev.funes.http.web.Inputs;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.InputChecks;
+import dev.funes.http.web.WebRequest;
 import dev.funes.proto.v1.CheckSchemaRequest;
 import dev.funes.proto.v1.Compatibility;
 import dev.funes.proto.v1.GetCompatibilityRequest;
@@ -53,29 +53,29 @@ record CompatibilityRoutes(SchemaApi schemas) {
   private record Verdict(
       @JsonProperty("is_compatible") boolean compatible, @Nullable List<String> messages) {}
 
-  List<Route> routes() {
+  List<HttpRoute> routes() {
     return List.of(
-        Route.get("/config", json(request -> get(request, DEFAULT))),
-        Route.put("/config", json(request -> put(request, DEFAULT))),
-        Route.delete("/config", json(request -> delete(request, DEFAULT))),
-        Route.get(CONFIG, json(request -> get(request, request.path("subject")))),
-        Route.put(CONFIG, json(request -> put(request, request.path("subject")))),
-        Route.delete(CONFIG, json(request -> delete(request, request.path("subject")))),
-        Route.post(CHECK, json(request -> check(request, CheckSchemaRequest.newBuilder()))),
-        Route.post(CHECK + "/{version}", json(this::checkVersion)));
+        HttpRoute.get("/config", json(request -> get(request, DEFAULT))),
+        HttpRoute.put("/config", json(request -> put(request, DEFAULT))),
+        HttpRoute.delete("/config", json(request -> delete(request, DEFAULT))),
+        HttpRoute.get(CONFIG, json(request -> get(request, request.path("subject")))),
+        HttpRoute.put(CONFIG, json(request -> put(request, request.path("subject")))),
+        HttpRoute.delete(CONFIG, json(request -> delete(request, request.path("subject")))),
+        HttpRoute.post(CHECK, json(request -> check(request, CheckSchemaRequest.newBuilder()))),
+        HttpRoute.post(CHECK + "/{version}", json(this::checkVersion)));
   }
 
-  private Level get(Request request, String subject) {
+  private Level get(WebRequest request, String subject) {
     var get = GetCompatibilityRequest.newBuilder().setSubject(subject).build();
     GetCompatibilityResponse found =
         request.call(() -> schemas.compatibility(request.context(), get));
-    if (found.getInherited() && !Parameters.flag(request, "defaultToGlobal")) {
+    if (found.getInherited() && !RegistryParameters.flag(request, "defaultToGlobal")) {
       throw noOwnMode(RegistryErrors.NO_COMPATIBILITY, subject);
     }
     return new Level(name(found.getCompatibility()));
   }
 
-  private Map<String, String> put(Request request, String subject) {
+  private Map<String, String> put(WebRequest request, String subject) {
     Config config = request.json(Config.class);
     SchemaBody.requireEmpty("alias", config.alias());
     SchemaBody.requireEmpty("compatibilityGroup", config.compatibilityGroup());
@@ -83,12 +83,12 @@ record CompatibilityRoutes(SchemaApi schemas) {
     SchemaBody.requireEmpty("overrideMetadata", config.overrideMetadata());
     SchemaBody.requireEmpty("defaultRuleSet", config.defaultRuleSet());
     SchemaBody.requireEmpty("overrideRuleSet", config.overrideRuleSet());
-    Compatibility mode = mode(Inputs.required("compatibility", config.compatibility()));
+    Compatibility mode = mode(InputChecks.required("compatibility", config.compatibility()));
     replace(request, subject, mode);
     return Map.of("compatibility", name(mode));
   }
 
-  private Level delete(Request request, String subject) {
+  private Level delete(WebRequest request, String subject) {
     Compatibility previous = replace(request, subject, UNSET);
     if (previous == UNSET && !subject.equals(DEFAULT)) {
       throw noOwnMode(ErrorCode.UNKNOWN_SUBJECT.name(), subject);
@@ -96,7 +96,7 @@ record CompatibilityRoutes(SchemaApi schemas) {
     return new Level(name(previous == UNSET ? Compatibility.COMPATIBILITY_BACKWARD : previous));
   }
 
-  private Compatibility replace(Request request, String subject, Compatibility mode) {
+  private Compatibility replace(WebRequest request, String subject, Compatibility mode) {
     var set = SetCompatibilityRequest.newBuilder().setSubject(subject).setCompatibility(mode);
     return request
         .call(() -> schemas.setCompatibility(request.context(), set.build()))
@@ -104,23 +104,24 @@ record CompatibilityRoutes(SchemaApi schemas) {
   }
 
   /** Build tools check against the latest version before the subject has its first one. */
-  private Verdict checkVersion(Request request) {
-    int version = Parameters.version(request);
+  private Verdict checkVersion(WebRequest request) {
+    int version = RegistryParameters.version(request);
     try {
       return check(request, CheckSchemaRequest.newBuilder().setVersion(version));
     } catch (BrokerException e) {
-      if (version != Parameters.LATEST || e.error().code() != ErrorCode.UNKNOWN_SUBJECT) {
+      if (version != RegistryParameters.LATEST || e.error().code() != ErrorCode.UNKNOWN_SUBJECT) {
         throw e;
       }
       return check(request, CheckSchemaRequest.newBuilder());
     }
   }
 
-  private Verdict check(Request request, CheckSchemaRequest.Builder check) {
+  private Verdict check(WebRequest request, CheckSchemaRequest.Builder check) {
     check.setSubject(request.path("subject")).setSchema(request.json(SchemaBody.class).toSchema());
     List<String> problems =
         request.call(() -> schemas.check(request.context(), check.build())).getProblemsList();
-    return new Verdict(problems.isEmpty(), Parameters.flag(request, "verbose") ? problems : null);
+    return new Verdict(
+        problems.isEmpty(), RegistryParameters.flag(request, "verbose") ? problems : null);
   }
 
   private static Compatibility mode(String text) {
@@ -130,7 +131,7 @@ record CompatibilityRoutes(SchemaApi schemas) {
       }
     }
     String names = String.join(", ", MODES.stream().map(CompatibilityRoutes::name).toList());
-    throw Problem.invalid(
+    throw HttpProblem.invalid(
         "compatibility", "compatibility must be one of %s, was '%s'".formatted(names, text));
   }
 
@@ -138,8 +139,8 @@ record CompatibilityRoutes(SchemaApi schemas) {
     return mode.name().replace("COMPATIBILITY_", "");
   }
 
-  private static Problem noOwnMode(String code, String subject) {
-    return new Problem(
+  private static HttpProblem noOwnMode(String code, String subject) {
+    return new HttpProblem(
         404, code, "subject " + subject + " has no compatibility mode of its own", "subject", 0);
   }
 }

@@ -3,9 +3,9 @@ package dev.funes.http.registry;
 import static dev.funes.http.registry.RegistryRoutes.json;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.WebRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,21 +18,21 @@ final class FixedRoutes {
 
   private FixedRoutes() {}
 
-  static List<Route> routes() {
+  static List<HttpRoute> routes() {
     return List.of(
-        Route.get("/schemas/types", json(_ -> List.of("AVRO", "JSON", "PROTOBUF", "XSD"))),
-        Route.get("/contexts", json(_ -> List.of("."))),
-        Route.get("/mode", json(_ -> READ_WRITE)),
-        Route.put("/mode", json(FixedRoutes::setMode)),
-        Route.get("/mode/{subject}", json(_ -> READ_WRITE)),
-        Route.put("/mode/{subject}", json(FixedRoutes::setMode)),
+        HttpRoute.get("/schemas/types", json(_ -> List.of("AVRO", "JSON", "PROTOBUF", "XSD"))),
+        HttpRoute.get("/contexts", json(_ -> List.of("."))),
+        HttpRoute.get("/mode", json(_ -> READ_WRITE)),
+        HttpRoute.put("/mode", json(FixedRoutes::setMode)),
+        HttpRoute.get("/mode/{subject}", json(_ -> READ_WRITE)),
+        HttpRoute.put("/mode/{subject}", json(FixedRoutes::setMode)),
         // Newer serializers ask for a topic's subject here, and fall back to TOPIC-value.
-        Route.get("/associations/resources/{namespace}/{name}", json(_ -> List.of())));
+        HttpRoute.get("/associations/resources/{namespace}/{name}", json(_ -> List.of())));
   }
 
-  private static Mode setMode(Request request) {
+  private static Mode setMode(WebRequest request) {
     if (!"READWRITE".equalsIgnoreCase(request.json(Mode.class).mode())) {
-      throw Problem.invalid("mode", "mode must be READWRITE; the others are not supported");
+      throw HttpProblem.invalid("mode", "mode must be READWRITE; the others are not supported");
     }
     return READ_WRITE;
   }

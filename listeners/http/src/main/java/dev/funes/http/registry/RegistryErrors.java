@@ -1,9 +1,9 @@
 package dev.funes.http.registry;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.funes.http.web.Json;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Response;
+import dev.funes.http.web.ApiJson;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.WebResponse;
 import java.util.Map;
 
 /** Converts problems to Confluent's errors. The first three digits of a code are its status. */
@@ -26,21 +26,21 @@ final class RegistryErrors {
 
   private RegistryErrors() {}
 
-  static Problem notSupported(String field, String detail) {
-    return new Problem(422, NOT_SUPPORTED, detail, field, 0);
+  static HttpProblem notSupported(String field, String detail) {
+    return new HttpProblem(422, NOT_SUPPORTED, detail, field, 0);
   }
 
-  static Response.Full response(Problem problem) {
+  static WebResponse.Full response(HttpProblem problem) {
     int code = code(problem);
     // The statuses 503 and 504 are kept, because they tell a client whether the change may have
     // been made.
     int status = problem.status() > 500 ? problem.status() : code < 1_000 ? code : code / 100;
-    return new Response.Full(
-            status, problem.headers(), Json.write(new Body(code, problem.detail())))
+    return new WebResponse.Full(
+            status, problem.headers(), ApiJson.write(new Body(code, problem.detail())))
         .withHeader("Content-Type", RegistryRoutes.MEDIA_TYPE);
   }
 
-  private static int code(Problem problem) {
+  private static int code(HttpProblem problem) {
     boolean isVersion = problem.field().equals("version");
     return switch (problem.code()) {
       case "UNAUTHENTICATED" -> 40101;

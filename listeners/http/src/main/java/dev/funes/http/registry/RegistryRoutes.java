@@ -1,9 +1,9 @@
 package dev.funes.http.registry;
 
 import dev.funes.broker.SchemaApi;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -22,7 +22,7 @@ public final class RegistryRoutes {
 
   private RegistryRoutes() {}
 
-  public static List<Route> of(SchemaApi schemas) {
+  public static List<HttpRoute> of(SchemaApi schemas) {
     return Stream.of(
             new SubjectRoutes(schemas).routes(),
             new SchemaRoutes(schemas).routes(),
@@ -34,11 +34,11 @@ public final class RegistryRoutes {
   }
 
   /** Makes a handler that responds with the JSON of a value, in a type that the client accepts. */
-  static Route.Handler json(Function<Request, Object> body) {
+  static HttpRoute.Handler json(Function<WebRequest, Object> body) {
     return request -> {
       String accept = request.header("Accept").orElse("").toLowerCase(Locale.ROOT);
       String type = MEDIA_TYPES.stream().filter(accept::contains).findFirst().orElse(MEDIA_TYPE);
-      return Response.json(body.apply(request)).withHeader("Content-Type", type);
+      return WebResponse.json(body.apply(request)).withHeader("Content-Type", type);
     };
   }
 }

@@ -2,8 +2,8 @@ package dev.funes.http.registry;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.funes.http.web.Inputs;
-import dev.funes.http.web.Problem;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.InputChecks;
 import dev.funes.proto.v1.Schema;
 import dev.funes.proto.v1.SchemaReference;
 import dev.funes.proto.v1.SchemaType;
@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A schema in a request. The methods throw {@link Problem}. */
+/** A schema in a request. The methods throw {@link HttpProblem}. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record SchemaBody(
     @Nullable String schema,
@@ -46,18 +46,18 @@ record SchemaBody(
     requireEmpty("ruleSet", ruleSet);
     requireEmpty("metadata", metadata);
     Schema.Builder result =
-        Schema.newBuilder().setType(type()).setText(Inputs.required("schema", schema));
+        Schema.newBuilder().setType(type()).setText(InputChecks.required("schema", schema));
     if (references != null) {
       for (Reference each : references) {
         if (each == null || each.name() == null || each.subject() == null) {
-          throw Problem.invalid("references", "each of references needs a name and a subject");
+          throw HttpProblem.invalid("references", "each of references needs a name and a subject");
         }
         int number = Objects.requireNonNullElse(each.version(), -1);
         result.addReferences(
             SchemaReference.newBuilder()
                 .setName(each.name())
                 .setSubject(each.subject())
-                .setVersion(number == -1 ? Parameters.LATEST : number));
+                .setVersion(number == -1 ? RegistryParameters.LATEST : number));
       }
     }
     return result.build();
@@ -70,7 +70,7 @@ record SchemaBody(
       case "JSON" -> SchemaType.SCHEMA_TYPE_JSON;
       case "XSD" -> SchemaType.SCHEMA_TYPE_XSD;
       default ->
-          throw Problem.invalid(
+          throw HttpProblem.invalid(
               "schemaType",
               "schemaType must be AVRO, JSON, PROTOBUF or XSD, was '" + schemaType + "'");
     };

@@ -1,8 +1,8 @@
 package dev.funes.http.registry;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.funes.http.web.Json;
-import dev.funes.http.web.Response;
+import dev.funes.http.web.ApiJson;
+import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.Schema;
 import dev.funes.proto.v1.SchemaType;
 import dev.funes.proto.v1.SubjectVersion;
@@ -40,18 +40,18 @@ record SchemaJson(
   }
 
   /** The schema itself, which is JSON only for Avro and JSON Schema. */
-  static Response text(Schema schema) {
+  static WebResponse text(Schema schema) {
     boolean isJson =
         schema.getType() == SchemaType.SCHEMA_TYPE_AVRO
             || schema.getType() == SchemaType.SCHEMA_TYPE_JSON;
-    return Response.of(
+    return WebResponse.of(
         200,
         isJson ? RegistryRoutes.MEDIA_TYPE : "text/plain; charset=utf-8",
         schema.getText().getBytes(StandardCharsets.UTF_8));
   }
 
   int sizeBytes() {
-    return Json.write(this).length;
+    return ApiJson.write(this).length;
   }
 
   private static @Nullable String type(Schema schema) {

@@ -3,10 +3,10 @@ package dev.funes.http.registry;
 import static dev.funes.http.registry.RegistryRoutes.json;
 
 import dev.funes.broker.SchemaApi;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Route;
-import dev.funes.http.web.Subjects;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.VisibleSubjects;
+import dev.funes.http.web.WebRequest;
 import dev.funes.proto.v1.GetSchemaRequest;
 import dev.funes.proto.v1.GetSchemaResponse;
 import dev.funes.proto.v1.Subject;
@@ -26,16 +26,16 @@ record SchemaRoutes(SchemaApi schemas) {
 
   private record Use(String subject, int version) {}
 
-  List<Route> routes() {
+  List<HttpRoute> routes() {
     return List.of(
-        Route.get("/schemas", json(this::list)),
-        Route.get(ID, json(request -> SchemaJson.of(schema(request).getSchema()))),
-        Route.get(ID + "/schema", request -> SchemaJson.text(schema(request).getSchema())),
-        Route.get(ID + "/subjects", json(this::subjects)),
-        Route.get(ID + "/versions", json(this::versions)));
+        HttpRoute.get("/schemas", json(this::list)),
+        HttpRoute.get(ID, json(request -> SchemaJson.of(schema(request).getSchema()))),
+        HttpRoute.get(ID + "/schema", request -> SchemaJson.text(schema(request).getSchema())),
+        HttpRoute.get(ID + "/subjects", json(this::subjects)),
+        HttpRoute.get(ID + "/versions", json(this::versions)));
   }
 
-  private List<SchemaJson> list(Request request) {
+  private List<SchemaJson> list(WebRequest request) {
     List<SchemaJson> found = new ArrayList<>();
     long bytes = 0;
     for (SubjectVersion version : listedVersions(request)) {
@@ -45,19 +45,20 @@ record SchemaRoutes(SchemaApi schemas) {
         String detail =
             "the schemas exceed %d bytes; use a limit below %d"
                 .formatted(LIST_BYTES_MAX, found.size());
-        throw new Problem(422, "LIMIT_EXCEEDED", detail, "limit", LIST_BYTES_MAX);
+        throw new HttpProblem(422, "LIMIT_EXCEEDED", detail, "limit", LIST_BYTES_MAX);
       }
     }
     return found;
   }
 
-  private List<SubjectVersion> listedVersions(Request request) {
-    boolean latestOnly = Parameters.flag(request, "latestOnly");
-    long skipped = Parameters.offset(request);
-    long limit = Math.min(LIST_MAX, Parameters.limit(request));
-    Subjects subjects = new Subjects(schemas, request, Parameters.deleted(request));
+  private List<SubjectVersion> listedVersions(WebRequest request) {
+    boolean latestOnly = RegistryParameters.flag(request, "latestOnly");
+    long skipped = RegistryParameters.offset(request);
+    long limit = Math.min(LIST_MAX, RegistryParameters.limit(request));
+    VisibleSubjects subjects =
+        new VisibleSubjects(schemas, request, RegistryParameters.deleted(request));
     List<SubjectVersion> versions = new ArrayList<>();
-    for (Subject subject : subjects.list(Parameters.subjectPrefix(request))) {
+    for (Subject subject : subjects.list(RegistryParameters.subjectPrefix(request))) {
       int count = latestOnly ? 1 : subject.getVersionCount();
       if (skipped < count && versions.size() < limit) {
         Subject whole = count == 1 ? subject : subjects.describe(subject.getName());
@@ -71,31 +72,31 @@ record SchemaRoutes(SchemaApi schemas) {
     return versions;
   }
 
-  private List<String> subjects(Request request) {
-    return Parameters.page(
+  private List<String> subjects(WebRequest request) {
+    return RegistryParameters.page(
         request, uses(request).map(SubjectVersion::getSubject).distinct().toList());
   }
 
-  private List<Use> versions(Request request) {
-    return Parameters.page(
+  private List<Use> versions(WebRequest request) {
+    return RegistryParameters.page(
         request, uses(request).map(each -> new Use(each.getSubject(), each.getVersion())).toList());
   }
 
-  private Stream<SubjectVersion> uses(Request request) {
-    boolean deleted = Parameters.deleted(request);
+  private Stream<SubjectVersion> uses(WebRequest request) {
+    boolean deleted = RegistryParameters.deleted(request);
     return schema(request).getVersionsList().stream().filter(each -> deleted || !each.getDeleted());
   }
 
-  private GetSchemaResponse schema(Request request) {
+  private GetSchemaResponse schema(WebRequest request) {
     String id = request.path("id");
-    return schema(request, (int) Request.number("id", id, Integer.MIN_VALUE, Integer.MAX_VALUE));
+    return schema(request, (int) WebRequest.number("id", id, Integer.MIN_VALUE, Integer.MAX_VALUE));
   }
 
-  private GetSchemaResponse schema(Request request, int id) {
+  private GetSchemaResponse schema(WebRequest request, int id) {
     GetSchemaRequest get =
         GetSchemaRequest.newBuilder()
             .setId(id)
-            .setSerialized(Parameters.serialized(request))
+            .setSerialized(RegistryParameters.serialized(request))
             .build();
     return request.call(() -> schemas.schema(request.context(), get));
   }

@@ -3,9 +3,9 @@ package dev.funes.http.registry;
 import static dev.funes.http.registry.RegistryRoutes.json;
 
 import dev.funes.broker.SchemaApi;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Route;
-import dev.funes.http.web.Subjects;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.VisibleSubjects;
+import dev.funes.http.web.WebRequest;
 import dev.funes.proto.v1.DeleteSchemasRequest;
 import dev.funes.proto.v1.GetSubjectVersionRequest;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
@@ -26,41 +26,44 @@ record SubjectRoutes(SchemaApi schemas) {
   private static final String SUBJECT = "/subjects/{subject}";
   private static final String VERSION = SUBJECT + "/versions/{version}";
 
-  List<Route> routes() {
+  List<HttpRoute> routes() {
     return List.of(
-        Route.get("/subjects", json(this::list)),
-        Route.post(SUBJECT, json(this::lookUp)),
-        Route.delete(SUBJECT, json(this::deleteSubject)),
-        Route.get(SUBJECT + "/versions", json(this::versions)),
-        Route.post(SUBJECT + "/versions", json(this::register)),
-        Route.get(VERSION, json(request -> schemaJson(version(request)))),
-        Route.delete(VERSION, json(this::deleteVersion)),
-        Route.get(VERSION + "/schema", request -> SchemaJson.text(version(request).getSchema())),
-        Route.get(
+        HttpRoute.get("/subjects", json(this::list)),
+        HttpRoute.post(SUBJECT, json(this::lookUp)),
+        HttpRoute.delete(SUBJECT, json(this::deleteSubject)),
+        HttpRoute.get(SUBJECT + "/versions", json(this::versions)),
+        HttpRoute.post(SUBJECT + "/versions", json(this::register)),
+        HttpRoute.get(VERSION, json(request -> schemaJson(version(request)))),
+        HttpRoute.delete(VERSION, json(this::deleteVersion)),
+        HttpRoute.get(
+            VERSION + "/schema", request -> SchemaJson.text(version(request).getSchema())),
+        HttpRoute.get(
             VERSION + "/referencedby",
-            json(request -> Parameters.page(request, version(request).getReferencedByList()))));
+            json(
+                request ->
+                    RegistryParameters.page(request, version(request).getReferencedByList()))));
   }
 
-  private List<String> list(Request request) {
-    List<String> names = new ArrayList<>(names(request, Parameters.deleted(request)));
-    if (Parameters.flag(request, "deletedOnly")) {
+  private List<String> list(WebRequest request) {
+    List<String> names = new ArrayList<>(names(request, RegistryParameters.deleted(request)));
+    if (RegistryParameters.flag(request, "deletedOnly")) {
       Set<String> live = new HashSet<>(names(request, false));
       names.removeIf(live::contains);
     }
-    return Parameters.page(request, names);
+    return RegistryParameters.page(request, names);
   }
 
-  private List<String> names(Request request, boolean includeDeleted) {
-    return new Subjects(schemas, request, includeDeleted)
-        .list(Parameters.subjectPrefix(request)).stream().map(Subject::getName).toList();
+  private List<String> names(WebRequest request, boolean includeDeleted) {
+    return new VisibleSubjects(schemas, request, includeDeleted)
+        .list(RegistryParameters.subjectPrefix(request)).stream().map(Subject::getName).toList();
   }
 
-  private List<Integer> versions(Request request) {
-    boolean deletedOnly = Parameters.flag(request, "deletedOnly");
+  private List<Integer> versions(WebRequest request) {
+    boolean deletedOnly = RegistryParameters.flag(request, "deletedOnly");
     Subject subject =
-        new Subjects(schemas, request, Parameters.deleted(request))
+        new VisibleSubjects(schemas, request, RegistryParameters.deleted(request))
             .describe(request.path("subject"));
-    return Parameters.page(
+    return RegistryParameters.page(
         request,
         subject.getVersionsList().stream()
             .filter(each -> each.getDeleted() || !deletedOnly)
@@ -68,7 +71,7 @@ record SubjectRoutes(SchemaApi schemas) {
             .toList());
   }
 
-  private Map<String, Integer> register(Request request) {
+  private Map<String, Integer> register(WebRequest request) {
     RegisterSchemaRequest register =
         RegisterSchemaRequest.newBuilder()
             .setSubject(request.path("subject"))
@@ -79,30 +82,30 @@ record SubjectRoutes(SchemaApi schemas) {
     return Map.of("id", registered.getVersion().getId());
   }
 
-  private SchemaJson lookUp(Request request) {
+  private SchemaJson lookUp(WebRequest request) {
     LookUpSchemaRequest lookUp =
         LookUpSchemaRequest.newBuilder()
             .setSubject(request.path("subject"))
             .setSchema(request.json(SchemaBody.class).toSchema())
-            .setIncludeDeleted(Parameters.deleted(request))
+            .setIncludeDeleted(RegistryParameters.deleted(request))
             .build();
     LookUpSchemaResponse found = request.call(() -> schemas.lookUp(request.context(), lookUp));
-    return Parameters.serialized(request)
+    return RegistryParameters.serialized(request)
         ? schemaJson(version(request, found.getVersion().getVersion()))
         : SchemaJson.of(found.getVersion(), found.getSchema());
   }
 
-  private GetSubjectVersionResponse version(Request request) {
-    return version(request, Parameters.version(request));
+  private GetSubjectVersionResponse version(WebRequest request) {
+    return version(request, RegistryParameters.version(request));
   }
 
-  private GetSubjectVersionResponse version(Request request, int number) {
+  private GetSubjectVersionResponse version(WebRequest request, int number) {
     GetSubjectVersionRequest get =
         GetSubjectVersionRequest.newBuilder()
             .setSubject(request.path("subject"))
             .setVersion(number)
-            .setIncludeDeleted(Parameters.deleted(request))
-            .setSerialized(Parameters.serialized(request))
+            .setIncludeDeleted(RegistryParameters.deleted(request))
+            .setSerialized(RegistryParameters.serialized(request))
             .build();
     return request.call(() -> schemas.version(request.context(), get));
   }
@@ -111,18 +114,21 @@ record SubjectRoutes(SchemaApi schemas) {
     return SchemaJson.of(found.getVersion(), found.getSchema());
   }
 
-  private List<Integer> deleteSubject(Request request) {
+  private List<Integer> deleteSubject(WebRequest request) {
     return delete(request, DeleteSchemasRequest.newBuilder());
   }
 
-  private Integer deleteVersion(Request request) {
+  private Integer deleteVersion(WebRequest request) {
     return delete(
-            request, DeleteSchemasRequest.newBuilder().setVersion(Parameters.version(request)))
+            request,
+            DeleteSchemasRequest.newBuilder().setVersion(RegistryParameters.version(request)))
         .getFirst();
   }
 
-  private List<Integer> delete(Request request, DeleteSchemasRequest.Builder delete) {
-    delete.setSubject(request.path("subject")).setPermanent(Parameters.flag(request, "permanent"));
+  private List<Integer> delete(WebRequest request, DeleteSchemasRequest.Builder delete) {
+    delete
+        .setSubject(request.path("subject"))
+        .setPermanent(RegistryParameters.flag(request, "permanent"));
     return request.call(() -> schemas.delete(request.context(), delete.build())).getVersionsList();
   }
 }

@@ -1,6 +1,6 @@
 package dev.funes.http.session;
 
-import dev.funes.listener.Authority;
+import dev.funes.listener.HostAuthority;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,11 @@ final class SessionCookie {
   SessionCookie(int nodeId, List<Map.Entry<String, String>> headers) {
     this.headers = headers;
     String port =
-        values("Host").findFirst().flatMap(Authority::parse).map(Authority::port).orElse("");
+        values("Host")
+            .findFirst()
+            .flatMap(HostAuthority::parse)
+            .map(HostAuthority::port)
+            .orElse("");
     this.name = "__Host-funes-" + nodeId + (port.isEmpty() ? "" : "-" + port);
   }
 
@@ -36,7 +40,7 @@ final class SessionCookie {
 
   /** The value of a Set-Cookie header. */
   String set(String secret) {
-    return name + "=" + secret + ATTRIBUTES + Sessions.LIFETIME.toSeconds();
+    return name + "=" + secret + ATTRIBUTES + ConsoleSessions.LIFETIME.toSeconds();
   }
 
   String clear() {

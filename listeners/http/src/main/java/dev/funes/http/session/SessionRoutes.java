@@ -1,13 +1,13 @@
 package dev.funes.http.session;
 
 import dev.funes.broker.Broker;
-import dev.funes.broker.Connection;
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerConnection;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.NodeSecurity;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.security.Principal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,34 +25,36 @@ public final class SessionRoutes {
       boolean securityEnabled, @Nullable String principal, boolean tokensAccepted, int nodeId) {}
 
   private final Broker broker;
-  private final Sessions sessions;
+  private final ConsoleSessions sessions;
 
-  private SessionRoutes(Broker broker, Sessions sessions) {
+  private SessionRoutes(Broker broker, ConsoleSessions sessions) {
     this.broker = broker;
     this.sessions = sessions;
   }
 
-  public static List<Route> of(Broker broker, Sessions sessions) {
+  public static List<HttpRoute> of(Broker broker, ConsoleSessions sessions) {
     SessionRoutes routes = new SessionRoutes(broker, sessions);
     return List.of(
-        Route.get(PATH, routes::describe).asPublic(),
-        Route.post(PATH, routes::logIn).asPublic(),
-        Route.delete(PATH, routes::logOut).asPublic());
+        HttpRoute.get(PATH, routes::describe).asPublic(),
+        HttpRoute.post(PATH, routes::logIn).asPublic(),
+        HttpRoute.delete(PATH, routes::logOut).asPublic());
   }
 
-  private Response describe(Request request) {
+  private WebResponse describe(WebRequest request) {
     request.allowQuery();
     return status(request, request.caller().principal());
   }
 
-  private Response logIn(Request request) {
+  private WebResponse logIn(WebRequest request) {
     request.allowQuery();
     if (broker.nodeSecurity().isEmpty()) {
-      throw Problem.invalid("", "security is off, so this node needs no login");
+      throw HttpProblem.invalid("", "security is off, so this node needs no login");
     }
     if (!request.caller().usesTls()) {
-      broker.audit().rejected(request.caller().connection(), "plaintext", "", Credentials.TLS_ONLY);
-      throw Problem.of(Errors.unauthenticated(Credentials.TLS_ONLY));
+      broker
+          .audit()
+          .rejected(request.caller().connection(), "plaintext", "", HttpCredentials.TLS_ONLY);
+      throw HttpProblem.of(BrokerErrors.unauthenticated(HttpCredentials.TLS_ONLY));
     }
     Principal principal = verify(request, request.json(Login.class));
     SessionCookie cookie = cookie(request);
@@ -61,8 +63,8 @@ public final class SessionRoutes {
         .withHeader("Set-Cookie", cookie.set(sessions.open(principal)));
   }
 
-  private Principal verify(Request request, Login login) {
-    Connection connection = request.caller().connection();
+  private Principal verify(WebRequest request, Login login) {
+    BrokerConnection connection = request.caller().connection();
     String user = login.user;
     String password = login.password;
     String token = login.token;
@@ -74,19 +76,19 @@ public final class SessionRoutes {
       return request.call(
           () -> broker.authenticator().password(connection, MECHANISM, user, password));
     }
-    throw Problem.invalid("body", "the body must have either user and password, or token");
+    throw HttpProblem.invalid("body", "the body must have either user and password, or token");
   }
 
-  private Response logOut(Request request) {
+  private WebResponse logOut(WebRequest request) {
     request.allowQuery();
     SessionCookie cookie = cookie(request);
     cookie.secret().ifPresent(sessions::end);
-    return Response.noContent().withHeader("Set-Cookie", cookie.clear());
+    return WebResponse.noContent().withHeader("Set-Cookie", cookie.clear());
   }
 
-  private Response.Full status(Request request, @Nullable Principal principal) {
+  private WebResponse.Full status(WebRequest request, @Nullable Principal principal) {
     boolean secure = request.caller().usesTls();
-    return Response.json(
+    return WebResponse.json(
         new Status(
             secure,
             secure && principal != null ? principal.name() : null,
@@ -94,7 +96,7 @@ public final class SessionRoutes {
             sessions.nodeId()));
   }
 
-  private SessionCookie cookie(Request request) {
+  private SessionCookie cookie(WebRequest request) {
     return new SessionCookie(sessions.nodeId(), request.headers());
   }
 }

@@ -1,10 +1,10 @@
 package dev.funes.http.session;
 
 import dev.funes.broker.ListenerAddress;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Route;
-import dev.funes.listener.Authority;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.HttpRoute;
 import dev.funes.listener.CrossSite;
+import dev.funes.listener.HostAuthority;
 import dev.funes.listener.KnownHosts;
 import io.netty.handler.codec.http.HttpHeaders;
 
@@ -19,8 +19,8 @@ public final class SiteChecks {
     hosts = new KnownHosts(address);
   }
 
-  /** Throws {@link Problem} if the request may come from another site. */
-  public void check(Route route, HttpHeaders headers) {
+  /** Throws {@link HttpProblem} if the request may come from another site. */
+  public void check(HttpRoute route, HttpHeaders headers) {
     boolean changes = !route.method().equals("GET");
     // Probes and scrapers use names that the node cannot know, and the console's files are public.
     boolean forAnyHost =
@@ -34,14 +34,14 @@ public final class SiteChecks {
   }
 
   private void checkHost(String header) {
-    Authority authority =
-        Authority.parse(header)
+    HostAuthority authority =
+        HostAuthority.parse(header)
             .orElseThrow(
                 () ->
-                    Problem.invalid(
+                    HttpProblem.invalid(
                         "Host", "the Host header must be a host with an optional port"));
     if (!hosts.contains(authority)) {
-      throw new Problem(
+      throw new HttpProblem(
           403,
           "HOST_NOT_ALLOWED",
           "%s is not a known name of this node; use its IP address, or add the name to the node's http-allowed-hosts"
@@ -55,7 +55,7 @@ public final class SiteChecks {
     CrossSite.of(headers::get)
         .ifPresent(
             evidence -> {
-              throw new Problem(
+              throw new HttpProblem(
                   403,
                   "CROSS_SITE_REQUEST",
                   "a page of another site may not make changes: " + evidence.text(),

@@ -1,10 +1,10 @@
 package dev.funes.http.transport;
 
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.http.web.ApiJson;
 import dev.funes.http.web.EventStream;
-import dev.funes.http.web.Json;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Response;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.WebResponse;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
@@ -22,20 +22,20 @@ final class EventWriter implements EventStream {
   private static final long CHECK_NANOS = 250_000_000;
   private static final byte[] KEEP_ALIVE = ": keep-alive\n\n".getBytes(StandardCharsets.UTF_8);
 
-  private final Transport transport;
+  private final HttpTransport transport;
   private final ResponseWriter writer;
   private final ReentrantLock writing = new ReentrantLock();
 
   /** Completes with the problem that ends the stream; null if there is none. */
-  private final CompletableFuture<@Nullable Problem> ended = new CompletableFuture<>();
+  private final CompletableFuture<@Nullable HttpProblem> ended = new CompletableFuture<>();
 
-  EventWriter(Transport transport, ResponseWriter writer) {
+  EventWriter(HttpTransport transport, ResponseWriter writer) {
     this.transport = transport;
     this.writer = writer;
   }
 
   /** The source runs even if the stream has already ended, so that it can release what it holds. */
-  void run(Response.Events events, BooleanSupplier revoked, CompletableFuture<Void> clientLeft) {
+  void run(WebResponse.Events events, BooleanSupplier revoked, CompletableFuture<Void> clientLeft) {
     if (!writer.startEvents()) {
       ended.complete(null);
     }
@@ -44,10 +44,10 @@ final class EventWriter implements EventStream {
       events.source().accept(this);
       ended.complete(null);
     } catch (RuntimeException | Error e) {
-      ended.complete(Problem.of(e));
+      ended.complete(HttpProblem.of(e));
     }
     LockSupport.unpark(watcher);
-    Problem problem = ended.join();
+    HttpProblem problem = ended.join();
     writing.lock();
     try {
       if (problem == null || writer.writePart(format("problem", null, problem.document()))) {
@@ -75,7 +75,8 @@ final class EventWriter implements EventStream {
         ended.complete(null);
       } else if (revoked.getAsBoolean()) {
         ended.complete(
-            Problem.of(Errors.unauthenticated("the credential has expired or was revoked")));
+            HttpProblem.of(
+                BrokerErrors.unauthenticated("the credential has expired or was revoked")));
       } else if (System.nanoTime() - keepAliveNanos >= transport.limits().keepAlive().toNanos()
           && !writing.isLocked()) {
         keepAliveNanos = System.nanoTime();
@@ -101,7 +102,7 @@ final class EventWriter implements EventStream {
 
   /** A line break in the JSON would end the field. Outside strings it is only white space. */
   private static byte[] format(String event, @Nullable String id, Object data) {
-    byte[] json = Json.write(data);
+    byte[] json = ApiJson.write(data);
     for (int i = 0; i < json.length; i++) {
       if (json[i] == '\n' || json[i] == '\r') {
         json[i] = ' ';

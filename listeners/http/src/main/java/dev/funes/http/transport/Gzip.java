@@ -1,6 +1,6 @@
 package dev.funes.http.transport;
 
-import dev.funes.http.web.Response;
+import dev.funes.http.web.WebResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,17 +22,17 @@ final class Gzip {
 
   private Gzip() {}
 
-  static Response.Full apply(Response.Full response, String acceptEncoding) {
+  static WebResponse.Full apply(WebResponse.Full response, String acceptEncoding) {
     if (response.body().length < BODY_BYTES_MIN
         || !TEXT.matcher(response.headers().getOrDefault("Content-Type", "")).matches()) {
       return response;
     }
-    Response.Full plain = response.withHeader("Vary", "Accept-Encoding");
+    WebResponse.Full plain = response.withHeader("Vary", "Accept-Encoding");
     if (Stream.of(acceptEncoding.replace(" ", "").split(","))
         .noneMatch(ACCEPTED.asMatchPredicate())) {
       return plain;
     }
-    return new Response.Full(plain.status(), plain.headers(), compress(plain.body()))
+    return new WebResponse.Full(plain.status(), plain.headers(), compress(plain.body()))
         .withHeader("Content-Encoding", "gzip");
   }
 

@@ -1,8 +1,8 @@
 package dev.funes.http.transport;
 
-import dev.funes.http.session.Credentials;
-import dev.funes.http.web.Problem;
-import dev.funes.listener.Client;
+import dev.funes.http.session.HttpCredentials;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.listener.AcceptedClient;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the requests of one connection, one at a time, and starts an {@link Exchange} for each. The
+ * Reads the requests of one connection, one at a time, and starts an {@link HttpCall} for each. The
  * exchange calls the package-private methods from its own thread; the rest runs on the event loop.
  */
 final class HttpConnection extends ChannelInboundHandlerAdapter {
@@ -41,11 +41,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     CLOSING
   }
 
-  private final Transport transport;
-  private final Client client;
+  private final HttpTransport transport;
+  private final AcceptedClient client;
   private final SocketChannel channel;
-  private final Credentials credentials;
-  private final @Nullable Problem rejection;
+  private final HttpCredentials credentials;
+  private final @Nullable HttpProblem rejection;
   private final RequestDecoder decoder = new RequestDecoder(this::inputArrived);
   private final CompletableFuture<Void> inputEnded = new CompletableFuture<>();
   private State state = State.IDLE;
@@ -60,7 +60,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
    * @param rejection the response to any request; null to serve requests
    */
   HttpConnection(
-      Transport transport, Client client, Credentials credentials, @Nullable Problem rejection) {
+      HttpTransport transport,
+      AcceptedClient client,
+      HttpCredentials credentials,
+      @Nullable HttpProblem rejection) {
     this.transport = transport;
     this.client = client;
     this.channel = client.channel();
@@ -192,11 +195,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void serve(HttpRequest request, @Nullable Problem problem) {
+  private void serve(HttpRequest request, @Nullable HttpProblem problem) {
     state = State.SERVING;
     decoder.pause();
     cancelTimeout();
-    Exchange exchange = new Exchange(transport, this, client, credentials, request);
+    HttpCall exchange = new HttpCall(transport, this, client, credentials, request);
     try {
       transport.threads().execute(() -> exchange.run(problem));
     } catch (RejectedExecutionException e) {
@@ -206,7 +209,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   private void append(RequestBody target, HttpContent content) {
     if (content.decoderResult().isFailure()) {
-      target.fail(Problem.invalid("body", "the chunked encoding of the body is not valid"));
+      target.fail(HttpProblem.invalid("body", "the chunked encoding of the body is not valid"));
     } else {
       target.append(content.content(), content instanceof LastHttpContent);
     }
@@ -215,7 +218,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void failBody(Problem problem) {
+  private void failBody(HttpProblem problem) {
     if (body != null) {
       body.fail(problem);
       stopBody();
@@ -284,7 +287,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private static Problem incomplete() {
-    return Problem.invalid("body", "the connection ended before the body was complete");
+  private static HttpProblem incomplete() {
+    return HttpProblem.invalid("body", "the connection ended before the body was complete");
   }
 }

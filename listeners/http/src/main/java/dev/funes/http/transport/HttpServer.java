@@ -3,17 +3,17 @@ package dev.funes.http.transport;
 import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.ListenerContext;
-import dev.funes.http.session.Credentials;
-import dev.funes.http.session.Sessions;
+import dev.funes.http.session.ConsoleSessions;
+import dev.funes.http.session.HttpCredentials;
 import dev.funes.http.session.SiteChecks;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Route;
-import dev.funes.http.web.Router;
-import dev.funes.listener.Acceptor;
-import dev.funes.listener.Client;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.HttpRouter;
+import dev.funes.listener.AcceptedClient;
 import dev.funes.listener.CloseLog;
+import dev.funes.listener.ConnectionAcceptor;
 import dev.funes.listener.MemoryBudget;
-import dev.funes.listener.Protocol;
+import dev.funes.listener.ProtocolHandler;
 import dev.funes.listener.ServerPort;
 import java.io.IOException;
 import java.util.List;
@@ -30,10 +30,10 @@ public final class HttpServer implements Listener.Running {
   /** How long requests in flight may delay a shutdown. */
   private static final int FINISH_MILLIS_MAX = 2_000;
 
-  private final Transport transport;
+  private final HttpTransport transport;
   private final ServerPort port;
 
-  private HttpServer(Transport transport, ServerPort port) {
+  private HttpServer(HttpTransport transport, ServerPort port) {
     this.transport = transport;
     this.port = port;
   }
@@ -46,13 +46,13 @@ public final class HttpServer implements Listener.Running {
   public static HttpServer start(
       ListenerContext node,
       ListenerAddress address,
-      List<Route> routes,
-      Sessions sessions,
+      List<HttpRoute> routes,
+      ConsoleSessions sessions,
       HttpLimits limits)
       throws IOException {
-    Transport transport =
-        new Transport(
-            new Router(routes),
+    HttpTransport transport =
+        new HttpTransport(
+            new HttpRouter(routes),
             new SiteChecks(address),
             limits,
             Executors.newThreadPerTaskExecutor(
@@ -61,26 +61,28 @@ public final class HttpServer implements Listener.Running {
             new MemoryBudget(HttpLimits.RESPONSE_BYTES_MAX),
             new CloseLog(PROTOCOL, node.clock()),
             new CompletableFuture<>());
-    Protocol protocol =
-        new Protocol() {
+    ProtocolHandler protocol =
+        new ProtocolHandler() {
           @Override
-          public void serve(Client client) {
+          public void serve(AcceptedClient client) {
             open(client, null);
           }
 
           @Override
-          public void rejectPlaintext(Client client) {
+          public void rejectPlaintext(AcceptedClient client) {
             open(
                 client,
-                new Problem(400, "TLS_REQUIRED", "this port requires TLS; use https://", "", 0));
+                new HttpProblem(
+                    400, "TLS_REQUIRED", "this port requires TLS; use https://", "", 0));
           }
 
-          private void open(Client client, @Nullable Problem rejection) {
-            Credentials credentials = new Credentials(node.broker(), sessions, client);
+          private void open(AcceptedClient client, @Nullable HttpProblem rejection) {
+            HttpCredentials credentials = new HttpCredentials(node.broker(), sessions, client);
             new HttpConnection(transport, client, credentials, rejection).start();
           }
         };
-    Acceptor acceptor = new Acceptor(node.broker(), address.listener(), transport.log(), protocol);
+    ConnectionAcceptor acceptor =
+        new ConnectionAcceptor(node.broker(), address.listener(), transport.log(), protocol);
     return new HttpServer(transport, ServerPort.open(PROTOCOL, address, acceptor::accept));
   }
 

@@ -1,7 +1,7 @@
 package dev.funes.http.transport;
 
-import dev.funes.broker.Errors;
-import dev.funes.http.web.Problem;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.http.web.HttpProblem;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 final class RequestBody implements AutoCloseable {
   private static final int RETRY_AFTER_MILLIS = 1_000;
 
-  private final Transport transport;
+  private final HttpTransport transport;
   private final int bytesMax;
   private final int capacityMax;
   private final CompletableFuture<byte[]> result = new CompletableFuture<>();
@@ -23,9 +23,9 @@ final class RequestBody implements AutoCloseable {
 
   /**
    * @param announcedBytes -1 for a chunked body
-   * @throws Problem if the announced size is too large
+   * @throws HttpProblem if the announced size is too large
    */
-  RequestBody(Transport transport, long announcedBytes, int bytesMax) {
+  RequestBody(HttpTransport transport, long announcedBytes, int bytesMax) {
     this.transport = transport;
     this.bytesMax = bytesMax;
     if (announcedBytes > bytesMax) {
@@ -55,7 +55,7 @@ final class RequestBody implements AutoCloseable {
   }
 
   /** Has no effect on a complete body. */
-  synchronized void fail(Problem problem) {
+  synchronized void fail(HttpProblem problem) {
     if (result.completeExceptionally(problem)) {
       close();
     }
@@ -78,15 +78,15 @@ final class RequestBody implements AutoCloseable {
     if (total > totalMax) {
       String message =
           "this node has reached its limit of %d bytes of request bodies".formatted(totalMax);
-      fail(Problem.of(Errors.retry(message, RETRY_AFTER_MILLIS).withLimit(totalMax)));
+      fail(HttpProblem.of(BrokerErrors.retry(message, RETRY_AFTER_MILLIS).withLimit(totalMax)));
       return false;
     }
     buffer = Arrays.copyOf(buffer, capacity);
     return true;
   }
 
-  private Problem tooLarge() {
-    return new Problem(
+  private HttpProblem tooLarge() {
+    return new HttpProblem(
         413,
         "CONTENT_TOO_LARGE",
         "the body must have at most " + bytesMax + " bytes",

@@ -1,6 +1,6 @@
 package dev.funes.http.transport;
 
-import dev.funes.http.web.Problem;
+import dev.funes.http.web.HttpProblem;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
@@ -15,7 +15,7 @@ final class RequestChecks {
   private RequestChecks() {}
 
   /** Returns null if the request is valid. Messages quote no input, which may hold a secret. */
-  static @Nullable Problem problem(HttpRequest request) {
+  static @Nullable HttpProblem problem(HttpRequest request) {
     Throwable failure = request.decoderResult().cause();
     if (failure instanceof TooLongHttpLineException) {
       return tooLong(414, "URI_TOO_LONG", "the request line", HttpLimits.LINE_BYTES_MAX);
@@ -24,18 +24,19 @@ final class RequestChecks {
       return tooLong(431, "HEADERS_TOO_LARGE", "the headers", HttpLimits.HEADER_BYTES_MAX);
     }
     if (failure != null) {
-      return Problem.invalid(
+      return HttpProblem.invalid(
           "",
           "the request line or a header is not valid HTTP/1.1; lines end with CRLF, and a space in a URL is %20");
     }
     HttpVersion version = request.protocolVersion();
     if (!version.equals(HttpVersion.HTTP_1_1) && !version.equals(HttpVersion.HTTP_1_0)) {
-      return new Problem(505, "VERSION_NOT_SUPPORTED", "this port serves HTTP/1.1 and 1.0", "", 0);
+      return new HttpProblem(
+          505, "VERSION_NOT_SUPPORTED", "this port serves HTTP/1.1 and 1.0", "", 0);
     }
     HttpHeaders headers = request.headers();
     int hosts = headers.getAll("Host").size();
     if (hosts > 1 || (hosts == 0 && version.equals(HttpVersion.HTTP_1_1))) {
-      return Problem.invalid("Host", "the request must have one Host header");
+      return HttpProblem.invalid("Host", "the request must have one Host header");
     }
     if (!isAbsentOr(headers, "Transfer-Encoding", "chunked")) {
       return unsupported(
@@ -52,8 +53,8 @@ final class RequestChecks {
     return null;
   }
 
-  static Problem timeout(String part, Duration limit) {
-    return new Problem(
+  static HttpProblem timeout(String part, Duration limit) {
+    return new HttpProblem(
         408,
         "REQUEST_TIMEOUT",
         "%s did not arrive within %d seconds".formatted(part, limit.toSeconds()),
@@ -66,12 +67,13 @@ final class RequestChecks {
     return values.isEmpty() || (values.size() == 1 && values.getFirst().equalsIgnoreCase(value));
   }
 
-  private static Problem tooLong(int status, String code, String part, int bytesMax) {
-    return new Problem(
+  private static HttpProblem tooLong(int status, String code, String part, int bytesMax) {
+    return new HttpProblem(
         status, code, part + " must have at most " + bytesMax + " bytes", "", bytesMax);
   }
 
-  private static Problem unsupported(int status, String code, String header, String hint) {
-    return new Problem(status, code, "this " + header + " is not supported; " + hint, header, 0);
+  private static HttpProblem unsupported(int status, String code, String header, String hint) {
+    return new HttpProblem(
+        status, code, "this " + header + " is not supported; " + hint, header, 0);
   }
 }

@@ -1,9 +1,9 @@
 package dev.funes.http.transport;
 
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Response;
+import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.SecurityHeaders;
-import dev.funes.listener.Client;
+import dev.funes.http.web.WebResponse;
+import dev.funes.listener.AcceptedClient;
 import dev.funes.listener.MemoryBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -35,20 +35,20 @@ final class ResponseWriter {
   private static final Map<String, String> EVENT_HEADERS =
       Map.of("Content-Type", "text/event-stream", "X-Accel-Buffering", "no");
 
-  private final Transport transport;
-  private final Client client;
+  private final HttpTransport transport;
+  private final AcceptedClient client;
   private final Channel channel;
   private final HttpRequest request;
 
-  ResponseWriter(Transport transport, Client client, HttpRequest request) {
+  ResponseWriter(HttpTransport transport, AcceptedClient client, HttpRequest request) {
     this.transport = transport;
     this.client = client;
     this.channel = client.channel();
     this.request = request;
   }
 
-  boolean write(Response.Full plain, boolean keepAlive) {
-    Response.Full response = Gzip.apply(plain, request.headers().get("Accept-Encoding", ""));
+  boolean write(WebResponse.Full plain, boolean keepAlive) {
+    WebResponse.Full response = Gzip.apply(plain, request.headers().get("Accept-Encoding", ""));
     byte[] body = isHead() ? new byte[0] : response.body();
     boolean isSmall = body.length <= PART_BYTES;
     HttpResponseStatus status = HttpResponseStatus.valueOf(response.status());
@@ -60,7 +60,7 @@ final class ResponseWriter {
     try {
       setHeaders(head.headers(), response.headers(), keepAlive);
     } catch (IllegalArgumentException e) {
-      return write(Problem.of(e).response(), keepAlive); // The route has set an invalid header.
+      return write(HttpProblem.of(e).response(), keepAlive); // The route has set an invalid header.
     }
     if (response.status() != 204 && response.status() != 304) {
       head.headers().setInt("Content-Length", response.body().length);

@@ -28,7 +28,7 @@ final class JsonErrors {
 
   private JsonErrors() {}
 
-  static Problem syntax(JsonParser parser, IOException failure) {
+  static HttpProblem syntax(JsonParser parser, IOException failure) {
     String message = String.valueOf(failure.getMessage());
     JsonLocation location =
         failure instanceof JsonProcessingException json && json.getLocation() != null
@@ -36,12 +36,12 @@ final class JsonErrors {
             : parser.currentLocation();
     if (message.startsWith("Duplicate field")) {
       String name = printable(String.valueOf(parser.getParsingContext().getCurrentName()));
-      return Problem.invalid(
+      return HttpProblem.invalid(
           name, "field '%s' is given twice, at %s".formatted(name, position(location)));
     }
     if (failure instanceof StreamConstraintsException) {
       StreamReadConstraints limits = parser.streamReadConstraints();
-      return Problem.invalid(
+      return HttpProblem.invalid(
           "body",
           "the body exceeds a limit at %s: %d levels of nesting, %d digits in a number or %d characters in a name"
               .formatted(
@@ -53,36 +53,36 @@ final class JsonErrors {
     return syntax(location, cause(message));
   }
 
-  static Problem syntax(JsonLocation location, String cause) {
-    return Problem.invalid(
+  static HttpProblem syntax(JsonLocation location, String cause) {
+    return HttpProblem.invalid(
         "body", "the body is not valid JSON: %s at %s".formatted(cause, position(location)));
   }
 
-  static Problem mapping(JsonMappingException failure) {
+  static HttpProblem mapping(JsonMappingException failure) {
     String field = field(failure);
     Throwable cause = failure.getCause();
-    if (cause instanceof Problem || cause instanceof BrokerException) {
-      return Problem.of(cause);
+    if (cause instanceof HttpProblem || cause instanceof BrokerException) {
+      return HttpProblem.of(cause);
     }
     return switch (failure) {
       case UnrecognizedPropertyException unknown ->
-          Problem.invalid(
+          HttpProblem.invalid(
               field,
               "unknown field '%s'; allowed: %s"
                   .formatted(field, list(unknown.getKnownPropertyIds().stream().sorted())));
       case MismatchedInputException mismatch -> wrongType(field, mismatch.getTargetType());
-      case InvalidDefinitionException _ -> Problem.of(failure);
+      case InvalidDefinitionException _ -> HttpProblem.of(failure);
       default ->
-          Problem.invalid(
+          HttpProblem.invalid(
               field,
               field
                   + (cause instanceof InputCoercionException ? " is out of range" : " is invalid"));
     };
   }
 
-  static Problem wrongType(String field, @Nullable Class<?> type) {
+  static HttpProblem wrongType(String field, @Nullable Class<?> type) {
     String subject = field.equals("body") ? "the body" : field;
-    return Problem.invalid(
+    return HttpProblem.invalid(
         field, subject + (type == null ? " has the wrong type" : " must be " + describe(type)));
   }
 

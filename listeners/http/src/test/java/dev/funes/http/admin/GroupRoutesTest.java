@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerConnection;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Connection;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Consumer;
@@ -180,7 +180,7 @@ class GroupRoutesTest {
     ResetOffsetsRequest undo =
         ResetOffsetsRequest.newBuilder().setGroup("direct").setUndo(true).setUndoId(1).build();
 
-    try (Connection connection = broker.connect("http", "")) {
+    try (BrokerConnection connection = broker.connect("http", "")) {
       RequestContext context = RequestContext.ofClient(Principal.ANONYMOUS, connection);
       eventually()
           .ignoreException(BrokerException.class)
@@ -189,7 +189,7 @@ class GroupRoutesTest {
                   broker
                       .offsets()
                       .reset(context, undo)
-                      .handle((_, failure) -> Errors.from(failure))
+                      .handle((_, failure) -> BrokerErrors.from(failure))
                       .join(),
               error -> error.code() == ErrorCode.OFFSET_CONFLICT);
     }

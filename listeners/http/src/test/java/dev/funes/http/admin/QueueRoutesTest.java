@@ -304,10 +304,10 @@ class QueueRoutesTest {
             .putAttributes("gateway.name", "a b");
 
     assertThat(
-            QueueJson.Definition.of(queue.setName(ResourceNames.queue("/", "a b")).build())
+            QueueResponses.Definition.of(queue.setName(ResourceNames.queue("/", "a b")).build())
                 .amqpName())
         .isEqualTo("a b");
-    assertThat(QueueJson.Definition.of(queue.setName("other").build()).amqpName()).isNull();
+    assertThat(QueueResponses.Definition.of(queue.setName("other").build()).amqpName()).isNull();
   }
 
   /** Creates a queue that has one record for each key. */

@@ -6,7 +6,7 @@ import static dev.funes.http.admin.Api.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.http.TestHttp;
 import dev.funes.server.testing.FunesCluster;
 import java.util.List;
@@ -107,12 +107,12 @@ class TopicRoutesTest {
 
   @Test
   void aChangeThatFailsAfterItsFirstPartSaysSo() {
-    assertThat(TopicChangeRoutes.afterConfigs(Errors.unavailable("no leader")).document())
+    assertThat(TopicChangeRoutes.afterConfigs(BrokerErrors.unavailable("no leader")).document())
         .containsEntry("status", 409)
         .containsEntry("code", "PARTIALLY_WRITTEN")
         .containsEntry(
             "detail", "the configs were changed, but no partitions were added: no leader");
-    assertThat(TopicChangeRoutes.afterConfigs(Errors.unknownOutcome("lost")).status())
+    assertThat(TopicChangeRoutes.afterConfigs(BrokerErrors.unknownOutcome("lost")).status())
         .isEqualTo(504);
   }
 

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.broker.Broker;
-import dev.funes.broker.Connection;
+import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.RequestContext;
 import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.Operation;
@@ -78,7 +78,7 @@ class TransactionRoutesTest {
             .addOffsets(StoredOffset.newBuilder().setTopic("orders").setOffset(2))
             .build();
     Broker broker = NodeProbe.of(CLUSTER).broker();
-    try (Connection connection = broker.connect("http", "")) {
+    try (BrokerConnection connection = broker.connect("http", "")) {
       RequestContext context = RequestContext.ofClient(Principal.ANONYMOUS, connection);
       eventually()
           .ignoreExceptions()

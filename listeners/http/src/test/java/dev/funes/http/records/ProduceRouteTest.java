@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.funes.broker.AppendResult;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.http.ApiContract;
-import dev.funes.http.web.Response;
+import dev.funes.http.web.WebResponse;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -21,13 +21,14 @@ import org.junit.jupiter.api.Test;
 class ProduceRouteTest {
   private static final AppendResult WRITTEN =
       new AppendResult.Appended(40, false, Optional.empty());
-  private static final AppendResult REJECTED = new AppendResult.Failed(Errors.unavailable("down"));
+  private static final AppendResult REJECTED =
+      new AppendResult.Failed(BrokerErrors.unavailable("down"));
   private static final AppendResult UNKNOWN =
-      new AppendResult.Failed(Errors.unknownOutcome("lost"));
+      new AppendResult.Failed(BrokerErrors.unknownOutcome("lost"));
 
   @Test
   void aPartialWriteReportsEachRecord() throws IOException {
-    Response.Full response = response(WRITTEN, REJECTED, UNKNOWN);
+    WebResponse.Full response = response(WRITTEN, REJECTED, UNKNOWN);
     JsonNode problem =
         ApiContract.checkSchema("PartialWrite", new ObjectMapper().readTree(response.body()));
 
@@ -41,10 +42,11 @@ class ProduceRouteTest {
   @Test
   void anUnknownOutcomeIsNeverReportedAsARejection() {
     assertThatThrownBy(() -> response(REJECTED, UNKNOWN, REJECTED))
-        .satisfies(e -> assertThat(Errors.from(e).code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME));
+        .satisfies(
+            e -> assertThat(BrokerErrors.from(e).code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME));
   }
 
-  private static Response.Full response(AppendResult... results) {
+  private static WebResponse.Full response(AppendResult... results) {
     return ProduceRoute.response(
         "orders",
         Collections.nCopies(4, new NewRecord(null, 0, null, null, List.of())),

@@ -38,7 +38,7 @@ record TestTopic(TestHttp http, String name) {
   /** Each record is a JSON object, with single quotes for double quotes. */
   TestHttp.Reply produceBatch(List<String> records) {
     String body = "{'records':[" + String.join(",", records) + "]}";
-    return post("", Bodies.BATCH, body.replace('\'', '"'));
+    return post("", RecordBodies.BATCH, body.replace('\'', '"'));
   }
 
   TestHttp.Reply read(String query) {

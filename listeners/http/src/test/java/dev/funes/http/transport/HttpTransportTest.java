@@ -9,13 +9,13 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.http.TestHttp;
 import dev.funes.http.TestHttp.Reply;
 import dev.funes.http.web.EventStream;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.WebResponse;
 import dev.funes.listener.CloseLog;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
@@ -217,7 +217,7 @@ class HttpTransportTest {
   @ParameterizedTest
   @CsvSource({"403, /subjects", "200, /metrics"})
   void onlyMonitoringAcceptsAnyHost(int status, String path) throws IOException {
-    Route route = Route.get(path, _ -> Response.json(1));
+    HttpRoute route = HttpRoute.get(path, _ -> WebResponse.json(1));
     try (TestServer other = new TestServer(CLUSTER, HttpLimits.DEFAULTS, route);
         RawHttp client = other.connect()) {
       Reply reply = client.exchange("GET " + path + " HTTP/1.1\r\nHost: other.example\r\n\r\n");
@@ -249,9 +249,9 @@ class HttpTransportTest {
   @Test
   void bodiesShareALimitAndReleaseTheirPart() throws IOException {
     CompletableFuture<Void> held = new CompletableFuture<>();
-    CompletableFuture<Response> release = new CompletableFuture<>();
-    Route hold =
-        Route.post(
+    CompletableFuture<WebResponse> release = new CompletableFuture<>();
+    HttpRoute hold =
+        HttpRoute.post(
             "/hold",
             _ -> {
               held.complete(null);
@@ -270,7 +270,7 @@ class HttpTransportTest {
       assertThat(rejected.status()).isEqualTo(503);
       assertThat(rejected.headers().firstValue("Retry-After")).hasValue("1");
 
-      release.complete(Response.noContent());
+      release.complete(WebResponse.noContent());
       assertThat(first.read().status()).isEqualTo(204);
       assertThat(first.exchange(head("POST /api/echo", rest) + body).text()).isEqualTo(body);
     }
@@ -301,13 +301,13 @@ class HttpTransportTest {
 
   @Test
   void aSourceThatFailsEndsItsStreamWithAProblem() throws IOException {
-    Response failing =
-        new Response.Events(
+    WebResponse failing =
+        new WebResponse.Events(
             _ -> {
-              throw Problem.of(Errors.unknownTopic("orders"));
+              throw HttpProblem.of(BrokerErrors.unknownTopic("orders"));
             });
     try (TestServer own =
-            new TestServer(CLUSTER, HttpLimits.DEFAULTS, Route.get("/fail", _ -> failing));
+            new TestServer(CLUSTER, HttpLimits.DEFAULTS, HttpRoute.get("/fail", _ -> failing));
         RawHttp client = own.connect()) {
       client.send(head("GET /fail"));
 
@@ -318,8 +318,9 @@ class HttpTransportTest {
   @Test
   void aClientThatDoesNotReadStopsItsSourceAndIsDisconnected() throws IOException {
     CompletableFuture<Integer> sentKib = new CompletableFuture<>();
-    Route flood =
-        Route.get("/flood", _ -> new Response.Events(stream -> sentKib.complete(flood(stream))));
+    HttpRoute flood =
+        HttpRoute.get(
+            "/flood", _ -> new WebResponse.Events(stream -> sentKib.complete(flood(stream))));
     try (TestServer own =
             new TestServer(CLUSTER, new HttpLimits(100, LONG, LONG, SHORT, LONG), flood);
         RawHttp client = own.connect()) {

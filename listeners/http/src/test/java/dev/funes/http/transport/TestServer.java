@@ -3,12 +3,12 @@ package dev.funes.http.transport;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.ListenerContext;
 import dev.funes.cluster.HostPort;
+import dev.funes.http.session.ConsoleSessions;
 import dev.funes.http.session.SessionRoutes;
-import dev.funes.http.session.Sessions;
 import dev.funes.http.web.EventStream;
-import dev.funes.http.web.Request;
-import dev.funes.http.web.Response;
-import dev.funes.http.web.Route;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.server.testing.FunesCluster;
 import dev.funes.testing.FreePorts;
 import java.io.IOException;
@@ -24,17 +24,19 @@ final class TestServer implements AutoCloseable {
   final String address = "127.0.0.1:" + port;
   final HttpServer server;
 
-  TestServer(FunesCluster cluster, HttpLimits limits, Route... more) throws IOException {
+  TestServer(FunesCluster cluster, HttpLimits limits, HttpRoute... more) throws IOException {
     ListenerContext node = NodeProbe.of(cluster);
-    Sessions sessions = Sessions.of(node);
-    List<Route> routes = new ArrayList<>(List.of(more));
+    ConsoleSessions sessions = ConsoleSessions.of(node);
+    List<HttpRoute> routes = new ArrayList<>(List.of(more));
     routes.addAll(SessionRoutes.of(node.broker(), sessions));
-    routes.add(Route.post("/api/echo", request -> Response.of(200, "text/plain", request.body())));
-    routes.add(Route.get("/api/echo/{text}", TestServer::echo));
     routes.add(
-        Route.get("/api/user", request -> Response.json(request.context().principal().name())));
-    routes.add(Route.get("/api/events", _ -> new Response.Events(this::greetAndWait)));
-    routes.add(Route.get("/public", _ -> Response.noContent()).asPublic());
+        HttpRoute.post("/api/echo", request -> WebResponse.of(200, "text/plain", request.body())));
+    routes.add(HttpRoute.get("/api/echo/{text}", TestServer::echo));
+    routes.add(
+        HttpRoute.get(
+            "/api/user", request -> WebResponse.json(request.context().principal().name())));
+    routes.add(HttpRoute.get("/api/events", _ -> new WebResponse.Events(this::greetAndWait)));
+    routes.add(HttpRoute.get("/public", _ -> WebResponse.noContent()).asPublic());
     HostPort advertised = new HostPort("advertised.example", port);
     server =
         HttpServer.start(
@@ -55,8 +57,8 @@ final class TestServer implements AutoCloseable {
     server.close();
   }
 
-  private static Response echo(Request request) {
-    return Response.json(List.of(request.path("text"), request.queryAll("q")));
+  private static WebResponse echo(WebRequest request) {
+    return WebResponse.json(List.of(request.path("text"), request.queryAll("q")));
   }
 
   private void greetAndWait(EventStream stream) {

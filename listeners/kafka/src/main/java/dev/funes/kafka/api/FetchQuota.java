@@ -1,6 +1,6 @@
 package dev.funes.kafka.api;
 
-import dev.funes.broker.quota.Throttle;
+import dev.funes.broker.quota.ConnectionThrottle;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -15,7 +15,7 @@ public final class FetchQuota {
   private FetchQuota() {}
 
   /** Delays the empty response to a fetch that is over the quota. */
-  public static CompletableFuture<Integer> pause(Throttle throttle) {
+  public static CompletableFuture<Integer> pause(ConnectionThrottle throttle) {
     int delay = throttle.delayMillis();
     int pause = Math.min(delay, PAUSE_MILLIS_MAX);
     // Clients accept a response without partitions only if it has a throttle time.
@@ -23,7 +23,7 @@ public final class FetchQuota {
     return new CompletableFuture<Integer>().completeOnTimeout(rest, pause, TimeUnit.MILLISECONDS);
   }
 
-  public static int charge(Throttle throttle, long bytes) {
+  public static int charge(ConnectionThrottle throttle, long bytes) {
     if (bytes > 0) {
       throttle.charge(bytes);
     }

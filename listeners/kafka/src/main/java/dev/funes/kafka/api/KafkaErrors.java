@@ -13,10 +13,10 @@ public final class KafkaErrors {
 
   /** The error for a failed handler: its own if it threw one of Kafka's exceptions. */
   public static ApiException exception(Throwable failure) {
-    if (dev.funes.broker.Errors.unwrap(failure) instanceof ApiException kafka) {
+    if (dev.funes.broker.BrokerErrors.unwrap(failure) instanceof ApiException kafka) {
       return kafka;
     }
-    BrokerError error = dev.funes.broker.Errors.from(failure);
+    BrokerError error = dev.funes.broker.BrokerErrors.from(failure);
     return of(error).exception(error.message());
   }
 
@@ -35,7 +35,7 @@ public final class KafkaErrors {
 
   private static boolean isDenial(BrokerError error, ResourceType type) {
     return error.code() == ErrorCode.PERMISSION_DENIED
-        && error.field().equals(dev.funes.broker.Errors.field(type));
+        && error.field().equals(dev.funes.broker.BrokerErrors.field(type));
   }
 
   /** The code for a request about a topic or a partition. */

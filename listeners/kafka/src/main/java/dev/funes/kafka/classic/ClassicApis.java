@@ -18,8 +18,8 @@ public final class ClassicApis {
 
   public static List<KafkaApi> of(ListenerContext node, ShareAdmin shares) {
     ClassicGroupApi groups = node.broker().classicGroups();
-    Rebalances rebalances = new Rebalances(groups, node.clock(), shares);
-    Sessions sessions = new Sessions(groups);
+    RebalanceHandlers rebalances = new RebalanceHandlers(groups, node.clock(), shares);
+    ClassicSessionHandlers sessions = new ClassicSessionHandlers(groups);
     return List.of(
         KafkaApi.of(ApiKeys.JOIN_GROUP, 0, 9, JoinGroupRequestData.class, rebalances::join),
         KafkaApi.of(ApiKeys.SYNC_GROUP, 0, 5, SyncGroupRequestData.class, rebalances::sync),
@@ -30,6 +30,6 @@ public final class ClassicApis {
             0,
             6,
             DescribeGroupsRequestData.class,
-            new Descriptions(groups, node.broker().authorizer())::describe));
+            new DescribeGroupsHandler(groups, node.broker().authorizer())::describe));
   }
 }

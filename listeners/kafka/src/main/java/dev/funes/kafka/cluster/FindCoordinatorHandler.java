@@ -61,7 +61,7 @@ final class FindCoordinatorHandler {
         .denied(context, Operation.DESCRIBE, ResourceType.GROUP, groups)
         .exceptionally(
             failure -> {
-              BrokerError error = dev.funes.broker.Errors.from(failure);
+              BrokerError error = dev.funes.broker.BrokerErrors.from(failure);
               throw Errors.COORDINATOR_NOT_AVAILABLE.exception(error.message());
             })
         .thenCombine(
@@ -94,7 +94,7 @@ final class FindCoordinatorHandler {
   }
 
   private static Coordinator transactionError(String id, Throwable failure) {
-    BrokerError error = dev.funes.broker.Errors.from(failure);
+    BrokerError error = dev.funes.broker.BrokerErrors.from(failure);
     Errors code =
         switch (error.code()) {
           case PERMISSION_DENIED -> Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
@@ -110,7 +110,7 @@ final class FindCoordinatorHandler {
   }
 
   private static Coordinator find(String key, Topology topology, @Nullable NodeId coordinator) {
-    Node node = Brokers.find(topology, coordinator);
+    Node node = BrokerMapping.find(topology, coordinator);
     return node.isEmpty()
         ? error(
             key,

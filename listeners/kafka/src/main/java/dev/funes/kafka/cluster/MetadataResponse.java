@@ -38,7 +38,7 @@ final class MetadataResponse {
         .setControllerId(topology.self().value())
         .setClusterAuthorizedOperations(
             operations.ofCluster(request.includeClusterAuthorizedOperations()));
-    for (Node node : Brokers.forMetadata(topology)) {
+    for (Node node : BrokerMapping.forMetadata(topology)) {
       data.brokers()
           .add(
               new MetadataResponseBroker()
@@ -106,16 +106,16 @@ final class MetadataResponse {
   /** The leader epoch keeps its default, -1: readers never see truncation, so they need none. */
   private MetadataResponsePartition partition(PartitionId partition) {
     Topology.Replicas replicas = topology.replicasOf(partition);
-    Node leader = Brokers.find(topology, replicas.leader());
+    Node leader = BrokerMapping.find(topology, replicas.leader());
     List<NodeId> all = replicas.all();
     return new MetadataResponsePartition()
         .setPartitionIndex(partition.partition())
         .setErrorCode((leader.isEmpty() ? Errors.LEADER_NOT_AVAILABLE : Errors.NONE).code())
         .setLeaderId(leader.id())
-        .setReplicaNodes(Brokers.ids(all))
-        .setIsrNodes(Brokers.ids(replicas.inSync()))
+        .setReplicaNodes(BrokerMapping.ids(all))
+        .setIsrNodes(BrokerMapping.ids(replicas.inSync()))
         .setOfflineReplicas(
-            Brokers.ids(
+            BrokerMapping.ids(
                 all.stream().filter(node -> !topology.reachable().containsKey(node)).toList()));
   }
 }

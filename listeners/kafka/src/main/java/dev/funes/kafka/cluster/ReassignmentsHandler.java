@@ -51,9 +51,9 @@ final class ReassignmentsHandler {
                       .add(
                           new OngoingPartitionReassignment()
                               .setPartitionIndex(partition.partition())
-                              .setReplicas(Brokers.ids(replicas.all()))
-                              .setAddingReplicas(Brokers.ids(replicas.adding()))
-                              .setRemovingReplicas(Brokers.ids(replicas.removing())));
+                              .setReplicas(BrokerMapping.ids(replicas.all()))
+                              .setAddingReplicas(BrokerMapping.ids(replicas.adding()))
+                              .setRemovingReplicas(BrokerMapping.ids(replicas.removing())));
                 }
               }
               if (!topic.partitions().isEmpty()) {

@@ -13,8 +13,9 @@ public final class ConsumerApis {
   private ConsumerApis() {}
 
   public static List<KafkaApi> of(ListenerContext node, ShareAdmin shares) {
-    Heartbeats heartbeats = new Heartbeats(node.broker(), shares);
-    Descriptions descriptions = new Descriptions(node.broker());
+    ConsumerGroupHeartbeatHandler heartbeats =
+        new ConsumerGroupHeartbeatHandler(node.broker(), shares);
+    ConsumerGroupDescribeHandler descriptions = new ConsumerGroupDescribeHandler(node.broker());
     return List.of(
         KafkaApi.of(
             ApiKeys.CONSUMER_GROUP_HEARTBEAT,

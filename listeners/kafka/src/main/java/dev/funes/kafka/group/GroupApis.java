@@ -17,10 +17,11 @@ public final class GroupApis {
   private GroupApis() {}
 
   public static List<KafkaApi> of(ListenerContext node, ShareAdmin shares) {
-    OffsetCommits commits = new OffsetCommits(node.broker().offsets());
+    OffsetCommitHandler commits = new OffsetCommitHandler(node.broker().offsets());
     OffsetFetches fetches = new OffsetFetches(node.broker().offsets(), node.broker().authorizer());
     GroupListings listings = new GroupListings(node.broker().groups(), shares);
-    Deletions deletions = new Deletions(node.broker().groups(), node.broker().offsets(), shares);
+    GroupDeletionHandlers deletions =
+        new GroupDeletionHandlers(node.broker().groups(), node.broker().offsets(), shares);
     return List.of(
         KafkaApi.of(ApiKeys.OFFSET_COMMIT, 2, 9, OffsetCommitRequestData.class, commits::commit),
         KafkaApi.of(

@@ -29,7 +29,7 @@ final class GroupListings {
   }
 
   CompletableFuture<ListGroupsResponseData> list(KafkaRequest request, ListGroupsRequestData data) {
-    return GroupCalls.call(
+    return CoordinatorCalls.call(
         request,
         context ->
             groups

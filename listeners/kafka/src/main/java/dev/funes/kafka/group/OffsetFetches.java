@@ -51,7 +51,7 @@ final class OffsetFetches {
     for (OffsetFetchRequestGroup group : single ? List.of(onlyGroup(data)) : data.groups()) {
       groups.putIfAbsent(group.groupId(), group);
     }
-    return GroupCalls.each(
+    return CoordinatorCalls.each(
             List.copyOf(groups.values()), group -> fetch(request, group, data.requireStable()))
         .thenApply(
             results -> new OffsetFetchResponse.Builder(results).build(request.version()).data());
@@ -79,7 +79,7 @@ final class OffsetFetches {
         group.topics() == null
             ? List.of()
             : group.topics().stream().map(OffsetFetchRequestTopics::name).toList();
-    return GroupCalls.call(
+    return CoordinatorCalls.call(
         request,
         context ->
             offsets

@@ -3,10 +3,10 @@ package dev.funes.kafka.group;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.funes.broker.BrokerError;
-import dev.funes.broker.Committer;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.OffsetCommit;
+import dev.funes.broker.OffsetCommitter;
 import dev.funes.broker.TransactionalProducer;
 import dev.funes.kafka.api.KafkaRequest;
 import java.util.ArrayList;
@@ -35,17 +35,18 @@ final class TransactionalCommits {
     var producer =
         new TransactionalProducer(data.transactionalId(), data.producerId(), data.producerEpoch());
     var committer =
-        new Committer(
+        new OffsetCommitter(
             data.memberId(), requireNonNullElse(data.groupInstanceId(), ""), data.generationId());
     boolean adds = request.version() >= ADDS_GROUP_VERSION;
-    return GroupCalls.call(
+    return CoordinatorCalls.call(
         request,
         context ->
             offsets
                 .stageEach(context, producer, adds, data.groupId(), committer, requested(data))
                 .thenApply(
                     rejected ->
-                        response(data, each -> OffsetCommits.partitionError(rejected.get(each)))),
+                        response(
+                            data, each -> OffsetCommitHandler.partitionError(rejected.get(each)))),
         error -> response(data, _ -> groupError(error)));
   }
 
@@ -54,7 +55,7 @@ final class TransactionalCommits {
     return switch (error.code()) {
       case TRANSACTION_ENDING -> Errors.COORDINATOR_LOAD_IN_PROGRESS;
       case GROUP_RESETTING, UNKNOWN_GROUP -> Errors.ILLEGAL_GENERATION;
-      default -> OffsetCommits.groupError(error);
+      default -> OffsetCommitHandler.groupError(error);
     };
   }
 
@@ -63,7 +64,7 @@ final class TransactionalCommits {
     for (var topic : data.topics()) {
       for (var each : topic.partitions()) {
         all.add(
-            OffsetCommits.offset(
+            OffsetCommitHandler.offset(
                 topic.name(),
                 each.partitionIndex(),
                 each.committedOffset(),

@@ -1,7 +1,7 @@
 package dev.funes.kafka.log;
 
 import dev.funes.broker.BrokerError;
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.PartitionTransaction;
 import dev.funes.broker.TopologyApi;
@@ -44,7 +44,7 @@ final class DescribeProducersHandler {
                 topology
                     .openTransactions(request.context(), partition)
                     .thenApply(DescribeProducersHandler::described),
-            (_, failure) -> failed(Errors.from(failure)))
+            (_, failure) -> failed(BrokerErrors.from(failure)))
         .thenApply(results -> response(partitions, results));
   }
 

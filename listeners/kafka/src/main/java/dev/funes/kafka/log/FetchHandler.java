@@ -1,9 +1,9 @@
 package dev.funes.kafka.log;
 
+import dev.funes.broker.FetchPoll;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.Isolation;
 import dev.funes.broker.LogApi;
-import dev.funes.broker.Poll;
 import dev.funes.broker.PollSpec;
 import dev.funes.kafka.api.FileRecords;
 import dev.funes.kafka.api.KafkaRequest;
@@ -23,7 +23,7 @@ import org.apache.kafka.common.requests.FetchMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves Fetch as a {@link Poll}. It creates no fetch sessions, so every request lists all its
+ * Serves Fetch as a {@link FetchPoll}. It creates no fetch sessions, so every request lists all its
  * partitions.
  */
 final class FetchHandler {
@@ -35,7 +35,7 @@ final class FetchHandler {
 
   /** Ends the poll that is waiting when its connection closes. There is at most one. */
   private static final class LatestPoll implements AutoCloseable {
-    private @Nullable Poll poll;
+    private @Nullable FetchPoll poll;
 
     @Override
     public void close() {
@@ -53,7 +53,7 @@ final class FetchHandler {
     }
     Isolation isolation = IsolationLevels.of(data.isolationLevel());
     FetchBuffers buffers = new FetchBuffers();
-    Poll poll =
+    FetchPoll poll =
         log.poll(
             request.context(),
             new PollSpec(

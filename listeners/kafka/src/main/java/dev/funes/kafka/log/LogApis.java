@@ -22,13 +22,13 @@ public final class LogApis {
             3,
             12,
             ProduceRequestData.class,
-            Throttling.produce(new ProduceHandler(node.broker(), node.executor())::handle)),
+            QuotaThrottling.produce(new ProduceHandler(node.broker(), node.executor())::handle)),
         KafkaApi.of(
             ApiKeys.FETCH,
             4,
             12,
             FetchRequestData.class,
-            Throttling.fetch(new FetchHandler(log)::handle)),
+            QuotaThrottling.fetch(new FetchHandler(log)::handle)),
         KafkaApi.of(
             ApiKeys.LIST_OFFSETS,
             1,

@@ -1,8 +1,8 @@
 package dev.funes.kafka.log;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.TransactionClaim;
 import dev.funes.record.RecordBatch;
 import java.nio.ByteBuffer;
@@ -74,6 +74,7 @@ record ProducedBatch(TopicPartition partition, ByteBuffer bytes, @Nullable Trans
   }
 
   private static BrokerException invalid(String message) {
-    return new BrokerException(Errors.of(ErrorCode.CORRUPT_BATCH, message).withField("records"));
+    return new BrokerException(
+        BrokerErrors.of(ErrorCode.CORRUPT_BATCH, message).withField("records"));
   }
 }

@@ -1,7 +1,7 @@
 package dev.funes.kafka.sasl;
 
 import dev.funes.broker.Broker;
-import dev.funes.broker.Connection;
+import dev.funes.broker.BrokerConnection;
 import java.util.concurrent.CompletableFuture;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.NameCallback;
@@ -16,7 +16,7 @@ final class PlainExchange extends SaslExchange {
   private String user = "";
   private String password = "";
 
-  PlainExchange(Broker broker, Connection connection) {
+  PlainExchange(Broker broker, BrokerConnection connection) {
     super(broker, connection, PLAIN);
   }
 

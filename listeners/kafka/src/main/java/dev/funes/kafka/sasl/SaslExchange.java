@@ -2,9 +2,9 @@ package dev.funes.kafka.sasl;
 
 import dev.funes.broker.Authenticator;
 import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerConnection;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Connection;
-import dev.funes.broker.Errors;
 import dev.funes.security.Principal;
 import dev.funes.security.ScramMechanism;
 import java.util.List;
@@ -28,11 +28,11 @@ public abstract class SaslExchange {
   private static final List<String> WITH_PASSWORD =
       List.of(PLAIN, ScramMechanism.SHA_256.saslName(), ScramMechanism.SHA_512.saslName());
 
-  final Connection connection;
+  final BrokerConnection connection;
   private final Broker broker;
   private final String mechanism;
 
-  SaslExchange(Broker broker, Connection connection, String mechanism) {
+  SaslExchange(Broker broker, BrokerConnection connection, String mechanism) {
     this.broker = broker;
     this.connection = connection;
     this.mechanism = mechanism;
@@ -46,7 +46,7 @@ public abstract class SaslExchange {
   }
 
   /** Starts an exchange for one of the {@link #mechanisms}. */
-  public static SaslExchange start(Broker broker, Connection connection, String mechanism) {
+  public static SaslExchange start(Broker broker, BrokerConnection connection, String mechanism) {
     return switch (mechanism) {
       case PLAIN -> new PlainExchange(broker, connection);
       case OAUTHBEARER -> new TokenExchange(broker, connection);
@@ -64,7 +64,7 @@ public abstract class SaslExchange {
   /** Records a failure that does not depend on any credential, and returns it. */
   public final BrokerException rejection(String user, String reason) {
     broker.audit().rejected(connection, mechanism, user, reason);
-    return new BrokerException(Errors.unauthenticated(reason));
+    return new BrokerException(BrokerErrors.unauthenticated(reason));
   }
 
   final Authenticator authenticator() {

@@ -2,7 +2,7 @@ package dev.funes.kafka.sasl;
 
 import dev.funes.broker.Authenticator.ScramLogin;
 import dev.funes.broker.Broker;
-import dev.funes.broker.Connection;
+import dev.funes.broker.BrokerConnection;
 import dev.funes.security.ScramCredential;
 import dev.funes.security.ScramMechanism;
 import java.security.InvalidKeyException;
@@ -43,7 +43,7 @@ final class ScramExchange extends SaslExchange {
   private final ScramFormatter formatter;
   private @Nullable Challenge challenge;
 
-  ScramExchange(Broker broker, Connection connection, String mechanism) {
+  ScramExchange(Broker broker, BrokerConnection connection, String mechanism) {
     super(broker, connection, mechanism);
     this.variant =
         Arrays.stream(ScramMechanism.values())

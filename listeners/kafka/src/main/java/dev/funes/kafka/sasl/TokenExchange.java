@@ -1,7 +1,7 @@
 package dev.funes.kafka.sasl;
 
 import dev.funes.broker.Broker;
-import dev.funes.broker.Connection;
+import dev.funes.broker.BrokerConnection;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import javax.security.sasl.SaslException;
@@ -17,7 +17,7 @@ final class TokenExchange extends SaslExchange {
   /** It does so for each character of the authorization id too, which precedes the first key. */
   private static final int HEADER_BYTES_MAX = 800;
 
-  TokenExchange(Broker broker, Connection connection) {
+  TokenExchange(Broker broker, BrokerConnection connection) {
     super(broker, connection, OAUTHBEARER);
   }
 

@@ -17,9 +17,9 @@ public final class SecurityApis {
   private SecurityApis() {}
 
   public static List<KafkaApi> of(ListenerContext node) {
-    Acls acls = new Acls(node.broker());
-    Credentials credentials = new Credentials(node.broker());
-    Quotas quotas = new Quotas(node.broker());
+    AclHandlers acls = new AclHandlers(node.broker());
+    ScramCredentialHandlers credentials = new ScramCredentialHandlers(node.broker());
+    QuotaHandlers quotas = new QuotaHandlers(node.broker());
     return List.of(
         KafkaApi.of(ApiKeys.DESCRIBE_ACLS, 1, 3, DescribeAclsRequestData.class, acls::describe),
         KafkaApi.of(ApiKeys.CREATE_ACLS, 1, 3, CreateAclsRequestData.class, acls::create),

@@ -34,10 +34,10 @@ final class SecurityCalls {
   }
 
   static ApiError error(Throwable failure) {
-    if (dev.funes.broker.Errors.unwrap(failure) instanceof ApiException kafka) {
+    if (dev.funes.broker.BrokerErrors.unwrap(failure) instanceof ApiException kafka) {
       return new ApiError(Errors.forException(kafka), kafka.getMessage());
     }
-    BrokerError error = dev.funes.broker.Errors.from(failure);
+    BrokerError error = dev.funes.broker.BrokerErrors.from(failure);
     Errors code =
         switch (error.code()) {
           case PERMISSION_DENIED -> Errors.CLUSTER_AUTHORIZATION_FAILED;

@@ -48,7 +48,7 @@ final class AcknowledgeHandler {
                 partition.acknowledgementBatches().stream()
                     .map(
                         b ->
-                            new Acknowledgement(
+                            new ShareAcknowledgement(
                                 b.firstOffset(), b.lastOffset(), b.acknowledgeTypes()))
                     .toList()));
       }

@@ -1,9 +1,9 @@
 package dev.funes.kafka.share;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.QueueAttributes;
@@ -123,7 +123,8 @@ final class GroupQueues {
     // Checked after the name is chosen, so that concurrent members cannot create two queues.
     if (name == null || select(group.id(), topic) != null) {
       throw new BrokerException(
-          Errors.of(ErrorCode.QUEUE_EXISTS, "other queues have the names that the group can use"));
+          BrokerErrors.of(
+              ErrorCode.QUEUE_EXISTS, "other queues have the names that the group can use"));
     }
     String reset = group.value(GroupConfig.OFFSET_RESET);
     CreateQueueRequest.Builder request =
@@ -159,7 +160,7 @@ final class GroupQueues {
     return delete(context, queue)
         .thenApply(
             _ -> {
-              throw new BrokerException(Errors.unknownTopic(topic.name()));
+              throw new BrokerException(BrokerErrors.unknownTopic(topic.name()));
             });
   }
 

@@ -33,9 +33,9 @@ final class OffsetChanges {
   private final Broker broker;
   private final ShareGroups groups;
   private final GroupQueues queues;
-  private final Members members;
+  private final ShareGroupMembers members;
 
-  OffsetChanges(Broker broker, ShareGroups groups, GroupQueues queues, Members members) {
+  OffsetChanges(Broker broker, ShareGroups groups, GroupQueues queues, ShareGroupMembers members) {
     this.broker = broker;
     this.groups = groups;
     this.queues = queues;
@@ -129,7 +129,7 @@ final class OffsetChanges {
     int partition = to.partitionIndex();
     if (!topic.hasPartition(partition)) {
       throw new BrokerException(
-          dev.funes.broker.Errors.unknownPartition(
+          dev.funes.broker.BrokerErrors.unknownPartition(
               topic.name(), partition, topic.partitionCount()));
     }
     if (to.startOffset() < 0) {

@@ -43,7 +43,9 @@ final class SessionAccess {
             _ -> {
               GroupName.require(group);
               return new ShareSession.Key(
-                  context.principal().name(), group, Heartbeats.requireMemberId(member));
+                  context.principal().name(),
+                  group,
+                  ShareGroupHeartbeatHandler.requireMemberId(member));
             });
   }
 
@@ -70,7 +72,8 @@ final class SessionAccess {
   }
 
   /** Authorizes the use of a topic, and returns the session's holder for its queue. */
-  CompletableFuture<Holder> holder(RequestContext context, ShareSession session, long topicId) {
+  CompletableFuture<ShareHolder> holder(
+      RequestContext context, ShareSession session, long topicId) {
     ShareSession.Key key = session.key();
     return broker
         .authorizer()
@@ -85,7 +88,8 @@ final class SessionAccess {
                           Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
                               "no member of the share group has subscribed to the topic"));
               return session.holder(
-                  queue, () -> Holder.open(broker.queues(), context, clock, queue, key.member()));
+                  queue,
+                  () -> ShareHolder.open(broker.queues(), context, clock, queue, key.member()));
             });
   }
 
@@ -103,15 +107,16 @@ final class SessionAccess {
 
   private CompletableFuture<Void> acknowledge(
       RequestContext context, ShareSession session, PartitionRequest partition, boolean renews) {
-    List<Acknowledgement> batches = partition.batches();
+    List<ShareAcknowledgement> batches = partition.batches();
     if (batches.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
     return readable(context, partition)
         .thenCompose(
             topic -> {
-              Acknowledgement.validate(batches, renews);
-              if (batches.stream().anyMatch(each -> each.types().contains(Acknowledgement.RENEW))
+              ShareAcknowledgement.validate(batches, renews);
+              if (batches.stream()
+                      .anyMatch(each -> each.types().contains(ShareAcknowledgement.RENEW))
                   && !Boolean.parseBoolean(config(session, GroupConfig.RENEW))) {
                 throw Errors.INVALID_RECORD_STATE.exception(GroupConfig.RENEW.key() + " is false");
               }

@@ -25,9 +25,9 @@ public final class ShareAdmin {
   private final Broker broker;
   private final ShareGroups groups;
   private final GroupQueues queues;
-  private final Members members;
+  private final ShareGroupMembers members;
 
-  ShareAdmin(Broker broker, ShareGroups groups, GroupQueues queues, Members members) {
+  ShareAdmin(Broker broker, ShareGroups groups, GroupQueues queues, ShareGroupMembers members) {
     this.broker = broker;
     this.groups = groups;
     this.queues = queues;

@@ -26,7 +26,7 @@ public record ShareApis(List<KafkaApi> apis, ShareAdmin admin) {
     InstantSource clock = node.clock();
     ShareGroups groups = new ShareGroups(broker);
     GroupQueues queues = new GroupQueues(broker, clock, groups);
-    Members members = new Members();
+    ShareGroupMembers members = new ShareGroupMembers();
     ShareSessions sessions = new ShareSessions();
     SessionAccess access = new SessionAccess(broker, clock, groups, queues);
     OffsetChanges changes = new OffsetChanges(broker, groups, queues, members);
@@ -45,19 +45,20 @@ public record ShareApis(List<KafkaApi> apis, ShareAdmin admin) {
                     1,
                     1,
                     ShareGroupHeartbeatRequestData.class,
-                    new Heartbeats(broker, clock, groups, queues, members)::heartbeat),
+                    new ShareGroupHeartbeatHandler(broker, clock, groups, queues, members)
+                        ::heartbeat),
                 KafkaApi.of(
                     ApiKeys.SHARE_GROUP_DESCRIBE,
                     1,
                     1,
                     ShareGroupDescribeRequestData.class,
-                    new Descriptions(broker, groups, members)::describe),
+                    new ShareGroupDescribeHandler(broker, groups, members)::describe),
                 KafkaApi.of(
                     ApiKeys.SHARE_FETCH,
                     1,
                     2,
                     ShareFetchRequestData.class,
-                    new FetchHandler(broker, node.executor(), sessions, access)::handle),
+                    new ShareFetchHandler(broker, node.executor(), sessions, access)::handle),
                 KafkaApi.of(
                     ApiKeys.SHARE_ACKNOWLEDGE,
                     1,

@@ -45,15 +45,15 @@ final class ShareErrors {
   }
 
   static boolean is(Throwable failure, ErrorCode code) {
-    return dev.funes.broker.Errors.unwrap(failure) instanceof BrokerException rejection
+    return dev.funes.broker.BrokerErrors.unwrap(failure) instanceof BrokerException rejection
         && rejection.error().code() == code;
   }
 
   private static ApiError of(Throwable failure, Function<BrokerError, Errors> code) {
-    if (dev.funes.broker.Errors.unwrap(failure) instanceof ApiException kafka) {
+    if (dev.funes.broker.BrokerErrors.unwrap(failure) instanceof ApiException kafka) {
       return new ApiError(Errors.forException(kafka), kafka.getMessage());
     }
-    BrokerError error = dev.funes.broker.Errors.from(failure);
+    BrokerError error = dev.funes.broker.BrokerErrors.from(failure);
     return new ApiError(code.apply(error), error.message());
   }
 }

@@ -42,12 +42,13 @@ final class ShareExpiry {
   private final Broker broker;
   private final ShareGroups groups;
   private final GroupQueues queues;
-  private final Members members;
+  private final ShareGroupMembers members;
   private final long retentionMillis;
   private final long passMillis;
   private CompletableFuture<?> running = completedFuture(null);
 
-  ShareExpiry(ListenerContext node, ShareGroups groups, GroupQueues queues, Members members) {
+  ShareExpiry(
+      ListenerContext node, ShareGroups groups, GroupQueues queues, ShareGroupMembers members) {
     this.node = node;
     this.broker = node.broker();
     this.groups = groups;

@@ -122,7 +122,8 @@ final class ShareGroups {
               }
               if (attempt == ATTEMPTS_MAX) {
                 throw new BrokerException(
-                    dev.funes.broker.Errors.unavailable("other requests are changing the group"));
+                    dev.funes.broker.BrokerErrors.unavailable(
+                        "other requests are changing the group"));
               }
               return update(id, change, attempt + 1);
             });

@@ -27,7 +27,7 @@ final class ShareSession {
 
   private final Key key;
   private final Map<Long, SortedSet<Integer>> partitions = new LinkedHashMap<>();
-  private final Map<Long, Holder> holders = new HashMap<>();
+  private final Map<Long, ShareHolder> holders = new HashMap<>();
   private volatile boolean closed;
   private @Nullable CompletableFuture<Void> waiting;
   private int nextEpoch = 1;
@@ -51,9 +51,10 @@ final class ShareSession {
   }
 
   synchronized void add(long topicId, int partition) {
-    if (!partitions.containsKey(topicId) && partitions.size() >= Heartbeats.TOPICS_MAX) {
+    if (!partitions.containsKey(topicId)
+        && partitions.size() >= ShareGroupHeartbeatHandler.TOPICS_MAX) {
       throw Errors.INVALID_REQUEST.exception(
-          "a share session has at most " + Heartbeats.TOPICS_MAX + " topics");
+          "a share session has at most " + ShareGroupHeartbeatHandler.TOPICS_MAX + " topics");
     }
     SortedSet<Integer> known = partitions.computeIfAbsent(topicId, _ -> new TreeSet<>());
     if (known.add(partition) && ++partitionCount > PARTITIONS_MAX) {
@@ -84,16 +85,16 @@ final class ShareSession {
     return all;
   }
 
-  synchronized @Nullable Holder holder(long topicId) {
+  synchronized @Nullable ShareHolder holder(long topicId) {
     return holders.get(topicId);
   }
 
   /** Returns the holder for the queue, which is opened if necessary. */
-  synchronized Holder holder(Queue queue, Supplier<Holder> open) {
+  synchronized ShareHolder holder(Queue queue, Supplier<ShareHolder> open) {
     if (closed) {
       throw Errors.NOT_LEADER_OR_FOLLOWER.exception("the share session was closed");
     }
-    Holder holder = holders.get(queue.getTopicId());
+    ShareHolder holder = holders.get(queue.getTopicId());
     if (holder == null || !holder.update(queue)) {
       if (holder != null) {
         var _ = holder.leave();
@@ -108,7 +109,7 @@ final class ShareSession {
   synchronized int heldRecords() {
     int total = 0;
     for (long topicId : List.copyOf(holders.keySet())) {
-      Holder holder = Objects.requireNonNull(holders.get(topicId));
+      ShareHolder holder = Objects.requireNonNull(holders.get(topicId));
       int held = holder.heldRecords();
       total += held;
       if (held == 0 && !partitions.containsKey(topicId)) {
@@ -121,7 +122,7 @@ final class ShareSession {
 
   /** The shortest lock duration of the session's queues. */
   synchronized OptionalLong lockMillis() {
-    return holders.values().stream().mapToLong(Holder::lockMillis).min();
+    return holders.values().stream().mapToLong(ShareHolder::lockMillis).min();
   }
 
   /** Returns a future that completes when the session closes, or on the next call. */
@@ -144,7 +145,7 @@ final class ShareSession {
 
   /** Releases the session's records. The result never fails. */
   CompletableFuture<Void> close() {
-    List<Holder> ended;
+    List<ShareHolder> ended;
     synchronized (this) {
       closed = true;
       ended = List.copyOf(holders.values());
@@ -153,6 +154,6 @@ final class ShareSession {
     }
     var _ = interruption();
     return CompletableFuture.allOf(
-        ended.stream().map(Holder::leave).toArray(CompletableFuture<?>[]::new));
+        ended.stream().map(ShareHolder::leave).toArray(CompletableFuture<?>[]::new));
   }
 }

@@ -42,7 +42,7 @@ final class ConfigChanges {
                     .setResourceName(resource.resourceName())
                     .setErrorCode(error.error().code())
                     .setErrorMessage(error.message());
-    return TopicCalls.each(
+    return TopicItemCalls.each(
             data.resources(),
             resource -> List.of(resource.resourceType(), resource.resourceName()),
             resource -> {
@@ -72,7 +72,7 @@ final class ConfigChanges {
                     .setResourceName(resource.resourceName())
                     .setErrorCode(error.error().code())
                     .setErrorMessage(error.message());
-    return TopicCalls.each(
+    return TopicItemCalls.each(
             data.resources(),
             resource -> List.of(resource.resourceType(), resource.resourceName()),
             resource -> {

@@ -42,7 +42,7 @@ final class ConfigDescriptions {
             .toList();
     CompletableFuture<Topology> topology =
         broker.topology().describeTopics(request.context(), topics);
-    return TopicCalls.each(
+    return TopicItemCalls.each(
             data.resources().stream().distinct().toList(),
             resource -> resource,
             resource ->
@@ -103,7 +103,7 @@ final class ConfigDescriptions {
       return topic;
     }
     throw topology.isViewCurrent()
-        ? new BrokerException(dev.funes.broker.Errors.unknownTopic(name))
+        ? new BrokerException(dev.funes.broker.BrokerErrors.unknownTopic(name))
         : Errors.LEADER_NOT_AVAILABLE.exception("the cluster metadata cannot be read right now");
   }
 

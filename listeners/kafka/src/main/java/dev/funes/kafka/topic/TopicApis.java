@@ -22,8 +22,8 @@ public final class TopicApis {
   public static List<KafkaApi> of(ListenerContext node, ShareAdmin shares) {
     Broker broker = node.broker();
     TopicAutoCreation autoCreation = node.component(TopicAutoCreation.class);
-    Creations creations = new Creations(broker, autoCreation.partitions());
-    Deletions deletions = new Deletions(broker);
+    TopicCreationHandlers creations = new TopicCreationHandlers(broker, autoCreation.partitions());
+    TopicDeletionHandlers deletions = new TopicDeletionHandlers(broker);
     ConfigChanges changes = new ConfigChanges(broker.topics(), shares);
     return List.of(
         KafkaApi.of(

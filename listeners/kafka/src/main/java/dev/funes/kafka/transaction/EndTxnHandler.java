@@ -6,7 +6,7 @@ import dev.funes.broker.TransactionApi;
 import dev.funes.broker.TransactionalProducer;
 import dev.funes.kafka.api.ClientSoftware;
 import dev.funes.kafka.api.KafkaRequest;
-import dev.funes.kafka.group.GroupCalls;
+import dev.funes.kafka.group.CoordinatorCalls;
 import dev.funes.proto.v1.EndTransactionRequest;
 import dev.funes.proto.v1.ProducerEpoch;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +48,7 @@ final class EndTxnHandler {
                     .setEpoch(data.producerEpoch()))
             .setCommit(data.committed())
             .build();
-    return GroupCalls.call(
+    return CoordinatorCalls.call(
         request,
         context ->
             transactions
@@ -69,7 +69,7 @@ final class EndTxnHandler {
     // kafkajs, which does not name itself, never repeats EndTxn and would fail the commit.
     long number =
         ClientSoftware.isNamed(request) ? known.number(data.producerId()) : ANY_TRANSACTION;
-    return GroupCalls.call(
+    return CoordinatorCalls.call(
         request,
         context ->
             transactions
@@ -92,6 +92,6 @@ final class EndTxnHandler {
 
   private static EndTxnResponseData failed(KafkaRequest request, BrokerError error) {
     return new EndTxnResponseData()
-        .setErrorCode(TransactionErrors.of(error, ApiKeys.END_TXN, request.version()).code());
+        .setErrorCode(TransactionErrorCodes.of(error, ApiKeys.END_TXN, request.version()).code());
   }
 }

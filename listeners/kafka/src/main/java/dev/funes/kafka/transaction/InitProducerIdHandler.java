@@ -3,7 +3,7 @@ package dev.funes.kafka.transaction;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.TransactionApi;
 import dev.funes.kafka.api.KafkaRequest;
-import dev.funes.kafka.group.GroupCalls;
+import dev.funes.kafka.group.CoordinatorCalls;
 import dev.funes.proto.v1.InitTransactionsRequest;
 import dev.funes.proto.v1.ProducerEpoch;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +41,7 @@ final class InitProducerIdHandler {
 
   /** On the other retriable codes, a producer would search for a transaction coordinator. */
   private static Errors idempotentError(Throwable failure) {
-    return switch (dev.funes.broker.Errors.from(failure).code()) {
+    return switch (dev.funes.broker.BrokerErrors.from(failure).code()) {
       case PERMISSION_DENIED -> Errors.CLUSTER_AUTHORIZATION_FAILED;
       case INTERNAL -> Errors.UNKNOWN_SERVER_ERROR;
       default -> Errors.COORDINATOR_LOAD_IN_PROGRESS;
@@ -61,7 +61,7 @@ final class InitProducerIdHandler {
               .setProducerId(data.producerId())
               .setEpoch(data.producerEpoch()));
     }
-    return GroupCalls.call(
+    return CoordinatorCalls.call(
         request,
         context ->
             transactions
@@ -69,7 +69,8 @@ final class InitProducerIdHandler {
                 .thenApply(
                     next ->
                         granted(next.getProducer().getProducerId(), next.getProducer().getEpoch())),
-        error -> failed(TransactionErrors.of(error, ApiKeys.INIT_PRODUCER_ID, request.version())));
+        error ->
+            failed(TransactionErrorCodes.of(error, ApiKeys.INIT_PRODUCER_ID, request.version())));
   }
 
   private static InitProducerIdResponseData granted(long producerId, int epoch) {

@@ -18,7 +18,7 @@ public final class TransactionApis {
 
   public static List<KafkaApi> of(ListenerContext node) {
     TransactionApi transactions = node.broker().transactions();
-    Participants participants = new Participants(transactions);
+    AddToTransactionHandlers participants = new AddToTransactionHandlers(transactions);
     return List.of(
         KafkaApi.of(
             ApiKeys.INIT_PRODUCER_ID,
@@ -50,12 +50,12 @@ public final class TransactionApis {
             0,
             0,
             DescribeTransactionsRequestData.class,
-            new Descriptions(transactions)::describe),
+            new DescribeTransactionsHandler(transactions)::describe),
         KafkaApi.of(
             ApiKeys.LIST_TRANSACTIONS,
             0,
             2,
             ListTransactionsRequestData.class,
-            new Listings(transactions, node.executor())::list));
+            new ListTransactionsHandler(transactions, node.executor())::list));
   }
 }

@@ -111,8 +111,8 @@ final class ApiTable {
     return api.featureLevel() <= featureLevel.getAsInt();
   }
 
-  private static Login login(KafkaRequest request) {
-    return ((Exchange) request).login();
+  private static KafkaLogin login(KafkaRequest request) {
+    return ((KafkaCall) request).login();
   }
 
   private void add(KafkaApi api) {

@@ -49,28 +49,28 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
   }
 
   private final Channel channel;
-  private final Transport transport;
-  private final Login login;
+  private final KafkaTransport transport;
+  private final KafkaLogin login;
   private final MemoryBudget.Share requestMemory;
   private final MemoryBudget.Share responseMemory;
   private final IdleTimer idle;
   private final ProducePause pause = new ProducePause();
-  private final Frames frames = new Frames();
-  private final Queue<Exchange> inFlight = new ArrayDeque<>();
+  private final KafkaFrameDecoder frames = new KafkaFrameDecoder();
+  private final Queue<KafkaCall> inFlight = new ArrayDeque<>();
   private final Map<Class<?>, AutoCloseable> states = new HashMap<>();
   private Admission admission = Admission.NOT_REQUESTED;
   private long inFlightBytes;
   private String clientId = "";
 
   /** The request that holds back the next one; null if none does. */
-  private @Nullable Exchange current;
+  private @Nullable KafkaCall current;
 
   private boolean pumping;
 
   /** A TLS channel stays active until it has sent its closing alert. */
   private volatile boolean closing;
 
-  KafkaConnection(Channel channel, Transport transport, Login login) {
+  KafkaConnection(Channel channel, KafkaTransport transport, KafkaLogin login) {
     this.channel = channel;
     this.transport = transport;
     this.login = login;
@@ -117,7 +117,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     login.connection().close();
   }
 
-  Login login() {
+  KafkaLogin login() {
     return login;
   }
 
@@ -131,7 +131,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
   }
 
   /** Lets the request after this one start. Any thread may call. */
-  void proceed(Exchange exchange) {
+  void proceed(KafkaCall exchange) {
     update(() -> release(exchange));
   }
 
@@ -164,7 +164,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
   private void sendCompleted() {
     boolean sent = false;
     while (!inFlight.isEmpty() && inFlight.element().isDone()) {
-      Exchange exchange = inFlight.remove();
+      KafkaCall exchange = inFlight.remove();
       inFlightBytes -= exchange.heapBytes;
       sent |= send(exchange);
     }
@@ -173,9 +173,9 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private boolean send(Exchange exchange) {
+  private boolean send(KafkaCall exchange) {
     idle.reset();
-    Responses.Frame frame = encode(exchange);
+    KafkaResponseEncoder.Frame frame = encode(exchange);
     if (frame == null) {
       exchange.finish();
       return false;
@@ -194,12 +194,13 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     return true;
   }
 
-  private Responses.@Nullable Frame encode(Exchange exchange) {
+  private KafkaResponseEncoder.@Nullable Frame encode(KafkaCall exchange) {
     ApiMessage response = exchange.response();
     try {
       return response == null || !channel.isActive()
           ? null
-          : Responses.encode(channel.alloc(), exchange.correlationId, exchange.version(), response);
+          : KafkaResponseEncoder.encode(
+              channel.alloc(), exchange.correlationId, exchange.version(), response);
     } catch (RuntimeException | Error e) {
       fail(e);
       return null;
@@ -272,16 +273,16 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     return true;
   }
 
-  private Exchange begin(int correlationId, short version, long heapBytes) {
-    Exchange exchange =
-        new Exchange(this, correlationId, version, clientId, heapBytes + OVERHEAD_BYTES);
+  private KafkaCall begin(int correlationId, short version, long heapBytes) {
+    KafkaCall exchange =
+        new KafkaCall(this, correlationId, version, clientId, heapBytes + OVERHEAD_BYTES);
     inFlight.add(exchange);
     inFlightBytes += exchange.heapBytes;
     current = exchange;
     return exchange;
   }
 
-  private void handle(KafkaApi api, Exchange exchange, AbstractRequest request) {
+  private void handle(KafkaApi api, KafkaCall exchange, AbstractRequest request) {
     CompletableFuture<? extends ApiMessage> result;
     try {
       result = api.handler().handle(exchange, request.data());
@@ -312,12 +313,12 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     return null;
   }
 
-  private void complete(Exchange exchange, @Nullable ApiMessage response) {
+  private void complete(KafkaCall exchange, @Nullable ApiMessage response) {
     exchange.complete(response);
     release(exchange);
   }
 
-  private void release(Exchange exchange) {
+  private void release(KafkaCall exchange) {
     if (exchange.equals(current)) {
       current = null;
     }

@@ -6,8 +6,8 @@ import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.ListenerContext;
 import dev.funes.kafka.api.KafkaApi;
-import dev.funes.listener.Acceptor;
-import dev.funes.listener.Client;
+import dev.funes.listener.AcceptedClient;
+import dev.funes.listener.ConnectionAcceptor;
 import dev.funes.listener.ServerPort;
 import dev.funes.security.Principal;
 import io.netty.channel.socket.SocketChannel;
@@ -34,16 +34,16 @@ public final class KafkaServer implements Listener.Running {
       ListenerContext node, ListenerAddress address, List<KafkaApi> apis) throws IOException {
     Broker broker = node.broker();
     ApiTable table = new ApiTable(apis, () -> broker.view().featureLevel());
-    Transport transport = Transport.of(table, broker.limits(), node.clock());
-    Acceptor acceptor =
-        new Acceptor(
+    KafkaTransport transport = KafkaTransport.of(table, broker.limits(), node.clock());
+    ConnectionAcceptor acceptor =
+        new ConnectionAcceptor(
             broker, address.listener(), transport.log(), client -> serve(node, transport, client));
     return new KafkaServer(
         ServerPort.open(
             PROTOCOL,
             address,
             channel -> {
-              channel.config().setMessageSizeEstimator(Responses.SIZES);
+              channel.config().setMessageSizeEstimator(KafkaResponseEncoder.SIZES);
               acceptor.accept(channel);
             }));
   }
@@ -55,7 +55,7 @@ public final class KafkaServer implements Listener.Running {
         : limit.message();
   }
 
-  private static void serve(ListenerContext node, Transport transport, Client client) {
+  private static void serve(ListenerContext node, KafkaTransport transport, AcceptedClient client) {
     SocketChannel channel = client.channel();
     SslHandler tls = client.tls();
     if (tls != null) {
@@ -66,7 +66,7 @@ public final class KafkaServer implements Listener.Running {
     }
     BrokerError limit = client.admit(Principal.ANONYMOUS);
     if (limit == null) {
-      Login login = Login.anonymous(client.connection());
+      KafkaLogin login = KafkaLogin.anonymous(client.connection());
       channel.pipeline().addLast(new KafkaConnection(channel, transport, login));
     } else {
       client.connection().close();

@@ -1,6 +1,6 @@
 package dev.funes.kafka.transport;
 
-import dev.funes.broker.quota.Throttle;
+import dev.funes.broker.quota.ConnectionThrottle;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -18,7 +18,7 @@ final class ProducePause {
   private boolean first = true;
 
   /** Runs the action when the request may be read: immediately, or later on another thread. */
-  void whenOver(Throttle throttle, Runnable read) {
+  void whenOver(ConnectionThrottle throttle, Runnable read) {
     CompletableFuture<Void> over = throttle.whenAllowed(() -> {});
     if (first) {
       first = false;

@@ -1,14 +1,14 @@
 package dev.funes.kafka.transport;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Connection;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.RequestContext;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.sasl.SaslExchange;
-import dev.funes.listener.Client;
+import dev.funes.listener.AcceptedClient;
 import dev.funes.security.Principal;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
@@ -27,18 +27,18 @@ import org.jspecify.annotations.Nullable;
  * The identity of a TLS connection. A client that starts with SASL is identified by it, and may
  * repeat it to renew a token (KIP-368). Any other client is identified by its certificate.
  */
-final class TlsLogin implements Login {
+final class TlsLogin implements KafkaLogin {
   /** The limit for SASL requests, and for every request before authentication. */
   static final int FRAME_BYTES_MAX = 16 << 10;
 
   private static final int REVOCATION_CHECK_SECONDS = 1;
   private static final String REVOKED = "its credential has expired or was revoked";
 
-  private final Client client;
+  private final AcceptedClient client;
   private final Channel channel;
   private final SslHandler tls;
   private final Broker broker;
-  private final Connection connection;
+  private final BrokerConnection connection;
   private final InstantSource clock;
   private volatile @Nullable RequestContext context;
 
@@ -51,7 +51,7 @@ final class TlsLogin implements Login {
   private boolean rawTokens;
   private boolean failed;
 
-  TlsLogin(Client client, SslHandler tls, Broker broker, InstantSource clock) {
+  TlsLogin(AcceptedClient client, SslHandler tls, Broker broker, InstantSource clock) {
     this.client = client;
     this.channel = client.channel();
     this.tls = tls;
@@ -61,7 +61,7 @@ final class TlsLogin implements Login {
   }
 
   @Override
-  public Connection connection() {
+  public BrokerConnection connection() {
     return connection;
   }
 
@@ -183,7 +183,7 @@ final class TlsLogin implements Login {
 
   /** Clients retry after a closed connection, but never after an error response. */
   private SaslAuthenticateResponseData reject(Throwable cause) {
-    BrokerError error = dev.funes.broker.Errors.from(cause);
+    BrokerError error = dev.funes.broker.BrokerErrors.from(cause);
     if (error.code() != ErrorCode.UNAUTHENTICATED) {
       close(error.message());
     }

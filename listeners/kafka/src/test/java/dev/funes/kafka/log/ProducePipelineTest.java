@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.broker.AppendRequest;
 import dev.funes.broker.AppendResult;
 import dev.funes.broker.Appender;
-import dev.funes.broker.Connection;
+import dev.funes.broker.BrokerConnection;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.BrokerLimits;
@@ -166,7 +166,7 @@ class ProducePipelineTest {
   }
 
   private static AppendResult failed(ErrorCode code) {
-    return new AppendResult.Failed(Errors.of(code, code.name()));
+    return new AppendResult.Failed(BrokerErrors.of(code, code.name()));
   }
 
   private static RequestContext context() {
@@ -182,7 +182,7 @@ class ProducePipelineTest {
                 });
     return new RequestContext(
         Principal.ANONYMOUS,
-        new Connection("kafka", "", new ConnectionQuota(load), noPeers),
+        new BrokerConnection("kafka", "", new ConnectionQuota(load), noPeers),
         true,
         false);
   }

@@ -1,13 +1,13 @@
 package dev.funes.kafka.share;
 
-import static dev.funes.kafka.share.Acknowledgement.ACCEPT;
-import static dev.funes.kafka.share.Acknowledgement.GAP;
-import static dev.funes.kafka.share.Acknowledgement.REJECT;
-import static dev.funes.kafka.share.Acknowledgement.RELEASE;
-import static dev.funes.kafka.share.Acknowledgement.RENEW;
 import static dev.funes.kafka.share.RawMember.batch;
 import static dev.funes.kafka.share.RawMember.partition;
 import static dev.funes.kafka.share.RawMember.ranges;
+import static dev.funes.kafka.share.ShareAcknowledgement.ACCEPT;
+import static dev.funes.kafka.share.ShareAcknowledgement.GAP;
+import static dev.funes.kafka.share.ShareAcknowledgement.REJECT;
+import static dev.funes.kafka.share.ShareAcknowledgement.RELEASE;
+import static dev.funes.kafka.share.ShareAcknowledgement.RENEW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -3,7 +3,7 @@ package dev.funes.kafka.transport;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.broker.Connection;
+import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.ConnectionQuota;
@@ -54,8 +54,8 @@ final class KafkaConnectionTest {
   private final List<EmbeddedChannel> channels = new ArrayList<>();
   private final NodeLoad load = new NodeLoad(LIMITS);
   private Instant now = Instant.EPOCH;
-  private final Transport transport =
-      new Transport(
+  private final KafkaTransport transport =
+      new KafkaTransport(
           new ApiTable(
               List.of(
                   KafkaApi.of(
@@ -306,8 +306,8 @@ final class KafkaConnectionTest {
             new KafkaConnection(
                 channel,
                 transport,
-                Login.anonymous(
-                    new Connection("kafka", "host", new ConnectionQuota(load), noPeers))));
+                KafkaLogin.anonymous(
+                    new BrokerConnection("kafka", "host", new ConnectionQuota(load), noPeers))));
     channels.add(channel);
     return channel;
   }

@@ -1,6 +1,6 @@
 package dev.funes.mqtt.session;
 
-import dev.funes.mqtt.wire.Reason;
+import dev.funes.mqtt.wire.ReasonCode;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -39,10 +39,10 @@ public final class MqttMeters {
               .tag("event", event.name().toLowerCase(Locale.ROOT))
               .register(registry));
     }
-    errors(Reason.UNSPECIFIED_ERROR); // So that the metric exists before the first error.
+    errors(ReasonCode.UNSPECIFIED_ERROR); // So that the metric exists before the first error.
   }
 
-  public void countError(Reason reason) {
+  public void countError(ReasonCode reason) {
     errors(reason).increment();
   }
 
@@ -50,7 +50,7 @@ public final class MqttMeters {
     Objects.requireNonNull(messages.get(event)).increment();
   }
 
-  private Counter errors(Reason reason) {
+  private Counter errors(ReasonCode reason) {
     return Counter.builder("mqtt.errors")
         .description("Connections, messages and topic filters that were rejected")
         .tag("code", reason.name())

@@ -3,6 +3,7 @@ package dev.funes.mqtt.session;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.gateway.BindingSpec;
+import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
@@ -11,12 +12,11 @@ import dev.funes.gateway.MessageSink;
 import dev.funes.gateway.QueueArguments;
 import dev.funes.gateway.QueueSpec;
 import dev.funes.gateway.QueueStatus;
-import dev.funes.gateway.Received;
-import dev.funes.gateway.Subscription;
+import dev.funes.gateway.ReceivedMessage;
 import dev.funes.gateway.TopicSession;
-import dev.funes.mqtt.message.Delivered;
-import dev.funes.mqtt.message.Filter;
-import dev.funes.mqtt.wire.Publication;
+import dev.funes.mqtt.message.MqttTopicFilter;
+import dev.funes.mqtt.message.OutboundMqttMessage;
+import dev.funes.mqtt.wire.MqttPublication;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,24 +49,24 @@ final class QueueFeed implements MessageSink {
           Optional.empty(),
           false);
 
-  private final Link link;
-  private final Outbox outbox;
-  private QueueOptions options;
-  private @Nullable Subscription subscription;
+  private final MqttSessionContext link;
+  private final MqttOutbox outbox;
+  private SharedSubscriptionOptions options;
+  private @Nullable ConsumerSubscription subscription;
   private boolean started;
   private boolean cancelled;
 
-  QueueFeed(Link link, Outbox outbox, QueueOptions options) {
+  QueueFeed(MqttSessionContext link, MqttOutbox outbox, SharedSubscriptionOptions options) {
     this.link = link;
     this.outbox = outbox;
     this.options = options;
   }
 
-  QueueOptions options() {
+  SharedSubscriptionOptions options() {
     return options;
   }
 
-  void replace(QueueOptions replacement) {
+  void replace(SharedSubscriptionOptions replacement) {
     options = replacement;
   }
 
@@ -74,11 +74,11 @@ final class QueueFeed implements MessageSink {
   CompletableFuture<Void> open() {
     GatewayClient gateway = link.gateway();
     String queue = options.filter().queue();
-    Supplier<CompletableFuture<Subscription>> subscribe =
+    Supplier<CompletableFuture<ConsumerSubscription>> subscribe =
         () -> gateway.subscribe(queue, false, this);
-    CompletableFuture<Subscription> opened =
+    CompletableFuture<ConsumerSubscription> opened =
         switch (options.filter()) {
-          case Filter.Shared shared ->
+          case MqttTopicFilter.Shared shared ->
               declare(queue, OF_SHARE)
                   .thenCompose(
                       _ ->
@@ -91,7 +91,7 @@ final class QueueFeed implements MessageSink {
                                   Map.of(),
                                   Set.of())))
                   .thenCompose(_ -> subscribe.get());
-          case Filter.Named _ ->
+          case MqttTopicFilter.Named _ ->
               subscribe
                   .get()
                   .exceptionallyCompose(
@@ -121,7 +121,7 @@ final class QueueFeed implements MessageSink {
   /** The client may still acknowledge what it has received. Never fails. */
   CompletableFuture<Void> cancel() {
     cancelled = true;
-    return subscription == null ? Link.DONE : subscription.cancel();
+    return subscription == null ? MqttSessionContext.DONE : subscription.cancel();
   }
 
   @Override
@@ -130,9 +130,10 @@ final class QueueFeed implements MessageSink {
   }
 
   @Override
-  public void deliver(List<Received> leases) {
-    List<Message> messages = leases.stream().map(Received::takeMessage).toList();
-    long bytes = messages.stream().mapToLong(each -> Delivered.payload(each).length).sum();
+  public void deliver(List<ReceivedMessage> leases) {
+    List<Message> messages = leases.stream().map(ReceivedMessage::takeMessage).toList();
+    long bytes =
+        messages.stream().mapToLong(each -> OutboundMqttMessage.payload(each).length).sum();
     link.output().expect(bytes);
     link.loop()
         .execute(
@@ -159,31 +160,31 @@ final class QueueFeed implements MessageSink {
     return link.gateway().declareQueue(new QueueSpec(queue, true, false, false, arguments));
   }
 
-  private void send(Received lease, Message message) {
+  private void send(ReceivedMessage lease, Message message) {
     if (cancelled || !link.output().isOpen()) {
       var _ = link.gateway().settle(List.of(lease), Disposition.RETURN);
       return;
     }
     String topic = options.filter().text();
     int qos = options.qos();
-    if (options.filter() instanceof Filter.Shared shared) {
+    if (options.filter() instanceof MqttTopicFilter.Shared shared) {
       if (shared.hides(message.routingKey())) {
-        ended(lease, Outbox.Result.ACCEPTED);
+        ended(lease, MqttOutbox.Result.ACCEPTED);
         return;
       }
-      topic = Delivered.topic(message);
-      qos = Math.min(qos, Delivered.qos(message));
+      topic = OutboundMqttMessage.topic(message);
+      qos = Math.min(qos, OutboundMqttMessage.qos(message));
     }
-    Publication publication =
-        new Publication(
+    MqttPublication publication =
+        new MqttPublication(
             topic,
-            Delivered.payload(message),
+            OutboundMqttMessage.payload(message),
             qos,
-            options.keepsRetainedFlag() && Delivered.wasRetained(message),
+            options.keepsRetainedFlag() && OutboundMqttMessage.wasRetained(message),
             link.properties(
                 message, options.identifier() == 0 ? List.of() : List.of(options.identifier())));
     outbox.add(
-        new Outbox.Delivery(
+        new MqttOutbox.Delivery(
             publication,
             qos == 0 ? 0 : outbox.nextQueueId(),
             qos > 0 && lease.deliveryCount() > 1,
@@ -191,12 +192,12 @@ final class QueueFeed implements MessageSink {
   }
 
   /** MQTT has no response to an acknowledgement. If it is lost, the message is delivered again. */
-  private void ended(Received lease, Outbox.Result result) {
+  private void ended(ReceivedMessage lease, MqttOutbox.Result result) {
     var _ =
         link.gateway()
             .settle(
                 List.of(lease),
-                result == Outbox.Result.ACCEPTED ? Disposition.ACK : Disposition.REJECT);
+                result == MqttOutbox.Result.ACCEPTED ? Disposition.ACK : Disposition.REJECT);
     if (!cancelled && subscription != null && link.output().isOpen()) {
       subscription.grant(1);
     }

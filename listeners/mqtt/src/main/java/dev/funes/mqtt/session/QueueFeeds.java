@@ -4,9 +4,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.gateway.TopicSession;
-import dev.funes.mqtt.message.Filter;
+import dev.funes.mqtt.message.MqttTopicFilter;
 import dev.funes.mqtt.wire.MqttLimits;
-import dev.funes.mqtt.wire.Reason;
+import dev.funes.mqtt.wire.ReasonCode;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
  * starts a change after the previous one has completed.
  */
 final class QueueFeeds {
-  private final Link link;
+  private final MqttSessionContext link;
   private final TopicSession session;
-  private final Outbox outbox;
+  private final MqttOutbox outbox;
   private final Map<String, QueueFeed> feeds = new HashMap<>();
 
-  QueueFeeds(Link link, TopicSession session, Outbox outbox) {
+  QueueFeeds(MqttSessionContext link, TopicSession session, MqttOutbox outbox) {
     this.link = link;
     this.session = session;
     this.outbox = outbox;
@@ -35,23 +35,23 @@ final class QueueFeeds {
    * result fails, so that the next connection succeeds.
    */
   CompletableFuture<Void> restore() {
-    CompletableFuture<Void> all = Link.DONE;
+    CompletableFuture<Void> all = MqttSessionContext.DONE;
     for (String note : session.notes()) {
       all =
           all.thenCompose(
               _ ->
-                  open(QueueOptions.ofNote(note))
+                  open(SharedSubscriptionOptions.ofNote(note))
                       .exceptionallyCompose(failure -> forget(note, failure)));
     }
     return all.thenRun(this::start);
   }
 
-  CompletableFuture<Void> subscribe(QueueOptions options) {
+  CompletableFuture<Void> subscribe(SharedSubscriptionOptions options) {
     return open(options).thenCompose(_ -> store());
   }
 
   /** Returns whether the session had the subscription. */
-  CompletableFuture<Boolean> unsubscribe(Filter.OfQueue filter) {
+  CompletableFuture<Boolean> unsubscribe(MqttTopicFilter.OfQueue filter) {
     QueueFeed feed = feeds.remove(filter.text());
     return feed == null
         ? completedFuture(false)
@@ -68,16 +68,16 @@ final class QueueFeeds {
   }
 
   /** The result completes on the event loop. */
-  private CompletableFuture<Void> open(QueueOptions options) {
+  private CompletableFuture<Void> open(SharedSubscriptionOptions options) {
     String text = options.filter().text();
     QueueFeed known = feeds.get(text);
     if (known != null) {
       known.replace(options);
-      return Link.DONE;
+      return MqttSessionContext.DONE;
     }
     if (feeds.size() == MqttLimits.QUEUE_SUBSCRIPTIONS_MAX) {
       return failedFuture(
-          Reason.QUOTA_EXCEEDED.error(
+          ReasonCode.QUOTA_EXCEEDED.error(
               "a session must not have more than %d subscriptions to $share and $queue"
                   .formatted(MqttLimits.QUEUE_SUBSCRIPTIONS_MAX)));
     }
@@ -86,7 +86,7 @@ final class QueueFeeds {
   }
 
   private CompletableFuture<Void> forget(String note, Throwable failure) {
-    if (!Failures.of(failure).reason().rejectsFilter()) {
+    if (!MqttFailures.of(failure).reason().rejectsFilter()) {
       return failedFuture(failure);
     }
     Set<String> rest = new HashSet<>(session.notes());

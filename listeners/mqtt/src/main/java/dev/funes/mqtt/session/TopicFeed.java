@@ -6,9 +6,9 @@ import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.TopicDelivery;
 import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.TopicSink;
-import dev.funes.mqtt.message.Delivered;
-import dev.funes.mqtt.wire.Publication;
-import dev.funes.mqtt.wire.Reason;
+import dev.funes.mqtt.message.OutboundMqttMessage;
+import dev.funes.mqtt.wire.MqttPublication;
+import dev.funes.mqtt.wire.ReasonCode;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Passes the deliveries of the gateway's session to the outbox, on the event loop. */
 final class TopicFeed implements TopicSink {
-  private final Link link;
-  private final Outbox outbox;
+  private final MqttSessionContext link;
+  private final MqttOutbox outbox;
   private @Nullable TopicSession session;
 
-  TopicFeed(Link link, Outbox outbox) {
+  TopicFeed(MqttSessionContext link, MqttOutbox outbox) {
     this.link = link;
     this.outbox = outbox;
   }
@@ -32,7 +32,7 @@ final class TopicFeed implements TopicSink {
   }
 
   /** Handles a PUBACK, a PUBCOMP, or a PUBREC that reports an error. */
-  void ended(int packetId, Outbox.Result result) {
+  void ended(int packetId, MqttOutbox.Result result) {
     if (!outbox.end(packetId, result)) {
       acknowledge(packetId);
     }
@@ -62,15 +62,15 @@ final class TopicFeed implements TopicSink {
     for (TopicDelivery delivery : deliveries) {
       Message message = delivery.message();
       int packetId = delivery.id();
-      Publication publication =
-          new Publication(
-              Delivered.topic(message),
-              Delivered.payload(message),
+      MqttPublication publication =
+          new MqttPublication(
+              OutboundMqttMessage.topic(message),
+              OutboundMqttMessage.payload(message),
               delivery.qos(),
               delivery.retained(),
               link.properties(message, delivery.identifiers()));
       outbox.add(
-          new Outbox.Delivery(
+          new MqttOutbox.Delivery(
               publication, packetId, delivery.duplicate(), _ -> acknowledge(packetId)));
     }
   }
@@ -87,7 +87,7 @@ final class TopicFeed implements TopicSink {
   public void fail(GatewayException cause) {
     link.fail(
         cause.kind() == GatewayException.Kind.IN_USE
-            ? Reason.SESSION_TAKEN_OVER.error(
+            ? ReasonCode.SESSION_TAKEN_OVER.error(
                 "another connection has the same client id, or an operator has deleted the session")
             : cause);
   }

@@ -9,19 +9,19 @@ import dev.funes.broker.RequestContext;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.SessionSpec;
-import dev.funes.listener.Client;
-import dev.funes.listener.Logins;
+import dev.funes.listener.AcceptedClient;
+import dev.funes.listener.ClientLogin;
+import dev.funes.listener.InactivityTimer;
 import dev.funes.listener.MemoryBudget;
 import dev.funes.listener.ProtocolConnection;
-import dev.funes.listener.Silence;
-import dev.funes.mqtt.session.Failures;
-import dev.funes.mqtt.session.Link;
-import dev.funes.mqtt.session.Session;
-import dev.funes.mqtt.wire.Codec;
-import dev.funes.mqtt.wire.Input;
+import dev.funes.mqtt.session.MqttFailures;
+import dev.funes.mqtt.session.MqttSession;
+import dev.funes.mqtt.session.MqttSessionContext;
 import dev.funes.mqtt.wire.MqttException;
-import dev.funes.mqtt.wire.Output;
-import dev.funes.mqtt.wire.Reason;
+import dev.funes.mqtt.wire.MqttInput;
+import dev.funes.mqtt.wire.MqttOutput;
+import dev.funes.mqtt.wire.PacketCodec;
+import dev.funes.mqtt.wire.ReasonCode;
 import dev.funes.security.Principal;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -56,27 +56,27 @@ final class MqttConnection extends ProtocolConnection {
   }
 
   private final MqttServer server;
-  private final Logins logins;
-  private final Codec codec = new Codec();
-  private final Input input = new Input(codec);
-  private final Output output;
-  private final Silence silence = new Silence();
+  private final ClientLogin logins;
+  private final PacketCodec codec = new PacketCodec();
+  private final MqttInput input = new MqttInput(codec);
+  private final MqttOutput output;
+  private final InactivityTimer silence = new InactivityTimer();
   private State state = State.NEW;
   private String clientId = "";
   private int keepAliveSeconds;
   private boolean hasReason;
   private @Nullable Principal principal;
-  private @Nullable Session session;
+  private @Nullable MqttSession session;
   private @Nullable GatewayClient opening;
 
   /** Completes on the event loop when the CONNECT has its result. Never fails. */
   private CompletableFuture<?> opened = completedFuture(null);
 
-  MqttConnection(MqttServer server, Client client, MemoryBudget memory) {
+  MqttConnection(MqttServer server, AcceptedClient client, MemoryBudget memory) {
     super(client, memory);
     this.server = server;
-    this.logins = new Logins(server.broker(), client);
-    this.output = new Output(client.channel(), codec, () -> execute(() -> {}));
+    this.logins = new ClientLogin(server.broker(), client);
+    this.output = new MqttOutput(client.channel(), codec, () -> execute(() -> {}));
   }
 
   @Override
@@ -119,16 +119,16 @@ final class MqttConnection extends ProtocolConnection {
     if (keepAliveSeconds > 0
         && silence.exceeds(keepAliveSeconds * SILENCE_MILLIS_PER_KEEP_ALIVE_SECOND)) {
       fail(
-          Reason.KEEP_ALIVE_TIMEOUT.error(
+          ReasonCode.KEEP_ALIVE_TIMEOUT.error(
               "it sent nothing for 1.5 times its keep-alive of " + keepAliveSeconds + " s"));
     } else if (principal != null && logins.isRevoked(principal)) {
-      fail(Reason.NOT_AUTHORIZED.error("the credential has expired or was revoked"));
+      fail(ReasonCode.NOT_AUTHORIZED.error("the credential has expired or was revoked"));
     }
   }
 
   @Override
   protected void shutDown() {
-    MqttException reason = Reason.SERVER_SHUTTING_DOWN.error("the node is shutting down");
+    MqttException reason = ReasonCode.SERVER_SHUTTING_DOWN.error("the node is shutting down");
     if (state == State.NEW) {
       closeSocket();
     } else if (session == null) {
@@ -207,7 +207,7 @@ final class MqttConnection extends ProtocolConnection {
 
   private void open(MqttConnectMessage packet) {
     output.adopt(packet.variableHeader());
-    Connect connect = Connect.of(packet, output.isVersion5());
+    ConnectPacket connect = ConnectPacket.of(packet, output.isVersion5());
     clientId = connect.clientId();
     state = State.OPENING;
     keepAliveSeconds = connect.keepAliveSeconds();
@@ -220,7 +220,7 @@ final class MqttConnection extends ProtocolConnection {
                   if (failure == null) {
                     started(result, connect);
                   } else {
-                    fail(Failures.of(failure));
+                    fail(MqttFailures.of(failure));
                   }
                   return null;
                 },
@@ -239,34 +239,35 @@ final class MqttConnection extends ProtocolConnection {
         failure -> {
           GatewayException cause = GatewayException.from(failure);
           throw cause.kind() == GatewayException.Kind.UNAUTHENTICATED
-              ? Reason.BAD_USER_NAME_OR_PASSWORD.error(cause.getMessage())
+              ? ReasonCode.BAD_USER_NAME_OR_PASSWORD.error(cause.getMessage())
               : cause;
         });
   }
 
   private CompletableFuture<GatewayClient> admit(Principal verified) {
     if (state != State.OPENING) {
-      throw Reason.SERVER_UNAVAILABLE.error("the connection has ended");
+      throw ReasonCode.SERVER_UNAVAILABLE.error("the connection has ended");
     }
     BrokerError limit = client.admit(verified);
     if (limit != null) {
-      throw Reason.QUOTA_EXCEEDED.error(limit.message());
+      throw ReasonCode.QUOTA_EXCEEDED.error(limit.message());
     }
     principal = verified;
     return server.gateway().connect(RequestContext.ofClient(verified, client.connection()), "/");
   }
 
-  private CompletableFuture<Session> openSession(GatewayClient gateway, SessionSpec spec) {
+  private CompletableFuture<MqttSession> openSession(GatewayClient gateway, SessionSpec spec) {
     opening = gateway;
     if (state != State.OPENING) {
       var _ = gateway.close();
     }
-    Link link = new Link(gateway, output, this, server.clock(), server.meters(), this::fail);
-    return Session.open(link, spec)
+    MqttSessionContext link =
+        new MqttSessionContext(gateway, output, this, server.clock(), server.meters(), this::fail);
+    return MqttSession.open(link, spec)
         .exceptionallyCompose(failure -> gateway.close().thenCompose(_ -> failedFuture(failure)));
   }
 
-  private void started(Session result, Connect connect) {
+  private void started(MqttSession result, ConnectPacket connect) {
     session = result;
     if (state != State.OPENING) {
       var _ = result.close();

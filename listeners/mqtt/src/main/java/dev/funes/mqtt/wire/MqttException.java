@@ -7,14 +7,14 @@ public final class MqttException extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final int MESSAGE_LENGTH_MAX = 500;
 
-  private final Reason reason;
+  private final ReasonCode reason;
 
-  MqttException(Reason reason, String message) {
+  MqttException(ReasonCode reason, String message) {
     super(PrintableText.of(message, MESSAGE_LENGTH_MAX), null, false, false);
     this.reason = reason;
   }
 
-  public Reason reason() {
+  public ReasonCode reason() {
     return reason;
   }
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.TopicAddress;
 import dev.funes.mqtt.wire.MqttException;
-import dev.funes.mqtt.wire.Props;
+import dev.funes.mqtt.wire.PacketProperties;
 import dev.funes.record.Header;
 import io.netty.handler.codec.mqtt.MqttProperties;
 import io.netty.handler.codec.mqtt.MqttProperties.IntegerProperty;
@@ -40,16 +40,18 @@ class MappingTest {
         "+/+/+/+/+/+/+/+/+/+/+/+/+/+/+/+/#"
       })
   void anInvalidFilterIsRejected(String filter) {
-    assertThatThrownBy(() -> Filter.parse(filter))
+    assertThatThrownBy(() -> MqttTopicFilter.parse(filter))
         .isInstanceOf(MqttException.class)
         .hasMessageStartingWith("the topic filter");
   }
 
   @Test
   void aFilterBecomesAPatternOrAQueue() {
-    assertThat(Filter.parse("/a.b/+/*/#")).isEqualTo(new Filter.Plain(".a/b.+.*.#"));
-    assertThat(Filter.parse("$queue/a/b.c")).isEqualTo(new Filter.Named("$queue/a/b.c", "a/b.c"));
-    Filter.Shared shared = (Filter.Shared) Filter.parse("$share/g/+/b");
+    assertThat(MqttTopicFilter.parse("/a.b/+/*/#"))
+        .isEqualTo(new MqttTopicFilter.Plain(".a/b.+.*.#"));
+    assertThat(MqttTopicFilter.parse("$queue/a/b.c"))
+        .isEqualTo(new MqttTopicFilter.Named("$queue/a/b.c", "a/b.c"));
+    MqttTopicFilter.Shared shared = (MqttTopicFilter.Shared) MqttTopicFilter.parse("$share/g/+/b");
     assertThat(shared.queue() + " " + shared.bindingKey()).isEqualTo("mqtt.share.g/+/b *.b");
     assertThat(shared.hides("$a.b")).isTrue();
     assertThat(shared.hides("a.b")).isFalse();
@@ -60,19 +62,20 @@ class MappingTest {
     Message message =
         published(new IntegerProperty(MqttProperties.PUBLICATION_EXPIRY_INTERVAL, -1));
 
-    MqttProperties later = Delivered.properties(message, List.of(), 10_000);
+    MqttProperties later = OutboundMqttMessage.properties(message, List.of(), 10_000);
 
-    assertThat(Props.number(later, MqttProperties.PUBLICATION_EXPIRY_INTERVAL, 0))
+    assertThat(PacketProperties.number(later, MqttProperties.PUBLICATION_EXPIRY_INTERVAL, 0))
         .isEqualTo(0xFFFF_FFFFL - 10);
   }
 
   @Test
   void aUserPropertyDoesNotBecomeTheContentType() {
     MqttProperties read =
-        Delivered.properties(published(new UserProperty("content-type", "x")), List.of(), 0);
+        OutboundMqttMessage.properties(
+            published(new UserProperty("content-type", "x")), List.of(), 0);
 
-    assertThat(Props.text(read, MqttProperties.CONTENT_TYPE)).isNull();
-    assertThat(Props.user(read)).containsExactly(new StringPair("content-type", "x"));
+    assertThat(PacketProperties.text(read, MqttProperties.CONTENT_TYPE)).isNull();
+    assertThat(PacketProperties.user(read)).containsExactly(new StringPair("content-type", "x"));
   }
 
   @Test
@@ -84,7 +87,8 @@ class MappingTest {
     Message reply =
         TopicAddress.resolve(new Message("", "amq.topic/replies.a", null, null, List.of()));
 
-    assertThat(reply.exchange() + " " + Delivered.topic(reply)).isEqualTo("amq.topic replies/a");
+    assertThat(reply.exchange() + " " + OutboundMqttMessage.topic(reply))
+        .isEqualTo("amq.topic replies/a");
   }
 
   @Test
@@ -97,6 +101,6 @@ class MappingTest {
   private static Message published(MqttProperty<?> property) {
     MqttProperties properties = new MqttProperties();
     properties.add(property);
-    return Published.message("a", new byte[] {-1}, 1, false, properties, 0);
+    return InboundMqttMessage.message("a", new byte[] {-1}, 1, false, properties, 0);
   }
 }

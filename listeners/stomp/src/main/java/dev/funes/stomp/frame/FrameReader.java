@@ -56,7 +56,7 @@ public final class FrameReader {
   }
 
   /** Returns null until a frame is complete. After an exception, the stream cannot be read. */
-  public @Nullable Frame read(int bodyBytesMax) {
+  public @Nullable ClientFrame read(int bodyBytesMax) {
     while (!inBody && readLine()) {}
     byte[] body = inBody ? readBody(bodyBytesMax) : null;
     if (start == end) {
@@ -66,7 +66,8 @@ public final class FrameReader {
       return null;
     }
     var frame =
-        new Frame(Objects.requireNonNull(command), headers, body, headHeapBytes() + body.length);
+        new ClientFrame(
+            Objects.requireNonNull(command), headers, body, headHeapBytes() + body.length);
     command = null;
     headers = new LinkedHashMap<>();
     headerCount = 0;
@@ -105,7 +106,7 @@ public final class FrameReader {
       return false;
     }
     if (bytes[lineEnd] == 0) {
-      throw Rejections.invalid("a frame needs a command, and an empty line after its headers");
+      throw StompRejections.invalid("a frame needs a command, and an empty line after its headers");
     }
     String line = text(length > 0 && bytes[lineEnd - 1] == '\r' ? length - 1 : length);
     consume(length + 1);
@@ -126,10 +127,10 @@ public final class FrameReader {
     try {
       return StompCommand.valueOf(line);
     } catch (IllegalArgumentException e) {
-      throw Rejections.invalid(
+      throw StompRejections.invalid(
           line.startsWith("\uFEFF")
               ? "a frame must not start with a byte order mark"
-              : "unknown command " + Rejections.quoted(line));
+              : "unknown command " + StompRejections.quoted(line));
     }
   }
 
@@ -138,7 +139,8 @@ public final class FrameReader {
     GatewayLimits.require("the headers of a frame", ++headerCount, HEADERS_MAX);
     int colon = line.indexOf(':');
     if (colon <= 0) {
-      throw Rejections.invalid("header %d must have the form name:value".formatted(headerCount));
+      throw StompRejections.invalid(
+          "header %d must have the form name:value".formatted(headerCount));
     }
     headers.putIfAbsent(unescape(line.substring(0, colon)), unescape(line.substring(colon + 1)));
   }
@@ -153,7 +155,7 @@ public final class FrameReader {
       if (next == '\\') {
         int escape = ++i < text.length() ? "cnr\\".indexOf(text.charAt(i)) : -1;
         if (escape < 0) {
-          throw Rejections.invalid(
+          throw StompRejections.invalid(
               "header %d has an undefined escape sequence".formatted(headerCount));
         }
         next = ":\n\r\\".charAt(escape);
@@ -178,7 +180,8 @@ public final class FrameReader {
     }
     int bodyEnd = start + (int) length;
     if (bytes[bodyEnd] != 0) {
-      throw Rejections.invalid("the body is longer than its content-length, which counts bytes");
+      throw StompRejections.invalid(
+          "the body is longer than its content-length, which counts bytes");
     }
     byte[] body = Arrays.copyOfRange(bytes, start, bodyEnd);
     consume(body.length + 1);
@@ -187,7 +190,8 @@ public final class FrameReader {
 
   private static long contentLength(String text) {
     if (text.isEmpty() || text.length() > 18 || !text.chars().allMatch(c -> c >= '0' && c <= '9')) {
-      throw Rejections.invalid("content-length must be a number, was " + Rejections.quoted(text));
+      throw StompRejections.invalid(
+          "content-length must be a number, was " + StompRejections.quoted(text));
     }
     return Long.parseLong(text);
   }
@@ -210,7 +214,7 @@ public final class FrameReader {
 
   private String text(int length) {
     if (!ByteBufUtil.isText(Unpooled.wrappedBuffer(bytes, start, length), UTF_8)) {
-      throw Rejections.invalid("the command and headers of a frame must be UTF-8");
+      throw StompRejections.invalid("the command and headers of a frame must be UTF-8");
     }
     return new String(bytes, start, length, UTF_8);
   }

@@ -7,8 +7,8 @@ import dev.funes.gateway.MessageTimes;
 import dev.funes.gateway.tap.ReplyAddress;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
-import dev.funes.stomp.frame.Frame;
-import dev.funes.stomp.frame.Rejections;
+import dev.funes.stomp.frame.ClientFrame;
+import dev.funes.stomp.frame.StompRejections;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -60,7 +60,7 @@ public final class HeaderMapping {
    * Returns the message of a SEND frame. Throws INVALID if a header is. For a temporary queue in
    * {@code reply-to}, see {@link #withReplyAddress}.
    */
-  public static Message toMessage(Frame send, Destination to, long now) {
+  public static Message toMessage(ClientFrame send, StompDestination to, long now) {
     List<Header> headers = new ArrayList<>();
     byte[] key = null;
     for (Map.Entry<String, String> header : send.headers().entrySet()) {
@@ -68,8 +68,9 @@ public final class HeaderMapping {
       if (name.equals(MessageHeaders.KEY)) {
         key = header.getValue().getBytes(UTF_8);
       } else if (name.startsWith(MessageHeaders.RESERVED_PREFIX)) {
-        throw Rejections.invalid(
-            "the header %s has the reserved prefix 'funes-'".formatted(Rejections.quoted(name)));
+        throw StompRejections.invalid(
+            "the header %s has the reserved prefix 'funes-'"
+                .formatted(StompRejections.quoted(name)));
       } else if (name.equals(REPLY_TO)) {
         addReplyTo(header.getValue(), headers);
       } else if (!OF_FRAME.contains(name)) {
@@ -88,10 +89,12 @@ public final class HeaderMapping {
   }
 
   private static void addReplyTo(String text, List<Header> headers) {
-    Optional<Destination> destination = Destination.find(text);
-    if (destination.filter(known -> known.type() == Destination.Type.TEMP_QUEUE).isEmpty()) {
+    Optional<StompDestination> destination = StompDestination.find(text);
+    if (destination.filter(known -> known.type() == StompDestination.Type.TEMP_QUEUE).isEmpty()) {
       headers.add(
-          header(MessageHeaders.REPLY_TO, destination.map(Destination::replyAddress).orElse(text)));
+          header(
+              MessageHeaders.REPLY_TO,
+              destination.map(StompDestination::replyAddress).orElse(text)));
       headers.add(header(WRITTEN_REPLY_TO, text));
     }
   }
@@ -147,7 +150,7 @@ public final class HeaderMapping {
     if (address == null && header != null) {
       address = new String(header, UTF_8);
     }
-    return address == null ? null : Destination.ofReplyAddress(address).text().getBytes(UTF_8);
+    return address == null ? null : StompDestination.ofReplyAddress(address).text().getBytes(UTF_8);
   }
 
   private static void putIfPresent(

@@ -3,7 +3,7 @@ package dev.funes.stomp.message;
 import dev.funes.gateway.DeclarationArguments;
 import dev.funes.gateway.QueueArguments;
 import dev.funes.gateway.QueueSpec;
-import dev.funes.stomp.frame.Frame;
+import dev.funes.stomp.frame.ClientFrame;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -34,7 +34,7 @@ public final class QueueHeaders {
   private QueueHeaders() {}
 
   /** Throws INVALID if an argument is invalid or unsupported. */
-  public static QueueArguments arguments(Frame frame) {
+  public static QueueArguments arguments(ClientFrame frame) {
     Map<String, Object> values = new LinkedHashMap<>();
     frame
         .headers()
@@ -52,7 +52,7 @@ public final class QueueHeaders {
   }
 
   /** Describes a queue that several connections can use. By default, it stays until deleted. */
-  public static QueueSpec named(Frame frame, String name) {
+  public static QueueSpec named(ClientFrame frame, String name) {
     return new QueueSpec(
         name,
         frame.flag("durable", true),

@@ -1,32 +1,32 @@
 package dev.funes.stomp.session;
 
+import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageSink;
-import dev.funes.gateway.Received;
-import dev.funes.gateway.Subscription;
+import dev.funes.gateway.ReceivedMessage;
 import dev.funes.record.Header;
-import dev.funes.stomp.message.Destination;
+import dev.funes.stomp.message.StompDestination;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Consumes a queue. The gateway calls the sink's methods on its own threads. */
-final class QueueSubscriber extends Subscriber<Received> implements MessageSink {
+final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements MessageSink {
   private static final int OVERHEAD_BYTES = 128;
 
-  private final Deliveries deliveries;
-  private @Nullable Subscription subscription;
+  private final StompDeliveries deliveries;
+  private @Nullable ConsumerSubscription subscription;
   private boolean cancelled;
 
-  QueueSubscriber(SessionContext context, Options options, Deliveries deliveries) {
+  QueueSubscriber(SessionContext context, Options options, StompDeliveries deliveries) {
     super(context, options);
     this.deliveries = deliveries;
   }
 
   /** Starts deliveries when the gateway has accepted this sink, and returns the queue's name. */
-  CompletableFuture<String> start(CompletableFuture<Subscription> subscribing) {
+  CompletableFuture<String> start(CompletableFuture<ConsumerSubscription> subscribing) {
     return subscribing.thenApplyAsync(
         started -> {
           subscription = started;
@@ -42,8 +42,8 @@ final class QueueSubscriber extends Subscriber<Received> implements MessageSink 
   }
 
   @Override
-  public void deliver(List<Received> received) {
-    List<Message> messages = received.stream().map(Received::takeMessage).toList();
+  public void deliver(List<ReceivedMessage> received) {
+    List<Message> messages = received.stream().map(ReceivedMessage::takeMessage).toList();
     long bytes = messages.stream().mapToLong(QueueSubscriber::bytes).sum();
     context.output().expect(bytes);
     context
@@ -81,7 +81,7 @@ final class QueueSubscriber extends Subscriber<Received> implements MessageSink 
   }
 
   @Override
-  CompletableFuture<Void> settle(List<Received> messages, Disposition disposition) {
+  CompletableFuture<Void> settle(List<ReceivedMessage> messages, Disposition disposition) {
     CompletableFuture<Void> settled = context.gateway().settle(messages, disposition);
     int count = messages.size();
     if (disposition == Disposition.REQUEUE) {
@@ -98,17 +98,17 @@ final class QueueSubscriber extends Subscriber<Received> implements MessageSink 
     }
   }
 
-  private void send(List<Received> received, List<Message> messages) {
+  private void send(List<ReceivedMessage> received, List<Message> messages) {
     if (cancelled || !context.output().isOpen()) {
       var _ = context.gateway().settle(received, Disposition.RETURN);
       return;
     }
     for (int i = 0; i < received.size(); i++) {
-      Received each = received.get(i);
-      Destination sentTo =
-          options.destination().type() == Destination.Type.TEMP_QUEUE
+      ReceivedMessage each = received.get(i);
+      StompDestination sentTo =
+          options.destination().type() == StompDestination.Type.TEMP_QUEUE
               ? options.destination()
-              : Destination.of(messages.get(i), each.queue());
+              : StompDestination.of(messages.get(i), each.queue());
       deliveries.send(this, each, messages.get(i), sentTo, each.deliveryCount() > 1);
     }
     if (options.mode() == AckMode.AUTO) {

@@ -7,19 +7,19 @@ import dev.funes.gateway.TopicDelivery;
 import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.TopicSink;
 import dev.funes.gateway.TopicSubscription;
-import dev.funes.stomp.message.Destination;
+import dev.funes.stomp.message.StompDestination;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Receives what is published to a topic while the subscription lasts. It needs no queue. */
-final class TopicSubscriber extends Subscriber<Integer> implements TopicSink {
-  private final Deliveries deliveries;
+final class TopicSubscriber extends StompSubscriber<Integer> implements TopicSink {
+  private final StompDeliveries deliveries;
   private @Nullable TopicSession session;
   private boolean cancelled;
 
-  TopicSubscriber(SessionContext context, Options options, Deliveries deliveries) {
+  TopicSubscriber(SessionContext context, Options options, StompDeliveries deliveries) {
     super(context, options);
     this.deliveries = deliveries;
   }
@@ -53,8 +53,8 @@ final class TopicSubscriber extends Subscriber<Integer> implements TopicSink {
     }
     for (TopicDelivery each : messages) {
       var sentTo =
-          new Destination(
-              Destination.Type.TOPIC, TopicSession.EXCHANGE, each.message().routingKey());
+          new StompDestination(
+              StompDestination.Type.TOPIC, TopicSession.EXCHANGE, each.message().routingKey());
       deliveries.send(this, each.id(), each.message(), sentTo, each.duplicate());
     }
   }

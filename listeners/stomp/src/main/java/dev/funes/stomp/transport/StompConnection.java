@@ -6,18 +6,18 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.RequestContext;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
-import dev.funes.listener.Client;
-import dev.funes.listener.Logins;
+import dev.funes.listener.AcceptedClient;
+import dev.funes.listener.ClientLogin;
+import dev.funes.listener.InactivityTimer;
 import dev.funes.listener.MemoryBudget;
 import dev.funes.listener.ProtocolConnection;
-import dev.funes.listener.Silence;
 import dev.funes.security.Principal;
-import dev.funes.stomp.frame.Frame;
+import dev.funes.stomp.frame.ClientFrame;
 import dev.funes.stomp.frame.FrameReader;
 import dev.funes.stomp.frame.FrameWriter;
-import dev.funes.stomp.session.Session;
+import dev.funes.stomp.session.FrameProgress;
 import dev.funes.stomp.session.SessionContext;
-import dev.funes.stomp.session.Step;
+import dev.funes.stomp.session.StompSession;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.stomp.StompCommand;
@@ -43,16 +43,16 @@ final class StompConnection extends ProtocolConnection {
   private static final int CONNECT_BODY_BYTES_MAX = 1 << 10;
 
   private final StompServer server;
-  private final Logins logins;
+  private final ClientLogin logins;
   private final FrameReader input = new FrameReader();
   private final FrameWriter output;
-  private final Receipts receipts;
-  private final Silence silence = new Silence();
+  private final PendingReceipts receipts;
+  private final InactivityTimer silence = new InactivityTimer();
   private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
-  private @Nullable Terms terms;
+  private @Nullable NegotiatedTerms terms;
   private @Nullable Principal principal;
-  private @Nullable Session session;
+  private @Nullable StompSession session;
   private boolean hasRead;
   private boolean waitsForStep;
 
@@ -61,12 +61,12 @@ final class StompConnection extends ProtocolConnection {
 
   private boolean failed;
 
-  StompConnection(StompServer server, Client client, MemoryBudget memory) {
+  StompConnection(StompServer server, AcceptedClient client, MemoryBudget memory) {
     super(client, memory);
     this.server = server;
-    this.logins = new Logins(server.broker(), client);
+    this.logins = new ClientLogin(server.broker(), client);
     this.output = new FrameWriter(client.channel(), () -> execute(() -> {}));
-    this.receipts = new Receipts(output, this, this::fail);
+    this.receipts = new PendingReceipts(output, this, this::fail);
   }
 
   @Override
@@ -99,8 +99,8 @@ final class StompConnection extends ProtocolConnection {
   }
 
   private boolean readFrame() {
-    Frame frame = null;
-    Step step;
+    ClientFrame frame = null;
+    FrameProgress step;
     try {
       frame =
           input.read(
@@ -110,14 +110,14 @@ final class StompConnection extends ProtocolConnection {
       }
       step = start(frame);
     } catch (GatewayException e) {
-      step = Step.blocking(CompletableFuture.failedFuture(e));
+      step = FrameProgress.blocking(CompletableFuture.failedFuture(e));
     }
     receipts.add(step.result(), frame == null ? input.receipt() : frame.header("receipt"));
     await(step);
     return true;
   }
 
-  private void await(Step step) {
+  private void await(FrameProgress step) {
     waitsForStep = !step.next().isDone();
     if (waitsForStep) {
       var _ = step.next().whenComplete((_, _) -> execute(() -> await(step)));
@@ -126,9 +126,9 @@ final class StompConnection extends ProtocolConnection {
     }
   }
 
-  private Step start(Frame frame) {
+  private FrameProgress start(ClientFrame frame) {
     if (session == null) {
-      return Step.blocking(connect(frame, Terms.of(frame, server.hosts())));
+      return FrameProgress.blocking(connect(frame, NegotiatedTerms.of(frame, server.hosts())));
     }
     if (frame.command() != StompCommand.DISCONNECT) {
       return session.execute(frame);
@@ -137,16 +137,16 @@ final class StompConnection extends ProtocolConnection {
     output.stopDeliveries();
     CompletableFuture<Void> closed = receipts.idle().thenCompose(_ -> closeSession());
     var _ = closed.thenRunAsync(this::closeAfterLastFrame, this);
-    return Step.blocking(closed);
+    return FrameProgress.blocking(closed);
   }
 
-  private CompletableFuture<Void> connect(Frame frame, Terms agreed) {
+  private CompletableFuture<Void> connect(ClientFrame frame, NegotiatedTerms agreed) {
     return logins
         .passwordOrCertificate(frame.header("login"), frame.header("passcode"))
         .thenComposeAsync(user -> admit(user, agreed), this);
   }
 
-  private CompletableFuture<Void> admit(Principal user, Terms agreed) {
+  private CompletableFuture<Void> admit(Principal user, NegotiatedTerms agreed) {
     BrokerError limit = client.admit(user);
     if (limit != null) {
       throw new GatewayException(GatewayException.Kind.LIMIT, limit.message());
@@ -157,7 +157,7 @@ final class StompConnection extends ProtocolConnection {
         .thenAcceptAsync(gateway -> open(gateway, user, agreed), this);
   }
 
-  private void open(GatewayClient gateway, Principal user, Terms agreed) {
+  private void open(GatewayClient gateway, Principal user, NegotiatedTerms agreed) {
     if (ending) {
       var _ = gateway.close();
       return;
@@ -166,7 +166,7 @@ final class StompConnection extends ProtocolConnection {
     terms = agreed;
     principal = user;
     session =
-        new Session(
+        new StompSession(
             new SessionContext(
                 gateway,
                 output,
@@ -276,7 +276,7 @@ final class StompConnection extends ProtocolConnection {
       headers.put("receipt-id", receipt);
     }
     if (session == null) {
-      headers.put("version", String.join(",", Terms.VERSIONS.reversed()));
+      headers.put("version", String.join(",", NegotiatedTerms.VERSIONS.reversed()));
     }
     output.error(headers, cause.getMessage() + "\n");
     var _ = closeSession();

@@ -21,9 +21,9 @@ class FrameReaderTest {
                 + "SEND\nempty:\n\nplain\n\0")
             .getBytes(UTF_8);
     for (int piece = 1; piece <= stream.length; piece++) {
-      List<Frame> frames = read(stream, piece);
+      List<ClientFrame> frames = read(stream, piece);
       assertThat(frames)
-          .extracting(Frame::headers)
+          .extracting(ClientFrame::headers)
           .containsExactly(
               Map.of("passcode", "a:b\\n"),
               Map.of("a:b", "x\n\r\\😀", "content-length", "3"),
@@ -57,12 +57,12 @@ class FrameReaderTest {
     assertThatThrownBy(() -> read(new byte[] {(byte) 0xff, '\n'}, 1)).hasMessageContaining("UTF-8");
   }
 
-  private static List<Frame> read(byte[] stream, int piece) {
+  private static List<ClientFrame> read(byte[] stream, int piece) {
     FrameReader reader = new FrameReader();
-    List<Frame> frames = new ArrayList<>();
+    List<ClientFrame> frames = new ArrayList<>();
     for (int at = 0; at < stream.length; at += piece) {
       reader.add(Unpooled.wrappedBuffer(stream, at, Math.min(piece, stream.length - at)));
-      for (Frame frame = reader.read(100); frame != null; frame = reader.read(100)) {
+      for (ClientFrame frame = reader.read(100); frame != null; frame = reader.read(100)) {
         frames.add(frame);
       }
     }

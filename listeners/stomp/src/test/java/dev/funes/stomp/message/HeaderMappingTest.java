@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.gateway.Message;
 import dev.funes.record.Header;
-import dev.funes.stomp.frame.Frame;
+import dev.funes.stomp.frame.ClientFrame;
 import io.netty.handler.codec.stomp.StompCommand;
 import java.util.HashMap;
 import java.util.List;
@@ -34,8 +34,8 @@ class HeaderMappingTest {
             "10");
     Message message =
         HeaderMapping.toMessage(
-            new Frame(StompCommand.SEND, headers, new byte[0], 0),
-            Destination.parse("/topic/a.b"),
+            new ClientFrame(StompCommand.SEND, headers, new byte[0], 0),
+            StompDestination.parse("/topic/a.b"),
             100);
 
     assertThat(message.exchange() + " " + message.routingKey()).isEqualTo("amq.topic a.b");

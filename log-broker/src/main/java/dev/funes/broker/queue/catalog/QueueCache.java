@@ -1,9 +1,9 @@
 package dev.funes.broker.queue.catalog;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.CatalogApi;
-import dev.funes.broker.Errors;
 import dev.funes.broker.Listener;
 import dev.funes.broker.QueueLookup;
 import dev.funes.cluster.CatalogEntry;
@@ -72,7 +72,7 @@ final class QueueCache implements QueueLookup {
   }
 
   static BrokerException unknown(String name) {
-    return new BrokerException(Errors.unknownQueue(name));
+    return new BrokerException(BrokerErrors.unknownQueue(name));
   }
 
   private synchronized void update(CatalogUpdate update) {

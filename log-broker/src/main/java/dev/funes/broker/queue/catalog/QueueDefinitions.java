@@ -2,17 +2,17 @@ package dev.funes.broker.queue.catalog;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.CatalogApi;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.QueueLookup;
-import dev.funes.broker.dependants.Suitability;
+import dev.funes.broker.dependants.TopicSuitability;
 import dev.funes.broker.routing.Routing;
-import dev.funes.broker.routing.Topics;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
@@ -117,7 +117,7 @@ public final class QueueDefinitions {
           Topic topic = routing.replica().view().topic(queue.getTopic());
           if (topic != null) {
             if (request.getClaimTopic()) {
-              Suitability.requireForQueue(topic, queue);
+              TopicSuitability.requireForQueue(topic, queue);
             }
             // A claim overrides retention, so it takes the permission that owning the topic takes.
             boolean claims =
@@ -129,11 +129,11 @@ public final class QueueDefinitions {
                 claims ? withClaim(change, topic.topicId(), queue.getName()) : change);
           }
           if (!mayCreateTopic) {
-            throw new BrokerException(Errors.unknownTopic(queue.getTopic()));
+            throw new BrokerException(BrokerErrors.unknownTopic(queue.getTopic()));
           }
           requireStartOffsets(request, 0);
           int partitions = Math.max(1, request.getPartitionCount());
-          Suitability.requireForName(queue.getTopic(), partitions, Map.of());
+          TopicSuitability.requireForName(queue.getTopic(), partitions, Map.of());
           return store(
               queue,
               CatalogChange.CREATED_TOPIC,
@@ -154,7 +154,7 @@ public final class QueueDefinitions {
       String message =
           "topic %s would have more than %d queues".formatted(topic.name(), QUEUES_PER_TOPIC_MAX);
       throw new BrokerException(
-          Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, "topic", message, QUEUES_PER_TOPIC_MAX));
+          BrokerErrors.overLimit(ErrorCode.LIMIT_EXCEEDED, "topic", message, QUEUES_PER_TOPIC_MAX));
     }
     if (request.getStartOffsetsCount() > 0) {
       return store(queue, topic.topicId(), change);
@@ -217,14 +217,14 @@ public final class QueueDefinitions {
               }
               if (entry == null) {
                 throw new BrokerException(
-                    Errors.unknownOutcome(
+                    BrokerErrors.unknownOutcome(
                         "queue " + queue.getName() + " was created, but this node cannot find it"));
               }
               return Optional.of(QueueCache.decode(entry));
             })
         .exceptionallyCompose(
             failure ->
-                switch (Errors.from(failure).code()) {
+                switch (BrokerErrors.from(failure).code()) {
                   case TOPIC_EXISTS, UNKNOWN_TOPIC -> completedFuture(Optional.empty());
                   default -> CompletableFuture.failedFuture(failure);
                 });
@@ -288,7 +288,8 @@ public final class QueueDefinitions {
                       return Optional.empty();
                     }
                     boolean topicDeleted =
-                        withTopic && Topics.isDeleted(routing.replica().view(), entry.topicId());
+                        withTopic
+                            && TopicResolver.isDeleted(routing.replica().view(), entry.topicId());
                     return Optional.of(
                         DeleteQueueResponse.newBuilder().setTopicDeleted(topicDeleted).build());
                   });
@@ -322,7 +323,7 @@ public final class QueueDefinitions {
     }
     Topic topic = routing.replica().view().topic(target.topicId());
     if (topic != null) {
-      Suitability.requireForDeadLetters(topic, QueueCache.decode(target));
+      TopicSuitability.requireForDeadLetters(topic, QueueCache.decode(target));
     }
     return CatalogChange.NONE.require(target.key(), target.version());
   }
@@ -345,7 +346,7 @@ public final class QueueDefinitions {
               }
               if (number == ATTEMPTS_MAX) {
                 throw new BrokerException(
-                    Errors.unavailable(
+                    BrokerErrors.unavailable(
                         "the queue was not changed, because it is being changed concurrently or a partition of its topic has no leader"));
               }
               return new CompletableFuture<Integer>()
@@ -369,7 +370,7 @@ public final class QueueDefinitions {
 
   private static BrokerException exists(Queue queue) {
     return new BrokerException(
-        Errors.of(ErrorCode.QUEUE_EXISTS, "queue " + queue.getName() + " already exists")
+        BrokerErrors.of(ErrorCode.QUEUE_EXISTS, "queue " + queue.getName() + " already exists")
             .withField("name"));
   }
 }

@@ -3,8 +3,8 @@ package dev.funes.broker.queue.catalog;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.UnknownFieldSet;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.cluster.TopicName;
 import dev.funes.filter.Filter;
 import dev.funes.filter.InvalidFilterException;
@@ -212,6 +212,6 @@ public final class QueueRules {
   }
 
   static BrokerException invalid(String field, String message) {
-    return new BrokerException(Errors.invalid(field, message));
+    return new BrokerException(BrokerErrors.invalid(field, message));
   }
 }

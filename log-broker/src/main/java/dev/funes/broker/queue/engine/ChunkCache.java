@@ -15,7 +15,7 @@ final class ChunkCache {
 
   /** The place of one chunk. */
   static final class Slot {
-    private @Nullable Chunk chunk;
+    private @Nullable DecodedChunk chunk;
   }
 
   private final NodeMemory.Share memory;
@@ -32,12 +32,12 @@ final class ChunkCache {
   }
 
   /** Returns the slot's chunk if it covers the offset. */
-  @Nullable Chunk get(Slot slot, long offset) {
+  @Nullable DecodedChunk get(Slot slot, long offset) {
     used = true;
     return slot.chunk != null && slot.chunk.covers(offset) ? slot.chunk : null;
   }
 
-  void put(Slot slot, Chunk chunk) {
+  void put(Slot slot, DecodedChunk chunk) {
     empty(slot);
     while (!filled.isEmpty() && bytes + chunk.bytes() > BYTES_MAX) {
       empty(filled.getFirst());
@@ -48,7 +48,7 @@ final class ChunkCache {
   }
 
   /** Drops the chunks if they are no longer read, or if the node has too many. */
-  void endStep(Step step) {
+  void endStep(QueueStep step) {
     if (used) {
       usedMillis = step.elapsedMillis();
       used = false;

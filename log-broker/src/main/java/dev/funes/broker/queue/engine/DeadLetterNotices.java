@@ -15,7 +15,7 @@ final class DeadLetterNotices {
   private long reportedMillis;
 
   /** Call it once the step is applied. */
-  void report(Step step, List<PartFigures> parts, ObjIntConsumer<Queue> listener) {
+  void report(QueueStep step, List<QueuePartitionFigures> parts, ObjIntConsumer<Queue> listener) {
     if (!step.rules().hasDeadLetterTarget()
         || parts.stream().allMatch(part -> part.head().dead() == 0)) {
       return;

@@ -1,6 +1,6 @@
 package dev.funes.broker.queue.engine;
 
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.PlainRecords;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.ListDeadLettersResponse;
@@ -9,7 +9,7 @@ import dev.funes.proto.v1.ReadDeadLettersRequest;
 import dev.funes.record.LogRecord;
 
 /** Lists dead letters of one partition. The response names a next position only if it has more. */
-final class DeadLettersCall extends Call<ListDeadLettersResponse> {
+final class DeadLettersCall extends QueueCall<ListDeadLettersResponse> {
   private static final int RECORDS_MAX = 1_000;
   private static final int BYTES_MAX = 2 << 20;
 
@@ -21,26 +21,26 @@ final class DeadLettersCall extends Call<ListDeadLettersResponse> {
   }
 
   @Override
-  boolean run(Shard shard, Step step) {
+  boolean run(QueueStateMachine shard, QueueStep step) {
     if (!step.hasDeliveryRoom()) {
       return false;
     }
-    Part part = shard.part(request.getFrom().getPartition());
+    QueuePartitionState part = shard.part(request.getFrom().getPartition());
     try {
       step.answer(
           this, part == null ? ListDeadLettersResponse.getDefaultInstance() : list(step, part));
-    } catch (PartLog.UnreadableException e) {
-      fail(Errors.unavailable(String.valueOf(e.getMessage())), false);
+    } catch (QueuePartitionLog.UnreadableException e) {
+      fail(BrokerErrors.unavailable(String.valueOf(e.getMessage())), false);
     }
     return true;
   }
 
-  private ListDeadLettersResponse list(Step step, Part part) {
+  private ListDeadLettersResponse list(QueueStep step, QueuePartitionState part) {
     int recordsMax = Math.clamp(request.getRecordsMax(), 1, RECORDS_MAX);
     long bytesLeft =
         request.getBytesMax() > 0 ? Math.min(request.getBytesMax(), BYTES_MAX) : BYTES_MAX;
     ListDeadLettersResponse.Builder response = ListDeadLettersResponse.newBuilder();
-    for (Dead dead :
+    for (DeadLetterRow dead :
         part.dead().scan(request.getFrom().getOffset(), Long.MAX_VALUE, recordsMax + 1)) {
       QueuePosition position =
           QueuePosition.newBuilder()
@@ -59,8 +59,8 @@ final class DeadLettersCall extends Call<ListDeadLettersResponse> {
               .setDeadMillis(dead.millis());
       LogRecord record;
       try {
-        record = part.log().recordAt(dead.offset(), PartLog.Cursor.BEHIND);
-      } catch (PartLog.UnreadableException e) {
+        record = part.log().recordAt(dead.offset(), QueuePartitionLog.Cursor.BEHIND);
+      } catch (QueuePartitionLog.UnreadableException e) {
         if (e.isLoading() && response.getDeadLettersCount() > 0) {
           return response.setNext(position).build();
         }

@@ -20,7 +20,7 @@ final class DeadRows {
   private long sweepAgainMillis;
   private String forwardingProblem = "";
 
-  DeadRows(RowDraft draft, int partition, Head head) {
+  DeadRows(RowDraft draft, int partition, QueueProgress head) {
     this.rows = new OffsetRows(draft, partition, RowKeys.DEAD, head.dead());
     this.sinceMillis = head.deadSinceMillis();
   }
@@ -41,22 +41,22 @@ final class DeadRows {
     return rows.get(offset) != null;
   }
 
-  @Nullable Dead get(long offset) {
+  @Nullable DeadLetterRow get(long offset) {
     StoredRows.Entry row = rows.get(offset);
     return row == null ? null : RowValues.dead(row);
   }
 
-  List<Dead> scan(long from, long to, int rowsMax) {
+  List<DeadLetterRow> scan(long from, long to, int rowsMax) {
     return rows.scan(from, to, rowsMax).stream().map(RowValues::dead).toList();
   }
 
-  void add(Dead dead) {
+  void add(DeadLetterRow dead) {
     sinceMillis = count() == 0 ? dead.millis() : Math.min(sinceMillis, dead.millis());
     sweepSinceMillis = Math.min(sweepSinceMillis, dead.millis());
     rows.add(dead.offset(), RowValues.of(dead));
   }
 
-  void remove(Dead dead) {
+  void remove(DeadLetterRow dead) {
     rows.remove(dead.offset());
     if (count() == 0) {
       forwardingProblem = "";
@@ -73,7 +73,7 @@ final class DeadRows {
   }
 
   /** Deletes the dead letters that have been kept long enough, and returns their number. */
-  long expire(Step step) {
+  long expire(QueueStep step) {
     long before = count();
     long nowMillis = step.nowMillis();
     if (sweepOffset == NO_SWEEP && count() > 0 && nowMillis >= nextSweepMillis()) {
@@ -81,8 +81,8 @@ final class DeadRows {
       sweepSinceMillis = nowMillis;
     }
     while (sweepOffset != NO_SWEEP && step.hasBudget()) {
-      List<Dead> slice = scan(sweepOffset, Long.MAX_VALUE, Step.SLICE_RECORDS);
-      for (Dead dead : slice) {
+      List<DeadLetterRow> slice = scan(sweepOffset, Long.MAX_VALUE, QueueStep.SLICE_RECORDS);
+      for (DeadLetterRow dead : slice) {
         step.countRead(dead.detail().length());
         sweepOffset = dead.offset() + 1;
         if (nowMillis - dead.millis() >= KEEP_MILLIS) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Describes a shard. It reads only what is in memory, and the key that blocks a part. */
-final class DescribeCall extends Call<DescribeCall.Description> {
+final class DescribeCall extends QueueCall<DescribeCall.Description> {
   private static final int CONSUMERS_MAX = 1_000;
   private static final int KEY_BYTES_MAX = 1_024;
 
@@ -21,7 +21,7 @@ final class DescribeCall extends Call<DescribeCall.Description> {
    * @param consumers the response without its partitions
    */
   record Description(
-      List<PartFigures> parts,
+      List<QueuePartitionFigures> parts,
       Map<Integer, ByteString> blockingKeys,
       DescribePartsResponse.Parts consumers) {}
 
@@ -30,15 +30,15 @@ final class DescribeCall extends Call<DescribeCall.Description> {
   }
 
   @Override
-  boolean run(Shard shard, Step step) {
-    Holders holders = shard.holders();
+  boolean run(QueueStateMachine shard, QueueStep step) {
+    LeaseHolders holders = shard.holders();
     DescribePartsResponse.Parts.Builder consumers =
         DescribePartsResponse.Parts.newBuilder()
             .setConsumerCount(holders.subscribers().size())
             .setUnusedMillis(holders.unusedMillis(step.nowMillis()));
     Map<String, Integer> leased = new HashMap<>();
     Map<Integer, ByteString> blockingKeys = new HashMap<>();
-    for (Part part : shard.parts()) {
+    for (QueuePartitionState part : shard.parts()) {
       part.window()
           .leasedByHolder()
           .forEach((holder, count) -> leased.merge(holder, count, Integer::sum));
@@ -50,7 +50,7 @@ final class DescribeCall extends Call<DescribeCall.Description> {
     }
     holders.subscribers().stream()
         .limit(CONSUMERS_MAX)
-        .map(Subscriber::holder)
+        .map(SubscribedHolder::holder)
         .forEach(
             holder ->
                 consumers.addConsumers(
@@ -68,15 +68,16 @@ final class DescribeCall extends Call<DescribeCall.Description> {
     return false;
   }
 
-  private static byte @Nullable [] blockingKey(Step step, Part part) {
+  private static byte @Nullable [] blockingKey(QueueStep step, QueuePartitionState part) {
     long offset =
         part.room(step) > 0 || part.window().firstEligible() != null
             ? -1
             : part.window().keys().firstOfLongest();
     try {
-      LogRecord record = offset < 0 ? null : part.log().recordAt(offset, PartLog.Cursor.BEHIND);
+      LogRecord record =
+          offset < 0 ? null : part.log().recordAt(offset, QueuePartitionLog.Cursor.BEHIND);
       return record == null ? null : record.key();
-    } catch (PartLog.UnreadableException e) {
+    } catch (QueuePartitionLog.UnreadableException e) {
       return null;
     }
   }

@@ -39,8 +39,8 @@ final class FigureReader {
     this.topicId = topicId;
   }
 
-  QueuePartition.Builder read(PartFigures part) {
-    Head head = part.head();
+  QueuePartition.Builder read(QueuePartitionFigures part) {
+    QueueProgress head = part.head();
     QueueFigures.Builder figures =
         QueueFigures.newBuilder()
             .setReady(part.readyBehind())

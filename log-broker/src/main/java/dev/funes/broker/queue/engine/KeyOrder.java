@@ -19,12 +19,12 @@ final class KeyOrder {
 
   /** The records of one key, by offset. */
   private static final class Line {
-    final NavigableMap<Long, Run> runs = new TreeMap<>();
+    final NavigableMap<Long, UnsettledRange> runs = new TreeMap<>();
     int leased;
 
-    @Nullable Run eligible() {
-      Run first = runs.isEmpty() || leased > 0 ? null : runs.firstEntry().getValue();
-      return first != null && first.state() == Run.State.READY ? first : null;
+    @Nullable UnsettledRange eligible() {
+      UnsettledRange first = runs.isEmpty() || leased > 0 ? null : runs.firstEntry().getValue();
+      return first != null && first.state() == UnsettledRange.State.READY ? first : null;
     }
   }
 
@@ -50,31 +50,33 @@ final class KeyOrder {
   }
 
   /** Returns the record of the key that may be leased now. */
-  @Nullable Run eligible(long key) {
+  @Nullable UnsettledRange eligible(long key) {
     Line line = lines.get(key);
     return line == null ? null : line.eligible();
   }
 
   /** Returns the record of the key that follows the offset, if it is ready. */
-  @Nullable Run readyAfter(long key, long offset) {
+  @Nullable UnsettledRange readyAfter(long key, long offset) {
     Line line = lines.get(key);
-    Map.Entry<Long, Run> next = line == null ? null : line.runs.higherEntry(offset);
-    return next != null && next.getValue().state() == Run.State.READY ? next.getValue() : null;
+    Map.Entry<Long, UnsettledRange> next = line == null ? null : line.runs.higherEntry(offset);
+    return next != null && next.getValue().state() == UnsettledRange.State.READY
+        ? next.getValue()
+        : null;
   }
 
-  void add(Run run) {
+  void add(UnsettledRange run) {
     if (lines.isEmpty()) {
       lines = new HashMap<>(); // A HashMap never shrinks.
     }
     Line line = lines.computeIfAbsent(run.key(), _ -> new Line());
     line.runs.put(run.from(), run);
-    line.leased += run.state() == Run.State.LEASED ? 1 : 0;
+    line.leased += run.state() == UnsettledRange.State.LEASED ? 1 : 0;
   }
 
-  void remove(Run run) {
+  void remove(UnsettledRange run) {
     Line line = requireNonNull(lines.get(run.key()));
     line.runs.remove(run.from());
-    line.leased -= run.state() == Run.State.LEASED ? 1 : 0;
+    line.leased -= run.state() == UnsettledRange.State.LEASED ? 1 : 0;
     if (line.runs.isEmpty()) {
       lines.remove(run.key());
     }

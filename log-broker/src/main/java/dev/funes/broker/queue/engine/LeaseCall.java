@@ -1,7 +1,7 @@
 package dev.funes.broker.queue.engine;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.LeaseRecordsResponse;
 import dev.funes.proto.v1.Settlement;
@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A request for records. It waits among the shard's {@link Waiters} until they answer it. */
-final class LeaseCall extends Call<LeaseRecordsResponse> {
+/** A request for records. It waits among the shard's {@link LeaseWaiters} until they answer it. */
+final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
   private static final int BYTES_MAX = 2 << 20;
 
   private final LeaseRecordsRequest request;
@@ -25,7 +25,7 @@ final class LeaseCall extends Call<LeaseRecordsResponse> {
   }
 
   @Override
-  boolean run(Shard shard, Step step) {
+  boolean run(QueueStateMachine shard, QueueStep step) {
     arrivedMillis = step.elapsedMillis();
     if (shard.holders().isCurrent(holder(), epoch())) {
       shard.holders().use(step, holder(), epoch());
@@ -52,7 +52,7 @@ final class LeaseCall extends Call<LeaseRecordsResponse> {
     return partitions.isEmpty();
   }
 
-  boolean reads(Part part) {
+  boolean reads(QueuePartitionState part) {
     return readsAll() || partitions.contains(part.partition());
   }
 
@@ -69,10 +69,10 @@ final class LeaseCall extends Call<LeaseRecordsResponse> {
     waited = true;
   }
 
-  Grant newGrant(Step step, long recordsMax) {
+  LeaseGrant newGrant(QueueStep step, long recordsMax) {
     int bytesMax =
         request.getBytesMax() > 0 ? Math.min(request.getBytesMax(), BYTES_MAX) : BYTES_MAX;
-    return new Grant(
+    return new LeaseGrant(
         step.rules().queue().getQueueId(),
         holder(),
         step.nowMillis() + step.rules().leaseMillis(request.getLeaseMillis()),
@@ -82,7 +82,9 @@ final class LeaseCall extends Call<LeaseRecordsResponse> {
   }
 
   void failAsReplaced() {
-    fail(Errors.of(ErrorCode.MEMBER_REPLACED, "the holder has left or has a later request"), false);
+    fail(
+        BrokerErrors.of(ErrorCode.MEMBER_REPLACED, "the holder has left or has a later request"),
+        false);
   }
 
   /** Only a call that does not wait takes an empty response as proof that the queue is empty. */
@@ -92,7 +94,7 @@ final class LeaseCall extends Call<LeaseRecordsResponse> {
   }
 
   @Override
-  @Nullable Call<?> undo(LeaseRecordsResponse unwanted) {
+  @Nullable QueueCall<?> undo(LeaseRecordsResponse unwanted) {
     List<Settlement> returns =
         unwanted.getDeliveriesList().stream()
             .map(

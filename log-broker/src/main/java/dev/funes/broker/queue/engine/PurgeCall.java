@@ -1,8 +1,8 @@
 package dev.funes.broker.queue.engine;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.proto.v1.PurgeQueueResponse;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,11 +13,11 @@ import java.util.Map;
  * Drops the ready and delayed records that exist when it starts, and optionally the leased ones.
  * The records of an open transaction do not exist yet, so they stay.
  */
-final class PurgeCall extends Call<PurgeQueueResponse> {
+final class PurgeCall extends QueueCall<PurgeQueueResponse> {
   /** Limits the size of the rows of one step. */
   static final int OPEN_TRANSACTIONS_MAX = 4_096;
 
-  private final Map<Part, TailScan> scans = new LinkedHashMap<>();
+  private final Map<QueuePartitionState, TailScan> scans = new LinkedHashMap<>();
 
   /** For each partition, the offset below which records are dropped. */
   private final Map<Integer, Long> ends = new HashMap<>();
@@ -31,14 +31,14 @@ final class PurgeCall extends Call<PurgeQueueResponse> {
   }
 
   @Override
-  boolean run(Shard shard, Step step) {
+  boolean run(QueueStateMachine shard, QueueStep step) {
     if (ends.isEmpty()) {
       try {
         if (!scanTails(shard, step)) {
           return false;
         }
-      } catch (PartLog.UnreadableException e) {
-        return giveUp(step, Errors.unavailable(String.valueOf(e.getMessage())));
+      } catch (QueuePartitionLog.UnreadableException e) {
+        return giveUp(step, BrokerErrors.unavailable(String.valueOf(e.getMessage())));
       }
       if (scans.values().stream().mapToInt(scan -> scan.result().open().size()).sum()
           > OPEN_TRANSACTIONS_MAX) {
@@ -47,12 +47,13 @@ final class PurgeCall extends Call<PurgeQueueResponse> {
                 .formatted(OPEN_TRANSACTIONS_MAX);
         return giveUp(
             step,
-            Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, "queue", message, OPEN_TRANSACTIONS_MAX));
+            BrokerErrors.overLimit(
+                ErrorCode.LIMIT_EXCEEDED, "queue", message, OPEN_TRANSACTIONS_MAX));
       }
       scans.forEach((part, scan) -> skipUnread(step, part, scan));
       resume(step);
     }
-    for (Part part : shard.parts()) {
+    for (QueuePartitionState part : shard.parts()) {
       if (!dropRows(step, part, ends.getOrDefault(part.partition(), 0L))) {
         return false;
       }
@@ -62,9 +63,9 @@ final class PurgeCall extends Call<PurgeQueueResponse> {
   }
 
   /** Pauses the parts, so that they deliver no record that a scan has counted. */
-  private boolean scanTails(Shard shard, Step step) {
+  private boolean scanTails(QueueStateMachine shard, QueueStep step) {
     if (scans.isEmpty()) {
-      for (Part part : shard.parts()) {
+      for (QueuePartitionState part : shard.parts()) {
         scans.put(part, new TailScan(step, part));
         part.front().pause(true);
       }
@@ -72,18 +73,18 @@ final class PurgeCall extends Call<PurgeQueueResponse> {
     return scans.values().stream().allMatch(scan -> scan.proceed(step));
   }
 
-  private void resume(Step step) {
+  private void resume(QueueStep step) {
     scans.keySet().forEach(part -> part.front().pause(false));
     step.wakeIn(0);
   }
 
-  private boolean giveUp(Step step, BrokerError error) {
+  private boolean giveUp(QueueStep step, BrokerError error) {
     resume(step);
     fail(error, false);
     return true;
   }
 
-  private void skipUnread(Step step, Part part, TailScan scan) {
+  private void skipUnread(QueueStep step, QueuePartitionState part, TailScan scan) {
     PurgedTail tail = scan.result();
     long purgedEarlier = part.purged().replace(tail);
     count(part, Math.max(0, part.skipTo(scan.from()) + tail.remaining() - purgedEarlier));
@@ -93,17 +94,17 @@ final class PurgeCall extends Call<PurgeQueueResponse> {
   }
 
   /** Waiting records come first, because between two steps they can move into the window. */
-  private boolean dropRows(Step step, Part part, long end) {
+  private boolean dropRows(QueueStep step, QueuePartitionState part, long end) {
     while (part.waiting().lowestOffset() < end) {
       if (!step.hasBudget()) {
         return false;
       }
-      List<Waiting> slice = part.waiting().scan(0, end, Step.SLICE_RECORDS);
+      List<WaitingRow> slice = part.waiting().scan(0, end, QueueStep.SLICE_RECORDS);
       slice.forEach(part.waiting()::remove);
       count(part, slice.size());
     }
-    for (Run run : List.copyOf(part.window().from(0))) {
-      if ((includeLeased || run.state() != Run.State.LEASED) && run.from() < end) {
+    for (UnsettledRange run : List.copyOf(part.window().from(0))) {
+      if ((includeLeased || run.state() != UnsettledRange.State.LEASED) && run.from() < end) {
         if (!step.hasBudget()) {
           return false;
         }
@@ -113,7 +114,7 @@ final class PurgeCall extends Call<PurgeQueueResponse> {
     return true;
   }
 
-  private void count(Part part, long records) {
+  private void count(QueuePartitionState part, long records) {
     count += records;
     part.countDropped(DropReason.PURGED, records);
   }

@@ -27,7 +27,7 @@ final class PurgedRow {
   }
 
   /** Returns true if the record was purged. The caller must then move past it. */
-  boolean passes(PartLog.Found unread) {
+  boolean passes(QueuePartitionLog.Found unread) {
     boolean purged = tail.contains(unread);
     if (purged) {
       tail = tail.passedOne();

@@ -13,7 +13,7 @@ import java.util.Map;
 record PurgedTail(long to, long remaining, Map<Long, Long> open) {
   static final PurgedTail NONE = new PurgedTail(0, 0, Map.of());
 
-  boolean contains(PartLog.Found unread) {
+  boolean contains(QueuePartitionLog.Found unread) {
     return unread.offset() < to && unread.offset() < open.getOrDefault(unread.producerId(), to);
   }
 

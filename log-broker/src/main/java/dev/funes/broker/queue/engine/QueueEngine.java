@@ -2,9 +2,9 @@ package dev.funes.broker.queue.engine;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.QueueLookup;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.coordinator.ElapsedClock;
@@ -59,7 +59,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
   private final ElapsedClock elapsed = new ElapsedClock();
   private final List<ObjIntConsumer<Queue>> deadLetterListeners = new CopyOnWriteArrayList<>();
   private final EngineContext context;
-  private final Leaderships leaderships;
+  private final QueueLeaderships leaderships;
 
   /**
    * Creates an engine that does nothing until {@link #start}.
@@ -91,7 +91,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
             new NodeMemory(),
             (queue, partition) ->
                 deadLetterListeners.forEach(each -> each.accept(queue, partition)));
-    this.leaderships = new Leaderships(context);
+    this.leaderships = new QueueLeaderships(context);
   }
 
   public void start() {
@@ -110,16 +110,16 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
   }
 
   /** Returns the figures of the queues that this node leads. It may read from the log. */
-  public List<ShardFigures> figures() {
-    List<ShardFigures> all = new ArrayList<>();
-    for (Leadership leadership : leaderships.all()) {
-      for (LiveShard shard : leadership.shards()) {
-        LiveShard.Published published = shard.published();
+  public List<QueueStateFigures> figures() {
+    List<QueueStateFigures> all = new ArrayList<>();
+    for (QueueLeadership leadership : leaderships.all()) {
+      for (QueueRunner shard : leadership.shards()) {
+        QueueRunner.Published published = shard.published();
         if (published != null && !published.parts().isEmpty()) {
           List<QueuePartition> partitions =
               published.parts().stream().map(part -> shard.figures().read(part).build()).toList();
           all.add(
-              new ShardFigures(
+              new QueueStateFigures(
                   shard.queue(), leadership.group().id(), partitions, published.consumerCount()));
         }
       }
@@ -192,7 +192,8 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
                           .exceptionally(
                               failure -> {
                                 throw new BrokerException(
-                                    Errors.unknownOutcome(Errors.from(failure).message()));
+                                    BrokerErrors.unknownOutcome(
+                                        BrokerErrors.from(failure).message()));
                               }))
               .thenApply(
                   _ ->
@@ -240,7 +241,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
   }
 
   private CompletableFuture<DescribePartsResponse.Parts> describe(
-      Leadership leadership, QueueParts parts) {
+      QueueLeadership leadership, QueueParts parts) {
     return find(parts)
         .thenApply(leadership::shard)
         .thenCompose(
@@ -253,7 +254,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
                               described.consumers().toBuilder()
                                   .setConsumersIncomplete(
                                       leadership.awaitsConsumers(shard.queue()));
-                          for (PartFigures part : described.parts()) {
+                          for (QueuePartitionFigures part : described.parts()) {
                             QueuePartition.Builder partition = shard.figures().read(part);
                             Optional.ofNullable(described.blockingKeys().get(part.partition()))
                                 .ifPresent(partition::setBlockingKey);
@@ -264,12 +265,13 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
                         context.fetches()));
   }
 
-  private <T> CompletableFuture<T> submit(QueueParts parts, Call<T> call) {
+  private <T> CompletableFuture<T> submit(QueueParts parts, QueueCall<T> call) {
     return asLeader(parts.getRaftGroup(), leadership -> submit(leadership, parts, call));
   }
 
   /** Returns the call's own future, so that the shard notices a cancellation. */
-  private <T> CompletableFuture<T> submit(Leadership leadership, QueueParts parts, Call<T> call) {
+  private <T> CompletableFuture<T> submit(
+      QueueLeadership leadership, QueueParts parts, QueueCall<T> call) {
     var _ =
         find(parts)
             .thenAccept(
@@ -278,7 +280,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
                 })
             .exceptionally(
                 failure -> {
-                  call.fail(Errors.from(failure), false);
+                  call.fail(BrokerErrors.from(failure), false);
                   return null;
                 });
     return call.result();
@@ -289,7 +291,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
   }
 
   private <T> CompletableFuture<T> asLeader(
-      int raftGroup, Function<Leadership, CompletableFuture<T>> work) {
+      int raftGroup, Function<QueueLeadership, CompletableFuture<T>> work) {
     try {
       return work.apply(leaderships.require(raftGroup));
     } catch (BrokerException e) {
@@ -298,14 +300,15 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
   }
 
   private long retentionFloor(long queueId, PartitionId partition) {
-    Leadership leadership = leaderships.find(context.replica().placement().raftGroupOf(partition));
-    LiveShard shard = leadership == null ? null : leadership.find(queueId);
-    LiveShard.Published published = shard == null ? null : shard.published();
+    QueueLeadership leadership =
+        leaderships.find(context.replica().placement().raftGroupOf(partition));
+    QueueRunner shard = leadership == null ? null : leadership.find(queueId);
+    QueueRunner.Published published = shard == null ? null : shard.published();
     return published == null
         ? RetentionFloor.UNKNOWN
         : published.parts().stream()
             .filter(part -> part.partition() == partition.partition())
-            .mapToLong(PartFigures::heldOffset)
+            .mapToLong(QueuePartitionFigures::heldOffset)
             .findAny()
             .orElse(RetentionFloor.UNKNOWN);
   }
@@ -319,7 +322,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
   private static <T> CompletableFuture<T> orIfDeleted(CompletableFuture<T> result, T deleted) {
     return result.exceptionallyCompose(
         failure ->
-            Errors.from(failure).code() == ErrorCode.UNKNOWN_QUEUE
+            BrokerErrors.from(failure).code() == ErrorCode.UNKNOWN_QUEUE
                 ? CompletableFuture.completedFuture(deleted)
                 : CompletableFuture.failedFuture(failure));
   }

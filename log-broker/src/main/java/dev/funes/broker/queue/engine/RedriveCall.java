@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Makes dead letters ready again, or discards them. */
-final class RedriveCall extends Call<RedriveResponse> {
+final class RedriveCall extends QueueCall<RedriveResponse> {
   private static final long RUN_MILLIS_MAX = 5_000;
 
   private final RedrivePartsRequest request;
@@ -26,7 +26,7 @@ final class RedriveCall extends Call<RedriveResponse> {
   }
 
   @Override
-  boolean run(Shard shard, Step step) {
+  boolean run(QueueStateMachine shard, QueueStep step) {
     if (deadlineMillis < 0) {
       deadlineMillis = step.elapsedMillis() + RUN_MILLIS_MAX;
     }
@@ -42,14 +42,14 @@ final class RedriveCall extends Call<RedriveResponse> {
     return true;
   }
 
-  private boolean redriveListed(Shard shard, Step step) {
+  private boolean redriveListed(QueueStateMachine shard, QueueStep step) {
     while (positionsDone < request.getPositionsCount()) {
       if (!step.hasBudget()) {
         return false;
       }
       QueuePosition position = request.getPositions(positionsDone++);
-      Part part = shard.part(position.getPartition());
-      Dead dead = part == null ? null : part.dead().get(position.getOffset());
+      QueuePartitionState part = shard.part(position.getPartition());
+      DeadLetterRow dead = part == null ? null : part.dead().get(position.getOffset());
       if (part != null && dead != null) {
         redrive(step, part, dead);
       }
@@ -57,10 +57,10 @@ final class RedriveCall extends Call<RedriveResponse> {
     return true;
   }
 
-  private boolean redriveAll(Step step, Part part) {
+  private boolean redriveAll(QueueStep step, QueuePartitionState part) {
     long from = cursors.getOrDefault(part.partition(), 0L);
     while (from != Long.MAX_VALUE && step.hasBudget()) {
-      List<Dead> slice = part.dead().scan(from, Long.MAX_VALUE, Step.SLICE_RECORDS);
+      List<DeadLetterRow> slice = part.dead().scan(from, Long.MAX_VALUE, QueueStep.SLICE_RECORDS);
       slice.forEach(dead -> redrive(step, part, dead));
       from = slice.isEmpty() ? Long.MAX_VALUE : slice.getLast().offset() + 1;
     }
@@ -68,12 +68,12 @@ final class RedriveCall extends Call<RedriveResponse> {
     return from == Long.MAX_VALUE;
   }
 
-  private void redrive(Step step, Part part, Dead dead) {
+  private void redrive(QueueStep step, QueuePartitionState part, DeadLetterRow dead) {
     part.dead().remove(dead);
     if (request.getDiscard()) {
       DropReason.of(request.getDiscardReason()).ifPresent(reason -> part.countDropped(reason, 1));
     } else {
-      part.waiting().add(new Waiting(dead.offset(), 0, 0, dead.key(), true));
+      part.waiting().add(new WaitingRow(dead.offset(), 0, 0, dead.key(), true));
       step.wakeIn(0);
     }
     count++;

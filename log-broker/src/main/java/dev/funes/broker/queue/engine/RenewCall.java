@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Renews, attaches and removes holders of one shard. */
-final class RenewCall extends Call<List<RenewHoldersResponse.Result>> {
+final class RenewCall extends QueueCall<List<RenewHoldersResponse.Result>> {
   private final List<HolderRenewal> renewals;
   private final List<RenewHoldersResponse.Result> results = new ArrayList<>();
 
@@ -20,7 +20,7 @@ final class RenewCall extends Call<List<RenewHoldersResponse.Result>> {
   }
 
   @Override
-  boolean run(Shard shard, Step step) {
+  boolean run(QueueStateMachine shard, QueueStep step) {
     while (releasing != null || results.size() < renewals.size()) {
       if (releasing == null) {
         results.add(renew(shard.holders(), step, renewals.get(results.size())));
@@ -40,7 +40,8 @@ final class RenewCall extends Call<List<RenewHoldersResponse.Result>> {
     return false;
   }
 
-  private RenewHoldersResponse.Result renew(Holders holders, Step step, HolderRenewal renewal) {
+  private RenewHoldersResponse.Result renew(
+      LeaseHolders holders, QueueStep step, HolderRenewal renewal) {
     if (renewal.getKind() == HolderRenewal.Kind.LEAVE) {
       if (!holders.leave(step, renewal)) {
         return RenewHoldersResponse.Result.FENCED;
@@ -62,17 +63,17 @@ final class RenewCall extends Call<List<RenewHoldersResponse.Result>> {
         : RenewHoldersResponse.Result.IN_USE;
   }
 
-  private static boolean release(Shard shard, Step step, HolderRenewal renewal) {
+  private static boolean release(QueueStateMachine shard, QueueStep step, HolderRenewal renewal) {
     String holder = renewal.getHolder();
     return shard.parts().stream()
         .allMatch(
             part ->
                 renewal.getKind() == HolderRenewal.Kind.LEAVE
-                    ? part.release(step, holder, 0, Run::released)
+                    ? part.release(step, holder, 0, UnsettledRange::released)
                     : part.release(
                         step,
                         holder,
                         renewal.getReceivedOrDefault(part.partition(), 0),
-                        Run::returned));
+                        UnsettledRange::returned));
   }
 }

@@ -1,13 +1,13 @@
 package dev.funes.broker.queue.engine;
 
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.Isolation;
 import dev.funes.broker.routing.HiddenBatches;
 import dev.funes.broker.routing.IsolatedLog;
 import dev.funes.broker.routing.RecordCounts;
 import dev.funes.cluster.PartitionId;
+import dev.funes.log.BatchCorruption;
 import dev.funes.log.CorruptSegmentException;
-import dev.funes.log.Corruption;
 import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.UnmappedRead;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Reads a partition from the local replica for one part. A partition that has not been created yet
  * is empty. Only the thread that runs the shard may call it.
  */
-final class ReplicaLog implements PartLog {
+final class ReplicaLog implements QueuePartitionLog {
   private static final int SEQUENTIAL_READ_BYTES = 128 << 10;
   private static final int RANDOM_READ_BYTES = 16 << 10;
 
@@ -159,7 +159,7 @@ final class ReplicaLog implements PartLog {
       return new Found(start, null, 0);
     }
     ChunkCache.Slot slot = slots.computeIfAbsent(cursor, _ -> new ChunkCache.Slot());
-    Chunk chunk = cache.get(slot, offset);
+    DecodedChunk chunk = cache.get(slot, offset);
     if (chunk == null) {
       chunk =
           load(log, offset, cursor == Cursor.BEHIND ? RANDOM_READ_BYTES : SEQUENTIAL_READ_BYTES);
@@ -168,7 +168,7 @@ final class ReplicaLog implements PartLog {
     return chunk.find(offset);
   }
 
-  private Chunk load(IsolatedLog log, long offset, int bytesMax) {
+  private DecodedChunk load(IsolatedLog log, long offset, int bytesMax) {
     return fetch(
         log,
         offset,
@@ -179,9 +179,9 @@ final class ReplicaLog implements PartLog {
           if (hidden == null) {
             throw unreadable("it changed during the read");
           }
-          return Chunk.decode(read.bytes(), hidden::contains, offset, read.nextOffset());
+          return DecodedChunk.decode(read.bytes(), hidden::contains, offset, read.nextOffset());
         },
-        start -> new Chunk(offset, start, List.of(), List.of(), 0));
+        start -> new DecodedChunk(offset, start, List.of(), List.of(), 0));
   }
 
   private <T> T fetch(
@@ -195,9 +195,9 @@ final class ReplicaLog implements PartLog {
       return switch (log.fetch(offset, until, bytesMax)) {
         case PartitionLog.Fetch.Batches read -> decode.apply(read);
         case PartitionLog.Fetch.BelowStart(long start) -> belowStart.apply(start);
-        case PartitionLog.Fetch.Corrupt(Corruption corruption) -> {
+        case PartitionLog.Fetch.Corrupt(BatchCorruption corruption) -> {
           replica.scrubber().suspect(id, log.log(), corruption.offset());
-          throw new UnreadableException(Errors.corrupt(corruption).message());
+          throw new UnreadableException(BrokerErrors.corrupt(corruption).message());
         }
         case PartitionLog.Fetch.AtEnd _, PartitionLog.Fetch.BeyondEnd _ ->
             throw unreadable("it ends before offset " + offset);

@@ -1,7 +1,6 @@
 package dev.funes.broker.queue.engine;
 
 import dev.funes.replication.apply.OwnedRows;
-import dev.funes.replication.command.Entry;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import dev.funes.proto.v1.ForwardingReport;
 import dev.funes.proto.v1.ReportForwardingResponse;
 
 /** Counts what a gateway has dropped for a part, and notes why its dead letters stay. */
-final class ReportCall extends Call<ReportForwardingResponse> {
+final class ReportCall extends QueueCall<ReportForwardingResponse> {
   private final ForwardingReport report;
 
   ReportCall(ForwardingReport report) {
@@ -14,8 +14,8 @@ final class ReportCall extends Call<ReportForwardingResponse> {
   }
 
   @Override
-  boolean run(Shard shard, Step step) {
-    Part part = shard.part(report.getPartition());
+  boolean run(QueueStateMachine shard, QueueStep step) {
+    QueuePartitionState part = shard.part(report.getPartition());
     if (part != null) {
       for (DropReason reason : DropReason.values()) {
         part.countDropped(reason, report.getDroppedOrDefault(reason.label(), 0));

@@ -5,7 +5,7 @@ import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 
 /** Rewinds parts, and responds when their invalid rows are gone. */
-final class RewindCall extends Call<RewindQueueResponse> {
+final class RewindCall extends QueueCall<RewindQueueResponse> {
   private final RewindPartsRequest request;
   private final RewindQueueResponse.Builder response = RewindQueueResponse.newBuilder();
   private int started;
@@ -16,10 +16,10 @@ final class RewindCall extends Call<RewindQueueResponse> {
   }
 
   @Override
-  boolean run(Shard shard, Step step) {
+  boolean run(QueueStateMachine shard, QueueStep step) {
     while (started < request.getPositionsCount()) {
       QueuePosition position = request.getPositions(started++);
-      Part part = shard.part(position.getPartition());
+      QueuePartitionState part = shard.part(position.getPartition());
       if (part != null) {
         part.rewind().begin(step, position.getOffset(), request.getSkip());
         response.addPositions(position.toBuilder().setOffset(part.next()));

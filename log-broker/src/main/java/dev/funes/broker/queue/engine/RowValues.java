@@ -19,7 +19,7 @@ final class RowValues {
   private RowValues() {}
 
   /** The drop counts run to the end of the value, each as a reason and a number. */
-  static byte[] of(Head head) {
+  static byte[] of(QueueProgress head) {
     ByteBuffer dropped = ByteBuffer.allocate(head.dropped().size() * (1 + Long.BYTES));
     new TreeMap<>(head.dropped())
         .forEach((reason, count) -> dropped.put(code(reason)).putLong(count));
@@ -38,9 +38,9 @@ final class RowValues {
         .array();
   }
 
-  static Head head(byte[] value) {
+  static QueueProgress head(byte[] value) {
     ByteBuffer in = reader(value);
-    return new Head(
+    return new QueueProgress(
         in.getLong(),
         in.getLong(),
         in.getLong(),
@@ -50,7 +50,7 @@ final class RowValues {
         in.getLong(),
         in.getLong(),
         in.getLong(),
-        Head.Clearing.values()[in.get()],
+        QueueProgress.Clearing.values()[in.get()],
         dropped(in));
   }
 
@@ -84,7 +84,7 @@ final class RowValues {
     return new PurgedTail(to, remaining, Map.copyOf(open));
   }
 
-  static byte[] of(Run run) {
+  static byte[] of(UnsettledRange run) {
     byte[] holder = run.holder().getBytes(UTF_8);
     return writer(2 * Integer.BYTES + 3 * Long.BYTES + 2 + holder.length)
         .putInt(run.size())
@@ -98,21 +98,22 @@ final class RowValues {
         .array();
   }
 
-  static Run run(StoredRows.Entry row) {
+  static UnsettledRange run(StoredRows.Entry row) {
     long to = RowKeys.offset(row.key());
     ByteBuffer in = reader(row.value());
     long from = to - in.getInt();
-    Run.State state = Run.State.values()[in.get()];
+    UnsettledRange.State state = UnsettledRange.State.values()[in.get()];
     int deliveries = in.getInt();
     long millis = in.getLong();
     long leaseId = in.getLong();
     long key = in.getLong();
     boolean redriven = in.get() != 0;
     // The runs of a holder share one string.
-    return new Run(from, to, state, deliveries, millis, leaseId, text(in).intern(), key, redriven);
+    return new UnsettledRange(
+        from, to, state, deliveries, millis, leaseId, text(in).intern(), key, redriven);
   }
 
-  static byte[] of(Waiting waiting) {
+  static byte[] of(WaitingRow waiting) {
     return writer(2 * Long.BYTES + Integer.BYTES + 1)
         .putLong(waiting.dueMillis())
         .putInt(waiting.deliveries())
@@ -121,13 +122,13 @@ final class RowValues {
         .array();
   }
 
-  static Waiting waiting(StoredRows.Entry row) {
+  static WaitingRow waiting(StoredRows.Entry row) {
     ByteBuffer in = reader(row.value());
-    return new Waiting(
+    return new WaitingRow(
         RowKeys.offset(row.key()), in.getLong(), in.getInt(), in.getLong(), in.get() != 0);
   }
 
-  static byte[] of(Dead dead) {
+  static byte[] of(DeadLetterRow dead) {
     byte[] detail = dead.detail().getBytes(UTF_8);
     return writer(1 + Integer.BYTES + 2 * Long.BYTES + detail.length)
         .put((byte) dead.reason().getNumber())
@@ -138,16 +139,16 @@ final class RowValues {
         .array();
   }
 
-  static Dead dead(StoredRows.Entry row) {
+  static DeadLetterRow dead(StoredRows.Entry row) {
     ByteBuffer in = reader(row.value());
     DeadLetterReason reason = requireNonNull(DeadLetterReason.forNumber(in.get()));
     int deliveries = in.getInt();
     long millis = in.getLong();
     long key = in.getLong();
-    return new Dead(RowKeys.offset(row.key()), reason, text(in), deliveries, millis, key);
+    return new DeadLetterRow(RowKeys.offset(row.key()), reason, text(in), deliveries, millis, key);
   }
 
-  static byte[] of(Subscriber subscriber) {
+  static byte[] of(SubscribedHolder subscriber) {
     byte[] holder = subscriber.holder().getBytes(UTF_8);
     return writer(Long.BYTES + 1 + holder.length)
         .putLong(subscriber.sinceMillis())
@@ -156,11 +157,11 @@ final class RowValues {
         .array();
   }
 
-  static Subscriber subscriber(byte[] value) {
+  static SubscribedHolder subscriber(byte[] value) {
     ByteBuffer in = reader(value);
     long sinceMillis = in.getLong();
     boolean exclusive = in.get() != 0;
-    return new Subscriber(text(in), sinceMillis, exclusive);
+    return new SubscribedHolder(text(in), sinceMillis, exclusive);
   }
 
   private static byte code(Enum<?> constant) {

@@ -7,7 +7,7 @@ import dev.funes.proto.v1.Settlement;
 import java.util.List;
 
 /** Settles leased records. Equal settlements of consecutive records change their run once. */
-final class SettleCall extends Call<SettleResponse> {
+final class SettleCall extends QueueCall<SettleResponse> {
   private final List<Settlement> settlements;
   private final SettleResponse.Builder response = SettleResponse.newBuilder();
 
@@ -17,7 +17,7 @@ final class SettleCall extends Call<SettleResponse> {
   }
 
   @Override
-  boolean run(Shard shard, Step step) {
+  boolean run(QueueStateMachine shard, QueueStep step) {
     while (response.getResultsCount() < settlements.size()) {
       if (!step.hasBudget()) {
         return false;
@@ -28,12 +28,12 @@ final class SettleCall extends Call<SettleResponse> {
     return true;
   }
 
-  private void settleNext(Shard shard, Step step) {
+  private void settleNext(QueueStateMachine shard, QueueStep step) {
     int index = response.getResultsCount();
     Settlement settlement = settlements.get(index);
     Receipt receipt = settlement.getReceipt();
     long offset = receipt.getOffset();
-    Part part = shard.part(receipt.getPartition());
+    QueuePartitionState part = shard.part(receipt.getPartition());
     if (part == null
         || receipt.getQueueId() != step.rules().queue().getQueueId()
         || offset < 0
@@ -41,7 +41,7 @@ final class SettleCall extends Call<SettleResponse> {
       addResults(false, 1);
       return;
     }
-    Run run = part.window().at(offset);
+    UnsettledRange run = part.window().at(offset);
     if (run == null) {
       step.countRead(0);
       addResults(
@@ -67,7 +67,8 @@ final class SettleCall extends Call<SettleResponse> {
     }
   }
 
-  private static void apply(Step step, Part part, Run run, Settlement settlement) {
+  private static void apply(
+      QueueStep step, QueuePartitionState part, UnsettledRange run, Settlement settlement) {
     switch (settlement.getAction()) {
       case ACK -> part.countAcked(run.size());
       case NACK -> part.retry(step, run.released(), settlement.getMillis());
@@ -85,22 +86,23 @@ final class SettleCall extends Call<SettleResponse> {
     }
   }
 
-  private static boolean isDone(Part part, long offset) {
+  private static boolean isDone(QueuePartitionState part, long offset) {
     return offset < part.next()
         && !part.waiting().contains(offset)
         && !part.dead().contains(offset);
   }
 
   /** An expired lease cannot be revived once its key belongs to another record. */
-  private static boolean isBlockedExtension(Part part, Run run, Settlement settlement) {
+  private static boolean isBlockedExtension(
+      QueuePartitionState part, UnsettledRange run, Settlement settlement) {
     return settlement.getAction() == Settlement.Action.EXTEND
-        && run.state() != Run.State.LEASED
+        && run.state() != UnsettledRange.State.LEASED
         && run.key() != 0
         && !run.equals(part.window().keys().eligible(run.key()));
   }
 
   private static int sliceRecords(Settlement settlement) {
-    return settlement.getReason().isEmpty() ? Step.SLICE_RECORDS : 1;
+    return settlement.getReason().isEmpty() ? QueueStep.SLICE_RECORDS : 1;
   }
 
   private static boolean continues(Settlement first, int distance, Settlement other) {

@@ -10,7 +10,7 @@ import java.util.Objects;
  * steps. Only the thread that runs the shard may call it.
  */
 final class TailScan {
-  private final PartLog log;
+  private final QueuePartitionLog log;
   private final long from;
   private final long to;
 
@@ -21,7 +21,7 @@ final class TailScan {
   private long offset;
   private long committed;
 
-  TailScan(Step step, Part part) {
+  TailScan(QueueStep step, QueuePartitionState part) {
     this.log = part.log();
     // Read first, so that an append meanwhile is not taken for an open transaction.
     this.to = step.hasFeature(FeatureLevel.DROP_COUNTS) ? log.uncommittedEnd() : 0;
@@ -35,13 +35,13 @@ final class TailScan {
   }
 
   /** Returns false if it must continue in the next step. */
-  boolean proceed(Step step) {
+  boolean proceed(QueueStep step) {
     offset = Math.max(offset, log.start());
     while (offset < to) {
       if (!step.hasBudget()) {
         return false;
       }
-      for (PartLog.Batch batch : log.batches(offset, to)) {
+      for (QueuePartitionLog.Batch batch : log.batches(offset, to)) {
         step.countRead(batch.bytes());
         add(batch);
         offset = batch.to();
@@ -56,7 +56,7 @@ final class TailScan {
         : new PurgedTail(to, committed, Map.copyOf(firstOffsets));
   }
 
-  private void add(PartLog.Batch batch) {
+  private void add(QueuePartitionLog.Batch batch) {
     long records = Math.min(batch.records(), batch.to() - offset);
     switch (batch.kind()) {
       case PLAIN -> committed += records;

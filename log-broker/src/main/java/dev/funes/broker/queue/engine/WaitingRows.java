@@ -50,11 +50,11 @@ final class WaitingRows {
     return byOffset.get(offset) != null;
   }
 
-  List<Waiting> scan(long from, long to, int rowsMax) {
+  List<WaitingRow> scan(long from, long to, int rowsMax) {
     return byOffset.scan(from, to, rowsMax).stream().map(RowValues::waiting).toList();
   }
 
-  void add(Waiting waiting) {
+  void add(WaitingRow waiting) {
     byte[] key = dueKey(waiting);
     byte[] value = RowValues.of(waiting);
     if (count() == 0 || Arrays.compareUnsigned(key, first) < 0) {
@@ -70,7 +70,7 @@ final class WaitingRows {
     rows.put(key, value);
   }
 
-  void remove(Waiting waiting) {
+  void remove(WaitingRow waiting) {
     byte[] key = dueKey(waiting);
     byOffset.remove(waiting.offset());
     rows.delete(key);
@@ -80,7 +80,7 @@ final class WaitingRows {
   }
 
   /** Counts the records that have become due, and asks for a step when the next one does. */
-  void advance(Step step) {
+  void advance(QueueStep step) {
     int rowsMax = 2; // Often only one has become due.
     while (count() > due && nextDueMillis <= step.nowMillis() && step.hasBudget()) {
       byte[] from = Arrays.compareUnsigned(first, cursor) > 0 ? first : cursor;
@@ -107,8 +107,8 @@ final class WaitingRows {
   }
 
   /** Removes and returns the records that have been due the longest. */
-  List<Waiting> takeDue(int rowsMax) {
-    List<Waiting> taken = new ArrayList<>();
+  List<WaitingRow> takeDue(int rowsMax) {
+    List<WaitingRow> taken = new ArrayList<>();
     for (StoredRows.Entry row : rows.scan(first, cursor, (int) Math.min(rowsMax, due))) {
       taken.add(RowValues.waiting(row));
       remove(taken.getLast());
@@ -121,7 +121,7 @@ final class WaitingRows {
     return Arrays.compareUnsigned(key, cursor) < 0;
   }
 
-  private byte[] dueKey(Waiting waiting) {
+  private byte[] dueKey(WaitingRow waiting) {
     return RowKeys.due(partition, waiting.dueMillis(), waiting.offset());
   }
 }

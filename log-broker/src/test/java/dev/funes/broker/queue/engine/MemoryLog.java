@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** A partition in memory. */
-final class MemoryLog implements PartLog {
+final class MemoryLog implements QueuePartitionLog {
   final NavigableMap<Long, LogRecord> records = new TreeMap<>();
   long start;
   long end;

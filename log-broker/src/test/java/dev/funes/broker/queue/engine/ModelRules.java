@@ -40,12 +40,12 @@ record ModelRules(TestShard test, List<ModelRecord> records) {
 
   /** A new leader loads what this one has in memory, and each record is in one place. */
   void checkRows() {
-    Shard loaded = test.load();
-    for (Part part : test.shard.parts()) {
-      Part copy = loaded.part(part.partition());
+    QueueStateMachine loaded = test.load();
+    for (QueuePartitionState part : test.shard.parts()) {
+      QueuePartitionState copy = loaded.part(part.partition());
       assertThat(List.copyOf(copy.window().from(0))).isEqualTo(List.copyOf(part.window().from(0)));
-      Head live = part.figures().head();
-      Head stored = copy.figures().head();
+      QueueProgress live = part.figures().head();
+      QueueProgress stored = copy.figures().head();
       // The next offset is stored lazily, together with the counts of the records that it has
       // passed.
       assertThat(
@@ -73,7 +73,7 @@ record ModelRules(TestShard test, List<ModelRecord> records) {
     }
   }
 
-  LongStream stored(Part part, byte kind) {
+  LongStream stored(QueuePartitionState part, byte kind) {
     return test
         .rows
         .subMap(RowKeys.of(part.partition(), kind), RowKeys.end(part.partition(), kind))

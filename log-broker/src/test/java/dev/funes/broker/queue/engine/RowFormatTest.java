@@ -25,38 +25,45 @@ final class RowFormatTest {
 
   @Test
   void valuesHaveTheirStoredBytesAndAreReadBack() {
-    Head head = new Head(1, 2, 3, 4, 5, 6, 7, 8, 9, Head.Clearing.FROM_NEXT, Map.of());
+    QueueProgress head =
+        new QueueProgress(1, 2, 3, 4, 5, 6, 7, 8, 9, QueueProgress.Clearing.FROM_NEXT, Map.of());
     assertBytes(
         RowValues.of(head),
         "01 0000000000000001 0000000000000002 0000000000000003 0000000000000004 0000000000000005"
             + " 0000000000000006 0000000000000007 0000000000000008 0000000000000009 01");
     assertThat(RowValues.head(RowValues.of(head))).isEqualTo(head);
 
-    Run run = new Run(7, 10, Run.State.LEASED, 2, 4, 5, "é", 6, true);
+    UnsettledRange run =
+        new UnsettledRange(7, 10, UnsettledRange.State.LEASED, 2, 4, 5, "é", 6, true);
     assertBytes(
         RowValues.of(run),
         "01 00000003 01 00000002 0000000000000004 0000000000000005 0000000000000006 01 c3a9");
     assertThat(RowValues.run(row(10, RowValues.of(run)))).isEqualTo(run);
 
-    Waiting waiting = new Waiting(10, 1, 2, 3, true);
+    WaitingRow waiting = new WaitingRow(10, 1, 2, 3, true);
     assertBytes(RowValues.of(waiting), "01 0000000000000001 00000002 0000000000000003 01");
     assertThat(RowValues.waiting(row(10, RowValues.of(waiting)))).isEqualTo(waiting);
 
-    Dead dead = new Dead(10, DeadLetterReason.DEAD_LETTER_REASON_EXPIRED, "x", 1, 2, 4);
+    DeadLetterRow dead =
+        new DeadLetterRow(10, DeadLetterReason.DEAD_LETTER_REASON_EXPIRED, "x", 1, 2, 4);
     assertBytes(RowValues.of(dead), "01 03 00000001 0000000000000002 0000000000000004 78");
     assertThat(RowValues.dead(row(10, RowValues.of(dead)))).isEqualTo(dead);
 
-    Subscriber subscriber = new Subscriber("a", 2, true);
+    SubscribedHolder subscriber = new SubscribedHolder("a", 2, true);
     assertBytes(RowValues.of(subscriber), "01 0000000000000002 01 61");
     assertThat(RowValues.subscriber(RowValues.of(subscriber))).isEqualTo(subscriber);
   }
 
   @Test
   void constantsKeepTheirCodes() {
-    assertThat(Run.State.values())
-        .containsExactly(Run.State.READY, Run.State.LEASED, Run.State.DELAYED);
-    assertThat(Head.Clearing.values())
-        .containsExactly(Head.Clearing.NONE, Head.Clearing.FROM_NEXT, Head.Clearing.ALL_UNSETTLED);
+    assertThat(UnsettledRange.State.values())
+        .containsExactly(
+            UnsettledRange.State.READY, UnsettledRange.State.LEASED, UnsettledRange.State.DELAYED);
+    assertThat(QueueProgress.Clearing.values())
+        .containsExactly(
+            QueueProgress.Clearing.NONE,
+            QueueProgress.Clearing.FROM_NEXT,
+            QueueProgress.Clearing.ALL_UNSETTLED);
   }
 
   @Test
@@ -82,8 +89,9 @@ final class RowFormatTest {
 
   @Test
   void dropCountsFollowTheHead() {
-    Head head =
-        Head.startingAt(0).withProgress(1, Map.of(DropReason.PURGED, 2L, DropReason.FILTERED, 3L));
+    QueueProgress head =
+        QueueProgress.startingAt(0)
+            .withProgress(1, Map.of(DropReason.PURGED, 2L, DropReason.FILTERED, 3L));
 
     assertThat(HexFormat.of().formatHex(RowValues.of(head)))
         .endsWith("000000000000000003060000000000000002");

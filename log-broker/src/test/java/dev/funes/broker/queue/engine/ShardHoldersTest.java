@@ -2,8 +2,8 @@ package dev.funes.broker.queue.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.proto.v1.DescribePartsResponse;
 import dev.funes.proto.v1.HolderRenewal;
 import dev.funes.proto.v1.LeaseRecordsResponse;
@@ -75,7 +75,7 @@ final class ShardHoldersTest {
     test.renew(TestShard.renewal("a", 1, KEEP));
     test.pass(9_000);
     test.reload();
-    test.pass(Holders.TIMEOUT_MILLIS - 1);
+    test.pass(LeaseHolders.TIMEOUT_MILLIS - 1);
     assertThat(test.lease("", 1)).isEmpty();
     assertThat(test.last.wakeMillis()).isOne();
     test.pass(1);
@@ -89,7 +89,7 @@ final class ShardHoldersTest {
     test.lease("a", 1);
     CompletableFuture<LeaseRecordsResponse> old = await("a", 1);
     test.renew(TestShard.renewal("a", 2, ATTACH).setKeepsLeases(true));
-    assertThat(old.handle((_, failure) -> Errors.from(failure).code()))
+    assertThat(old.handle((_, failure) -> BrokerErrors.from(failure).code()))
         .isCompletedWithValue(ErrorCode.MEMBER_REPLACED);
     assertThat(test.figures().leased()).isEqualTo(2);
 

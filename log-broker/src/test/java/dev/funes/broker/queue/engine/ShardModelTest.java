@@ -204,7 +204,7 @@ final class ShardModelTest {
     model.heldUntilMillis =
         holder.isEmpty()
             ? delivery.getDeadlineMillis()
-            : Math.min(delivery.getDeadlineMillis(), sentMillis + Holders.TIMEOUT_MILLIS);
+            : Math.min(delivery.getDeadlineMillis(), sentMillis + LeaseHolders.TIMEOUT_MILLIS);
     releasing.forEach(released -> mayRelease(model, released));
     received.add(delivery);
   }
@@ -240,7 +240,7 @@ final class ShardModelTest {
   /**
    * Sends a request that can end the matching leases, also those that start while it is in flight.
    */
-  private void whileInFlight(Call<?> call, Predicate<ModelRecord> released) {
+  private void whileInFlight(QueueCall<?> call, Predicate<ModelRecord> released) {
     releasing.add(released);
     records.forEach(each -> mayRelease(each, released));
     var _ = send(call, _ -> {}).whenComplete((_, _) -> releasing.remove(released));
@@ -253,7 +253,7 @@ final class ShardModelTest {
     }
   }
 
-  private <T> CompletableFuture<T> send(Call<T> call, Consumer<T> check) {
+  private <T> CompletableFuture<T> send(QueueCall<T> call, Consumer<T> check) {
 
     results.add(call.result());
     var _ = test.submit(call).thenAccept(response -> checks.add(() -> check.accept(response)));
@@ -294,12 +294,12 @@ final class ShardModelTest {
 
   private void noteDeadLetters() {
     boolean redriving = test.shard.unanswered().stream().anyMatch(RedriveCall.class::isInstance);
-    for (Part part : test.shard.parts()) {
+    for (QueuePartitionState part : test.shard.parts()) {
       rules
           .stored(part, RowKeys.DEAD)
           .forEach(offset -> byPosition.get(position(part.partition(), offset)).wasDead = true);
       // A record can die and be redriven in one step.
-      for (Waiting each : part.waiting().scan(0, Long.MAX_VALUE, Integer.MAX_VALUE)) {
+      for (WaitingRow each : part.waiting().scan(0, Long.MAX_VALUE, Integer.MAX_VALUE)) {
         byPosition.get(position(part.partition(), each.offset())).wasDead |= each.redriven();
         byPosition.get(position(part.partition(), each.offset())).maybeRedriven |= each.redriven();
       }
@@ -335,7 +335,7 @@ final class ShardModelTest {
                 + (int) test.shard.parts().stream().mapToLong(part -> part.dead().count()).sum());
   }
 
-  private static boolean isEmpty(Part part) {
+  private static boolean isEmpty(QueuePartitionState part) {
     return part.window().size() == 0
         && part.waiting().count() == 0
         && part.next() == part.log().end()

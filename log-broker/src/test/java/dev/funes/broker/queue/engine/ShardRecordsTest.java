@@ -84,7 +84,7 @@ final class ShardRecordsTest {
     test.reload();
     test.pass(1_000);
     assertThat(test.figures().readyBehind()).isEqualTo(20_000);
-    assertThat(test.shard.part(0).window().size()).isLessThanOrEqualTo(Step.SLICE_RECORDS);
+    assertThat(test.shard.part(0).window().size()).isLessThanOrEqualTo(QueueStep.SLICE_RECORDS);
     test.pass(RecordRules.DELAY_MILLIS_MAX - 1_000);
     assertThat(test.figures().delayed()).isZero();
     assertThat(test.call(new PurgeCall(false)).getCount()).isEqualTo(20_001);
@@ -153,20 +153,20 @@ final class ShardRecordsTest {
   @Test
   void aKeyThatFillsTheWindowIsNamed() {
     test = new TestShard(1, settings -> settings.setOrderedByKey(true));
-    test.append(Window.RECORDS_MAX + 5, "hot");
+    test.append(UnsettledWindow.RECORDS_MAX + 5, "hot");
     test.append(1, "cold");
     assertThat(test.lease("", 10)).hasSize(1);
     assertThat(test.lease("", 10)).isEmpty();
-    assertThat(test.shard.part(0).window().size()).isEqualTo(Window.RECORDS_MAX);
+    assertThat(test.shard.part(0).window().size()).isEqualTo(UnsettledWindow.RECORDS_MAX);
     assertThat(test.call(new DescribeCall()).blockingKeys())
         .containsEntry(0, ByteString.copyFromUtf8("hot"));
   }
 
   @Test
   void aFullWindowLeasesNothingAndLargeSettlementsTakeSeveralSteps() {
-    test.append(Window.RECORDS_MAX + 5, null);
-    List<Delivery> leased = test.lease("a", 2 * Window.RECORDS_MAX);
-    assertThat(leased).hasSize(Window.RECORDS_MAX);
+    test.append(UnsettledWindow.RECORDS_MAX + 5, null);
+    List<Delivery> leased = test.lease("a", 2 * UnsettledWindow.RECORDS_MAX);
+    assertThat(leased).hasSize(UnsettledWindow.RECORDS_MAX);
     assertThat(test.lease("b", 1)).isEmpty();
     String reason = "x".repeat(1_024);
     SettleCall rejects =
@@ -275,7 +275,7 @@ final class ShardRecordsTest {
     test.call(new DescribeCall());
     assertThat(test.log().reads).isOne();
     assertThat(test.log().follows).isFalse();
-    assertThat(test.last.wakeMillis()).isEqualTo(Step.NO_WAKE);
+    assertThat(test.last.wakeMillis()).isEqualTo(QueueStep.NO_WAKE);
     assertThat(test.rows).isEmpty();
   }
 

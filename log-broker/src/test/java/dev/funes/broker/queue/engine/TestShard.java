@@ -16,7 +16,6 @@ import dev.funes.proto.v1.RenewHoldersResponse;
 import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
-import dev.funes.replication.command.Entry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -38,14 +37,14 @@ final class TestShard implements StoredRows {
   final NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
   final List<MemoryLog> logs = new ArrayList<>();
   Queue queue;
-  Shard shard;
+  QueueStateMachine shard;
   long now = 1_000_000;
   LongSupplier nanos = () -> 0;
   long windowRoom = Long.MAX_VALUE / 2;
   int featureLevel = FeatureLevel.DROP_COUNTS;
   int writes;
   long stepBytesMax;
-  Step last;
+  QueueStep last;
 
   TestShard(int partitions, UnaryOperator<QueueSettings.Builder> settings) {
     QueueSettings.Builder defaults =
@@ -80,8 +79,8 @@ final class TestShard implements StoredRows {
   }
 
   /** Returns what a new leader would load. */
-  Shard load() {
-    Shard loaded = new Shard(queue, ValueDecoder.NONE, this, now, now);
+  QueueStateMachine load() {
+    QueueStateMachine loaded = new QueueStateMachine(queue, ValueDecoder.NONE, this, now, now);
     for (int partition = 0; partition < logs.size(); partition++) {
       loaded.addPart(partition, logs.get(partition), now);
     }
@@ -94,10 +93,10 @@ final class TestShard implements StoredRows {
 
   /** Runs a step, but does not apply it. */
   RowDraft.Changes propose() {
-    Shard.Result result =
+    QueueStateMachine.Result result =
         shard.step(
-            new Step.Inputs(
-                now, now, new Stopwatch(nanos, 0), windowRoom, Long.MAX_VALUE, featureLevel));
+            new QueueStep.Inputs(
+                now, now, new PhaseTimer(nanos, 0), windowRoom, Long.MAX_VALUE, featureLevel));
     last = result.step();
     return result.changes();
   }
@@ -115,7 +114,7 @@ final class TestShard implements StoredRows {
                     .mapToLong(row -> row.key().length + row.value().length)
                     .sum());
     shard.takeAnswered().stream()
-        .map(Call::complete)
+        .map(QueueCall::complete)
         .filter(Objects::nonNull)
         .forEach(shard::submit);
   }
@@ -134,12 +133,12 @@ final class TestShard implements StoredRows {
     run();
   }
 
-  <T> CompletableFuture<T> submit(Call<T> call) {
+  <T> CompletableFuture<T> submit(QueueCall<T> call) {
     shard.submit(call);
     return call.result();
   }
 
-  <T> T call(Call<T> call) {
+  <T> T call(QueueCall<T> call) {
     CompletableFuture<T> result = submit(call);
     run();
     assertThat(result).isDone();
@@ -206,7 +205,7 @@ final class TestShard implements StoredRows {
         .getDeadLettersList();
   }
 
-  PartFigures figures() {
+  QueuePartitionFigures figures() {
     return shard.figures().getFirst();
   }
 

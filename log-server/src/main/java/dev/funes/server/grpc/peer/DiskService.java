@@ -5,16 +5,16 @@ import dev.funes.proto.v1.DiskStateRequest;
 import dev.funes.proto.v1.DiskStateResponse;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.node.Replica;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 
 /** Reports this node's free disk space to the leaders of its replicas. */
 public final class DiskService extends DiskServiceGrpc.DiskServiceImplBase {
   private final Replica replica;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  public DiskService(Replica replica, Unary unary) {
+  public DiskService(Replica replica, UnaryResponder unary) {
     this.replica = replica;
     this.unary = unary;
   }

@@ -1,7 +1,7 @@
 package dev.funes.server.grpc.peer;
 
 import dev.funes.broker.BrokerError;
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.FetchSpec;
 import dev.funes.broker.PeerClient;
@@ -89,7 +89,7 @@ final class FetchProxy
     BrokerError error =
         carried != null
             ? carried
-            : Errors.unavailable("the replica did not respond: " + failure.getMessage());
+            : BrokerErrors.unavailable("the replica did not respond: " + failure.getMessage());
     spec.ranges().forEach(range -> events.failed(range.topic(), range.partition(), error));
     synchronized (this) {
       if (!ended) {

@@ -2,8 +2,8 @@ package dev.funes.server.grpc.peer;
 
 import com.google.protobuf.Message;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.FetchSpec;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.OffsetQuery;
@@ -45,7 +45,7 @@ import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.grpc.transport.FutureObserver;
 import dev.funes.server.grpc.transport.NodeHeaders;
 import dev.funes.server.grpc.transport.OffsetMessages;
-import dev.funes.server.grpc.transport.Peers;
+import dev.funes.server.grpc.transport.PeerChannels;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.Context;
@@ -95,14 +95,14 @@ public final class GrpcPeerClient implements PeerClient {
 
   private static final int DESCRIBE_MILLIS_MAX = 2_000;
 
-  private final Peers peers;
+  private final PeerChannels peers;
   private final Principal principal;
 
-  public GrpcPeerClient(Peers peers) {
+  public GrpcPeerClient(PeerChannels peers) {
     this(peers, Principal.ANONYMOUS);
   }
 
-  private GrpcPeerClient(Peers peers, Principal principal) {
+  private GrpcPeerClient(PeerChannels peers, Principal principal) {
     this.peers = peers;
     this.principal = principal;
   }
@@ -173,11 +173,11 @@ public final class GrpcPeerClient implements PeerClient {
         .exceptionally(
             failure -> {
               throw new BrokerException(
-                  Errors.unavailable(
+                  BrokerErrors.unavailable(
                       "node "
                           + node.id()
                           + " did not respond: "
-                          + Errors.unwrap(failure).getMessage()));
+                          + BrokerErrors.unwrap(failure).getMessage()));
             })
         .whenComplete((_, _) -> channel.shutdownNow());
   }
@@ -205,7 +205,7 @@ public final class GrpcPeerClient implements PeerClient {
               if (failure == null) {
                 return response.cast(message);
               }
-              Throwable cause = Errors.unwrap(failure);
+              Throwable cause = BrokerErrors.unwrap(failure);
               BrokerError carried = ErrorMapping.carried(cause);
               throw new BrokerException(
                   carried != null

@@ -6,24 +6,24 @@ import dev.funes.replication.checkpoint.RemoteCheckpoints;
 import dev.funes.replication.membership.ReplicaPeers;
 import dev.funes.replication.node.Replica;
 import dev.funes.replication.scrub.ReplicaBatches;
+import dev.funes.server.grpc.transport.PeerChannels;
 import dev.funes.server.grpc.transport.PeerDialer;
-import dev.funes.server.grpc.transport.Peers;
 
 /** Reaches other nodes through the gRPC API on their client ports. */
 public final class GrpcPeerNetwork implements PeerNetwork {
   private final Replica replica;
-  private final Peers peers;
+  private final PeerChannels peers;
   private final RaftGroupPeers raftGroups;
 
   public GrpcPeerNetwork(Replica replica, PeerDialer dialer) {
     this.replica = replica;
-    this.peers = new Peers(replica::placement, dialer);
+    this.peers = new PeerChannels(replica::placement, dialer);
     this.raftGroups = new RaftGroupPeers(dialer);
   }
 
   @Override
   public PeerClient newClient() {
-    return new GrpcPeerClient(new Peers(replica::placement, peers.dialer()));
+    return new GrpcPeerClient(new PeerChannels(replica::placement, peers.dialer()));
   }
 
   @Override

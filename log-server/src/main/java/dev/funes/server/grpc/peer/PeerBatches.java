@@ -1,7 +1,7 @@
 package dev.funes.server.grpc.peer;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
@@ -73,7 +73,7 @@ final class PeerBatches implements ReplicaBatches {
           .getBatches()
           .asReadOnlyByteBuffer();
     } catch (ExecutionException | BrokerException e) {
-      problems.add("node " + node + ": " + Errors.from(e).message());
+      problems.add("node " + node + ": " + BrokerErrors.from(e).message());
       return null;
     }
   }

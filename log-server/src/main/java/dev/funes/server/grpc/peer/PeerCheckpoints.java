@@ -13,7 +13,7 @@ import dev.funes.replication.checkpoint.CheckpointFile;
 import dev.funes.replication.checkpoint.CheckpointListing;
 import dev.funes.replication.checkpoint.RemoteCheckpoints;
 import dev.funes.server.grpc.transport.ErrorMapping;
-import dev.funes.server.grpc.transport.Peers;
+import dev.funes.server.grpc.transport.PeerChannels;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -26,10 +26,10 @@ final class PeerCheckpoints implements RemoteCheckpoints {
   /** The other node reads all files of the keyed state for it. */
   private static final int DESCRIBE_MILLIS_MAX = 300_000;
 
-  private final Peers peers;
+  private final PeerChannels peers;
   private final NodeId self;
 
-  PeerCheckpoints(Peers peers, NodeId self) {
+  PeerCheckpoints(PeerChannels peers, NodeId self) {
     this.peers = peers;
     this.self = self;
   }

@@ -2,7 +2,7 @@ package dev.funes.server.grpc.peer;
 
 import dev.funes.broker.AppendRequest;
 import dev.funes.broker.AppendResult;
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.PeerClient;
 import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.LogServiceGrpc;
@@ -75,7 +75,7 @@ final class ProduceForward implements PeerClient.AppendStream, StreamObserver<Pr
   private void failAll(String why) {
     AppendResult lost =
         new AppendResult.Failed(
-            Errors.unknownOutcome("node " + leader + " did not respond: " + why));
+            BrokerErrors.unknownOutcome("node " + leader + " did not respond: " + why));
     List.copyOf(inFlight.keySet()).forEach(id -> complete(id, lost));
   }
 

@@ -2,8 +2,8 @@ package dev.funes.server.grpc.peer;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
@@ -23,7 +23,7 @@ import dev.funes.replication.checkpoint.CheckpointReader;
 import dev.funes.replication.membership.VoterRemovalOutcome;
 import dev.funes.replication.node.Replica;
 import dev.funes.server.grpc.transport.ErrorMapping;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -45,13 +45,14 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
 
   private final Replica replica;
   private final PeerClient peers;
-  private final Unary unary;
+  private final UnaryResponder unary;
   private final Executor blocking;
 
   /**
    * @param blocking for calls that wait for the disk, or for the caller to take what was read
    */
-  public RaftGroupService(Replica replica, PeerClient peers, Unary unary, Executor blocking) {
+  public RaftGroupService(
+      Replica replica, PeerClient peers, UnaryResponder unary, Executor blocking) {
     this.replica = replica;
     this.peers = peers;
     this.unary = unary;
@@ -68,14 +69,14 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
     if (request.getRaftGroup() < 0
         || request.getRaftGroup() > replica.placement().dataRaftGroupCount()) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "raft_group",
               "raft_group must be 0 to %d, was %d"
                   .formatted(replica.placement().dataRaftGroupCount(), request.getRaftGroup())));
     }
     if (request.getNodeId() < 1) {
       throw new BrokerException(
-          Errors.invalid("node_id", "node_id must be 1 or more, was " + request.getNodeId()));
+          BrokerErrors.invalid("node_id", "node_id must be 1 or more, was " + request.getNodeId()));
     }
     // A node creates a replica only after this call succeeds, so one that is too old gets none.
     String tooOld =
@@ -109,7 +110,7 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
               request.toBuilder().setForwarded(true).build(),
               ForgetReplicaResponse.class,
               FORGET_MILLIS_MAX,
-              Errors::unavailable);
+              BrokerErrors::unavailable);
         }
         response.setLeaderId(leader == null ? 0 : leader.value());
       }
@@ -133,12 +134,12 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
   private long appliedIndex(RaftGroupId id) {
     if (!replica.isHere(id)) {
       throw new BrokerException(
-          Errors.unavailable("raft group " + id + " has no replica on this node"));
+          BrokerErrors.unavailable("raft group " + id + " has no replica on this node"));
     }
     if (!id.isMetadata() && !replica.view().members().founded()) {
       // Whoever asks wants to give it the lead, and its clients would find no topic here.
       throw new BrokerException(
-          Errors.unavailable("this node does not have the cluster metadata yet"));
+          BrokerErrors.unavailable("this node does not have the cluster metadata yet"));
     }
     return replica.status(id).appliedIndex();
   }
@@ -209,21 +210,21 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
       LOG.debug("this node is shutting down and cannot finish sending the checkpoint", e);
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      taker.responses.onError(ErrorMapping.status(Errors.from(e)));
+      taker.responses.onError(ErrorMapping.status(BrokerErrors.from(e)));
     }
   }
 
   private static RaftGroupId raftGroup(int number) {
     if (number < 0) {
       throw new BrokerException(
-          Errors.invalid("raft_group", "raft_group must be 0 or more, was " + number));
+          BrokerErrors.invalid("raft_group", "raft_group must be 0 or more, was " + number));
     }
     return new RaftGroupId(number);
   }
 
   private static BrokerException unreadable(IOException e) {
     return new BrokerException(
-        Errors.unavailable("the checkpoint cannot be read: " + e.getMessage()));
+        BrokerErrors.unavailable("the checkpoint cannot be read: " + e.getMessage()));
   }
 
   /** Gives the caller no more than it takes. */

@@ -1,11 +1,11 @@
 package dev.funes.server.grpc.peer;
 
 import com.google.protobuf.ByteString;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ClusterApi;
-import dev.funes.broker.Errors;
 import dev.funes.cluster.PartitionId;
-import dev.funes.log.Corruption;
+import dev.funes.log.BatchCorruption;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.UnmappedRead;
 import dev.funes.proto.v1.ReadStoredBatchesRequest;
@@ -14,7 +14,7 @@ import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.proto.v1.StartScrubRequest;
 import dev.funes.proto.v1.StartScrubResponse;
 import dev.funes.replication.node.Replica;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -26,9 +26,9 @@ public final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
 
   private final Replica replica;
   private final ClusterApi cluster;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  public ScrubService(Replica replica, ClusterApi cluster, Unary unary) {
+  public ScrubService(Replica replica, ClusterApi cluster, UnaryResponder unary) {
     this.replica = replica;
     this.cluster = cluster;
     this.unary = unary;
@@ -48,18 +48,18 @@ public final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
   private ReadStoredBatchesResponse read(ReadStoredBatchesRequest request) {
     if (request.getTopicId() < 0 || request.getPartition() < 0 || request.getOffset() < 0) {
       throw new BrokerException(
-          Errors.invalid("offset", "topic_id, partition and offset must be 0 or more"));
+          BrokerErrors.invalid("offset", "topic_id, partition and offset must be 0 or more"));
     }
     PartitionId id = new PartitionId(request.getTopicId(), request.getPartition());
     PartitionLog log = replica.log(id);
     if (log == null) {
-      throw new BrokerException(Errors.unavailable("no replica of the partition"));
+      throw new BrokerException(BrokerErrors.unavailable("no replica of the partition"));
     }
     try {
       return read(request, id, log);
     } catch (IllegalStateException _) {
       UnmappedRead.recover();
-      throw new BrokerException(Errors.unavailable("the segment was deleted"));
+      throw new BrokerException(BrokerErrors.unavailable("the segment was deleted"));
     }
   }
 
@@ -70,7 +70,7 @@ public final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
       case PartitionLog.Fetch.Batches read
           when read.location().generation() != request.getGeneration() ->
           throw new BrokerException(
-              Errors.unavailable(
+              BrokerErrors.unavailable(
                   "the segment has generation %d, not %d: only one of the replicas has applied its compaction so far"
                       .formatted(read.location().generation(), request.getGeneration())));
       case PartitionLog.Fetch.Batches(long first, ByteBuffer batches, long _, var _)
@@ -78,20 +78,20 @@ public final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
           ReadStoredBatchesResponse.newBuilder().setBatches(ByteString.copyFrom(batches)).build();
       case PartitionLog.Fetch.Batches(long first, ByteBuffer _, long _, var _) ->
           throw new BrokerException(
-              Errors.unavailable(
+              BrokerErrors.unavailable(
                   "the batch starts at offset " + first + ", not at the requested offset"));
       case PartitionLog.Fetch.AtEnd(long end) -> throw behind(end);
       case PartitionLog.Fetch.BeyondEnd(long end) -> throw behind(end);
       case PartitionLog.Fetch.BelowStart _ ->
-          throw new BrokerException(Errors.unavailable("the segment was deleted"));
-      case PartitionLog.Fetch.Corrupt(Corruption corruption) -> {
+          throw new BrokerException(BrokerErrors.unavailable("the segment was deleted"));
+      case PartitionLog.Fetch.Corrupt(BatchCorruption corruption) -> {
         replica.scrubber().suspect(id, log, corruption.offset());
-        throw new BrokerException(Errors.corrupt(corruption));
+        throw new BrokerException(BrokerErrors.corrupt(corruption));
       }
     };
   }
 
   private static BrokerException behind(long end) {
-    return new BrokerException(Errors.unavailable("the replica ends at offset " + end));
+    return new BrokerException(BrokerErrors.unavailable("the replica ends at offset " + end));
   }
 }

@@ -8,15 +8,15 @@ import dev.funes.proto.v1.GetActivityRequest;
 import dev.funes.proto.v1.GetActivityResponse;
 import dev.funes.proto.v1.SampleNodeRequest;
 import dev.funes.proto.v1.SampleNodeResponse;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
 /** Adapts the activity service to {@link ActivityApi}. */
 final class ActivityService extends ActivityServiceGrpc.ActivityServiceImplBase {
   private final ActivityApi api;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  ActivityService(ActivityApi api, Unary unary) {
+  ActivityService(ActivityApi api, UnaryResponder unary) {
     this.api = api;
     this.unary = unary;
   }

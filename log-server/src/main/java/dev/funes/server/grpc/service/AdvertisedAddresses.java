@@ -1,6 +1,6 @@
 package dev.funes.server.grpc.service;
 
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.PeerClient;
 import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeId;
@@ -86,7 +86,7 @@ final class AdvertisedAddresses extends AddressServiceGrpc.AddressServiceImplBas
                 AdvertisedAddressRequest.getDefaultInstance(),
                 AdvertisedAddressResponse.class,
                 RESPONSE_MILLIS_MAX,
-                Errors::unavailable)
+                BrokerErrors::unavailable)
             .thenAccept(response -> update(node, response))
             .exceptionally(_ -> null); // down, or an older version: keep the last known address
   }

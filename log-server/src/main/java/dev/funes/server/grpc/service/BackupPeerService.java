@@ -6,16 +6,16 @@ import dev.funes.proto.v1.ReportBackupsRequest;
 import dev.funes.proto.v1.ReportBackupsResponse;
 import dev.funes.proto.v1.RunBackupStepRequest;
 import dev.funes.proto.v1.RunBackupStepResponse;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 
 /** Serves {@link BackupPeerApi}. */
 final class BackupPeerService extends BackupPeerServiceGrpc.BackupPeerServiceImplBase {
   private final BackupPeerApi backups;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  BackupPeerService(BackupPeerApi backups, Unary unary) {
+  BackupPeerService(BackupPeerApi backups, UnaryResponder unary) {
     this.backups = backups;
     this.unary = unary;
   }

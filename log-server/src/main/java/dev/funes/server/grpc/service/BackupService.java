@@ -6,15 +6,15 @@ import dev.funes.proto.v1.DescribeBackupRequest;
 import dev.funes.proto.v1.DescribeBackupResponse;
 import dev.funes.proto.v1.StartBackupRequest;
 import dev.funes.proto.v1.StartBackupResponse;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
 /** Serves {@link BackupApi}. */
 final class BackupService extends BackupServiceGrpc.BackupServiceImplBase {
   private final BackupApi backups;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  BackupService(BackupApi backups, Unary unary) {
+  BackupService(BackupApi backups, UnaryResponder unary) {
     this.backups = backups;
     this.unary = unary;
   }

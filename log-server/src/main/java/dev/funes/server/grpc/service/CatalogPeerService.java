@@ -6,15 +6,15 @@ import dev.funes.proto.v1.AwaitCatalogResponse;
 import dev.funes.proto.v1.CatalogPeerServiceGrpc;
 import dev.funes.proto.v1.ChangeCatalogRequest;
 import dev.funes.proto.v1.ChangeCatalogResponse;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
 /** Adapts the gRPC service to {@link CatalogPeerApi}. */
 final class CatalogPeerService extends CatalogPeerServiceGrpc.CatalogPeerServiceImplBase {
   private final CatalogPeerApi api;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  CatalogPeerService(CatalogPeerApi api, Unary unary) {
+  CatalogPeerService(CatalogPeerApi api, UnaryResponder unary) {
     this.api = api;
     this.unary = unary;
   }

@@ -22,16 +22,16 @@ import dev.funes.proto.v1.TransferLeaderRequest;
 import dev.funes.proto.v1.TransferLeaderResponse;
 import dev.funes.proto.v1.UpgradeClusterRequest;
 import dev.funes.proto.v1.UpgradeClusterResponse;
-import dev.funes.server.grpc.transport.Caller;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.GrpcCaller;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
 /** Adapts the cluster service to {@link ClusterApi}. */
 final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
   private final ClusterApi cluster;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  ClusterService(ClusterApi cluster, Unary unary) {
+  ClusterService(ClusterApi cluster, UnaryResponder unary) {
     this.cluster = cluster;
     this.unary = unary;
   }
@@ -90,7 +90,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
         request.getForwarded(),
         context -> {
           if (request.getLeadOnly()) {
-            Caller.current().requireNode("set the field lead_only");
+            GrpcCaller.current().requireNode("set the field lead_only");
           }
           return cluster.transferLeader(context, request);
         });

@@ -1,8 +1,8 @@
 package dev.funes.server.grpc.service;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
@@ -11,8 +11,8 @@ import dev.funes.proto.v1.ConsumeRequest;
 import dev.funes.proto.v1.ConsumeResponse;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.OpenConsumer;
-import dev.funes.server.grpc.transport.Caller;
 import dev.funes.server.grpc.transport.ErrorMapping;
+import dev.funes.server.grpc.transport.GrpcCaller;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -41,7 +41,7 @@ final class ConsumeCall implements StreamObserver<ConsumeRequest>, QueueSink {
 
   private ConsumeCall(QueueApi queues, ServerCallStreamObserver<ConsumeResponse> responses) {
     this.queues = queues;
-    this.context = Caller.current().context(false);
+    this.context = GrpcCaller.current().context(false);
     this.responses = responses;
   }
 
@@ -65,7 +65,7 @@ final class ConsumeCall implements StreamObserver<ConsumeRequest>, QueueSink {
       if (request.hasOpen()) {
         open(request.getOpen());
       } else {
-        fail(Errors.invalid("open", "the first request must be open"));
+        fail(BrokerErrors.invalid("open", "the first request must be open"));
       }
     } else if (request.hasCredit()) {
       grant(session, request.getCredit());
@@ -74,7 +74,7 @@ final class ConsumeCall implements StreamObserver<ConsumeRequest>, QueueSink {
       responses.request(1); // So that gRPC notices the end of the requests.
       var _ = session.leave().thenRun(() -> end(responses::onCompleted));
     } else {
-      fail(Errors.invalid("request", "a request after the first must be credit or leave"));
+      fail(BrokerErrors.invalid("request", "a request after the first must be credit or leave"));
     }
   }
 
@@ -87,7 +87,7 @@ final class ConsumeCall implements StreamObserver<ConsumeRequest>, QueueSink {
   @Override
   public synchronized void onCompleted() {
     if (!opened) {
-      fail(Errors.invalid("open", "the first request must be open"));
+      fail(BrokerErrors.invalid("open", "the first request must be open"));
     }
   }
 
@@ -116,7 +116,7 @@ final class ConsumeCall implements StreamObserver<ConsumeRequest>, QueueSink {
                   if (failure == null) {
                     begin(started);
                   } else {
-                    fail(Errors.from(failure));
+                    fail(BrokerErrors.from(failure));
                   }
                 });
   }
@@ -134,7 +134,7 @@ final class ConsumeCall implements StreamObserver<ConsumeRequest>, QueueSink {
   private void grant(QueueSession to, int credit) {
     if (credit < 1 || credit > CREDIT_MAX) {
       String message = "credit must be 1 to %d, was %d".formatted(CREDIT_MAX, credit);
-      fail(Errors.overLimit(ErrorCode.INVALID_ARGUMENT, "credit", message, CREDIT_MAX));
+      fail(BrokerErrors.overLimit(ErrorCode.INVALID_ARGUMENT, "credit", message, CREDIT_MAX));
       return;
     }
     to.grant(credit);

@@ -4,16 +4,16 @@ import dev.funes.broker.DeduplicationApi;
 import dev.funes.proto.v1.AppendOnceRequest;
 import dev.funes.proto.v1.AppendOnceResponse;
 import dev.funes.proto.v1.DeduplicationPeerServiceGrpc;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
 /** Adapts the gRPC service to {@link DeduplicationApi}. */
 final class DeduplicationPeerService
     extends DeduplicationPeerServiceGrpc.DeduplicationPeerServiceImplBase {
   private final DeduplicationApi api;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  DeduplicationPeerService(DeduplicationApi api, Unary unary) {
+  DeduplicationPeerService(DeduplicationApi api, UnaryResponder unary) {
     this.api = api;
     this.unary = unary;
   }

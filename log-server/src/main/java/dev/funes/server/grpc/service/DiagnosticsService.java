@@ -8,15 +8,15 @@ import dev.funes.proto.v1.ExplainRequest;
 import dev.funes.proto.v1.ExplainResponse;
 import dev.funes.proto.v1.ReportPartitionsRequest;
 import dev.funes.proto.v1.ReportPartitionsResponse;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
 /** Adapts the diagnostics service to {@link DiagnosticsApi}. */
 final class DiagnosticsService extends DiagnosticsServiceGrpc.DiagnosticsServiceImplBase {
   private final DiagnosticsApi api;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  DiagnosticsService(DiagnosticsApi api, Unary unary) {
+  DiagnosticsService(DiagnosticsApi api, UnaryResponder unary) {
     this.api = api;
     this.unary = unary;
   }

@@ -6,15 +6,15 @@ import dev.funes.proto.v1.DescribeExchangeResponse;
 import dev.funes.proto.v1.ExchangeServiceGrpc;
 import dev.funes.proto.v1.ListExchangesRequest;
 import dev.funes.proto.v1.ListExchangesResponse;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
 /** Adapts the gRPC service to {@link ExchangeApi}. */
 final class ExchangeService extends ExchangeServiceGrpc.ExchangeServiceImplBase {
   private final ExchangeApi api;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  ExchangeService(ExchangeApi api, Unary unary) {
+  ExchangeService(ExchangeApi api, UnaryResponder unary) {
     this.api = api;
     this.unary = unary;
   }

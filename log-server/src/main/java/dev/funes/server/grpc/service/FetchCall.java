@@ -9,9 +9,9 @@ import dev.funes.broker.LogApi;
 import dev.funes.broker.RequestContext;
 import dev.funes.proto.v1.FetchRequest;
 import dev.funes.proto.v1.FetchResponse;
-import dev.funes.server.grpc.transport.Caller;
 import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.grpc.transport.FetchMessages;
+import dev.funes.server.grpc.transport.GrpcCaller;
 import io.grpc.stub.ServerCallStreamObserver;
 
 /** Adapts one Fetch stream to a {@link FetchSession}. */
@@ -26,7 +26,7 @@ final class FetchCall implements FetchSink {
       LogApi log, FetchRequest request, ServerCallStreamObserver<FetchResponse> responses) {
     FetchSession session;
     try {
-      RequestContext context = Caller.current().context(request.getForwarded());
+      RequestContext context = GrpcCaller.current().context(request.getForwarded());
       session = log.openFetch(context, FetchMessages.decode(request), new FetchCall(responses));
     } catch (BrokerException e) {
       responses.onError(ErrorMapping.status(e.error()));

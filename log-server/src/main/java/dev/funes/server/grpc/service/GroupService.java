@@ -14,7 +14,7 @@ import dev.funes.proto.v1.MemberRequest;
 import dev.funes.proto.v1.MemberResponse;
 import dev.funes.proto.v1.PauseGroupRequest;
 import dev.funes.proto.v1.PauseGroupResponse;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Executor;
@@ -22,10 +22,10 @@ import java.util.concurrent.Executor;
 /** Adapts the group service to {@link GroupApi}. */
 final class GroupService extends GroupServiceGrpc.GroupServiceImplBase {
   private final GroupApi groups;
-  private final Unary unary;
+  private final UnaryResponder unary;
   private final Executor executor;
 
-  GroupService(GroupApi groups, Unary unary, Executor executor) {
+  GroupService(GroupApi groups, UnaryResponder unary, Executor executor) {
     this.groups = groups;
     this.unary = unary;
     this.executor = executor;

@@ -18,10 +18,10 @@ import dev.funes.server.grpc.peer.ScrubService;
 import dev.funes.server.grpc.transport.CallGate;
 import dev.funes.server.grpc.transport.ClientConnection;
 import dev.funes.server.grpc.transport.MalformedRequests;
+import dev.funes.server.grpc.transport.PeerChannels;
 import dev.funes.server.grpc.transport.PeerDialer;
-import dev.funes.server.grpc.transport.Peers;
 import dev.funes.server.grpc.transport.RecordMessages;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.Server;
@@ -68,12 +68,12 @@ public final class GrpcListener implements Listener {
     ApiAddresses addresses = context.component(ApiAddresses.class);
     NodeSecurity security = broker.nodeSecurity().orElse(null);
     PeerDialer dialer = context.component(PeerDialer.class);
-    Supplier<Peers> newPeers = () -> new Peers(replica::placement, dialer);
+    Supplier<PeerChannels> newPeers = () -> new PeerChannels(replica::placement, dialer);
     PeerClient peers = new GrpcPeerClient(newPeers.get());
     ExecutorService blocking =
         Executors.newCachedThreadPool(
             Thread.ofPlatform().name("funes-checkpoint-sender-", 0).daemon().factory());
-    Unary unary = new Unary(context.executor());
+    UnaryResponder unary = new UnaryResponder(context.executor());
     HealthReporter health = new HealthReporter(broker);
     AdvertisedAddresses advertised =
         new AdvertisedAddresses(replica, peers, addresses.advertised());

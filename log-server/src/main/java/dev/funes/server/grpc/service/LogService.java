@@ -1,6 +1,6 @@
 package dev.funes.server.grpc.service;
 
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
@@ -18,7 +18,7 @@ import dev.funes.proto.v1.ProduceRequest;
 import dev.funes.proto.v1.ProduceResponse;
 import dev.funes.server.grpc.transport.OffsetMessages;
 import dev.funes.server.grpc.transport.RecordMessages;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -37,14 +37,14 @@ import java.util.Objects;
 final class LogService implements LogServiceGrpc.AsyncService, BindableService {
   private static final OffsetResult NO_POSITION =
       new OffsetResult.Failed(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "position", "position must be earliest, latest, timestamp_millis or offset"));
 
   private final LogApi log;
   private final RecordMessages records;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  LogService(LogApi log, RecordMessages records, Unary unary) {
+  LogService(LogApi log, RecordMessages records, UnaryResponder unary) {
     this.log = log;
     this.records = records;
     this.unary = unary;

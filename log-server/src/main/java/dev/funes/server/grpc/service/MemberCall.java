@@ -1,12 +1,12 @@
 package dev.funes.server.grpc.service;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.MemberSession;
 import dev.funes.broker.OffsetCommit;
-import dev.funes.broker.coordinator.Assigned;
+import dev.funes.broker.coordinator.FullAssignment;
 import dev.funes.proto.v1.AssignedPartition;
 import dev.funes.proto.v1.Assignment;
 import dev.funes.proto.v1.HeartbeatAnswer;
@@ -19,9 +19,9 @@ import dev.funes.proto.v1.MemberResponse;
 import dev.funes.proto.v1.ReleasePartitions;
 import dev.funes.proto.v1.Removed;
 import dev.funes.proto.v1.TopicPartition;
-import dev.funes.server.grpc.transport.Caller;
 import dev.funes.server.grpc.transport.ErrorMapping;
-import dev.funes.server.grpc.transport.Outbox;
+import dev.funes.server.grpc.transport.GrpcCaller;
+import dev.funes.server.grpc.transport.SerialResponder;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.HashSet;
 import java.util.Set;
@@ -32,15 +32,15 @@ import org.jspecify.annotations.Nullable;
 /** Adapts one Member stream to a {@link MemberSession}. */
 final class MemberCall implements MemberRouter.Handler, MemberSession.Sink {
   private final ServerCallStreamObserver<MemberResponse> responses;
-  private final Outbox<MemberResponse> outbox;
+  private final SerialResponder<MemberResponse> outbox;
   private final AtomicBoolean wantsMore = new AtomicBoolean();
   private final MemberSession session;
 
   MemberCall(
       GroupApi groups, ServerCallStreamObserver<MemberResponse> responses, Executor executor) {
     this.responses = responses;
-    this.outbox = new Outbox<>(responses, executor);
-    this.session = groups.openMember(Caller.current().context(false), this);
+    this.outbox = new SerialResponder<>(responses, executor);
+    this.session = groups.openMember(GrpcCaller.current().context(false), this);
   }
 
   @Override
@@ -59,7 +59,7 @@ final class MemberCall implements MemberRouter.Handler, MemberSession.Sink {
       case LEAVE -> session.leave();
       case REQUEST_NOT_SET ->
           session.reject(
-              Errors.invalid(
+              BrokerErrors.invalid(
                   "request",
                   "request must be join, heartbeat, release, commit or leave, was none"));
     }
@@ -68,7 +68,7 @@ final class MemberCall implements MemberRouter.Handler, MemberSession.Sink {
   private void join(JoinGroup join) {
     try {
       if (!join.getForwardedHost().isEmpty()) {
-        Caller.current().requireNode("set the field forwarded_host");
+        GrpcCaller.current().requireNode("set the field forwarded_host");
       }
     } catch (BrokerException e) {
       session.reject(e.error());
@@ -77,10 +77,10 @@ final class MemberCall implements MemberRouter.Handler, MemberSession.Sink {
     session.join(join);
   }
 
-  private static Set<Assigned.Revoked> ids(ReleasePartitions release) {
-    Set<Assigned.Revoked> partitions = new HashSet<>();
+  private static Set<FullAssignment.Revoked> ids(ReleasePartitions release) {
+    Set<FullAssignment.Revoked> partitions = new HashSet<>();
     for (TopicPartition each : release.getPartitionsList()) {
-      partitions.add(new Assigned.Revoked(each.getTopic(), each.getPartition()));
+      partitions.add(new FullAssignment.Revoked(each.getTopic(), each.getPartition()));
     }
     return partitions;
   }
@@ -103,10 +103,10 @@ final class MemberCall implements MemberRouter.Handler, MemberSession.Sink {
   }
 
   @Override
-  public void assigned(Assigned assigned) {
+  public void assigned(FullAssignment assigned) {
     Assignment.Builder assignment =
         Assignment.newBuilder().setGeneration(assigned.generation()).setPaused(assigned.paused());
-    for (Assigned.Granted each : assigned.granted()) {
+    for (FullAssignment.Granted each : assigned.granted()) {
       AssignedPartition.Builder partition =
           AssignedPartition.newBuilder()
               .setTopic(each.topic())
@@ -119,7 +119,7 @@ final class MemberCall implements MemberRouter.Handler, MemberSession.Sink {
       }
       assignment.addPartitions(partition);
     }
-    for (Assigned.Revoked each : assigned.revoked()) {
+    for (FullAssignment.Revoked each : assigned.revoked()) {
       assignment.addRevoked(
           TopicPartition.newBuilder().setTopic(each.topic()).setPartition(each.partition()));
     }

@@ -1,15 +1,15 @@
 package dev.funes.server.grpc.service;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.GroupServiceGrpc;
 import dev.funes.proto.v1.MemberRequest;
 import dev.funes.proto.v1.MemberResponse;
-import dev.funes.server.grpc.transport.Caller;
 import dev.funes.server.grpc.transport.ErrorMapping;
-import dev.funes.server.grpc.transport.Outbox;
+import dev.funes.server.grpc.transport.GrpcCaller;
+import dev.funes.server.grpc.transport.SerialResponder;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
@@ -29,7 +29,7 @@ final class MemberForward implements MemberRouter.Handler {
   private final NodeId coordinator;
   private final ClientCall<MemberRequest, MemberResponse> upstream;
   private final ServerCallStreamObserver<MemberResponse> responses;
-  private final Outbox<MemberResponse> outbox;
+  private final SerialResponder<MemberResponse> outbox;
   private final Consumer<BrokerError> failures;
   private final String clientHost;
   private final AtomicBoolean wantsRequest = new AtomicBoolean();
@@ -40,14 +40,14 @@ final class MemberForward implements MemberRouter.Handler {
       NodeId coordinator,
       ServerCallStreamObserver<MemberResponse> responses,
       Consumer<BrokerError> failures) {
-    Caller caller = Caller.current();
+    GrpcCaller caller = GrpcCaller.current();
     this.coordinator = coordinator;
     this.upstream =
         caller
             .relayChannel(coordinator)
             .newCall(GroupServiceGrpc.getMemberMethod(), CallOptions.DEFAULT);
     this.responses = responses;
-    this.outbox = new Outbox<>(responses, Runnable::run);
+    this.outbox = new SerialResponder<>(responses, Runnable::run);
     this.failures = failures;
     this.clientHost = caller.context(false).connection().host();
   }
@@ -131,7 +131,7 @@ final class MemberForward implements MemberRouter.Handler {
       BrokerError error = ErrorMapping.carried(status.asException(trailers));
       if (error == null) {
         error =
-            Errors.unavailable(
+            BrokerErrors.unavailable(
                 "the coordinator, node %s, did not respond: %s"
                     .formatted(coordinator, status.asException().getMessage()));
       }

@@ -6,7 +6,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.JoinGroup;
 import dev.funes.proto.v1.MemberRequest;
 import dev.funes.proto.v1.MemberResponse;
-import dev.funes.server.grpc.transport.Caller;
+import dev.funes.server.grpc.transport.GrpcCaller;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -57,7 +57,8 @@ final class MemberRouter implements StreamObserver<MemberRequest> {
     if (!join.hasForwardToNodeId()) {
       return;
     }
-    NodeId coordinator = groups.remoteCoordinator(Caller.current().context(false), join.getGroup());
+    NodeId coordinator =
+        groups.remoteCoordinator(GrpcCaller.current().context(false), join.getGroup());
     if (coordinator == null || coordinator.value() != join.getForwardToNodeId()) {
       return;
     }

@@ -21,16 +21,16 @@ import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetOffsetsResponse;
 import dev.funes.proto.v1.StageOffsetsRequest;
 import dev.funes.proto.v1.StageOffsetsResponse;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 
 /** Adapts the offset service to {@link OffsetApi}. */
 final class OffsetService extends OffsetServiceGrpc.OffsetServiceImplBase {
   private final OffsetApi offsets;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  OffsetService(OffsetApi offsets, Unary unary) {
+  OffsetService(OffsetApi offsets, UnaryResponder unary) {
     this.offsets = offsets;
     this.unary = unary;
   }

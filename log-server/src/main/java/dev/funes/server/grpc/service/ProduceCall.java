@@ -6,14 +6,14 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.quota.Throttle;
+import dev.funes.broker.quota.ConnectionThrottle;
 import dev.funes.proto.v1.ProduceRequest;
 import dev.funes.proto.v1.ProduceResponse;
-import dev.funes.server.grpc.transport.Caller;
 import dev.funes.server.grpc.transport.ErrorMapping;
-import dev.funes.server.grpc.transport.Outbox;
+import dev.funes.server.grpc.transport.GrpcCaller;
 import dev.funes.server.grpc.transport.ProduceMessages;
 import dev.funes.server.grpc.transport.RecordMessages;
+import dev.funes.server.grpc.transport.SerialResponder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
@@ -33,12 +33,12 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
   private static final ProduceResponse THROTTLED =
       ProduceResponse.newBuilder().setThrottled(true).build();
 
-  private final Caller caller;
+  private final GrpcCaller caller;
   private final Appender appender;
   private final RecordMessages records;
   private final ServerCallStreamObserver<ProduceResponse> responses;
-  private final Outbox<ProduceResponse> outbox;
-  private final Throttle throttle;
+  private final SerialResponder<ProduceResponse> outbox;
+  private final ConnectionThrottle throttle;
   private final Runnable onThrottled;
   private final AtomicBoolean wantsMore = new AtomicBoolean();
   private volatile CompletableFuture<Void> withinQuota;
@@ -54,11 +54,12 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
       RecordMessages records,
       ServerCallStreamObserver<ProduceResponse> responses,
       boolean notices) {
-    this.caller = Caller.current();
+    this.caller = GrpcCaller.current();
     this.appender = log.openAppender(caller.context(false));
     this.records = records;
     this.responses = responses;
-    this.outbox = new Outbox<>(responses, Runnable::run); // It only queues for the event loop.
+    this.outbox =
+        new SerialResponder<>(responses, Runnable::run); // It only queues for the event loop.
     this.throttle = caller.context(false).produceThrottle();
     this.onThrottled = notices ? this::sendNotice : () -> {};
     this.withinQuota = throttle.whenAllowed(onThrottled);

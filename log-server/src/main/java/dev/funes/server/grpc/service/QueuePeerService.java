@@ -20,15 +20,15 @@ import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettlePartsRequest;
 import dev.funes.proto.v1.SettleResponse;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
 /** Adapts the gRPC service to {@link QueuePeerApi}. */
 final class QueuePeerService extends QueuePeerServiceGrpc.QueuePeerServiceImplBase {
   private final QueuePeerApi api;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  QueuePeerService(QueuePeerApi api, Unary unary) {
+  QueuePeerService(QueuePeerApi api, UnaryResponder unary) {
     this.api = api;
     this.unary = unary;
   }

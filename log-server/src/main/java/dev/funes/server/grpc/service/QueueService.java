@@ -1,7 +1,7 @@
 package dev.funes.server.grpc.service;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.QueueApi;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.AlterQueueResponse;
@@ -28,17 +28,17 @@ import dev.funes.proto.v1.RewindQueueRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.SettleResponse;
-import dev.funes.server.grpc.transport.Caller;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.GrpcCaller;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
 /** Adapts the gRPC service to {@link QueueApi}. */
 final class QueueService extends QueueServiceGrpc.QueueServiceImplBase {
   private final QueueApi api;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  QueueService(QueueApi api, Unary unary) {
+  QueueService(QueueApi api, UnaryResponder unary) {
     this.api = api;
     this.unary = unary;
   }
@@ -50,7 +50,8 @@ final class QueueService extends QueueServiceGrpc.QueueServiceImplBase {
 
   @Override
   public void receive(ReceiveRequest request, StreamObserver<ReceiveResponse> responses) {
-    unary.respondOrCancel(responses, () -> api.receive(Caller.current().context(false), request));
+    unary.respondOrCancel(
+        responses, () -> api.receive(GrpcCaller.current().context(false), request));
   }
 
   @Override
@@ -61,7 +62,7 @@ final class QueueService extends QueueServiceGrpc.QueueServiceImplBase {
         false,
         context -> {
           if (request.getInternal()) {
-            throw new BrokerException(Errors.invalid("internal", "internal must not be set"));
+            throw new BrokerException(BrokerErrors.invalid("internal", "internal must not be set"));
           }
           return api.create(context, request);
         });

@@ -6,15 +6,15 @@ import dev.funes.proto.v1.AccessRowsResponse;
 import dev.funes.proto.v1.RecallRowsRequest;
 import dev.funes.proto.v1.RecallRowsResponse;
 import dev.funes.proto.v1.RowPeerServiceGrpc;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
 /** Adapts the gRPC service to {@link RowPeerApi}. */
 final class RowPeerService extends RowPeerServiceGrpc.RowPeerServiceImplBase {
   private final RowPeerApi api;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  RowPeerService(RowPeerApi api, Unary unary) {
+  RowPeerService(RowPeerApi api, UnaryResponder unary) {
     this.api = api;
     this.unary = unary;
   }

@@ -26,16 +26,16 @@ import dev.funes.proto.v1.RegisterSchemaResponse;
 import dev.funes.proto.v1.SchemaServiceGrpc;
 import dev.funes.proto.v1.SetCompatibilityRequest;
 import dev.funes.proto.v1.SetCompatibilityResponse;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
 /** Adapts the gRPC service to {@link SchemaApi}. */
 final class SchemaService extends SchemaServiceGrpc.SchemaServiceImplBase {
 
   private final SchemaApi api;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  SchemaService(SchemaApi api, Unary unary) {
+  SchemaService(SchemaApi api, UnaryResponder unary) {
     this.api = api;
     this.unary = unary;
   }

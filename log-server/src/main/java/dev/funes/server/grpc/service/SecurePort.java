@@ -1,6 +1,6 @@
 package dev.funes.server.grpc.service;
 
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.quota.PendingLogins;
 import dev.funes.security.tls.NodeTls;
 import dev.funes.server.grpc.ApiLimits;
@@ -43,7 +43,8 @@ final class SecurePort {
         }
         StatusRuntimeException rejection =
             ErrorMapping.status(
-                Errors.unauthenticated("the node requires TLS, but the connection is plaintext"));
+                BrokerErrors.unauthenticated(
+                    "the node requires TLS, but the connection is plaintext"));
         call.close(
             rejection.getStatus(),
             Objects.requireNonNullElseGet(rejection.getTrailers(), Metadata::new));

@@ -26,15 +26,15 @@ import dev.funes.proto.v1.RemoveAclsResponse;
 import dev.funes.proto.v1.SecurityServiceGrpc;
 import dev.funes.proto.v1.TestAccessRequest;
 import dev.funes.proto.v1.TestAccessResponse;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
 /** Adapts the security service to {@link SecurityApi}. */
 final class SecurityService extends SecurityServiceGrpc.SecurityServiceImplBase {
   private final SecurityApi security;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  SecurityService(SecurityApi security, Unary unary) {
+  SecurityService(SecurityApi security, UnaryResponder unary) {
     this.security = security;
     this.unary = unary;
   }

@@ -6,15 +6,15 @@ import dev.funes.proto.v1.DeleteSessionResponse;
 import dev.funes.proto.v1.ListSessionsRequest;
 import dev.funes.proto.v1.ListSessionsResponse;
 import dev.funes.proto.v1.SessionServiceGrpc;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
 /** Adapts the gRPC service to {@link SessionApi}. */
 final class SessionService extends SessionServiceGrpc.SessionServiceImplBase {
   private final SessionApi api;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  SessionService(SessionApi api, Unary unary) {
+  SessionService(SessionApi api, UnaryResponder unary) {
     this.api = api;
     this.unary = unary;
   }

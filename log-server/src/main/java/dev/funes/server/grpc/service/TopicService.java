@@ -16,15 +16,15 @@ import dev.funes.proto.v1.ListTopicsResponse;
 import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.proto.v1.TrimTopicRequest;
 import dev.funes.proto.v1.TrimTopicResponse;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
 /** Adapts the topic service to {@link TopicApi}. */
 final class TopicService extends TopicServiceGrpc.TopicServiceImplBase {
   private final TopicApi topics;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  TopicService(TopicApi topics, Unary unary) {
+  TopicService(TopicApi topics, UnaryResponder unary) {
     this.topics = topics;
     this.unary = unary;
   }

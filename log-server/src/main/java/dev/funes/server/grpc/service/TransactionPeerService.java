@@ -8,16 +8,16 @@ import dev.funes.proto.v1.EnlistResponse;
 import dev.funes.proto.v1.ListRaftGroupTransactionsRequest;
 import dev.funes.proto.v1.ListTransactionsResponse;
 import dev.funes.proto.v1.TransactionPeerServiceGrpc;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
 /** Adapts the gRPC service to {@link TransactionPeerApi}. */
 final class TransactionPeerService
     extends TransactionPeerServiceGrpc.TransactionPeerServiceImplBase {
   private final TransactionPeerApi api;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  TransactionPeerService(TransactionPeerApi api, Unary unary) {
+  TransactionPeerService(TransactionPeerApi api, UnaryResponder unary) {
     this.api = api;
     this.unary = unary;
   }

@@ -12,15 +12,15 @@ import dev.funes.proto.v1.InitTransactionsResponse;
 import dev.funes.proto.v1.ListTransactionsRequest;
 import dev.funes.proto.v1.ListTransactionsResponse;
 import dev.funes.proto.v1.TransactionServiceGrpc;
-import dev.funes.server.grpc.transport.Unary;
+import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
 /** Adapts the gRPC service to {@link TransactionApi}. */
 final class TransactionService extends TransactionServiceGrpc.TransactionServiceImplBase {
   private final TransactionApi api;
-  private final Unary unary;
+  private final UnaryResponder unary;
 
-  TransactionService(TransactionApi api, Unary unary) {
+  TransactionService(TransactionApi api, UnaryResponder unary) {
     this.api = api;
     this.unary = unary;
   }

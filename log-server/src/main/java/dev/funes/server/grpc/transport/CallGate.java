@@ -1,10 +1,10 @@
 package dev.funes.server.grpc.transport;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerConnection;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Connection;
-import dev.funes.broker.Errors;
-import dev.funes.broker.Logins;
+import dev.funes.broker.ConnectionLogins;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.security.Principal;
@@ -23,7 +23,7 @@ import javax.net.ssl.SSLSession;
 
 /**
  * Authenticates each call, applies {@link RpcAccess}, admits the connection and sets the {@link
- * Caller}. No handler starts before all of that has succeeded.
+ * GrpcCaller}. No handler starts before all of that has succeeded.
  */
 public final class CallGate implements ServerInterceptor {
   private static final Metadata.Key<String> AUTHORIZATION =
@@ -69,7 +69,7 @@ public final class CallGate implements ServerInterceptor {
     if (!secure) {
       return anonymous;
     }
-    Logins logins = ClientConnection.of(call).logins();
+    ConnectionLogins logins = ClientConnection.of(call).logins();
     SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
     String authorization = headers.get(AUTHORIZATION);
     if (session == null) {
@@ -87,10 +87,11 @@ public final class CallGate implements ServerInterceptor {
       Metadata headers,
       ServerCallHandler<Q, R> next) {
     try {
-      Caller caller = admit(login.join(), call, headers);
-      return Contexts.interceptCall(context.withValue(Caller.CURRENT, caller), call, headers, next);
+      GrpcCaller caller = admit(login.join(), call, headers);
+      return Contexts.interceptCall(
+          context.withValue(GrpcCaller.CURRENT, caller), call, headers, next);
     } catch (RuntimeException e) {
-      StatusRuntimeException rejection = ErrorMapping.status(Errors.from(e));
+      StatusRuntimeException rejection = ErrorMapping.status(BrokerErrors.from(e));
       call.close(
           rejection.getStatus(),
           Objects.requireNonNullElseGet(rejection.getTrailers(), Metadata::new));
@@ -98,7 +99,7 @@ public final class CallGate implements ServerInterceptor {
     }
   }
 
-  private Caller admit(Principal sender, ServerCall<?, ?> call, Metadata headers) {
+  private GrpcCaller admit(Principal sender, ServerCall<?, ?> call, Metadata headers) {
     ClientConnection client = ClientConnection.of(call);
     boolean claimsNode = NodeHeaders.anyIn(headers);
     boolean mayActAsNode = sender.isUnrestricted();
@@ -106,7 +107,7 @@ public final class CallGate implements ServerInterceptor {
         secure && claimsNode && mayActAsNode
             ? fromNode(sender, client.connection(), headers)
             : RequestContext.ofClient(sender, client.connection());
-    Caller caller = new Caller(context, mayActAsNode, client.relays(), broker.audit());
+    GrpcCaller caller = new GrpcCaller(context, mayActAsNode, client.relays(), broker.audit());
     if (claimsNode) {
       caller.requireNode("send the headers of a node");
     }
@@ -114,21 +115,22 @@ public final class CallGate implements ServerInterceptor {
     if (access == RpcAccess.NODES) {
       caller.requireNode("call " + method(call));
     } else if (access == null && secure) {
-      throw new BrokerException(Errors.undeclared(method(call)));
+      throw new BrokerException(BrokerErrors.undeclared(method(call)));
     }
     ConnectionQuota quota = client.connection().quota();
     // First, so that a principal beyond its quota takes none of the node's slots.
     if (!quota.admit(sender)) {
       throw new BrokerException(
-          Errors.connectionQuotaReached(sender.name(), quota.connectionsMax(sender)));
+          BrokerErrors.connectionQuotaReached(sender.name(), quota.connectionsMax(sender)));
     }
     if (!quota.admit(claimsNode)) {
-      throw new BrokerException(Errors.tooManyConnections(broker.limits().connectionsMax()));
+      throw new BrokerException(BrokerErrors.tooManyConnections(broker.limits().connectionsMax()));
     }
     return caller;
   }
 
-  private static RequestContext fromNode(Principal node, Connection connection, Metadata headers) {
+  private static RequestContext fromNode(
+      Principal node, BrokerConnection connection, Metadata headers) {
     Principal principal = Objects.requireNonNullElse(NodeHeaders.principal(headers), node);
     String relayedHost = NodeHeaders.relayedHost(headers);
     return relayedHost == null

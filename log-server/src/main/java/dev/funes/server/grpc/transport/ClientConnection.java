@@ -1,8 +1,8 @@
 package dev.funes.server.grpc.transport;
 
 import dev.funes.broker.Broker;
-import dev.funes.broker.Connection;
-import dev.funes.broker.Logins;
+import dev.funes.broker.BrokerConnection;
+import dev.funes.broker.ConnectionLogins;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ServerCall;
@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param relays carries the streams that are relayed to other nodes without decoding
  */
-public record ClientConnection(Connection connection, Peers relays, Logins logins) {
+public record ClientConnection(
+    BrokerConnection connection, PeerChannels relays, ConnectionLogins logins) {
   private static final Attributes.Key<ClientConnection> ATTRIBUTE =
       Attributes.Key.create("funes-connection");
 
@@ -27,7 +28,7 @@ public record ClientConnection(Connection connection, Peers relays, Logins login
   }
 
   /** Opens and closes a broker connection for each transport. */
-  public static ServerTransportFilter filter(Broker broker, Supplier<Peers> relays) {
+  public static ServerTransportFilter filter(Broker broker, Supplier<PeerChannels> relays) {
     return new ServerTransportFilter() {
       @Override
       public Attributes transportReady(Attributes attributes) {
@@ -36,11 +37,12 @@ public record ClientConnection(Connection connection, Peers relays, Logins login
             remote instanceof InetSocketAddress address && address.getAddress() != null
                 ? address.getAddress().getHostAddress()
                 : "";
-        Connection connection = broker.connect("grpc", host);
+        BrokerConnection connection = broker.connect("grpc", host);
         return attributes.toBuilder()
             .set(
                 ATTRIBUTE,
-                new ClientConnection(connection, relays.get(), new Logins(broker, connection)))
+                new ClientConnection(
+                    connection, relays.get(), new ConnectionLogins(broker, connection)))
             .build();
       }
 

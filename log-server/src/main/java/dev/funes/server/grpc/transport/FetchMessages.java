@@ -2,9 +2,9 @@ package dev.funes.server.grpc.transport;
 
 import com.google.protobuf.UnsafeByteOperations;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.FetchSpec;
@@ -31,7 +31,8 @@ public final class FetchMessages {
   public static FetchSpec decode(FetchRequest request) {
     if (request.getFormat() == FetchFormat.UNRECOGNIZED) {
       throw new BrokerException(
-          Errors.invalid("format", "format must be FETCH_FORMAT_BATCHES or FETCH_FORMAT_RECORDS"));
+          BrokerErrors.invalid(
+              "format", "format must be FETCH_FORMAT_BATCHES or FETCH_FORMAT_RECORDS"));
     }
     return new FetchSpec(
         request.getPartitionsList().stream().map(FetchMessages::range).toList(),
@@ -137,7 +138,7 @@ public final class FetchMessages {
       case ERROR -> new FetchResult.Failed(ErrorMapping.decode(response.getError()));
       case OUTCOME_NOT_SET ->
           new FetchResult.Failed(
-              Errors.of(
+              BrokerErrors.of(
                   ErrorCode.INTERNAL, "another node sent a fetch response of an unknown kind"));
     };
   }

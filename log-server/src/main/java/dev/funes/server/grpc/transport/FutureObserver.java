@@ -1,7 +1,7 @@
 package dev.funes.server.grpc.transport;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -32,6 +32,6 @@ public final class FutureObserver<T> implements StreamObserver<T> {
   public void onCompleted() {
     response.completeExceptionally(
         new BrokerException(
-            Errors.unavailable("the other node ended the call without a response")));
+            BrokerErrors.unavailable("the other node ended the call without a response")));
   }
 }

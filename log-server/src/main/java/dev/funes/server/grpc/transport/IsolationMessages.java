@@ -1,7 +1,7 @@
 package dev.funes.server.grpc.transport;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.Isolation;
 
 /** Converts the isolation of fetches and offset lookups. */
@@ -15,7 +15,7 @@ final class IsolationMessages {
       case ISOLATION_READ_UNCOMMITTED -> Isolation.READ_UNCOMMITTED;
       case UNRECOGNIZED ->
           throw new BrokerException(
-              Errors.invalid(
+              BrokerErrors.invalid(
                   "isolation",
                   "isolation must be ISOLATION_READ_COMMITTED or ISOLATION_READ_UNCOMMITTED"));
     };

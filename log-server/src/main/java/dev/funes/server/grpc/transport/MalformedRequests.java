@@ -1,7 +1,7 @@
 package dev.funes.server.grpc.transport;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.funes.broker.Errors;
+import dev.funes.broker.BrokerErrors;
 import io.grpc.BindableService;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -78,7 +78,7 @@ public final class MalformedRequests implements ServerInterceptor {
   private static void reject(ServerCall<?, ?> call, InvalidProtocolBufferException malformed) {
     StatusRuntimeException rejection =
         ErrorMapping.status(
-            Errors.invalid(
+            BrokerErrors.invalid(
                 "request",
                 "the request is not a well-formed protobuf message: " + malformed.getMessage()));
     Metadata trailers = Status.trailersFromThrowable(rejection);

@@ -1,7 +1,7 @@
 package dev.funes.server.grpc.transport;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.security.Principal;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
@@ -69,7 +69,8 @@ public final class NodeHeaders {
           Long.parseLong(parts[2]));
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw new BrokerException(
-          Errors.invalid(PRINCIPAL.name(), "the header " + PRINCIPAL.name() + " is malformed"));
+          BrokerErrors.invalid(
+              PRINCIPAL.name(), "the header " + PRINCIPAL.name() + " is malformed"));
     }
   }
 

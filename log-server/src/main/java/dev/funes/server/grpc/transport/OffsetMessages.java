@@ -1,8 +1,8 @@
 package dev.funes.server.grpc.transport;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.Isolation;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.OffsetQuery;
@@ -41,7 +41,7 @@ public final class OffsetMessages {
     }
     if (offset < 0 || message.getShiftFrom() < 0 || message.hasCountUntil()) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               "shift_from",
               "shift_from and offset must be 0 or more, and cannot be used with count_until"));
     }

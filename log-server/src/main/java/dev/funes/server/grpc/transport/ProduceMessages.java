@@ -3,8 +3,8 @@ package dev.funes.server.grpc.transport;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.funes.broker.AppendRequest;
 import dev.funes.broker.AppendResult;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.broker.LeaderHint;
 import dev.funes.broker.TransactionClaim;
 import dev.funes.proto.ByteViews;
@@ -88,7 +88,7 @@ public final class ProduceMessages {
       case RECORDS -> records.toBatch(request.getRecords());
       case PAYLOAD_NOT_SET ->
           throw new BrokerException(
-              Errors.invalid("payload", "payload must be a batch or records, was neither"));
+              BrokerErrors.invalid("payload", "payload must be a batch or records, was neither"));
     };
   }
 }

@@ -2,9 +2,9 @@ package dev.funes.server.grpc.transport;
 
 import com.google.protobuf.ByteString;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.PlainRecords;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.proto.v1.Header;
@@ -32,7 +32,8 @@ public final class RecordMessages {
   /** One batch without compression and without a producer id. Throws {@link BrokerException}. */
   ByteBuffer toBatch(RecordList list) {
     if (list.getRecordsCount() == 0) {
-      throw new BrokerException(Errors.invalid("records", "records must have at least one record"));
+      throw new BrokerException(
+          BrokerErrors.invalid("records", "records must have at least one record"));
     }
     RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE, limits.batchBytesMax());
     for (int i = 0; i < list.getRecordsCount(); i++) {
@@ -88,7 +89,7 @@ public final class RecordMessages {
   private void check(String field, Record plain) {
     if (plain.getTimestampMillis() < 0) {
       throw new BrokerException(
-          Errors.invalid(
+          BrokerErrors.invalid(
               field + ".timestamp_millis",
               field + ".timestamp_millis must be 0 or more, was " + plain.getTimestampMillis()));
     }
@@ -96,13 +97,14 @@ public final class RecordMessages {
     for (Header header : plain.getHeadersList()) {
       if (header.getName().isEmpty()) {
         throw new BrokerException(
-            Errors.invalid(field + ".headers", field + ".headers has a header without a name"));
+            BrokerErrors.invalid(
+                field + ".headers", field + ".headers has a header without a name"));
       }
       bytes += header.getSerializedSize();
     }
     if (bytes > limits.recordBytesMax()) {
       throw new BrokerException(
-          Errors.overLimit(
+          BrokerErrors.overLimit(
               ErrorCode.RECORD_TOO_LARGE,
               field,
               "%s has %d bytes, more than the limit of %d for a record"
@@ -112,7 +114,7 @@ public final class RecordMessages {
   }
 
   private BrokerError batchTooLarge() {
-    return Errors.overLimit(
+    return BrokerErrors.overLimit(
         ErrorCode.BATCH_TOO_LARGE,
         "records",
         "records exceed the batch size limit of " + limits.batchBytesMax() + " bytes",

@@ -9,8 +9,8 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.membership.VoterRemovalOutcome;
+import dev.funes.server.grpc.transport.PeerChannels;
 import dev.funes.server.grpc.transport.PeerDialer;
-import dev.funes.server.grpc.transport.Peers;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +46,7 @@ class ForgetReplicaTest {
   @Test
   void theMetadataCanBeHadFromTheOnlyNodeThatIsKnown() {
     Placement known = new Placement("test", List.of(CLUSTER.node(2).config().endpoint()), 1, 3);
-    try (Peers peers = new Peers(() -> known, PeerDialer.PLAINTEXT)) {
+    try (PeerChannels peers = new PeerChannels(() -> known, PeerDialer.PLAINTEXT)) {
       PeerCheckpoints checkpoints = new PeerCheckpoints(peers, new NodeId(9));
 
       assertThatCode(() -> checkpoints.describe(new NodeId(1), RaftGroupId.METADATA))

@@ -17,8 +17,8 @@ import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.checkpoint.CheckpointFile;
 import dev.funes.replication.checkpoint.CheckpointListing;
 import dev.funes.replication.node.Replica;
+import dev.funes.server.grpc.transport.PeerChannels;
 import dev.funes.server.grpc.transport.PeerDialer;
-import dev.funes.server.grpc.transport.Peers;
 import dev.funes.server.testing.FunesCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -43,7 +43,7 @@ class RaftGroupServiceTest {
   @Test
   void aCheckpointIsListedAndReadFromAnyPosition() throws IOException {
     RaftGroupId group = write();
-    try (Peers peers = new Peers(replica()::placement, PeerDialer.PLAINTEXT)) {
+    try (PeerChannels peers = new PeerChannels(replica()::placement, PeerDialer.PLAINTEXT)) {
       PeerCheckpoints checkpoints = new PeerCheckpoints(peers, new NodeId(9));
       await().atMost(PATIENCE).until(() -> checkpoints.describe(NODE, group) != null);
       CheckpointListing listing = checkpoints.describe(NODE, group);
@@ -66,7 +66,7 @@ class RaftGroupServiceTest {
   @Test
   void whatIsNotThereIsOneClearError() throws IOException {
     RaftGroupId group = write();
-    try (Peers peers = new Peers(replica()::placement, PeerDialer.PLAINTEXT)) {
+    try (PeerChannels peers = new PeerChannels(replica()::placement, PeerDialer.PLAINTEXT)) {
       PeerCheckpoints checkpoints = new PeerCheckpoints(peers, new NodeId(9));
       await().atMost(PATIENCE).until(() -> checkpoints.describe(NODE, group) != null);
       CheckpointListing listing = checkpoints.describe(NODE, group);

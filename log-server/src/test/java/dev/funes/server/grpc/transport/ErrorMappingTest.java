@@ -3,8 +3,8 @@ package dev.funes.server.grpc.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.Errors;
 import dev.funes.broker.LeaderHint;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -50,21 +50,21 @@ class ErrorMappingTest {
   void keepsTheMessageOfACodeFromANewerNode() {
     var newer = dev.funes.proto.v1.Error.newBuilder().setCodeValue(999).setMessage("why").build();
 
-    assertThat(ErrorMapping.decode(newer)).isEqualTo(Errors.of(ErrorCode.INTERNAL, "why"));
+    assertThat(ErrorMapping.decode(newer)).isEqualTo(BrokerErrors.of(ErrorCode.INTERNAL, "why"));
   }
 
   @Test
   void choosesStatusesThatClientsActOn() {
-    assertThat(code(Errors.invalid("topic", "x"))).isEqualTo(Status.Code.INVALID_ARGUMENT);
-    assertThat(code(Errors.unknownTopic("t"))).isEqualTo(Status.Code.NOT_FOUND);
-    assertThat(code(Errors.retry("busy", 5))).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
-    assertThat(code(Errors.unavailable("no leader"))).isEqualTo(Status.Code.UNAVAILABLE);
-    assertThat(code(Errors.unknownOutcome("timeout"))).isEqualTo(Status.Code.UNKNOWN);
+    assertThat(code(BrokerErrors.invalid("topic", "x"))).isEqualTo(Status.Code.INVALID_ARGUMENT);
+    assertThat(code(BrokerErrors.unknownTopic("t"))).isEqualTo(Status.Code.NOT_FOUND);
+    assertThat(code(BrokerErrors.retry("busy", 5))).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
+    assertThat(code(BrokerErrors.unavailable("no leader"))).isEqualTo(Status.Code.UNAVAILABLE);
+    assertThat(code(BrokerErrors.unknownOutcome("timeout"))).isEqualTo(Status.Code.UNKNOWN);
   }
 
   @Test
   void hidesWhatIsInternal() {
-    BrokerError error = Errors.from(new IllegalStateException("secret"));
+    BrokerError error = BrokerErrors.from(new IllegalStateException("secret"));
 
     assertThat(error.code()).isEqualTo(ErrorCode.INTERNAL);
     assertThat(error.message()).doesNotContain("secret");
@@ -75,8 +75,8 @@ class ErrorMappingTest {
     Placement placement =
         Placement.of("c", List.of(new NodeEndpoint(new NodeId(1), "localhost", 7070, 7080)));
 
-    BrokerError known = Errors.notLeader(placement, new NodeId(1));
-    BrokerError unknown = Errors.notLeader(placement, null);
+    BrokerError known = BrokerErrors.notLeader(placement, new NodeId(1));
+    BrokerError unknown = BrokerErrors.notLeader(placement, null);
 
     assertThat(known.code()).isEqualTo(ErrorCode.NOT_LEADER);
     assertThat(known.leader()).isEqualTo(new LeaderHint(new NodeId(1), "localhost", 7070));

@@ -13,8 +13,8 @@ class OutboxTest {
   /** Who sends has more to do: the bytes of a request count as under way until it is answered. */
   @Test
   void aCallThatHasEndedIsNoTroubleForWhoAnswersIt() {
-    Outbox<String> outbox =
-        new Outbox<>(
+    SerialResponder<String> outbox =
+        new SerialResponder<>(
             new StreamObserver<>() {
               @Override
               public void onNext(String answer) {

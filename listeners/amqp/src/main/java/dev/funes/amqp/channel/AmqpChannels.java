@@ -1,0 +1,152 @@
+package dev.funes.amqp.channel;
+
+import dev.funes.amqp.wire.AmqpException;
+import dev.funes.amqp.wire.AmqpFrame;
+import dev.funes.amqp.wire.AmqpMethod;
+import dev.funes.amqp.wire.ReplyCode;
+import dev.funes.amqp.wire.WireReader;
+import dev.funes.amqp.wire.WireWriter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+/** The channels of one connection. Only its event loop calls it. */
+public final class AmqpChannels {
+  /** The connection stops reading while this many bytes of commands wait. */
+  private static final int BACKLOG_BYTES_MAX = 256 << 10;
+
+  private static final int CHANNEL_HEAP_BYTES = 1_024;
+
+  private final AmqpSession session;
+  private final int channelMax;
+  private final BiConsumer<AmqpException, AmqpMethod> failConnection;
+  private final Map<Integer, AmqpChannel> open = new HashMap<>();
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private boolean closing;
+  private long backlogBytes;
+  private long heldBytes;
+  private boolean blocked;
+
+  public AmqpChannels(
+      AmqpSession session, int channelMax, BiConsumer<AmqpException, AmqpMethod> failConnection) {
+    this.session = session;
+    this.channelMax = channelMax;
+    this.failConnection = failConnection;
+  }
+
+  /**
+   * Takes a frame of any channel but 0. Throws an {@link AmqpException} to close the connection.
+   */
+  public void accept(AmqpFrame frame) {
+    int number = frame.channel();
+    AmqpChannel channel = open.get(number);
+    if (channel != null) {
+      channel.accept(frame);
+      return;
+    }
+    AmqpMethod method =
+        frame.type() == AmqpFrame.METHOD ? AmqpMethod.read(new WireReader(frame.payload())) : null;
+    if (method == AmqpMethod.CHANNEL_CLOSE_OK) {
+      return; // Both sides closed the channel at the same time.
+    }
+    if (method != AmqpMethod.CHANNEL_OPEN) {
+      throw ReplyCode.CHANNEL_ERROR.error("expected 'channel.open'");
+    }
+    if (number > channelMax) {
+      throw ReplyCode.NOT_ALLOWED.error(
+          "channel %d is above the negotiated channel_max (%d)".formatted(number, channelMax));
+    }
+    open.put(number, new AmqpChannel(this, session, number));
+    session.meters().channels.incrementAndGet();
+    session.output().send(number, WireWriter.of(AmqpMethod.CHANNEL_OPEN_OK).uint32(0));
+  }
+
+  public boolean acceptsFrames() {
+    return backlogBytes < BACKLOG_BYTES_MAX;
+  }
+
+  /** An estimate of the memory that the channels hold. */
+  public long heapBytes() {
+    return backlogBytes + heldBytes + (long) open.size() * CHANNEL_HEAP_BYTES;
+  }
+
+  /** Continues what has waited for the client to read. */
+  public void resume() {
+    List.copyOf(open.values()).forEach(AmqpChannel::resume);
+  }
+
+  /** Call this once a second. */
+  public void tick() {
+    boolean waits = false;
+    for (AmqpChannel channel : open.values()) {
+      waits |= channel.tick();
+    }
+    if (waits != blocked && session.traits().acceptsBlocked() && session.output().isOpen()) {
+      blocked = waits;
+      WireWriter notice =
+          waits
+              ? WireWriter.of(AmqpMethod.CONNECTION_BLOCKED)
+                  .string("over quota, or the node is busy")
+              : WireWriter.of(AmqpMethod.CONNECTION_UNBLOCKED);
+      session.output().send(0, notice);
+    }
+  }
+
+  /** Drops the commands that have not started. */
+  public void abort() {
+    open.values().forEach(AmqpChannel::abort);
+  }
+
+  /**
+   * Lets the channels run the commands that they have, and then ends the use of the gateway.
+   * Further calls return the same result, which never fails.
+   */
+  public CompletableFuture<Void> close(int drainMillisMax) {
+    if (!closing) {
+      closing = true;
+      session.output().stopDeliveries();
+      var _ =
+          endAll()
+              .completeOnTimeout(null, drainMillisMax, TimeUnit.MILLISECONDS)
+              .thenComposeAsync(_ -> closeGateway(), session.loop())
+              .whenComplete((_, _) -> closed.complete(null));
+    }
+    return closed;
+  }
+
+  private CompletableFuture<Void> closeGateway() {
+    abort();
+    var _ = endAll();
+    session.meters().channels.addAndGet(-open.size());
+    open.clear();
+    return session.gateway().close();
+  }
+
+  private CompletableFuture<Void> endAll() {
+    return CompletableFuture.allOf(
+        List.copyOf(open.values()).stream()
+            .map(AmqpChannel::end)
+            .toArray(CompletableFuture[]::new));
+  }
+
+  void remove(int number) {
+    if (open.remove(number) != null) {
+      session.meters().channels.decrementAndGet();
+    }
+  }
+
+  void failConnection(AmqpException error, AmqpMethod method) {
+    failConnection.accept(error, method);
+  }
+
+  void countBacklog(long bytes) {
+    backlogBytes += bytes;
+  }
+
+  void countHeld(long bytes) {
+    heldBytes += bytes;
+  }
+}

@@ -1,0 +1,93 @@
+package dev.funes.amqp.channel;
+
+import dev.funes.gateway.ConsumerSubscription;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.MessageSink;
+import dev.funes.gateway.ReceivedMessage;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One {@code basic.consume}. The gateway calls the sink's methods on its own threads; the counters
+ * belong to the event loop.
+ */
+final class AmqpConsumer implements MessageSink {
+  /** Bounds what is leased at once for a consumer with a large prefetch count, or with none. */
+  private static final int CREDIT_MAX = 1_000;
+
+  final String tag;
+  final boolean noAck;
+
+  private final ChannelConsumers owner;
+  private final AmqpSession session;
+  private final int prefetch;
+  private @Nullable ConsumerSubscription subscription;
+
+  /** Credit that has not led to a delivery to the client yet. */
+  private int expected;
+
+  private int unacked;
+
+  AmqpConsumer(
+      ChannelConsumers owner, AmqpSession session, String tag, boolean noAck, int prefetch) {
+    this.owner = owner;
+    this.session = session;
+    this.tag = tag;
+    this.noAck = noAck;
+    this.prefetch = prefetch == 0 ? UnackedDeliveries.COUNT_MAX : prefetch;
+  }
+
+  @Override
+  public boolean isReady() {
+    return session.output().acceptsDeliveries();
+  }
+
+  @Override
+  public void deliver(List<ReceivedMessage> messages) {
+    List<EncodedDelivery> encoded =
+        messages.stream().map(each -> EncodedDelivery.of(each, session)).toList();
+    session.output().expect(encoded.stream().mapToLong(EncodedDelivery::bytes).sum());
+    session.loop().execute(() -> owner.arrived(this, encoded));
+  }
+
+  @Override
+  public void fail(GatewayException cause) {
+    session.loop().execute(() -> owner.ended(this, cause));
+  }
+
+  void start(ConsumerSubscription started) {
+    subscription = started;
+  }
+
+  /** Null until the gateway has accepted the consumer. */
+  @Nullable ConsumerSubscription subscription() {
+    return subscription;
+  }
+
+  /** Grants the credit that its own prefetch count and that of the channel allow. */
+  void refill(int channelRoom) {
+    int room = noAck ? CREDIT_MAX : Math.min(prefetch - unacked, channelRoom);
+    int more = Math.min(room, CREDIT_MAX) - expected;
+    if (more > 0 && subscription != null) {
+      expected += more;
+      subscription.grant(more);
+    }
+  }
+
+  /** Takes back the credit for which nothing has been leased yet. Never fails. */
+  CompletableFuture<Void> withdraw() {
+    return subscription == null || noAck
+        ? AmqpSession.DONE
+        : session.then(subscription.withdraw().exceptionally(_ -> 0), unused -> expected -= unused);
+  }
+
+  /** A message that had arrived was sent to the client or returned to its queue. */
+  void creditUsed() {
+    expected--;
+  }
+
+  void countUnacked(int change) {
+    unacked += change;
+  }
+}

@@ -1,0 +1,35 @@
+package dev.funes.amqp.channel;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.amqp.wire.AmqpOutput;
+import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.gateway.GatewayClient;
+import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * What the channels of a connection share.
+ *
+ * @param loop runs a task on the connection's event loop, which owns the state of every channel
+ * @param user the name that the property {@code user-id} must have
+ */
+public record AmqpSession(
+    GatewayClient gateway,
+    AmqpOutput output,
+    Executor loop,
+    String user,
+    String virtualHost,
+    ClientTraits traits,
+    BrokerLimits limits,
+    AmqpMeters meters,
+    InstantSource clock) {
+  static final CompletableFuture<Void> DONE = completedFuture(null);
+
+  /** Continues on the event loop when an operation has succeeded. */
+  <T> CompletableFuture<Void> then(CompletableFuture<T> operation, Consumer<T> action) {
+    return operation.thenAcceptAsync(action, loop);
+  }
+}

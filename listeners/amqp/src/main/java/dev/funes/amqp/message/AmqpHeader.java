@@ -1,0 +1,89 @@
+package dev.funes.amqp.message;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The header {@code funes-amqp}, which holds what only AMQP needs, in the form of a URL query:
+ * {@code delivery-mode=2&h.retries=I}. It has the properties without a header of their own, and the
+ * {@linkplain FieldText hints} of the headers that are not strings.
+ */
+final class AmqpHeader {
+  static final String HEADER = "funes-amqp";
+
+  private static final String HINT = "h.";
+
+  /** Names and values hold one character for each byte. */
+  private final Map<String, String> entries = new HashMap<>();
+
+  private AmqpHeader() {}
+
+  /** Skips malformed entries, because any producer can write the header. */
+  static AmqpHeader parse(byte @Nullable [] header) {
+    AmqpHeader notes = new AmqpHeader();
+    if (header != null) {
+      for (String entry : new String(header, ISO_8859_1).split("&", -1)) {
+        int equals = entry.indexOf('=');
+        String name = equals < 0 ? null : decode(entry.substring(0, equals));
+        String value = decode(entry.substring(equals + 1));
+        if (name != null && value != null) {
+          notes.entries.put(name, value);
+        }
+      }
+    }
+    return notes;
+  }
+
+  byte @Nullable [] property(String label) {
+    String value = entries.get(label);
+    return value == null ? null : value.getBytes(ISO_8859_1);
+  }
+
+  @Nullable String hint(String header) {
+    return entries.get(hintName(header));
+  }
+
+  private static String hintName(String header) {
+    return HINT + new String(header.getBytes(UTF_8), ISO_8859_1);
+  }
+
+  private static @Nullable String decode(String text) {
+    try {
+      return URLDecoder.decode(text, ISO_8859_1);
+    } catch (IllegalArgumentException e) {
+      return null;
+    }
+  }
+
+  /** Builds the value of the header. */
+  static final class Builder {
+    private final StringBuilder query = new StringBuilder();
+
+    void property(String label, byte[] value) {
+      add(label, new String(value, ISO_8859_1));
+    }
+
+    void hint(String header, String hint) {
+      add(hintName(header), hint);
+    }
+
+    boolean isEmpty() {
+      return query.isEmpty();
+    }
+
+    byte[] toBytes() {
+      return query.toString().getBytes(ISO_8859_1);
+    }
+
+    private void add(String name, String value) {
+      query.append(query.isEmpty() ? "" : "&").append(URLEncoder.encode(name, ISO_8859_1));
+      query.append('=').append(URLEncoder.encode(value, ISO_8859_1));
+    }
+  }
+}

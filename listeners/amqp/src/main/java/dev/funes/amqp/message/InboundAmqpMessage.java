@@ -1,0 +1,110 @@
+package dev.funes.amqp.message;
+
+import dev.funes.amqp.wire.AmqpException;
+import dev.funes.amqp.wire.AmqpProperty;
+import dev.funes.amqp.wire.FieldValue;
+import dev.funes.amqp.wire.ReplyCode;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageTimes;
+import dev.funes.record.Header;
+import dev.funes.record.MessageHeaders;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message from an AMQP client, in the form that the gateway stores.
+ *
+ * @param moreRoutingKeys the keys in the headers {@code CC} and {@code BCC}
+ */
+public record InboundAmqpMessage(Message message, List<String> moreRoutingKeys) {
+  /** Throws an {@link AmqpException} if a property or header is invalid. */
+  public static InboundAmqpMessage of(
+      String exchange,
+      String routingKey,
+      Map<AmqpProperty, FieldValue> properties,
+      byte[] body,
+      long now) {
+    List<Header> headers = new ArrayList<>();
+    AmqpHeader.Builder notes = new AmqpHeader.Builder();
+    properties.forEach((property, field) -> addProperty(property, field, headers, notes));
+    Map<String, FieldValue> table =
+        properties.getOrDefault(AmqpProperty.HEADERS, FieldValue.VOID).asTable();
+    byte[] key = null;
+    for (Map.Entry<String, FieldValue> entry : table.entrySet()) {
+      String name = entry.getKey();
+      if (name.equals(HeaderNames.BCC)) {
+        continue;
+      }
+      FieldValue field = entry.getValue();
+      byte[] plain = FieldText.plain(field);
+      if (name.equals(MessageHeaders.KEY)) {
+        key = plain;
+      } else if (name.startsWith(MessageHeaders.RESERVED_PREFIX)) {
+        throw invalid("the header '" + name + "' has the reserved prefix 'funes-'");
+      } else {
+        headers.add(new Header(name, plain));
+      }
+      // The hint also tells a header named content-type from the property.
+      if (field.type() != 'S' || name.equals(MessageHeaders.CONTENT_TYPE)) {
+        notes.hint(name, FieldText.hint(field, plain));
+      }
+    }
+    addTimes(table.get(MessageTimes.DELAY), properties.get(AmqpProperty.EXPIRATION), now, headers);
+    if (!notes.isEmpty()) {
+      headers.add(new Header(AmqpHeader.HEADER, notes.toBytes()));
+    }
+    return new InboundAmqpMessage(
+        new Message(exchange, routingKey, key, body, headers), routingKeys(table));
+  }
+
+  private static void addProperty(
+      AmqpProperty property, FieldValue field, List<Header> headers, AmqpHeader.Builder notes) {
+    String header = HeaderNames.OF_PROPERTIES.get(property);
+    if (header != null) {
+      headers.add(new Header(header, field.value()));
+    } else if (property != AmqpProperty.HEADERS) {
+      notes.property(property.label(), Objects.requireNonNull(FieldText.plain(field)));
+    } else if (field.value().length == 0) {
+      notes.property(property.label(), field.value());
+    }
+  }
+
+  private static void addTimes(
+      @Nullable FieldValue delay, @Nullable FieldValue expiration, long now, List<Header> headers) {
+    try {
+      MessageTimes.add(text(delay), text(expiration), now, headers);
+    } catch (GatewayException e) {
+      throw invalid(e.getMessage());
+    }
+  }
+
+  private static @Nullable String text(@Nullable FieldValue field) {
+    return field == null ? null : FieldText.text(field);
+  }
+
+  private static List<String> routingKeys(Map<String, FieldValue> table) {
+    List<String> keys = new ArrayList<>();
+    for (String name : List.of(HeaderNames.CC, HeaderNames.BCC)) {
+      FieldValue field = table.get(name);
+      if (field == null) {
+        continue;
+      }
+      if (field.type() != 'A') {
+        throw invalid("invalid message: the header '" + name + "' must be an array of strings");
+      }
+      field.asArray().stream()
+          .filter(FieldValue::isString)
+          .map(FieldValue::asString)
+          .forEach(keys::add);
+    }
+    return keys;
+  }
+
+  private static AmqpException invalid(String detail) {
+    return ReplyCode.PRECONDITION_FAILED.error(detail);
+  }
+}

@@ -1,0 +1,70 @@
+package dev.funes.amqp.wire;
+
+import dev.funes.listener.SocketOutput;
+import io.netty.channel.Channel;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the AMQP frames of a connection. */
+public final class AmqpOutput extends SocketOutput {
+  private volatile int frameBytesMax;
+
+  /**
+   * Creates the output of a socket.
+   *
+   * @param drained runs on the event loop after bytes have been written to the socket
+   */
+  public AmqpOutput(Channel socket, int frameBytesMax, Runnable drained) {
+    super(socket, drained);
+    this.frameBytesMax = frameBytesMax;
+  }
+
+  public int frameBytesMax() {
+    return frameBytesMax;
+  }
+
+  public void limitFrames(int bytesMax) {
+    frameBytesMax = bytesMax;
+  }
+
+  /** Sends {@code connection.close} or its response. Other frames are dropped after that. */
+  public void sendLast(WireWriter method) {
+    writeLast(buffer -> AmqpFrame.write(buffer, AmqpFrame.METHOD, 0, method));
+  }
+
+  public void send(int channel, WireWriter method) {
+    write(channel, AmqpFrame.METHOD, method, null, new byte[0], true);
+  }
+
+  /** Sends a message in response to a command. */
+  public void send(int channel, WireWriter method, WireWriter header, byte[] body) {
+    write(channel, AmqpFrame.METHOD, method, header, body, true);
+  }
+
+  /** Sends a message to a consumer. */
+  public void deliver(int channel, WireWriter method, WireWriter header, byte[] body) {
+    write(channel, AmqpFrame.METHOD, method, header, body, false);
+  }
+
+  public void heartbeat() {
+    write(0, AmqpFrame.HEARTBEAT, new WireWriter(), null, new byte[0], true);
+  }
+
+  private void write(
+      int channel,
+      int type,
+      WireWriter first,
+      @Nullable WireWriter header,
+      byte[] body,
+      boolean isResponse) {
+    write(
+        body.length,
+        isResponse,
+        buffer -> {
+          AmqpFrame.write(buffer, type, channel, first);
+          if (header != null) {
+            AmqpFrame.write(buffer, AmqpFrame.HEADER, channel, header);
+            AmqpFrame.writeBody(buffer, channel, body, frameBytesMax);
+          }
+        });
+  }
+}

@@ -1,8 +1,0 @@
-package dev.funes.aws.transport;
-
-import dev.funes.broker.ListenerContext;
-import dev.funes.gateway.Gateway;
-import dev.funes.listener.KnownHosts;
-
-/** What the connections of the port share. */
-record Transport(ListenerContext node, Gateway gateway, Services services, KnownHosts hosts) {}

@@ -1,0 +1,163 @@
+package dev.funes.http.admin;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.google.protobuf.ByteString;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.DescribeQueueResponse;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueueFigures;
+import dev.funes.proto.v1.QueuePartition;
+import dev.funes.proto.v1.QueueSettings;
+import dev.funes.proto.v1.QueueSummary;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The responses of {@code queues.yaml}. The names are those of {@code funes queue -f json}. */
+final class QueueResponses {
+  private QueueResponses() {}
+
+  record Page(int total, List<Summary> queues) {}
+
+  record Definition(
+      String name,
+      long id,
+      String topic,
+      boolean ownsTopic,
+      long createdMillis,
+      long leaseMillis,
+      int deliveriesMax,
+      long ttlMillis,
+      long delayMillis,
+      long lengthMax,
+      boolean orderedByKey,
+      boolean singleActiveConsumer,
+      String filter,
+      String deadLetters,
+      @Nullable String deadLetterRoutingKey,
+      Map<String, String> attributes,
+      @Nullable String vhost,
+      @Nullable String amqpName) {
+    static Definition of(Queue queue) {
+      QueueSettings settings = queue.getSettings();
+      DeadLetterPolicy policy = settings.getDeadLetters();
+      // Any creator can set attributes, so they count only if they map to the queue's name.
+      String host = queue.getAttributesOrDefault("gateway.virtual-host", "");
+      String declared = queue.getAttributesOrDefault("gateway.name", "");
+      boolean isDeclared =
+          !declared.isEmpty() && ResourceNames.queue(host, declared).equals(queue.getName());
+      return new Definition(
+          queue.getName(),
+          queue.getQueueId(),
+          queue.getTopic(),
+          queue.getOwnsTopic(),
+          queue.getCreatedMillis(),
+          settings.getLeaseMillis(),
+          settings.getDeliveriesMax(),
+          settings.getTtlMillis(),
+          settings.getDelayMillis(),
+          settings.getLengthMax(),
+          settings.getOrderedByKey(),
+          settings.getSingleActiveConsumer(),
+          settings.getFilter(),
+          QueueBody.format(policy),
+          ApiValues.when(policy.hasRoutingKey(), policy.getRoutingKey()),
+          new TreeMap<>(queue.getAttributesMap()),
+          ApiValues.when(isDeclared, host),
+          ApiValues.when(isDeclared, declared));
+    }
+  }
+
+  record Figures(
+      long ready,
+      long leased,
+      long delayed,
+      long dead,
+      long oldestAgeMillis,
+      long deliveredTotal,
+      long ackedTotal,
+      long deadTotal,
+      long lostTotal,
+      long retainedBytes,
+      long behindTransaction,
+      Map<String, Long> droppedTotal) {
+    static Figures of(QueueFigures figures) {
+      return new Figures(
+          figures.getReady(),
+          figures.getLeased(),
+          figures.getDelayed(),
+          figures.getDead(),
+          figures.getOldestAgeMillis(),
+          figures.getDeliveredTotal(),
+          figures.getAckedTotal(),
+          figures.getDeadTotal(),
+          figures.getLostTotal(),
+          figures.getRetainedBytes(),
+          figures.getBehindTransaction(),
+          new TreeMap<>(figures.getDroppedTotalMap()));
+    }
+  }
+
+  record Summary(
+      @JsonUnwrapped Definition queue,
+      @JsonUnwrapped Figures figures,
+      int consumerCount,
+      boolean incomplete) {
+    static Summary of(QueueSummary summary) {
+      return new Summary(
+          Definition.of(summary.getQueue()),
+          Figures.of(summary.getFigures()),
+          summary.getConsumerCount(),
+          summary.getIncomplete());
+    }
+  }
+
+  record Details(
+      @JsonUnwrapped Summary summary,
+      List<PartitionRow> partitionList,
+      List<ConsumerRow> consumers) {
+    static Details of(DescribeQueueResponse queue) {
+      return new Details(
+          Summary.of(queue.getSummary()),
+          queue.getPartitionsList().stream().map(PartitionRow::of).toList(),
+          queue.getConsumersList().stream()
+              .map(each -> new ConsumerRow(each.getHolder(), each.getLeased(), each.getActive()))
+              .toList());
+    }
+  }
+
+  record PartitionRow(
+      int partition,
+      @Nullable Long leader,
+      long nextOffset,
+      long endOffset,
+      @JsonUnwrapped Figures figures,
+      @Nullable String blockingKey,
+      @JsonProperty("blockingKey_base64") @JsonInclude(JsonInclude.Include.NON_NULL)
+          @Nullable String binaryBlockingKey,
+      @Nullable String problem) {
+    static PartitionRow of(QueuePartition partition) {
+      ByteString key = partition.getBlockingKey();
+      return new PartitionRow(
+          partition.getPartition(),
+          ApiValues.nonZero(partition.getLeaderNodeId()),
+          partition.getNextOffset(),
+          partition.getEndOffset(),
+          Figures.of(partition.getFigures()),
+          ApiValues.when(partition.hasBlockingKey() && key.isValidUtf8(), key.toStringUtf8()),
+          ApiValues.when(!key.isValidUtf8(), Base64.getEncoder().encodeToString(key.toByteArray())),
+          ApiValues.when(partition.hasError(), partition.getError().getMessage()));
+    }
+  }
+
+  record ConsumerRow(String id, long leased, boolean active) {}
+
+  record Deleted(String name, boolean topicDeleted) {}
+
+  record Purged(String name, long purged) {}
+}

@@ -1,0 +1,40 @@
+package dev.funes.kafka.share;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.funes.kafka.share.ShareGroupMembers.Member;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.errors.GroupMaxSizeReachedException;
+import org.junit.jupiter.api.Test;
+
+final class ShareGroupMembersTest {
+  private final ShareGroupMembers members = new ShareGroupMembers();
+
+  @Test
+  void aSilentMemberExpires() {
+    members.put("g", member("silent", 0));
+    members.put("g", member("alive", 1));
+
+    members.expire(ShareGroupMembers.SESSION_TIMEOUT_MILLIS + 1);
+
+    assertThat(members.of("g")).map(Member::id).containsExactly("alive");
+  }
+
+  @Test
+  void aFullGroupStillAcceptsHeartbeatsOfItsMembers() {
+    IntStream.range(0, ShareGroupMembers.PER_GROUP_MAX)
+        .forEach(i -> members.put("g", member("m" + i, 0)));
+
+    members.put("g", member("m0", 1));
+
+    assertThatThrownBy(() -> members.put("g", member("new", 1)))
+        .isInstanceOf(GroupMaxSizeReachedException.class);
+  }
+
+  private static Member member(String id, long seenMillis) {
+    return new Member(id, 1, null, "client", "host", List.of("t"), Map.of(), seenMillis);
+  }
+}

@@ -1,0 +1,118 @@
+package dev.funes.stomp.session;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.QueueSpec;
+import dev.funes.gateway.TopicSession;
+import dev.funes.stomp.frame.ClientFrame;
+import dev.funes.stomp.frame.StompRejections;
+import dev.funes.stomp.message.HeaderMapping;
+import dev.funes.stomp.message.QueueHeaders;
+import dev.funes.stomp.message.StompDestination;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Publishes the messages of SEND frames, and creates their queues on first use. */
+final class StompSends {
+  private static final int KNOWN_QUEUES_MAX = 100;
+
+  private final SessionContext context;
+  private final StompSubscriptions subscriptions;
+
+  /** Queues that have accepted a message of this connection. Sends to them are pipelined. */
+  private final Set<QueueSpec> known = new HashSet<>();
+
+  StompSends(SessionContext context, StompSubscriptions subscriptions) {
+    this.context = context;
+    this.subscriptions = subscriptions;
+  }
+
+  /** Validates the frame, and returns the action that sends it. */
+  Supplier<FrameProgress> prepare(ClientFrame frame) {
+    StompDestination to = StompDestination.parse(frame.required("destination"));
+    if (to.type() == StompDestination.Type.TEMP_QUEUE) {
+      throw StompRejections.invalid(
+          "a /temp-queue/ destination is valid only in the header 'reply-to'");
+    }
+    QueueSpec queue =
+        to.type() == StompDestination.Type.QUEUE ? QueueHeaders.named(frame, to.key()) : null;
+    Message message = HeaderMapping.toMessage(frame, to, context.clock().millis());
+    Optional<StompDestination> temporary =
+        Optional.ofNullable(frame.header(HeaderMapping.REPLY_TO))
+            .flatMap(StompDestination::find)
+            .filter(replyTo -> replyTo.type() == StompDestination.Type.TEMP_QUEUE);
+    if (temporary.isEmpty()) {
+      return () -> send(message, to, queue);
+    }
+    return () -> {
+      CompletableFuture<FrameProgress> step =
+          subscriptions
+              .replyAddress(temporary.get())
+              .thenApplyAsync(
+                  address -> send(HeaderMapping.withReplyAddress(message, address), to, queue),
+                  context.loop());
+      return new FrameProgress(
+          step.thenCompose(FrameProgress::next), step.thenCompose(FrameProgress::result));
+    };
+  }
+
+  private FrameProgress send(Message message, StompDestination to, @Nullable QueueSpec queue) {
+    boolean isFirst = queue != null && !known.contains(queue);
+    CompletableFuture<Void> stored =
+        (queue != null && isFirst ? publishFirst(message, queue) : publish(message))
+            .thenAccept(routed -> requireQueue(routed, to))
+            .whenComplete(
+                (_, failure) ->
+                    context
+                        .meters()
+                        .count(
+                            failure == null
+                                ? StompMeters.Event.PUBLISHED
+                                : StompMeters.Event.FAILED,
+                            1));
+    if (queue == null || !isFirst) {
+      return new FrameProgress(context.gateway().capacity(), stored);
+    }
+    return new FrameProgress(context.then(stored, _ -> remember(queue)), stored);
+  }
+
+  private CompletableFuture<Void> remember(QueueSpec queue) {
+    if (known.size() == KNOWN_QUEUES_MAX) {
+      known.clear();
+    }
+    known.add(queue);
+    return context.gateway().capacity();
+  }
+
+  /** Tries the queue before it declares it, which needs more permissions than sending does. */
+  private CompletableFuture<Boolean> publishFirst(Message message, QueueSpec queue) {
+    return (QueueHeaders.isDefault(queue) ? publish(message) : completedFuture(false))
+        .thenCompose(
+            routed ->
+                routed
+                    ? completedFuture(true)
+                    : context.gateway().declareQueue(queue).thenCompose(_ -> publish(message)));
+  }
+
+  private CompletableFuture<Boolean> publish(Message message) {
+    // As in MQTT, one bound queue must not keep a message from the subscribers of a topic.
+    return message.exchange().equals(TopicSession.EXCHANGE)
+        ? context.gateway().publishToEach(message)
+        : context.gateway().publish(message, List.of());
+  }
+
+  /** A receipt for a queue means that it has the message. A requester, though, may have left. */
+  private static void requireQueue(boolean routed, StompDestination to) {
+    if (!routed && to.exchange().isEmpty() && to.type() != StompDestination.Type.REPLY_QUEUE) {
+      throw new GatewayException(
+          GatewayException.Kind.NOT_FOUND, "no queue " + StompRejections.quoted(to.key()));
+    }
+  }
+}

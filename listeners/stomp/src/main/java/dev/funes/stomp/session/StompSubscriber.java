@@ -1,0 +1,87 @@
+package dev.funes.stomp.session;
+
+import dev.funes.gateway.Disposition;
+import dev.funes.stomp.frame.ClientFrame;
+import dev.funes.stomp.message.StompDestination;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+/** The source of one subscription's messages. Only the event loop calls these methods. */
+abstract class StompSubscriber<T> {
+  /** When a message counts as consumed. */
+  enum AckMode {
+    /** When it is sent. */
+    AUTO,
+    /** When the client settles it or a later message of the subscription. */
+    CLIENT,
+    CLIENT_INDIVIDUAL
+  }
+
+  /**
+   * What a SUBSCRIBE frame asks for.
+   *
+   * @param prefetch the messages that may be unacknowledged, or on their way in mode AUTO
+   */
+  record Options(String id, StompDestination destination, AckMode mode, int prefetch) {
+    static final int PREFETCH_MAX = 1_000;
+
+    static Options of(ClientFrame frame) {
+      AckMode mode =
+          switch (frame.headers().getOrDefault("ack", "auto")) {
+            case "auto" -> AckMode.AUTO;
+            case "client" -> AckMode.CLIENT;
+            case "client-individual" -> AckMode.CLIENT_INDIVIDUAL;
+            default -> throw frame.invalid("ack", "auto, client or client-individual");
+          };
+      String count = frame.headers().getOrDefault("prefetch-count", "0");
+      if (!count.matches("\\d{1,9}")) {
+        throw frame.invalid("prefetch-count", "a number");
+      }
+      int prefetch = mode == AckMode.AUTO ? 0 : Math.min(Integer.parseInt(count), PREFETCH_MAX);
+      return new Options(
+          frame.identifier("id"),
+          StompDestination.parse(frame.required("destination")),
+          mode,
+          prefetch == 0 ? PREFETCH_MAX : prefetch);
+    }
+  }
+
+  final SessionContext context;
+  final Options options;
+
+  /** What settles each unacknowledged message, by the number of its delivery, in order. */
+  private final Map<Long, T> unacked = new LinkedHashMap<>();
+
+  StompSubscriber(SessionContext context, Options options) {
+    this.context = context;
+    this.options = options;
+  }
+
+  /** The client has read earlier messages. */
+  abstract void resume();
+
+  /** Ends deliveries. Unacknowledged messages can still be settled. Never fails. */
+  abstract CompletableFuture<Void> cancel();
+
+  abstract CompletableFuture<Void> settle(List<T> messages, Disposition disposition);
+
+  final void hold(long delivery, T message) {
+    unacked.put(delivery, message);
+  }
+
+  /** Returns the deliveries that an ACK or NACK of this unacknowledged one applies to. */
+  final List<Long> coveredBy(long delivery) {
+    return options.mode() == AckMode.CLIENT
+        ? unacked.keySet().stream().takeWhile(earlier -> earlier <= delivery).toList()
+        : List.of(delivery);
+  }
+
+  final CompletableFuture<Void> release(List<Long> deliveries, Disposition disposition) {
+    return settle(
+        deliveries.stream().map(each -> Objects.requireNonNull(unacked.remove(each))).toList(),
+        disposition);
+  }
+}

@@ -1,0 +1,82 @@
+package dev.funes.stomp.transport;
+
+import dev.funes.listener.HostAuthority;
+import dev.funes.listener.KnownHosts;
+import dev.funes.listener.ProtocolConnection;
+import dev.funes.stomp.frame.ClientFrame;
+import dev.funes.stomp.frame.StompRejections;
+import io.netty.handler.codec.stomp.StompCommand;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the listener agrees to in response to a CONNECT frame.
+ *
+ * @param sendMillis the interval of the listener's heartbeats; 0 for none
+ * @param expectMillis the interval of the client's heartbeats; 0 for none
+ */
+record NegotiatedTerms(String version, String virtualHost, long sendMillis, long expectMillis) {
+  /** In the order of preference. */
+  static final List<String> VERSIONS = List.of("1.2", "1.1");
+
+  /** Throws if the frame is no valid CONNECT. */
+  static NegotiatedTerms of(ClientFrame connect, KnownHosts hosts) {
+    if (connect.command() != StompCommand.CONNECT && connect.command() != StompCommand.STOMP) {
+      throw StompRejections.invalid("the first frame must be CONNECT, was " + connect.command());
+    }
+    String accepted = connect.headers().getOrDefault("accept-version", "1.0");
+    List<String> offered = Arrays.stream(accepted.split(",")).map(String::strip).toList();
+    String version =
+        VERSIONS.stream()
+            .filter(offered::contains)
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    StompRejections.unsupported(
+                        "STOMP %s; accept-version must include 1.1 or 1.2"
+                            .formatted(StompRejections.quoted(accepted))));
+    String heartbeat = connect.headers().getOrDefault("heart-beat", "0,0").replace(" ", "");
+    if (!heartbeat.matches("\\d{1,10},\\d{1,10}")) {
+      throw connect.invalid("heart-beat", "two numbers of milliseconds, such as 10000,10000");
+    }
+    String[] intervals = heartbeat.split(",", 2);
+    String host = connect.headers().getOrDefault("host", "");
+    return new NegotiatedTerms(
+        version, virtualHost(host, hosts), interval(intervals[1]), interval(intervals[0]));
+  }
+
+  boolean isVersion11() {
+    return version.equals("1.1");
+  }
+
+  Map<String, String> connected(String session) {
+    return Map.of(
+        "version",
+        version,
+        "heart-beat",
+        sendMillis + "," + expectMillis,
+        "session",
+        session,
+        "server",
+        "Funes");
+  }
+
+  /**
+   * Most clients send the address that they connect to. Every virtual host exists, so taking that
+   * for one would silently separate them from all other clients.
+   */
+  private static String virtualHost(String host, KnownHosts hosts) {
+    boolean isAddress =
+        host.isEmpty()
+            || host.contains(".")
+            || host.contains(":")
+            || HostAuthority.parse(host).filter(hosts::contains).isPresent();
+    return isAddress ? "/" : host;
+  }
+
+  private static long interval(String requested) {
+    long millis = Long.parseLong(requested);
+    return millis == 0 ? 0 : Math.max(millis, ProtocolConnection.TICK_MILLIS);
+  }
+}

@@ -1,0 +1,17 @@
+package dev.funes.broker;
+
+/**
+ * The group member that commits offsets.
+ *
+ * @param instanceId the id of a static member; otherwise empty
+ * @param generation the generation or member epoch that the member has seen; negative for a client
+ *     that is not a member
+ */
+public record OffsetCommitter(String memberId, String instanceId, long generation) {
+  /** The field of a NOT_OWNER error if the member owns the partition since a later generation. */
+  public static final String STALE_FIELD = "generation";
+
+  public boolean isMember() {
+    return generation >= 0;
+  }
+}

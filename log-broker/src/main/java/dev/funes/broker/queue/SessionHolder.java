@@ -1,0 +1,18 @@
+package dev.funes.broker.queue;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.proto.v1.OpenConsumer;
+
+/** What the parts of a session know about it. Only the session's executor calls it. */
+interface SessionHolder {
+  OpenConsumer open();
+
+  QueueLayout layout();
+
+  long openedMillis();
+
+  boolean isSubscribed();
+
+  /** A leader has rejected the holder for good. */
+  void rejected(BrokerError error);
+}

@@ -1,0 +1,70 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.record.LogRecord;
+
+/**
+ * Counts the ready records of a part for its length limit. Unread records count only if the queue
+ * will deliver them at once, so they have to be read. Each is read once, and only when the offsets
+ * alone suggest that the queue is too long.
+ */
+final class BacklogCounter {
+  private final QueuePartitionState part;
+
+  /** The unread records before this offset have been counted. */
+  private long countedTo;
+
+  private long counted;
+  private long generation;
+
+  BacklogCounter(QueuePartitionState part) {
+    this.part = part;
+  }
+
+  /**
+   * The result must not depend on the time, because it is needed again when the record is passed.
+   */
+  static boolean counts(RecordRules rules, LogRecord selected) {
+    return rules.deliverAtMillis(selected) <= Math.max(0, selected.timestampMillis());
+  }
+
+  void reset() {
+    countedTo = 0;
+    counted = 0;
+  }
+
+  /** The part has read a record that {@link #counts}. */
+  void passed(long offset) {
+    if (offset < countedTo) {
+      counted--;
+    }
+  }
+
+  /**
+   * Returns true if more records than the limit are ready, besides those that the credit will take.
+   */
+  boolean exceeds(QueueStep step, long lengthMax, long credit) {
+    QueuePartitionLog log = part.log();
+    long behind = part.readyBehind() - credit;
+    if (behind + Math.max(0, log.end() - part.next()) <= lengthMax) {
+      return false;
+    }
+    if (countedTo <= part.next() || generation != log.generation()) {
+      countedTo = part.next();
+      counted = 0;
+      generation = log.generation();
+    }
+    while (behind + counted <= lengthMax && countedTo < log.end() && step.hasBudget()) {
+      QueuePartitionLog.Found found = log.read(countedTo, QueuePartitionLog.Cursor.AHEAD);
+      LogRecord record = found.record();
+      step.countRead(record == null ? LeaseGrant.GAP_BYTES : LeaseGrant.sizeBytes(record));
+      countedTo = record == null ? found.offset() : found.offset() + 1;
+      if (record != null
+          && !part.purged().tail().contains(found)
+          && counts(step.rules(), record)
+          && QueueFilterCheck.wouldAdmit(step, part, record)) {
+        counted++;
+      }
+    }
+    return behind + counted > lengthMax;
+  }
+}

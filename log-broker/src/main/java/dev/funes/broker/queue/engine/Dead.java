@@ -1,7 +1,0 @@
-package dev.funes.broker.queue.engine;
-
-import dev.funes.proto.v1.DeadLetterReason;
-
-/** A dead letter, which is only on disk. See {@link Run} for the components. */
-record Dead(
-    long offset, DeadLetterReason reason, String detail, int deliveries, long millis, long key) {}

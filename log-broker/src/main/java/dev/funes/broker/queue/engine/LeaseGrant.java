@@ -1,0 +1,141 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.broker.PlainRecords;
+import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.Receipt;
+import dev.funes.record.Header;
+import dev.funes.record.LogRecord;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records that one call leases in one step. In each part they share a lease id, and consecutive
+ * ones share a run.
+ */
+final class LeaseGrant {
+  /** What a read that has found no record costs of a step's budget. */
+  static final int GAP_BYTES = 64 << 10;
+
+  private static final int RECORD_OVERHEAD_BYTES = 64;
+  private static final int HEADER_OVERHEAD_BYTES = 8;
+
+  private final long queueId;
+  private final String holder;
+  private final long deadlineMillis;
+  private final int recordsMax;
+  private final int bytesMax;
+  private final List<Delivery> deliveries = new ArrayList<>();
+  private final boolean batchesKeys;
+  private final Map<Long, Long> batchedKeys = new LinkedHashMap<>();
+  private long bytes;
+
+  /** The part that is being read, and its leased records that are not in its window yet. */
+  private @Nullable QueuePartitionState part;
+
+  private @Nullable UnsettledRange open;
+  private long openTo;
+  private long leaseId;
+
+  LeaseGrant(
+      long queueId,
+      String holder,
+      long deadlineMillis,
+      int recordsMax,
+      int bytesMax,
+      boolean batchesKeys) {
+    this.batchesKeys = batchesKeys;
+    this.queueId = queueId;
+    this.holder = holder;
+    this.deadlineMillis = deadlineMillis;
+    this.recordsMax = recordsMax;
+    this.bytesMax = bytesMax;
+  }
+
+  /** The approximate size of a record in a response. */
+  static int sizeBytes(LogRecord record) {
+    int size = RECORD_OVERHEAD_BYTES + length(record.key()) + length(record.value());
+    for (Header header : record.headers()) {
+      size += HEADER_OVERHEAD_BYTES + header.name().length() + length(header.value());
+    }
+    return size;
+  }
+
+  List<Delivery> deliveries() {
+    return deliveries;
+  }
+
+  /** The keys of the current part whose next record may follow, with their last leased offset. */
+  Map<Long, Long> batchedKeys() {
+    return batchedKeys;
+  }
+
+  boolean hasRoom() {
+    return deliveries.size() < recordsMax && bytes < bytesMax;
+  }
+
+  /** Leases a record that has been removed from its place. */
+  void add(QueueStep step, QueuePartitionState from, UnsettledRange taken, LogRecord record) {
+    if (part == null) {
+      part = from;
+      leaseId = from.newLeaseId();
+    }
+    if (open != null
+        && openTo == taken.from()
+        && taken.key() == 0
+        && open.deliveries() == taken.deliveries() + 1
+        && open.redriven() == taken.redriven()) {
+      openTo++;
+      from.window().reserve(1);
+    } else {
+      closeRun();
+      open = taken.leased(leaseId, holder, deadlineMillis);
+      openTo = taken.to();
+      from.window().reserve(1);
+      if (taken.key() != 0) {
+        closeRun(); // The next record must find the key taken.
+      }
+    }
+    if (batchesKeys && taken.key() != 0) {
+      batchedKeys.put(taken.key(), taken.from());
+    }
+    from.countDelivered();
+    int size = sizeBytes(record);
+    bytes += size;
+    step.countDelivery(size);
+    Receipt.Builder receipt =
+        Receipt.newBuilder()
+            .setQueueId(queueId)
+            .setPartition(from.partition())
+            .setOffset(record.offset())
+            .setLeaseId(leaseId);
+    deliveries.add(
+        Delivery.newBuilder()
+            .setReceipt(receipt.build())
+            .setRecord(PlainRecords.of(record))
+            .setDeliveryCount(taken.deliveries() + 1)
+            .setDeadlineMillis(deadlineMillis)
+            .build());
+  }
+
+  /** Must follow the last record of each part. */
+  void endPart() {
+    closeRun();
+    batchedKeys.clear();
+    part = null;
+  }
+
+  private void closeRun() {
+    if (open != null && part != null) {
+      part.window().reserve((int) (open.from() - openTo));
+      part.window().add(open.slice(open.from(), openTo));
+    }
+    open = null;
+  }
+
+  private static int length(byte @Nullable [] bytes) {
+    return bytes == null ? 0 : bytes.length;
+  }
+}

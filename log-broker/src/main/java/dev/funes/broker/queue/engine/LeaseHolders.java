@@ -1,0 +1,200 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.proto.v1.HolderRenewal;
+import java.util.Collection;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The holders of a shard, and which of them may lease. Only the exclusive or single active consumer
+ * is stored, so that it keeps its place when leadership moves. The others announce themselves
+ * again.
+ */
+final class LeaseHolders {
+  /** A holder that is not heard of for this long loses its leases. */
+  static final long TIMEOUT_MILLIS = 10_000;
+
+  private static final class Holder {
+    long epoch = Long.MIN_VALUE;
+    boolean attached;
+    boolean left;
+    long seenMillis;
+    @Nullable SubscribedHolder subscriber;
+  }
+
+  private final RowDraft rows;
+  private final Map<String, Holder> holders = new TreeMap<>();
+  private final NavigableSet<SubscribedHolder> subscribers =
+      new TreeSet<>(SubscribedHolder.PRECEDENCE);
+  private @Nullable SubscribedHolder stored;
+  private long usedMillis;
+
+  /** No holder times out earlier. */
+  private long timeoutMillis = Long.MAX_VALUE;
+
+  LeaseHolders(RowDraft rows, long nowMillis, long elapsedMillis) {
+    this.rows = rows;
+    this.usedMillis = nowMillis;
+    byte[] row = rows.get(RowKeys.soleConsumer());
+    if (row != null) {
+      stored = RowValues.subscriber(row);
+      subscribe(see(stored.holder(), elapsedMillis), stored);
+    }
+  }
+
+  Collection<SubscribedHolder> subscribers() {
+    return subscribers;
+  }
+
+  long unusedMillis(long nowMillis) {
+    return subscribers.isEmpty() ? Math.max(0, nowMillis - usedMillis) : 0;
+  }
+
+  /** Gives a holder whose leases were loaded the time to announce itself. */
+  void expect(String name, long elapsedMillis) {
+    if (!name.isEmpty()) {
+      see(name, elapsedMillis);
+    }
+  }
+
+  /** Returns false if the holder has a greater epoch, or has left in this one. */
+  boolean isCurrent(String name, long epoch) {
+    Holder holder = holders.get(name);
+    return holder == null || epoch > holder.epoch || (epoch == holder.epoch && !holder.left);
+  }
+
+  boolean contains(String name) {
+    return holders.containsKey(name);
+  }
+
+  /** Notes a call that leases, whose epoch {@link #isCurrent}. */
+  void use(QueueStep step, String name, long epoch) {
+    usedMillis = step.nowMillis();
+    if (!name.isEmpty()) {
+      enter(step, name, epoch);
+    }
+  }
+
+  /** Returns false if the holder has attached in this epoch before. The epoch must be current. */
+  boolean attach(QueueStep step, HolderRenewal renewal) {
+    Holder holder = enter(step, renewal.getHolder(), renewal.getEpoch());
+    boolean first = !holder.attached;
+    holder.attached = true;
+    return first;
+  }
+
+  /**
+   * Returns false if exclusive use keeps the holder from subscribing. The epoch must be current.
+   */
+  boolean keep(QueueStep step, HolderRenewal renewal) {
+    Holder holder = enter(step, renewal.getHolder(), renewal.getEpoch());
+    SubscribedHolder before = unsubscribe(holder, step);
+    if (!renewal.getSubscribed()) {
+      return true;
+    }
+    if (!subscribers.isEmpty() && (renewal.getExclusive() || subscribers.first().exclusive())) {
+      return false;
+    }
+    long sinceMillis = before == null ? renewal.getSubscribedMillis() : before.sinceMillis();
+    subscribe(
+        holder, new SubscribedHolder(renewal.getHolder(), sinceMillis, renewal.getExclusive()));
+    return true;
+  }
+
+  /** Returns false if the holder has a greater epoch. Its epoch is remembered until the timeout. */
+  boolean leave(QueueStep step, HolderRenewal renewal) {
+    Holder known = holders.get(renewal.getHolder());
+    if (known != null && known.epoch > renewal.getEpoch()) {
+      return false;
+    }
+    Holder holder = enter(step, renewal.getHolder(), renewal.getEpoch());
+    holder.left = true;
+    unsubscribe(holder, step);
+    return true;
+  }
+
+  /** True unless another holder is the exclusive or single active consumer. */
+  boolean mayLease(RecordRules rules, String name) {
+    SubscribedHolder sole = sole(rules);
+    return sole == null || sole.holder().equals(name);
+  }
+
+  /**
+   * Forgets the holders that have timed out.
+   *
+   * @param release releases a holder's leases, and returns false if some remain
+   */
+  void expire(QueueStep step, Predicate<String> release) {
+    if (step.elapsedMillis() < timeoutMillis) {
+      return;
+    }
+    timeoutMillis = Long.MAX_VALUE;
+    for (var each = holders.entrySet().iterator(); each.hasNext(); ) {
+      Map.Entry<String, Holder> entry = each.next();
+      Holder holder = entry.getValue();
+      long endMillis = holder.seenMillis + TIMEOUT_MILLIS;
+      if (endMillis <= step.elapsedMillis() && release.test(entry.getKey())) {
+        unsubscribe(holder, step);
+        each.remove();
+      } else {
+        timeoutMillis = Math.min(timeoutMillis, endMillis);
+      }
+    }
+  }
+
+  void flush(QueueStep step) {
+    if (!holders.isEmpty()) {
+      step.wakeIn(timeoutMillis - step.elapsedMillis());
+    }
+    SubscribedHolder sole = sole(step.rules());
+    if (sole == null && stored != null) {
+      rows.delete(RowKeys.soleConsumer());
+    } else if (sole != null && !sole.equals(stored)) {
+      rows.put(RowKeys.soleConsumer(), RowValues.of(sole));
+    }
+    stored = sole;
+  }
+
+  private @Nullable SubscribedHolder sole(RecordRules rules) {
+    SubscribedHolder first = subscribers.isEmpty() ? null : subscribers.first();
+    return first != null && (first.exclusive() || rules.settings().getSingleActiveConsumer())
+        ? first
+        : null;
+  }
+
+  private Holder enter(QueueStep step, String name, long epoch) {
+    Holder holder = see(name, step.elapsedMillis());
+    if (epoch > holder.epoch) {
+      holder.epoch = epoch;
+      holder.attached = false;
+      holder.left = false;
+    }
+    return holder;
+  }
+
+  private Holder see(String name, long elapsedMillis) {
+    Holder holder = holders.computeIfAbsent(name, _ -> new Holder());
+    holder.seenMillis = elapsedMillis;
+    timeoutMillis = Math.min(timeoutMillis, elapsedMillis + TIMEOUT_MILLIS);
+    return holder;
+  }
+
+  private void subscribe(Holder holder, SubscribedHolder subscriber) {
+    holder.subscriber = subscriber;
+    subscribers.add(subscriber);
+  }
+
+  private @Nullable SubscribedHolder unsubscribe(Holder holder, QueueStep step) {
+    SubscribedHolder before = holder.subscriber;
+    if (before != null) {
+      subscribers.remove(before);
+      holder.subscriber = null;
+      usedMillis = step.nowMillis();
+    }
+    return before;
+  }
+}

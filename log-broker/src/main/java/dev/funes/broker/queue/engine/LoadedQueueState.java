@@ -1,0 +1,104 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.Queue;
+import dev.funes.replication.data.DataGroup;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A {@link QueueStateMachine} that was loaded from the local replica, with its logs and its share
+ * of the node's memory. One thread at a time may use it.
+ */
+final class LoadedQueueState {
+  /** A pause of the process does not cut a small request short. */
+  private static final int UNTIMED_READS = 32;
+
+  private final EngineContext context;
+  private final DataGroup group;
+  private final Runnable wake;
+  private final QueueStateMachine shard;
+  private final List<ReplicaLog> logs = new ArrayList<>(1);
+  private final ChunkCache cache;
+  private final NodeMemory.Share window;
+  private final NodeMemory.Share deliveries;
+  private long version;
+  private int partitionCount;
+
+  /** The replica must have applied everything that earlier leaders committed. */
+  LoadedQueueState(EngineContext context, DataGroup group, Queue queue, Runnable wake) {
+    ReplicaRows rows = new ReplicaRows(group.rows(), queue.getQueueId());
+    this.version =
+        rows.version(); // First, so that a change during the load makes the next step conflict.
+    this.shard =
+        new QueueStateMachine(
+            queue,
+            context.decoder(),
+            rows,
+            context.clock().millis(),
+            context.elapsedMillis().getAsLong());
+    this.context = context;
+    this.group = group;
+    this.wake = wake;
+    this.cache = new ChunkCache(context.memory().cache());
+    this.window = context.memory().window();
+    this.deliveries = context.memory().deliveries();
+  }
+
+  QueueStateMachine shard() {
+    return shard;
+  }
+
+  long version() {
+    return version;
+  }
+
+  /** Runs a step with the queue's current definition. */
+  QueueStateMachine.Result step(Queue queue) {
+    long elapsedMillis = context.elapsedMillis().getAsLong();
+    shard.alter(queue);
+    addPartitions(queue, elapsedMillis);
+    logs.forEach(ReplicaLog::open);
+    int weight = queue.getSettings().getOrderedByKey() ? NodeMemory.ORDERED_WEIGHT : 1;
+    QueueStateMachine.Result result =
+        shard.step(
+            new QueueStep.Inputs(
+                context.clock().millis(),
+                elapsedMillis,
+                new PhaseTimer(System::nanoTime, UNTIMED_READS),
+                window.room() / weight,
+                deliveries.room(),
+                context.replica().view().featureLevel()));
+    cache.endStep(result.step());
+    deliveries.set(result.step().deliveryBytes());
+    window.set(weight * shard.parts().stream().mapToLong(part -> part.window().size()).sum());
+    return result;
+  }
+
+  /** The last step is applied, or had nothing to write. */
+  void applied(long newVersion) {
+    version = newVersion;
+    deliveries.set(0);
+  }
+
+  void close() {
+    logs.forEach(ReplicaLog::close);
+    cache.clear();
+    window.set(0);
+    deliveries.set(0);
+  }
+
+  private void addPartitions(Queue queue, long elapsedMillis) {
+    ClusterView view = context.replica().view();
+    Topic topic = view.topic(queue.getTopicId());
+    for (; topic != null && partitionCount < topic.partitionCount(); partitionCount++) {
+      PartitionId id = topic.partition(partitionCount);
+      if (view.placement().raftGroupOf(id).equals(group.id())) {
+        logs.add(new ReplicaLog(context.replica(), group, id, cache, wake));
+        shard.addPart(id.partition(), logs.getLast(), elapsedMillis);
+      }
+    }
+  }
+}

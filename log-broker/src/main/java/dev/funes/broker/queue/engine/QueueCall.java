@@ -1,0 +1,80 @@
+package dev.funes.broker.queue.engine;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A request to a shard. Only the thread that runs the shard uses it, apart from its result. */
+abstract class QueueCall<T> {
+  /** The phase of a step in which a call runs. */
+  enum Phase {
+    /** Runs in the order of arrival, before records are leased. */
+    ORDERED,
+    /** May take many steps, which it shares with the other calls. */
+    SLICED,
+    /** Changes nothing, and sees the result of the other phases. */
+    READ
+  }
+
+  private final CompletableFuture<T> result = new CompletableFuture<>();
+  private final Phase phase;
+  private @Nullable T response;
+  private boolean spansSteps;
+
+  QueueCall(Phase phase) {
+    this.phase = phase;
+  }
+
+  final CompletableFuture<T> result() {
+    return result;
+  }
+
+  final Phase phase() {
+    return phase;
+  }
+
+  /** Does as much as the budget allows. Returns false if it must run again in the next step. */
+  abstract boolean run(QueueStateMachine shard, QueueStep step);
+
+  /**
+   * True if the response is valid only while this node leads, which a step without rows does not
+   * prove.
+   */
+  boolean needsLeadership() {
+    return true;
+  }
+
+  /** Returns the call that undoes a response which the caller no longer wants. */
+  @Nullable QueueCall<?> undo(T unwanted) {
+    return null;
+  }
+
+  final void prepare(T value) {
+    response = value;
+  }
+
+  final void continuesInNextStep() {
+    spansSteps = true;
+  }
+
+  /** Sends the prepared response. Returns a call to run if the caller has cancelled. */
+  final @Nullable QueueCall<?> complete() {
+    T value = requireNonNull(response);
+    return result.complete(value) ? null : undo(value);
+  }
+
+  /**
+   * Fails the call with the error, or with UNKNOWN_OUTCOME if it may have changed something.
+   *
+   * @param maybeApplied true unless the step that prepared the response is known to have failed
+   */
+  final void fail(BrokerError error, boolean maybeApplied) {
+    boolean unknown = phase != Phase.READ && (spansSteps || (response != null && maybeApplied));
+    result.completeExceptionally(
+        new BrokerException(unknown ? BrokerErrors.unknownOutcome(error.message()) : error));
+  }
+}

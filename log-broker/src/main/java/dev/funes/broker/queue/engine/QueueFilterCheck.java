@@ -1,0 +1,53 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.filter.Filter;
+import dev.funes.filter.FilterCostException;
+import dev.funes.proto.v1.DeadLetterReason;
+import dev.funes.record.LogRecord;
+
+/**
+ * Applies a queue's filter to an unread record. Only the thread that runs the shard may call it.
+ */
+final class QueueFilterCheck {
+  private QueueFilterCheck() {}
+
+  /** Returns false after it has counted the record as dropped, or made it a dead letter. */
+  static boolean admits(QueueStep step, QueuePartitionState part, LogRecord record) {
+    try {
+      switch (step.rules().evaluate(part.partition(), record)) {
+        case MATCH -> {
+          return true;
+        }
+        case NO_MATCH -> part.countDropped(DropReason.FILTERED, step.rules().isRouter() ? 0 : 1);
+        case ERROR -> part.countDropped(DropReason.FILTER_ERROR, 1);
+        case UNDECODABLE ->
+            reject(
+                step,
+                part,
+                record,
+                "the filter cannot decode the value with the current schema of the topic");
+      }
+    } catch (FilterCostException e) {
+      reject(step, part, record, String.valueOf(e.getMessage()));
+    }
+    return false;
+  }
+
+  /** Predicts {@link #admits}, and changes nothing. */
+  static boolean wouldAdmit(QueueStep step, QueuePartitionState part, LogRecord record) {
+    try {
+      return step.rules().evaluate(part.partition(), record) == Filter.Result.MATCH;
+    } catch (FilterCostException e) {
+      return false;
+    }
+  }
+
+  private static void reject(
+      QueueStep step, QueuePartitionState part, LogRecord record, String why) {
+    part.bury(
+        step,
+        UnsettledRange.ready(record.offset(), 0, step.rules().key(record), false),
+        DeadLetterReason.DEAD_LETTER_REASON_REJECTED,
+        why);
+  }
+}

@@ -1,0 +1,315 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.proto.v1.DeadLetterReason;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/**
+ * The state of one queue on one partition. A record is in exactly one place: unread, in the window,
+ * waiting, dead or done. This class moves records between those places; {@link LeaseCursor} decides
+ * which one is leased next.
+ */
+final class QueuePartitionState {
+  private static final long LAZY_HEAD_MILLIS = 1_000;
+
+  /** A part may have this many records in its window even when the node's windows are full. */
+  private static final int WINDOW_RECORDS_MIN = 16;
+
+  private final int partition;
+  private final QueuePartitionLog log;
+  private final RowDraft rows;
+  private final UnsettledWindow window;
+  private final WaitingRows waiting;
+  private final DeadRows dead;
+  private final PurgedRow purged;
+  private final LeaseCursor front = new LeaseCursor(this);
+  private final QueuePartitionRewind rewind;
+  private final Map<DropReason, Long> dropped = new EnumMap<>(DropReason.class);
+  private QueueProgress stored;
+  private long storedMillis;
+  private long next;
+  private long leaseId;
+  private long deliveredTotal;
+  private long ackedTotal;
+  private long deadTotal;
+  private long lostTotal;
+
+  /** Loads the part. It starts at the given offset if it has no rows yet. */
+  QueuePartitionState(int partition, QueuePartitionLog log, RowDraft rows, long startOffset) {
+    byte[] row = rows.get(RowKeys.of(partition, RowKeys.HEAD));
+    this.stored = row == null ? QueueProgress.startingAt(startOffset) : RowValues.head(row);
+    this.partition = partition;
+    this.log = log;
+    this.rows = rows;
+    this.window = new UnsettledWindow(rows, partition);
+    this.waiting = new WaitingRows(rows, partition, stored.waiting());
+    this.dead = new DeadRows(rows, partition, stored);
+    this.purged = new PurgedRow(rows, partition);
+    this.rewind = new QueuePartitionRewind(this, stored.clearing());
+    this.next = stored.next();
+    this.leaseId = stored.leaseId();
+    this.deliveredTotal = stored.deliveredTotal();
+    this.ackedTotal = stored.ackedTotal();
+    this.deadTotal = stored.deadTotal();
+    this.lostTotal = stored.lostTotal();
+    dropped.putAll(stored.dropped());
+  }
+
+  int partition() {
+    return partition;
+  }
+
+  QueuePartitionLog log() {
+    return log;
+  }
+
+  UnsettledWindow window() {
+    return window;
+  }
+
+  WaitingRows waiting() {
+    return waiting;
+  }
+
+  DeadRows dead() {
+    return dead;
+  }
+
+  PurgedRow purged() {
+    return purged;
+  }
+
+  LeaseCursor front() {
+    return front;
+  }
+
+  QueuePartitionRewind rewind() {
+    return rewind;
+  }
+
+  long next() {
+    return next;
+  }
+
+  void moveNext(long offset) {
+    next = offset;
+    purged.nextMovedTo(offset);
+  }
+
+  long newLeaseId() {
+    return ++leaseId;
+  }
+
+  void countDelivered() {
+    deliveredTotal++;
+  }
+
+  void countAcked(int records) {
+    ackedTotal += records;
+  }
+
+  void countDropped(DropReason reason, long records) {
+    if (records > 0) {
+      dropped.merge(reason, records, Long::sum);
+    }
+  }
+
+  /** Counts unsettled records that the log no longer has. */
+  void countLost(DropReason reason, long records) {
+    lostTotal += records;
+    countDropped(reason, records);
+  }
+
+  /** Moves the next offset past the unread records that retention or a trim has removed. */
+  void passRemoved() {
+    long start = log.start();
+    if (next < start) {
+      countLost(DropReason.REMOVED, start - next);
+      moveNext(start);
+      front.reset();
+    }
+  }
+
+  /** Passes the unread records before an offset without reading them, and returns their number. */
+  long skipTo(long offset) {
+    passRemoved();
+    if (offset <= next) {
+      return 0;
+    }
+    long records = log.count(next, offset);
+    // Without a read, compacted records cannot be told from markers and aborted records. Once
+    // compaction has run, all of them count, so that no loss is hidden.
+    boolean mayBeCompacted = !log.hasTransactions() || log.generation() > 0;
+    countDropped(DropReason.COMPACTED, mayBeCompacted ? offset - next - records : 0);
+    moveNext(offset);
+    front.reset();
+    return records;
+  }
+
+  /** The ready records that the part has already read. */
+  long readyBehind() {
+    return window.ready() + waiting.due();
+  }
+
+  /** Returns how many more records the window may take. */
+  int room(QueueStep step) {
+    int size = window.size();
+    return (int)
+        Math.min(
+            UnsettledWindow.RECORDS_MAX - size,
+            Math.max(Math.max(0, WINDOW_RECORDS_MIN - size), step.windowRoom()));
+  }
+
+  /** Makes dead letters of records that have been removed from their place. */
+  void bury(QueueStep step, UnsettledRange run, DeadLetterReason reason, String detail) {
+    deadTotal += run.size();
+    if (!step.rules().keepsDeadLetters(reason)) {
+      countDropped(DropReason.of(reason), run.size());
+      return;
+    }
+    for (long offset = run.from(); offset < run.to(); offset++) {
+      dead.add(
+          new DeadLetterRow(offset, reason, detail, run.deliveries(), step.nowMillis(), run.key()));
+    }
+  }
+
+  /**
+   * Delays records that have been removed from their place. A key keeps blocking its successors.
+   */
+  void delay(UnsettledRange run, long dueMillis) {
+    if (run.key() != 0) {
+      window.add(run.delayed(dueMillis));
+      return;
+    }
+    for (long offset = run.from(); offset < run.to(); offset++) {
+      waiting.add(new WaitingRow(offset, dueMillis, run.deliveries(), 0, run.redriven()));
+    }
+  }
+
+  /** Puts back records whose delivery has failed, unless it was their last one. */
+  void retry(QueueStep step, UnsettledRange run, long delayMillis) {
+    if (step.rules().isLastDelivery(run.deliveries())) {
+      bury(step, run, DeadLetterReason.DEAD_LETTER_REASON_DELIVERY_LIMIT, "");
+    } else if (delayMillis > 0) {
+      delay(run, step.nowMillis() + Math.min(delayMillis, RecordRules.DELAY_MILLIS_MAX));
+    } else {
+      window.add(run);
+    }
+  }
+
+  /**
+   * Ends a holder's leases with ids greater than the given one.
+   *
+   * @param ending gives the state in which the records are put back
+   * @return false if the budget ran out first
+   */
+  boolean release(
+      QueueStep step, String holder, long afterLeaseId, UnaryOperator<UnsettledRange> ending) {
+    if (afterLeaseId >= leaseId || !window.leasedByHolder().containsKey(holder)) {
+      return true;
+    }
+    List<UnsettledRange> held =
+        window.from(0).stream()
+            .filter(
+                run ->
+                    run.state() == UnsettledRange.State.LEASED
+                        && run.leaseId() > afterLeaseId
+                        && run.holder().equals(holder))
+            .toList();
+    for (UnsettledRange run : held) {
+      for (long from = run.from(); from < run.to(); from += QueueStep.SLICE_RECORDS) {
+        if (!step.hasBudget()) {
+          return false;
+        }
+        retry(
+            step,
+            ending.apply(window.cutFirst(run.slice(from, run.to()), QueueStep.SLICE_RECORDS)),
+            0);
+      }
+    }
+    return true;
+  }
+
+  /** Ends the leases and delays whose time has come. */
+  void advanceTime(QueueStep step) {
+    UnsettledRange run = window.firstTimed();
+    for (;
+        run != null && run.millis() <= step.nowMillis() && step.hasBudget();
+        run = window.firstTimed()) {
+      UnsettledRange ended = window.cutFirst(run, QueueStep.SLICE_RECORDS);
+      if (run.state() == UnsettledRange.State.LEASED) {
+        retry(step, ended.expired(), 0);
+      } else {
+        window.add(ended.released());
+      }
+    }
+    waiting.advance(step);
+  }
+
+  /** Writes the rows that have changed, except for a head that has only passed records. */
+  void flush(QueueStep step) {
+    window.flush();
+    UnsettledRange timed = window.firstTimed();
+    if (timed != null) {
+      step.wakeAt(timed.millis());
+    }
+    if (!head().withProgress(stored.next(), stored.dropped()).equals(stored)) {
+      step.storeHeads();
+    } else if (next != stored.next()) {
+      long leftMillis = storedMillis + LAZY_HEAD_MILLIS - step.elapsedMillis();
+      if (leftMillis <= 0) {
+        step.storeHeads();
+      } else {
+        step.wakeIn(leftMillis);
+      }
+    }
+  }
+
+  void storeHead(QueueStep step) {
+    purged.store();
+    QueueProgress head = head();
+    if (!head.equals(stored)) {
+      QueueProgress written =
+          step.hasFeature(FeatureLevel.DROP_COUNTS) ? head : head.withProgress(next, Map.of());
+      rows.put(RowKeys.of(partition, RowKeys.HEAD), RowValues.of(written));
+      stored = head;
+      storedMillis = step.elapsedMillis();
+    }
+  }
+
+  QueuePartitionFigures figures() {
+    UnsettledRange first = window.first(_ -> true);
+    UnsettledRange oldest = window.first(run -> run.state() != UnsettledRange.State.DELAYED);
+    long unsettled = Math.min(waiting.lowestOffset(), first == null ? next : first.from());
+    return new QueuePartitionFigures(
+        partition,
+        head(),
+        readyBehind(),
+        window.leased(),
+        window.size() + waiting.count() - readyBehind() - window.leased(),
+        oldest == null ? next : oldest.from(),
+        Math.min(unsettled, next),
+        Math.min(Math.min(unsettled, dead.lowestOffset()), stored.next()),
+        purged.tail().remaining(),
+        front.problem(),
+        dead.forwardingProblem());
+  }
+
+  private QueueProgress head() {
+    return new QueueProgress(
+        next,
+        leaseId,
+        waiting.count(),
+        dead.count(),
+        dead.sinceMillis(),
+        deliveredTotal,
+        ackedTotal,
+        deadTotal,
+        lostTotal,
+        rewind.clearing(),
+        Map.copyOf(dropped));
+  }
+}

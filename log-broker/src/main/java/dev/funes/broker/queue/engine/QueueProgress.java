@@ -1,0 +1,54 @@
+package dev.funes.broker.queue.engine;
+
+import java.util.Map;
+
+/**
+ * The stored position and counters of a part. An offset below {@code next} without a row is done.
+ *
+ * @param next the first offset that the part has not read
+ * @param leaseId the greatest lease id so far
+ * @param waiting the number of waiting rows
+ * @param dead the number of dead letters
+ * @param deadSinceMillis no dead letter is older than this
+ * @param dropped has only the reasons with records
+ */
+record QueueProgress(
+    long next,
+    long leaseId,
+    long waiting,
+    long dead,
+    long deadSinceMillis,
+    long deliveredTotal,
+    long ackedTotal,
+    long deadTotal,
+    long lostTotal,
+    Clearing clearing,
+    Map<DropReason, Long> dropped) {
+  /** The rows that a rewind still has to delete. The order is part of the stored format. */
+  enum Clearing {
+    NONE,
+    /** All rows from {@code next} on. */
+    FROM_NEXT,
+    /** Also the leased and waiting rows before {@code next}. */
+    ALL_UNSETTLED
+  }
+
+  static QueueProgress startingAt(long offset) {
+    return new QueueProgress(offset, 0, 0, 0, 0, 0, 0, 0, 0, Clearing.NONE, Map.of());
+  }
+
+  QueueProgress withProgress(long offset, Map<DropReason, Long> counts) {
+    return new QueueProgress(
+        offset,
+        leaseId,
+        waiting,
+        dead,
+        deadSinceMillis,
+        deliveredTotal,
+        ackedTotal,
+        deadTotal,
+        lostTotal,
+        clearing,
+        counts);
+  }
+}

@@ -1,0 +1,262 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.ErrorCode;
+import dev.funes.proto.v1.Queue;
+import dev.funes.raft.FatalErrors;
+import dev.funes.state.StateClosedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a shard during one leadership: loads it, takes its steps on a thread pool, stores their rows
+ * and then sends their responses. One step is in flight at a time, and the calls that arrive
+ * meanwhile share the next. Thread-safe.
+ */
+final class QueueRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(QueueRunner.class);
+  private static final int CALLS_MAX = 20_000;
+  private static final long RETRY_MILLIS = 1_000;
+
+  /** The state after the last applied step. */
+  record Published(List<QueuePartitionFigures> parts, int consumerCount) {}
+
+  private final EngineContext context;
+  private final QueueLeadership leadership;
+  private final long queueId;
+  private final QueueTurnScheduler turns;
+  private final FigureReader figures;
+  private volatile Queue queue;
+  private volatile @Nullable Published published;
+  private volatile int queuedCalls;
+
+  // Guarded by this.
+  private List<QueueCall<?>> inbox = new ArrayList<>();
+
+  // Used only during a turn.
+  private final DeadLetterNotices notices = new DeadLetterNotices();
+  private @Nullable LoadedQueueState loaded;
+  private boolean failing;
+
+  QueueRunner(EngineContext context, QueueLeadership leadership, Queue queue) {
+    this.context = context;
+    this.leadership = leadership;
+    this.queueId = queue.getQueueId();
+    this.queue = queue;
+    this.turns = new QueueTurnScheduler(context.timer(), () -> execute(this::turn));
+    this.figures = new FigureReader(context, leadership.group(), queue.getTopicId());
+  }
+
+  Queue queue() {
+    return queue;
+  }
+
+  FigureReader figures() {
+    return figures;
+  }
+
+  /** Returns null until the shard has been loaded. */
+  @Nullable Published published() {
+    return published;
+  }
+
+  /** Causes a step, which also notices a changed definition and the end of the leadership. */
+  void wake() {
+    turns.wake();
+  }
+
+  <T> CompletableFuture<T> submit(QueueCall<T> call) {
+    boolean accepted;
+    synchronized (this) {
+      accepted = inbox.size() + queuedCalls < CALLS_MAX && inbox.add(call);
+    }
+    if (accepted) {
+      wake();
+    } else {
+      call.fail(
+          BrokerErrors.retry(
+              "queue " + queue.getName() + " has too many requests in flight", RETRY_MILLIS),
+          false);
+    }
+    return call.result();
+  }
+
+  private synchronized List<QueueCall<?>> takeInbox() {
+    List<QueueCall<?>> calls = inbox;
+    inbox = new ArrayList<>();
+    return calls;
+  }
+
+  private void turn() {
+    Queue current = context.queues().byId(queueId);
+    if (current == null || !leadership.isCurrent()) {
+      BrokerError error = interruption();
+      takeInbox().forEach(call -> call.fail(error, false));
+      unload(error);
+      endTurn(QueueStep.NO_WAKE);
+    } else if (leadership.isReady()) {
+      queue = current;
+      guarded(this::step);
+    } else {
+      endTurn(QueueStep.NO_WAKE);
+    }
+  }
+
+  private void step() {
+    if (loaded == null) {
+      loaded = new LoadedQueueState(context, leadership.group(), queue, this::wake);
+    }
+    LoadedQueueState shard = loaded;
+    takeInbox().forEach(shard.shard()::submit);
+    QueueStateMachine.Result result = shard.step(queue);
+    if (result.changes().isEmpty()) {
+      endTurn(respond(shard, result.step(), shard.version()));
+      return;
+    }
+    var _ =
+        StepWriter.write(
+                leadership.group()::propose,
+                this::isSoleWriter,
+                queueId,
+                shard.version(),
+                result.changes())
+            .thenAccept(
+                written -> execute(() -> guarded(() -> written(shard, result.step(), written))));
+  }
+
+  private void written(LoadedQueueState shard, QueueStep step, StepWriter.Result result) {
+    switch (result) {
+      case StepWriter.Applied(long version) -> {
+        if (turns.end(respond(shard, step, version))) {
+          turn(); // This task is new on its thread, so it has not kept others waiting.
+        }
+      }
+      case StepWriter.Failed(boolean maybeApplied) -> {
+        BrokerError error = interruption();
+        shard.shard().answered().forEach(call -> call.fail(error, maybeApplied));
+        unload(error);
+        endTurn(RETRY_MILLIS);
+      }
+    }
+  }
+
+  /** Publishes an applied step and sends its responses. Returns when the next step is due. */
+  private long respond(LoadedQueueState shard, QueueStep step, long version) {
+    boolean wrote = version != shard.version();
+    shard.applied(version);
+    List<QueuePartitionFigures> parts = shard.shard().figures();
+    published =
+        new Published(
+            parts,
+            shard.shard().part(0) == null ? 0 : shard.shard().holders().subscribers().size());
+    queuedCalls = shard.shard().queuedCalls();
+    failing = false;
+    for (QueueCall<?> call : shard.shard().takeAnswered()) {
+      if (wrote || !call.needsLeadership()) {
+        complete(call);
+      } else {
+        confirmAndComplete(call);
+      }
+    }
+    notices.report(step, parts, context.deadLetters());
+    return step.wakeMillis() == QueueStep.NO_WAKE
+        ? QueueStep.NO_WAKE
+        : step.wakeMillis() - (context.elapsedMillis().getAsLong() - step.elapsedMillis());
+  }
+
+  /** A step without rows was not replicated, so a deposed leader could have taken it. */
+  private void confirmAndComplete(QueueCall<?> call) {
+    var _ =
+        leadership
+            .confirm()
+            .whenComplete(
+                (_, failure) -> {
+                  if (failure == null) {
+                    complete(call);
+                  } else {
+                    call.fail(BrokerErrors.from(failure), false);
+                  }
+                });
+  }
+
+  private void complete(QueueCall<?> call) {
+    QueueCall<?> undo = call.complete();
+    if (undo != null) {
+      var _ = submit(undo);
+    }
+  }
+
+  /**
+   * After a failure, the state in memory may differ from the rows, so the shard is loaded again.
+   */
+  private void guarded(Runnable work) {
+    try {
+      work.run();
+    } catch (RuntimeException e) {
+      if (!failing && isSoleWriter() && !(e instanceof StateClosedException)) {
+        LOG.error(
+            "queue {} failed in Raft group {}, and will be loaded again",
+            queue.getName(),
+            leadership.group().id(),
+            e);
+      }
+      failing = true;
+      BrokerError error = interruption();
+      takeInbox().forEach(call -> call.fail(error, false));
+      unload(error);
+      endTurn(RETRY_MILLIS);
+    } catch (Error e) {
+      FatalErrors.raise(e);
+      throw e;
+    }
+  }
+
+  private void unload(BrokerError error) {
+    LoadedQueueState shard = loaded;
+    loaded = null;
+    published = null;
+    queuedCalls = 0;
+    if (shard != null) {
+      shard.close();
+      shard.shard().answered().forEach(call -> call.fail(error, true));
+      shard.shard().unanswered().forEach(call -> call.fail(error, false));
+    }
+  }
+
+  private boolean isSoleWriter() {
+    return leadership.isCurrent() && !context.queues().isDeleted(queueId);
+  }
+
+  /** Why the shard cannot continue. */
+  private BrokerError interruption() {
+    if (context.queues().byId(queueId) == null) {
+      return BrokerErrors.of(ErrorCode.UNKNOWN_QUEUE, "queue " + queue.getName() + " was deleted")
+          .withField("queue");
+    }
+    return leadership.isCurrent()
+        ? BrokerErrors.unavailable("queue " + queue.getName() + " is being loaded again")
+        : leadership.ended();
+  }
+
+  private void endTurn(long wakeMillis) {
+    if (turns.end(wakeMillis)) {
+      execute(this::turn);
+    }
+  }
+
+  private void execute(Runnable task) {
+    try {
+      (queue.getSettings().getFilter().isEmpty() ? context.fetches() : context.filters())
+          .execute(task);
+    } catch (RejectedExecutionException e) {
+      leadership.end(); // The node is shutting down. The task only fails the remaining calls.
+      task.run();
+    }
+  }
+}

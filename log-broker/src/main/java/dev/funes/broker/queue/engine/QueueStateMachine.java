@@ -1,0 +1,182 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.filter.ValueDecoder;
+import dev.funes.proto.v1.Queue;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts of one queue in one Raft group, with their holders and calls. It has no threads, clocks
+ * or Raft: {@link #step} changes the state in memory and returns the rows to store. The caller must
+ * apply them before it sends the step's responses or runs another step, or else discard the shard.
+ */
+final class QueueStateMachine {
+  /** The result of a step. */
+  record Result(QueueStep step, RowDraft.Changes changes) {}
+
+  private final RowDraft rows;
+  private final LeaseHolders holders;
+  private final LeaseWaiters waiters = new LeaseWaiters(this);
+  private final NavigableMap<Integer, QueuePartitionState> parts = new TreeMap<>();
+
+  /** The calls that have not finished, in the order of their arrival. */
+  private List<QueueCall<?>> calls = new ArrayList<>();
+
+  private List<QueueCall<?>> answered = new ArrayList<>();
+  private RecordRules rules;
+
+  /** The part that gets the budget first in the next step. */
+  private int firstPartition;
+
+  QueueStateMachine(
+      Queue queue, ValueDecoder decoder, StoredRows stored, long nowMillis, long elapsedMillis) {
+    this.rules = new RecordRules(queue, decoder);
+    this.rows = new RowDraft(stored);
+    this.holders = new LeaseHolders(rows, nowMillis, elapsedMillis);
+  }
+
+  RecordRules rules() {
+    return rules;
+  }
+
+  LeaseHolders holders() {
+    return holders;
+  }
+
+  LeaseWaiters waiters() {
+    return waiters;
+  }
+
+  Collection<QueuePartitionState> parts() {
+    return parts.values();
+  }
+
+  @Nullable QueuePartitionState part(int partition) {
+    return parts.get(partition);
+  }
+
+  /** Loads a partition. */
+  void addPart(int partition, QueuePartitionLog log, long elapsedMillis) {
+    Queue queue = rules.queue();
+    long start = partition < queue.getStartOffsetsCount() ? queue.getStartOffsets(partition) : 0;
+    QueuePartitionState part = new QueuePartitionState(partition, log, rows, start);
+    parts.put(partition, part);
+    part.window()
+        .leasedByHolder()
+        .keySet()
+        .forEach(holder -> holders.expect(holder, elapsedMillis));
+  }
+
+  void alter(Queue queue) {
+    if (!queue.equals(rules.queue())) {
+      rules = rules.with(queue);
+      parts().forEach(part -> part.front().reset());
+    }
+  }
+
+  void submit(QueueCall<?> call) {
+    calls.add(call);
+  }
+
+  /** The calls whose responses wait for the last step. */
+  List<QueueCall<?>> answered() {
+    return answered;
+  }
+
+  /** Returns the calls to complete, once the last step is applied. */
+  List<QueueCall<?>> takeAnswered() {
+    List<QueueCall<?>> taken = answered;
+    answered = new ArrayList<>();
+    return taken;
+  }
+
+  /** The calls that no step has answered. */
+  List<QueueCall<?>> unanswered() {
+    return Stream.<QueueCall<?>>concat(calls.stream(), waiters.calls().stream()).toList();
+  }
+
+  /** The calls that have not run to their end, apart from those that wait for records. */
+  int queuedCalls() {
+    return calls.size();
+  }
+
+  List<QueuePartitionFigures> figures() {
+    return parts().stream().map(QueuePartitionState::figures).toList();
+  }
+
+  Result step(QueueStep.Inputs inputs) {
+    QueueStep step = new QueueStep(inputs, rules, rows, answered);
+    parts().forEach(part -> part.log().follow(true));
+    step.beginPhase();
+    if (runCalls(step, QueueCall.Phase.ORDERED)) { // Otherwise a renewal may be among the rest.
+      holders.expire(
+          step,
+          holder ->
+              parts().stream()
+                  .allMatch(part -> part.release(step, holder, 0, UnsettledRange::expired)));
+    }
+
+    step.beginPhase();
+    List<QueuePartitionState> inTurn = inTurn();
+    long credit = waiters.prune(step);
+    for (QueuePartitionState part : inTurn) {
+      if (!part.rewind().isClearing()) {
+        part.advanceTime(step);
+        part.front().tidy(step, credit);
+      }
+    }
+
+    step.beginPhase();
+    waiters.serve(step);
+    if (!answered.isEmpty() || credit > 0) {
+      inTurn.forEach(part -> part.front().tidy(step, 0));
+    }
+
+    step.beginPhase();
+    parts().forEach(part -> part.rewind().proceed(step));
+    if (parts().stream().noneMatch(part -> part.rewind().isClearing())) {
+      var _ = runCalls(step, QueueCall.Phase.SLICED);
+    }
+    inTurn.forEach(
+        part -> part.countDropped(DropReason.DEAD_LETTER_EXPIRED, part.dead().expire(step)));
+    var _ = runCalls(step, QueueCall.Phase.READ);
+
+    holders.flush(step);
+    parts().forEach(part -> part.flush(step));
+    // Not earlier, or the waiting calls would miss a record that is appended during the step.
+    parts().forEach(part -> part.log().follow(part.front().awaitsAppend(step)));
+    if (step.storesHeads() || rows.isChanged()) {
+      parts().forEach(part -> part.storeHead(step));
+    }
+    return new Result(step, rows.take());
+  }
+
+  /** Runs the calls of a phase in order. Returns false if one of them has to continue later. */
+  private boolean runCalls(QueueStep step, QueueCall.Phase phase) {
+    boolean finished = true;
+    List<QueueCall<?>> rest = new ArrayList<>();
+    for (QueueCall<?> call : calls) {
+      if (call.phase() != phase || !finished) {
+        rest.add(call);
+      } else if (!call.run(this, step)) {
+        call.continuesInNextStep();
+        rest.add(call);
+        finished = false;
+      }
+    }
+    calls = rest;
+    return finished;
+  }
+
+  private List<QueuePartitionState> inTurn() {
+    List<QueuePartitionState> inTurn = new ArrayList<>(parts.tailMap(firstPartition).values());
+    inTurn.addAll(parts.headMap(firstPartition).values());
+    firstPartition = inTurn.isEmpty() ? 0 : inTurn.getFirst().partition() + 1;
+    return inTurn;
+  }
+}

@@ -1,0 +1,71 @@
+package dev.funes.broker.queue.engine;
+
+/**
+ * Consecutive unsettled records of a part that share one state.
+ *
+ * @param to the offset after the last record
+ * @param deliveries how often the records have been leased
+ * @param millis when the lease or the delay ends
+ * @param leaseId 0 without a lease. A run keeps the id when its lease expires, so that a late
+ *     settlement counts
+ * @param holder empty if only the deadline ends the lease
+ * @param key the hash of the key that orders the run's only record, or 0 if nothing orders it
+ * @param redriven true if the records were dead letters. They no longer expire
+ */
+record UnsettledRange(
+    long from,
+    long to,
+    State state,
+    int deliveries,
+    long millis,
+    long leaseId,
+    String holder,
+    long key,
+    boolean redriven) {
+  /** The order of the constants is part of the stored format. */
+  enum State {
+    READY,
+    LEASED,
+    DELAYED
+  }
+
+  static UnsettledRange ready(long offset, int deliveries, long key, boolean redriven) {
+    return new UnsettledRange(offset, offset + 1, State.READY, deliveries, 0, 0, "", key, redriven);
+  }
+
+  int size() {
+    return (int) (to - from);
+  }
+
+  UnsettledRange slice(long start, long end) {
+    return new UnsettledRange(
+        start, end, state, deliveries, millis, leaseId, holder, key, redriven);
+  }
+
+  UnsettledRange leased(long id, String newHolder, long deadlineMillis) {
+    return new UnsettledRange(
+        from, to, State.LEASED, deliveries + 1, deadlineMillis, id, newHolder, key, redriven);
+  }
+
+  UnsettledRange extended(long deadlineMillis) {
+    return new UnsettledRange(
+        from, to, State.LEASED, deliveries, deadlineMillis, leaseId, holder, key, redriven);
+  }
+
+  UnsettledRange expired() {
+    return new UnsettledRange(from, to, State.READY, deliveries, 0, leaseId, holder, key, redriven);
+  }
+
+  UnsettledRange released() {
+    return new UnsettledRange(from, to, State.READY, deliveries, 0, 0, "", key, redriven);
+  }
+
+  /** Released, as if the last delivery had not happened. */
+  UnsettledRange returned() {
+    return new UnsettledRange(from, to, State.READY, deliveries - 1, 0, 0, "", key, redriven);
+  }
+
+  UnsettledRange delayed(long dueMillis) {
+    return new UnsettledRange(from, to, State.DELAYED, deliveries, dueMillis, 0, "", key, redriven);
+  }
+}

@@ -1,0 +1,112 @@
+package dev.funes.broker.routing;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.LeaderHint;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.cluster.Topic;
+import dev.funes.replication.node.Replica;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the leader of each Raft group. If this node has no replica of a group, the leader is
+ * inferred from the responses of other nodes. Thread-safe.
+ */
+public final class LeaderTracker {
+  private final Replica replica;
+  private final Map<RaftGroupId, Candidate> candidates = new ConcurrentHashMap<>();
+
+  /** A node that was reported to be the leader, or that is merely the next one to try. */
+  private record Candidate(NodeId node, boolean reported) {}
+
+  LeaderTracker(Replica replica) {
+    this.replica = replica;
+  }
+
+  /**
+   * Returns the node to send a request to: the known leader, or a guess if this node has no
+   * replica. Returns null if there is no candidate.
+   */
+  public @Nullable NodeId of(RaftGroupId group) {
+    if (replica.isHere(group)) {
+      return replica.leader(group);
+    }
+    Candidate candidate = candidates.get(group);
+    // It may have left the cluster since.
+    if (candidate != null && replica.placement().node(candidate.node) != null) {
+      return candidate.node;
+    }
+    List<NodeId> others = others(group);
+    return others.isEmpty() ? null : others.getFirst();
+  }
+
+  /** Returns the last known leader, or null. Unlike {@link #of}, never returns a guess. */
+  public @Nullable NodeId known(RaftGroupId group) {
+    if (replica.isHere(group)) {
+      return replica.leader(group);
+    }
+    Candidate candidate = candidates.get(group);
+    return candidate != null
+            && candidate.reported
+            && replica.placement().node(candidate.node) != null
+        ? candidate.node
+        : null;
+  }
+
+  /** Records that the presumed leader has served a request. */
+  public void confirmed(RaftGroupId group, NodeId asked) {
+    Candidate candidate = candidates.get(group);
+    if (candidate != null && !candidate.reported && candidate.node.equals(asked)) {
+      candidates.put(group, new Candidate(asked, true));
+    }
+  }
+
+  /** Returns true if the given node is this node. */
+  public boolean isSelf(@Nullable NodeId leader) {
+    return replica.self().equals(leader);
+  }
+
+  /**
+   * Records that the presumed leader rejected a request or did not respond. If the error indicates
+   * a leader change but names no leader, the next replica is tried.
+   */
+  public void learn(RaftGroupId group, NodeId asked, BrokerError error) {
+    if (!asked.equals(of(group))) {
+      return; // Something newer was heard meanwhile.
+    }
+    LeaderHint hint = error.leader();
+    if (hint != null) {
+      NodeId leader = hint.node();
+      if (!isSelf(leader)) { // There is no replica here.
+        candidates.put(group, new Candidate(leader, true));
+      }
+      return;
+    }
+    switch (error.code()) {
+      case NOT_LEADER, UNAVAILABLE, UNKNOWN_OUTCOME -> {
+        List<NodeId> others = others(group);
+        if (!others.isEmpty()) {
+          NodeId next = others.get((others.indexOf(asked) + 1) % others.size());
+          candidates.put(group, new Candidate(next, false));
+        }
+      }
+      default -> {} // It has answered as a leader does.
+    }
+  }
+
+  /** Records such an error for the Raft group of a partition, if the partition still exists. */
+  public void learn(String name, int partition, NodeId asked, BrokerError error) {
+    Topic topic = replica.view().topic(name);
+    if (topic != null && topic.hasPartition(partition)) {
+      learn(replica.placement().raftGroupOf(topic.partition(partition)), asked, error);
+    }
+  }
+
+  /** Returns the other nodes that the group is placed on, preferred leader first. */
+  private List<NodeId> others(RaftGroupId group) {
+    return replica.placement().replicas(group).stream().filter(node -> !isSelf(node)).toList();
+  }
+}

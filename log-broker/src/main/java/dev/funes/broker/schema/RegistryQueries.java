@@ -1,0 +1,159 @@
+package dev.funes.broker.schema;
+
+import dev.funes.broker.ErrorCode;
+import dev.funes.proto.v1.CheckSchemaRequest;
+import dev.funes.proto.v1.CheckSchemaResponse;
+import dev.funes.proto.v1.Compatibility;
+import dev.funes.proto.v1.DescribeSubjectRequest;
+import dev.funes.proto.v1.DescribeSubjectResponse;
+import dev.funes.proto.v1.GetCompatibilityRequest;
+import dev.funes.proto.v1.GetCompatibilityResponse;
+import dev.funes.proto.v1.GetSchemaRequest;
+import dev.funes.proto.v1.GetSchemaResponse;
+import dev.funes.proto.v1.GetSubjectVersionRequest;
+import dev.funes.proto.v1.GetSubjectVersionResponse;
+import dev.funes.proto.v1.ListSubjectsRequest;
+import dev.funes.proto.v1.ListSubjectsResponse;
+import dev.funes.proto.v1.LookUpSchemaRequest;
+import dev.funes.proto.v1.LookUpSchemaResponse;
+import dev.funes.proto.v1.Schema;
+import dev.funes.proto.v1.Subject;
+import dev.funes.proto.v1.SubjectVersion;
+import java.util.List;
+import java.util.Map;
+
+/** Answers the reads of one request. The methods throw {@link BrokerException}. */
+record RegistryQueries(
+    RegistrySnapshot registry, ParsedSchemas schemas, RegistryVisibility reader) {
+
+  private static final int PAGE_MAX = 1_000;
+
+  LookUpSchemaResponse lookUp(LookUpSchemaRequest request) {
+    SubjectHistory subject = subject(request.getSubject());
+    subject.require(request.getIncludeDeleted());
+    int id =
+        registry.idOf(SchemaCandidate.of(request.getSchema(), registry, schemas).fingerprint());
+    SubjectVersion version =
+        subject
+            .withId(id, request.getIncludeDeleted())
+            .orElseThrow(
+                () ->
+                    SubjectHistory.error(
+                        ErrorCode.UNKNOWN_SCHEMA,
+                        "schema",
+                        "subject " + subject.name() + " does not have this schema"));
+    return LookUpSchemaResponse.newBuilder()
+        .setVersion(version)
+        .setSchema(registry.schema(id))
+        .build();
+  }
+
+  CheckSchemaResponse check(CheckSchemaRequest request) {
+    SubjectHistory subject = subject(request.getSubject());
+    Compatibility mode = registry.compatibility(subject);
+    SchemaCandidate candidate = SchemaCandidate.of(request.getSchema(), registry, schemas);
+    int id = registry.idOf(candidate.fingerprint());
+    var response = CheckSchemaResponse.newBuilder().setCompatibility(mode);
+    if (request.hasVersion()) {
+      SubjectVersion version = subject.require(request.getVersion(), false);
+      if (version.getId() != id) {
+        response.addAllProblems(candidate.problems(version, mode, registry, schemas));
+      }
+    } else if (subject.withId(id, false).isEmpty()) {
+      response.addAllProblems(candidate.problemsAsNextVersion(subject, registry, schemas));
+    }
+    return response.build();
+  }
+
+  GetSchemaResponse schema(GetSchemaRequest request) {
+    int id = request.getId();
+    if (!reader.sees(registry, id)) {
+      throw SubjectHistory.error(
+          ErrorCode.UNKNOWN_SCHEMA, "id", "schema " + id + " does not exist");
+    }
+    return GetSchemaResponse.newBuilder()
+        .setSchema(schema(id, request.getSerialized()))
+        .addAllVersions(
+            registry.uses(id).stream().filter(use -> reader.sees(use.getSubject())).toList())
+        .build();
+  }
+
+  GetSubjectVersionResponse version(GetSubjectVersionRequest request) {
+    SubjectVersion version =
+        subject(request.getSubject()).require(request.getVersion(), request.getIncludeDeleted());
+    var response =
+        GetSubjectVersionResponse.newBuilder()
+            .setVersion(version)
+            .setSchema(schema(version.getId(), request.getSerialized()));
+    for (int id : registry.referrers(version)) {
+      if (registry.uses(id).stream()
+          .anyMatch(
+              use ->
+                  (request.getIncludeDeleted() || !use.getDeleted())
+                      && reader.sees(use.getSubject()))) {
+        response.addReferencedBy(id);
+      }
+    }
+    return response.build();
+  }
+
+  ListSubjectsResponse list(ListSubjectsRequest request) {
+    var response = ListSubjectsResponse.newBuilder();
+    Map<String, List<String>> topics = reader.topicsBySubject();
+    for (String name : registry.subjectNames(request.getPrefix())) {
+      if (name.compareTo(request.getAfter()) <= 0 || !reader.sees(name)) {
+        continue;
+      }
+      SubjectHistory subject = registry.subject(name);
+      List<SubjectVersion> versions = subject.list(request.getIncludeDeleted());
+      if (!versions.isEmpty()) {
+        if (response.getSubjectsCount() == PAGE_MAX) {
+          return response.setMore(true).build();
+        }
+        response.addSubjects(summary(subject, versions, topics).addVersions(versions.getLast()));
+      }
+    }
+    return response.build();
+  }
+
+  DescribeSubjectResponse describe(DescribeSubjectRequest request) {
+    SubjectHistory subject = subject(request.getSubject());
+    List<SubjectVersion> versions = subject.require(request.getIncludeDeleted());
+    return DescribeSubjectResponse.newBuilder()
+        .setSubject(summary(subject, versions, reader.topicsBySubject()).addAllVersions(versions))
+        .build();
+  }
+
+  GetCompatibilityResponse compatibility(GetCompatibilityRequest request) {
+    var response = GetCompatibilityResponse.newBuilder();
+    if (request.getSubject().isEmpty()) {
+      return response.setCompatibility(registry.defaultCompatibility()).build();
+    }
+    SubjectHistory subject = subject(request.getSubject());
+    return response
+        .setCompatibility(registry.compatibility(subject))
+        .setInherited(subject.inheritsCompatibility())
+        .build();
+  }
+
+  private Subject.Builder summary(
+      SubjectHistory subject, List<SubjectVersion> versions, Map<String, List<String>> topics) {
+    return Subject.newBuilder()
+        .setName(subject.name())
+        .setVersionCount(versions.size())
+        .setType(registry.stored(versions.getLast().getId()).getSchema().getType())
+        .setCompatibility(registry.compatibility(subject))
+        .addAllTopics(topics.getOrDefault(subject.name(), List.of()));
+  }
+
+  private Schema schema(int id, boolean serialized) {
+    Schema schema = registry.schema(id);
+    return serialized
+        ? schema.toBuilder().setText(schemas.get(registry, id).serialized()).build()
+        : schema;
+  }
+
+  private SubjectHistory subject(String name) {
+    return registry.subject(SubjectName.require(name));
+  }
+}

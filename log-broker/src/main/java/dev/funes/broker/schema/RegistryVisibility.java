@@ -1,0 +1,41 @@
+package dev.funes.broker.schema;
+
+import dev.funes.broker.Authorizer;
+import dev.funes.broker.RequestContext;
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.Topic;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What one request may see of the subjects and of the topics in a view. */
+record RegistryVisibility(Authorizer authorizer, RequestContext context, ClusterView view) {
+
+  boolean sees(String subject) {
+    return authorizer.allows(context, Operation.DESCRIBE, Resource.subject(subject));
+  }
+
+  boolean sees(Topic topic) {
+    return authorizer.allows(context, Operation.DESCRIBE, Resource.topic(topic.name()));
+  }
+
+  /** False also if no schema has the id. */
+  boolean sees(RegistrySnapshot registry, int id) {
+    return registry.subjectsOf(id).stream().anyMatch(this::sees);
+  }
+
+  /** The names of the visible topics, sorted, by their subject. */
+  Map<String, List<String>> topicsBySubject() {
+    Map<String, List<String>> topics = new HashMap<>();
+    for (Topic topic : view.topics()) {
+      String subject = topic.schemaSubject();
+      if (subject != null && sees(topic)) {
+        topics.computeIfAbsent(subject, _ -> new ArrayList<>()).add(topic.name());
+      }
+    }
+    return topics;
+  }
+}

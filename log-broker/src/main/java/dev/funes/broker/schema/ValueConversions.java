@@ -1,0 +1,121 @@
+package dev.funes.broker.schema;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.DecodeValuesRequest;
+import dev.funes.proto.v1.DecodeValuesResponse;
+import dev.funes.proto.v1.DecodedValue;
+import dev.funes.proto.v1.EncodeValuesRequest;
+import dev.funes.proto.v1.EncodeValuesResponse;
+import dev.funes.proto.v1.EncodedValue;
+import dev.funes.proto.v1.SubjectVersion;
+import dev.funes.schema.FramedValue;
+import dev.funes.schema.InvalidValueException;
+import dev.funes.schema.Schema;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Converts the values of one request to and from JSON. */
+record ValueConversions(
+    RegistrySnapshot registry, ParsedSchemas schemas, RegistryVisibility reader, Topic topic) {
+
+  private static final int VALUES_MAX = 1_000;
+  private static final int RESPONSE_BYTES = 2 << 20;
+  private static final long WORK_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+
+  DecodeValuesResponse decode(DecodeValuesRequest request) {
+    TopicFormat format = new TopicFormat(topic, registry, schemas);
+    return DecodeValuesResponse.newBuilder()
+        .addAllValues(
+            convert(
+                request.getValuesList(),
+                value -> {
+                  var decoded = DecodedValue.newBuilder();
+                  try {
+                    var json =
+                        format.decode(
+                            value.asReadOnlyByteBuffer(),
+                            id -> reader.sees(registry, id),
+                            Schema::toJson);
+                    return decoded
+                        .setJson(String.valueOf(json.value()))
+                        .setSchemaId(json.schemaId())
+                        .build();
+                  } catch (MismatchException e) {
+                    return decoded.setProblem(e.getMessage()).build();
+                  }
+                }))
+        .build();
+  }
+
+  EncodeValuesResponse encode(EncodeValuesRequest request) {
+    String subject = topic.schemaSubject();
+    if (subject == null) {
+      throw new BrokerException(
+          BrokerErrors.invalid("topic", "topic " + topic.name() + " has no schema"));
+    }
+    SubjectVersion latest = registry.subject(subject).require(SubjectHistory.LATEST, false);
+    Schema schema = message(schemas.get(registry, latest.getId()), request.getMessage());
+    return EncodeValuesResponse.newBuilder()
+        .setVersion(latest)
+        .addAllValues(
+            convert(
+                request.getValuesList(),
+                json -> {
+                  try {
+                    byte[] payload = schema.fromJson(json.toByteArray());
+                    byte[] value =
+                        topic.hasFramedValues()
+                            ? FramedValue.write(latest.getId(), schema, payload)
+                            : payload;
+                    return EncodedValue.newBuilder().setValue(ByteString.copyFrom(value)).build();
+                  } catch (InvalidValueException e) {
+                    return EncodedValue.newBuilder().setProblem(e.getMessage()).build();
+                  }
+                }))
+        .build();
+  }
+
+  private Schema message(Schema schema, String name) {
+    try {
+      Schema message = name.isEmpty() ? schema : schema.message(name);
+      if (!topic.hasFramedValues() && !message.messageIndexes().equals(schema.messageIndexes())) {
+        throw new BrokerException(
+            BrokerErrors.invalid(
+                "message",
+                "a topic with plain values accepts only the first message type of its schema"));
+      }
+      return message;
+    } catch (InvalidValueException e) {
+      throw new BrokerException(BrokerErrors.invalid("message", e.getMessage()));
+    }
+  }
+
+  /** Converts at least one value, and stops when the response is large or has taken long. */
+  private static <R extends Message> List<R> convert(
+      List<ByteString> values, Function<ByteString, R> one) {
+    if (values.size() > VALUES_MAX) {
+      String message =
+          "a request must have at most %d values, has %d".formatted(VALUES_MAX, values.size());
+      throw new BrokerException(
+          BrokerErrors.overLimit(ErrorCode.LIMIT_EXCEEDED, "values", message, VALUES_MAX));
+    }
+    List<R> results = new ArrayList<>();
+    long deadlineNanos = System.nanoTime() + WORK_NANOS_MAX;
+    long bytes = 0;
+    for (ByteString value : values) {
+      results.add(one.apply(value));
+      bytes += results.getLast().getSerializedSize();
+      if (bytes > RESPONSE_BYTES || System.nanoTime() - deadlineNanos > 0) {
+        break;
+      }
+    }
+    return results;
+  }
+}

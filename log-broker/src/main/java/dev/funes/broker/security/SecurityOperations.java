@@ -1,0 +1,322 @@
+package dev.funes.broker.security;
+
+import dev.funes.broker.Authorizer;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.NodeSecurity;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.SecurityApi;
+import dev.funes.broker.routing.ReadBarriers;
+import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.ClusterView;
+import dev.funes.proto.v1.AddAclsRequest;
+import dev.funes.proto.v1.AddAclsResponse;
+import dev.funes.proto.v1.AlterQuotaRequest;
+import dev.funes.proto.v1.AlterQuotaResponse;
+import dev.funes.proto.v1.AlterUserRequest;
+import dev.funes.proto.v1.AlterUserResponse;
+import dev.funes.proto.v1.CreateAccessKeyRequest;
+import dev.funes.proto.v1.CreateAccessKeyResponse;
+import dev.funes.proto.v1.DeleteAccessKeyRequest;
+import dev.funes.proto.v1.DeleteAccessKeyResponse;
+import dev.funes.proto.v1.DeleteUserRequest;
+import dev.funes.proto.v1.DeleteUserResponse;
+import dev.funes.proto.v1.ListAccessKeysRequest;
+import dev.funes.proto.v1.ListAccessKeysResponse;
+import dev.funes.proto.v1.ListAclsRequest;
+import dev.funes.proto.v1.ListAclsResponse;
+import dev.funes.proto.v1.ListQuotasRequest;
+import dev.funes.proto.v1.ListQuotasResponse;
+import dev.funes.proto.v1.ListUsersRequest;
+import dev.funes.proto.v1.ListUsersResponse;
+import dev.funes.proto.v1.RemoveAclsRequest;
+import dev.funes.proto.v1.RemoveAclsResponse;
+import dev.funes.proto.v1.TestAccessRequest;
+import dev.funes.proto.v1.TestAccessResponse;
+import dev.funes.proto.v1.UserInfo;
+import dev.funes.replication.node.Replica;
+import dev.funes.replication.security.SecurityMetadataCommand;
+import dev.funes.replication.security.SecurityOutcome;
+import dev.funes.replication.security.SecurityOutcome.AclsChanged;
+import dev.funes.replication.security.SecurityOutcome.QuotaChanged;
+import dev.funes.security.Acl;
+import dev.funes.security.AclSelector;
+import dev.funes.security.Decision;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import dev.funes.security.SecurityView;
+import dev.funes.security.tls.TlsMode;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@link SecurityApi}. The leader of the metadata Raft group makes all changes. */
+public final class SecurityOperations implements SecurityApi {
+  public static final int USERS_MAX = 10_000;
+  public static final int ACLS_MAX = 20_000;
+  public static final int QUOTAS_MAX = 10_000;
+
+  /** Keeps a command well below the size limit of a Raft entry. */
+  static final int ACLS_PER_REQUEST_MAX = 1_000;
+
+  private static final Comparator<Acl> ACL_ORDER =
+      Comparator.comparing(Acl::principal)
+          .thenComparing(Acl::resourceType)
+          .thenComparing(Acl::resourceName)
+          .thenComparing(Acl::pattern)
+          .thenComparing(Acl::operation)
+          .thenComparing(Acl::effect)
+          .thenComparing(Acl::host);
+
+  private final Replica replica;
+  private final ReadBarriers barriers;
+  private final SecurityChanges changes;
+  private final AccessKeys keys;
+  private final Authorizer authorizer;
+  private final @Nullable NodeSecurity settings;
+  private final Executor executor;
+
+  /** The settings are null if security is off. */
+  public SecurityOperations(
+      Routing routing,
+      PeerClient peers,
+      Authorizer authorizer,
+      @Nullable NodeSecurity settings,
+      InstantSource clock,
+      Executor executor) {
+    this.replica = routing.replica();
+    this.barriers = routing.barriers();
+    this.changes = new SecurityChanges(routing, peers, executor);
+    this.keys = new AccessKeys(routing, changes, clock);
+    this.authorizer = authorizer;
+    this.settings = settings;
+    this.executor = executor;
+  }
+
+  @Override
+  public CompletableFuture<AlterUserResponse> alterUser(
+      RequestContext context, AlterUserRequest request) {
+    return CompletableFuture.supplyAsync(
+            () -> UserMessages.toCommand(context, request, USERS_MAX), executor)
+        .thenCompose(
+            command ->
+                changes.commit(
+                    context,
+                    command,
+                    _ -> AlterUserResponse.newBuilder().setUser(user(command.name())).build(),
+                    UserMessages.toForwarded(request, command.set()),
+                    AlterUserResponse.class));
+  }
+
+  @Override
+  public CompletableFuture<DeleteUserResponse> deleteUser(
+      RequestContext context, DeleteUserRequest request) {
+    String name = SecurityRequestChecks.name("name", request.getName());
+    return changes.commit(
+        context,
+        new SecurityMetadataCommand.DeleteUser(name),
+        _ -> DeleteUserResponse.newBuilder().setAclCount(user(name).getAclCount()).build(),
+        request.toBuilder().setForwarded(true).build(),
+        DeleteUserResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<ListUsersResponse> listUsers(
+      RequestContext context, ListUsersRequest request) {
+    return current()
+        .thenApply(
+            view -> {
+              ListUsersResponse.Builder response = ListUsersResponse.newBuilder();
+              Map<String, Integer> counts = aclCounts(view);
+              new TreeMap<>(view.users())
+                  .forEach(
+                      (name, user) ->
+                          response.addUsers(
+                              UserMessages.toInfo(name, user, counts.getOrDefault(name, 0))));
+              if (settings != null) {
+                settings.superUsers().stream().sorted().forEach(response::addSuperUsers);
+              }
+              return response.build();
+            });
+  }
+
+  @Override
+  public CompletableFuture<CreateAccessKeyResponse> createAccessKey(
+      RequestContext context, CreateAccessKeyRequest request) {
+    return keys.create(context, request);
+  }
+
+  @Override
+  public CompletableFuture<DeleteAccessKeyResponse> deleteAccessKey(
+      RequestContext context, DeleteAccessKeyRequest request) {
+    return keys.delete(context, request);
+  }
+
+  @Override
+  public CompletableFuture<ListAccessKeysResponse> listAccessKeys(
+      RequestContext context, ListAccessKeysRequest request) {
+    return keys.list(request);
+  }
+
+  @Override
+  public CompletableFuture<AddAclsResponse> addAcls(
+      RequestContext context, AddAclsRequest request) {
+    requireCount("rules", request.getRulesCount());
+    List<Acl> acls = request.getRulesList().stream().map(AclMessages::toAcl).toList();
+    return changes.commit(
+        context,
+        new SecurityMetadataCommand.AddAcls(acls, ACLS_MAX),
+        outcome ->
+            AddAclsResponse.newBuilder()
+                .addAllAdded(changed(outcome).stream().map(AclMessages::toProto).toList())
+                .build(),
+        request.toBuilder().setForwarded(true).build(),
+        AddAclsResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<RemoveAclsResponse> removeAcls(
+      RequestContext context, RemoveAclsRequest request) {
+    requireCount("filters", request.getFiltersCount());
+    List<AclSelector> selectors =
+        request.getFiltersList().stream().map(AclMessages::toSelector).toList();
+    SecurityMetadataCommand command = new SecurityMetadataCommand.RemoveAcls(selectors);
+    Function<SecurityOutcome, RemoveAclsResponse> respond =
+        outcome -> {
+          RemoveAclsResponse.Builder response = RemoveAclsResponse.newBuilder();
+          selectors.forEach(_ -> response.addResultsBuilder());
+          for (Acl acl : changed(outcome).stream().sorted(ACL_ORDER).toList()) {
+            response
+                .getResultsBuilder(AclSelector.firstMatch(selectors, acl))
+                .addRemoved(AclMessages.toProto(acl));
+          }
+          return response.build();
+        };
+    return request.getDryRun()
+        ? changes.predict(command).thenApply(respond)
+        : changes.commit(
+            context,
+            command,
+            respond,
+            request.toBuilder().setForwarded(true).build(),
+            RemoveAclsResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<ListAclsResponse> listAcls(
+      RequestContext context, ListAclsRequest request) {
+    AclSelector selector = AclMessages.toSelector(request.getFilter());
+    return current()
+        .thenApply(
+            view ->
+                ListAclsResponse.newBuilder()
+                    .addAllRules(
+                        view.acls().stream()
+                            .filter(selector::matches)
+                            .sorted(ACL_ORDER)
+                            .map(AclMessages::toProto)
+                            .toList())
+                    .build());
+  }
+
+  @Override
+  public CompletableFuture<TestAccessResponse> testAccess(
+      RequestContext context, TestAccessRequest request) {
+    String principal = SecurityRequestChecks.name("principal", request.getPrincipal());
+    String host = AclMessages.host(request.getHost());
+    Resource resource =
+        AclMessages.toResource(request.getResourceType(), request.getResourceName());
+    Operation operation = AclMessages.operation(request.getOperation());
+    if (operation == Operation.ALL) {
+      throw SecurityRequestChecks.invalid("operation", "test one operation at a time, not ALL");
+    }
+    return current()
+        .thenApply(
+            _ -> {
+              Decision decision = authorizer.explain(principal, host, operation, resource);
+              Acl rule = decision.rule();
+              TestAccessResponse.Builder response =
+                  TestAccessResponse.newBuilder()
+                      .setAllowed(decision.allowed())
+                      .setSuperUser(decision.equals(Decision.SUPER_USER))
+                      .setEnforced(settings != null && settings.tls().mode() == TlsMode.REQUIRED);
+              return (rule == null ? response : response.setRule(AclMessages.toProto(rule)))
+                  .build();
+            });
+  }
+
+  @Override
+  public CompletableFuture<AlterQuotaResponse> alterQuota(
+      RequestContext context, AlterQuotaRequest request) {
+    SecurityMetadataCommand command = QuotaMessages.toCommand(request, QUOTAS_MAX);
+    Function<SecurityOutcome, AlterQuotaResponse> respond =
+        outcome -> {
+          QuotaChanged change = (QuotaChanged) outcome;
+          return AlterQuotaResponse.newBuilder()
+              .setQuota(QuotaMessages.toProto(request.getPrincipal(), change.current()))
+              .setPrevious(QuotaMessages.toProto(request.getPrincipal(), change.previous()))
+              .build();
+        };
+    return request.getDryRun()
+        ? changes.predict(command).thenApply(respond)
+        : changes.commit(
+            context,
+            command,
+            respond,
+            request.toBuilder().setForwarded(true).build(),
+            AlterQuotaResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<ListQuotasResponse> listQuotas(
+      RequestContext context, ListQuotasRequest request) {
+    return current()
+        .thenApply(
+            view -> {
+              ListQuotasResponse.Builder response = ListQuotasResponse.newBuilder();
+              new TreeMap<>(view.quotas())
+                  .forEach((name, quota) -> response.addQuotas(QuotaMessages.toProto(name, quota)));
+              return response.build();
+            });
+  }
+
+  private CompletableFuture<SecurityView> current() {
+    return barriers.view().thenApply(ClusterView::security);
+  }
+
+  private UserInfo user(String name) {
+    SecurityView view = replica.view().security();
+    return UserMessages.toInfo(name, view.users().get(name), aclCounts(view).getOrDefault(name, 0));
+  }
+
+  private static Map<String, Integer> aclCounts(SecurityView view) {
+    Map<String, Integer> counts = new HashMap<>();
+    view.acls().forEach(acl -> counts.merge(acl.principal(), 1, Integer::sum));
+    return counts;
+  }
+
+  private static List<Acl> changed(SecurityOutcome outcome) {
+    return ((AclsChanged) outcome).acls();
+  }
+
+  private static void requireCount(String field, int count) {
+    if (count == 0 || count > ACLS_PER_REQUEST_MAX) {
+      throw new BrokerException(
+          BrokerErrors.overLimit(
+              ErrorCode.INVALID_ARGUMENT,
+              field,
+              "a request must have 1 to %d %s, has %d"
+                  .formatted(ACLS_PER_REQUEST_MAX, field, count),
+              ACLS_PER_REQUEST_MAX));
+    }
+  }
+}

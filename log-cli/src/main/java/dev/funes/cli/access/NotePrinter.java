@@ -1,0 +1,19 @@
+package dev.funes.cli.access;
+
+import java.io.PrintWriter;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Prints remarks that are not part of a command's result. */
+final class NotePrinter {
+  private NotePrinter() {}
+
+  static void print(CommandSpec spec, String note) {
+    PrintWriter err = spec.commandLine().getErr();
+    err.println(note);
+    err.flush();
+  }
+
+  static String rules(int count) {
+    return count + (count == 1 ? " access rule" : " access rules");
+  }
+}

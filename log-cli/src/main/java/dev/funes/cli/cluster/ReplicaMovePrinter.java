@@ -1,0 +1,81 @@
+package dev.funes.cli.cluster;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.console.OutputFormat;
+import dev.funes.cli.console.TextTable;
+import dev.funes.client.RaftGroupMove;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Prints which raft groups move where. */
+final class ReplicaMovePrinter {
+  private ReplicaMovePrinter() {}
+
+  /**
+   * Prints a plan, or what was done.
+   *
+   * @param outcome a line for people
+   * @param done whether it is done, and not only asked for or shown
+   */
+  static void print(
+      PrintWriter out,
+      OutputFormat format,
+      String outcome,
+      boolean done,
+      List<RaftGroupMove> moves) {
+    switch (format) {
+      case JSON ->
+          JsonOut.print(
+              out,
+              json -> {
+                json.writeBooleanField("done", done);
+                write(moves, json);
+              });
+      case TABLE -> {
+        out.println(outcome);
+        if (!moves.isEmpty()) {
+          TextTable table = new TextTable("RAFT GROUP", "FROM", "TO", "MOVES");
+          for (RaftGroupMove move : moves) {
+            table.row(
+                move.raftGroup(),
+                move.addsRaftGroup() ? "-" : ids(move.from()),
+                ids(move.to()),
+                move.addsRaftGroup() ? "new" : move.movesData() ? "data" : "leader");
+          }
+          table.print(out);
+        }
+        out.flush();
+      }
+    }
+  }
+
+  private static void write(List<RaftGroupMove> moves, JsonGenerator json) throws IOException {
+    json.writeArrayFieldStart("moves");
+    for (RaftGroupMove move : moves) {
+      json.writeStartObject();
+      json.writeNumberField("raftGroup", move.raftGroup());
+      ClusterJson.writeIds("from", move.from(), json);
+      ClusterJson.writeIds("to", move.to(), json);
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+
+  static String ids(List<Integer> nodes) {
+    return nodes.stream().map(String::valueOf).collect(Collectors.joining(","));
+  }
+
+  static String count(List<RaftGroupMove> moves) {
+    long added = moves.stream().filter(RaftGroupMove::addsRaftGroup).count();
+    long moved = moves.size() - added;
+    String text = moved + (moved == 1 ? " move" : " moves");
+    return added == 0 ? text : text + " and add " + raftGroups(added);
+  }
+
+  static String raftGroups(long count) {
+    return count + (count == 1 ? " data raft group" : " data raft groups");
+  }
+}

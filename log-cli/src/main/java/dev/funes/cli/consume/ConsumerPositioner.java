@@ -1,0 +1,93 @@
+package dev.funes.cli.consume;
+
+import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.format.PositionArgument;
+import dev.funes.client.Admin;
+import dev.funes.client.Consumer;
+import dev.funes.client.Cut;
+import dev.funes.client.TopicPartition;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+
+/** Puts a consumer where it has to begin. */
+public final class ConsumerPositioner {
+  private final Consumer consumer;
+  private final Admin admin;
+  private final boolean useStoredOffsets;
+  private final PositionArgument place;
+
+  /** For this consumer; with stored offsets, those of its group come before the place. */
+  public ConsumerPositioner(
+      Consumer consumer, Admin admin, boolean useStoredOffsets, PositionArgument place) {
+    this.admin = admin;
+    this.consumer = consumer;
+    this.useStoredOffsets = useStoredOffsets;
+    this.place = place;
+  }
+
+  /** Assigns the partitions; those with a stored offset begin there, the others at the place. */
+  public void assign(List<TopicPartition> partitions) {
+    consumer.assign(partitions);
+    if (useStoredOffsets) {
+      var _ = seekWithoutStored(partitions);
+    } else {
+      seek(partitions);
+    }
+  }
+
+  /** Moves those of the partitions to the place that have no stored offset, and returns them. */
+  List<TopicPartition> seekWithoutStored(List<TopicPartition> partitions) {
+    Map<TopicPartition, Long> stored = consumer.committed();
+    List<TopicPartition> others =
+        partitions.stream().filter(partition -> !stored.containsKey(partition)).toList();
+    if (!others.isEmpty()) {
+      seek(others);
+    }
+    return others;
+  }
+
+  private void seek(List<TopicPartition> partitions) {
+    switch (place) {
+      case PositionArgument.Start start -> consumer.seekToBeginning(partitions);
+      case PositionArgument.End end -> consumer.seekToEnd(partitions);
+      case PositionArgument.AtTime(long millis) -> consumer.seekToTimestamp(partitions, millis);
+      case PositionArgument.At(long offset) -> seekTo(offset, partitions);
+      case PositionArgument.BeforeEnd(long count) -> seekBeforeEnd(count, partitions);
+    }
+  }
+
+  private void seekTo(long offset, List<TopicPartition> partitions) {
+    Map<TopicPartition, Long> starts = consumer.startOffsets();
+    Map<TopicPartition, Long> ends = consumer.endOffsets();
+    for (TopicPartition partition : partitions) {
+      long start = starts.getOrDefault(partition, 0L);
+      long end = ends.getOrDefault(partition, Long.MAX_VALUE);
+      if (offset > end) {
+        new PositionArgument.At(offset).requireNotATime(Clock.systemUTC());
+      }
+      if (offset < start || offset > end) {
+        throw new CommandFailure(
+            ExitCode.NOT_FOUND,
+            "offset %d is out of range: partition %d of '%s' starts at %d and ends at %d%s"
+                .formatted(
+                    offset,
+                    partition.partition(),
+                    partition.topic(),
+                    start,
+                    end,
+                    partitions.size() == 1 ? "" : "; choose a partition with -p"));
+      }
+      consumer.seek(partition, offset);
+    }
+  }
+
+  private void seekBeforeEnd(long count, List<TopicPartition> partitions) {
+    Map<TopicPartition, Long> ends = new HashMap<>(consumer.endOffsets());
+    ends.keySet().retainAll(new HashSet<>(partitions));
+    admin.cutBefore(Cut.of(ends), count).offsets().forEach(consumer::seek);
+  }
+}

@@ -1,0 +1,92 @@
+package dev.funes.cli.group;
+
+import dev.funes.cli.console.ConnectionOptions;
+import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.console.Hints;
+import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.console.TextTable;
+import dev.funes.cli.console.WatchOptions;
+import dev.funes.client.Admin;
+import dev.funes.client.GroupInfo;
+import dev.funes.client.ListedGroup;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "list",
+    aliases = "ls",
+    description =
+        "List consumer groups with their state and their numbers of members and committed"
+            + " offsets.",
+    footer = {
+      "%nStates: empty, stable, rebalancing, resetting, paused.",
+      "%nExamples:",
+      "  funes group list",
+      "  funes group list --watch=5s",
+      "  funes group list -f json | jq -r 'select(.state == \"empty\") | .group'"
+    })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+final class GroupListCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private ConnectionOptions connection;
+  @Mixin private FormatOption format;
+  @Mixin private WatchOptions watch;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    try (Admin admin = connection.admin()) {
+      return watch.run(spec, format, () -> show(admin.listGroupsWithDetails()));
+    }
+  }
+
+  private void show(List<ListedGroup> groups) {
+    PrintWriter out = spec.commandLine().getOut();
+    switch (format.value()) {
+      case JSON -> printJson(groups, out);
+      case TABLE -> {
+        TextTable table = new TextTable("GROUP", "STATE", "MEMBERS", "OFFSETS", "KIND");
+        for (ListedGroup listed : groups) {
+          GroupInfo group = listed.info();
+          table.row(
+              group.name(),
+              GroupJson.state(group.state()),
+              group.memberCount(),
+              group.offsetCount(),
+              GroupJson.kind(listed.classic()));
+        }
+        table.print(out);
+        if (!watch.isOn()) {
+          Hints.say(
+              spec,
+              groups.isEmpty()
+                  ? "funes consume TOPIC -g GROUP"
+                  : "funes group describe " + Hints.quoted(groups.getFirst().info().name()));
+        }
+      }
+    }
+  }
+
+  private void printJson(List<ListedGroup> groups, PrintWriter out) {
+    if (!watch.isOn()) {
+      groups.forEach(group -> JsonOut.print(out, json -> GroupJson.writeInfo(group, json)));
+      return;
+    }
+    JsonOut.print(
+        out,
+        json -> {
+          json.writeNumberField("timeMillis", System.currentTimeMillis());
+          json.writeArrayFieldStart("groups");
+          for (ListedGroup group : groups) {
+            json.writeStartObject();
+            GroupJson.writeInfo(group, json);
+            json.writeEndObject();
+          }
+          json.writeEndArray();
+        });
+  }
+}

@@ -1,0 +1,135 @@
+package dev.funes.cli.offline;
+
+import dev.funes.log.ContentDigest;
+import dev.funes.log.SegmentDump;
+import dev.funes.log.SegmentDump.Finding;
+import dev.funes.record.Filler;
+import dev.funes.record.RecordBatch;
+import dev.funes.replication.apply.OfflineCheckpoint;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What was found in one partition's folder.
+ *
+ * @param endOffset the offset after the last whole batch
+ * @param rewrittenSegments the segments that compaction has rewritten
+ * @param records data records, including those of aborted transactions
+ * @param laterRecords found behind the newest checkpoint, and no part of the other figures
+ * @param digest SHA-256, in hexadecimal, over the whole batches in order
+ * @param chunks one digest per offset range; empty unless requested
+ * @param problems what is damaged and where, a line each
+ */
+record PartitionVerification(
+    Path directory,
+    long startOffset,
+    long endOffset,
+    int segments,
+    int rewrittenSegments,
+    long batches,
+    long records,
+    long fillers,
+    long markers,
+    long bytes,
+    long laterRecords,
+    String digest,
+    List<ChunkDigests.Chunk> chunks,
+    List<String> problems) {
+
+  /**
+   * Reads every batch in the folder that the node's newest checkpoint lists.
+   *
+   * @param digestEvery offsets per chunk, or 0 for no chunk digests
+   */
+  static PartitionVerification of(Path directory, int digestEvery) throws IOException {
+    Collected collected = new Collected(digestEvery);
+    SegmentDump.walk(directory, OfflineCheckpoint.of(directory), collected::add);
+    return new PartitionVerification(
+        directory,
+        collected.startOffset,
+        collected.endOffset,
+        collected.files.size(),
+        collected.rewrittenSegments,
+        collected.batches,
+        collected.records,
+        collected.fillers,
+        collected.markers,
+        collected.bytes,
+        collected.laterRecords,
+        ContentDigest.of(collected.sha256).hex(),
+        collected.chunks.done(),
+        List.copyOf(collected.problems));
+  }
+
+  boolean isIntact() {
+    return problems.isEmpty();
+  }
+
+  /** The folder's own name, which says topic and partition. */
+  String name() {
+    return String.valueOf(directory.toAbsolutePath().normalize().getFileName());
+  }
+
+  private static final class Collected {
+    private final MessageDigest sha256 = ChunkDigests.sha256();
+    private final List<String> problems = new ArrayList<>();
+    private final ChunkDigests chunks;
+    private final Set<Path> files = new HashSet<>();
+    private long startOffset;
+    private long endOffset;
+    private long batches;
+    private long laterRecords;
+    private long records;
+    private long fillers;
+    private long markers;
+    private int rewrittenSegments;
+    private long bytes;
+
+    Collected(int digestEvery) {
+      chunks = new ChunkDigests(digestEvery);
+    }
+
+    void add(Finding finding) {
+      switch (finding) {
+        case Finding.Intact whole -> {
+          RecordBatch batch = RecordBatch.at(whole.batch(), whole.batch().position());
+          int dataRecords = batch.isControl() ? 0 : batch.recordCount();
+          if (!whole.inCheckpoint()) {
+            laterRecords += dataRecords;
+            return;
+          }
+          if (files.add(whole.file()) && whole.generation() != 0) {
+            rewrittenSegments++;
+          }
+          if (batches == 0) {
+            startOffset = batch.baseOffset();
+          } else if (batch.baseOffset() != endOffset) {
+            problems.add(
+                "%s at byte %d: expected offset %d, was %d"
+                    .formatted(whole.file(), whole.position(), endOffset, batch.baseOffset()));
+          }
+          endOffset = batch.nextOffset();
+          batches++;
+          records += dataRecords;
+          fillers += Filler.is(batch) ? 1 : 0;
+          markers += batch.isControl() ? 1 : 0;
+          bytes += batch.sizeBytes();
+          sha256.update(batch.bytes());
+          chunks.add(batch);
+        }
+        case Finding.Corrupt damaged ->
+            problems.add(
+                "%s at byte %d: %s"
+                    .formatted(damaged.file(), damaged.position(), damaged.problem()));
+        case Finding.Unused _ -> {
+          // Nothing to check.
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package dev.funes.cli.produce;
+
+import dev.funes.cli.console.Hints;
+import dev.funes.cli.console.ProgressLine;
+import dev.funes.cli.console.Terminal;
+import java.io.PrintWriter;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What produce says to people: how far it is, and at the end what it did. */
+final class ProduceReport {
+  private final String topic;
+  private final @Nullable String file;
+  private final PrintWriter err;
+  private final ProgressLine progress;
+
+  /** A report on standard error; the file is null when standard input is read. */
+  ProduceReport(String topic, @Nullable String file, PrintWriter err) {
+    this.topic = topic;
+    this.file = file;
+    this.err = err;
+    this.progress = new ProgressLine(err);
+  }
+
+  void progress(AcknowledgementCounter done) {
+    if (progress.isDue()) {
+      progress.show(done.records(), done.bytes());
+    }
+  }
+
+  /** A word to a person at the end; scripts have the exit code. */
+  void done(AcknowledgementCounter done, long sentRecords) {
+    progress.clear();
+    if (Terminal.onStandardError()) {
+      say(progress.describe(done.records(), done.bytes()) + " acknowledged by the cluster");
+      sayUnacknowledged(done, sentRecords);
+    }
+  }
+
+  /** The summary after Ctrl-C, which scripts get as well. */
+  void interrupted(AcknowledgementCounter done, long sentRecords, long lastLine) {
+    progress.clear();
+    say("interrupted: " + progress.describe(done.records(), done.bytes()) + " acknowledged");
+    if (!done.lastOffsets().isEmpty()) {
+      say(
+          "last offset by partition: "
+              + done.lastOffsets().entrySet().stream()
+                  .map(entry -> entry.getKey() + "=" + entry.getValue())
+                  .collect(Collectors.joining(" ")));
+    }
+    sayUnacknowledged(done, sentRecords);
+    long nextLine = lastLine + 1;
+    String input = file == null || file.equals("-") ? "" : " " + file;
+    say(
+        input.isEmpty()
+            ? "to resume, start at line " + nextLine + " of the input"
+            : "to resume: tail -n +" + nextLine + input + " | funes produce " + topic + " ...");
+  }
+
+  /** The summary after Ctrl-C when the input had not been read to its end. */
+  void nothing() {
+    say("interrupted: nothing was written, because an atomic write needs the complete input");
+  }
+
+  /** The summary of a committed transaction. After Ctrl-C, scripts get it as well. */
+  void committed(AcknowledgementCounter done, boolean interrupted) {
+    progress.clear();
+    if (interrupted || Terminal.onStandardError()) {
+      say(progress.describe(done.records(), done.bytes()) + " committed");
+    }
+  }
+
+  void aborted() {
+    progress.clear();
+    say("interrupted: the transaction was aborted, and nothing was committed");
+  }
+
+  void interruptedWhileEnding(String transactionalId) {
+    progress.clear();
+    say(
+        "interrupted: the transaction is already ending; if no result follows, check with: funes transaction describe "
+            + Hints.quoted(transactionalId));
+  }
+
+  void clear() {
+    progress.clear();
+  }
+
+  private void sayUnacknowledged(AcknowledgementCounter done, long sentRecords) {
+    long open = sentRecords - done.records();
+    if (open > 0) {
+      say(open + " records were sent but not acknowledged; they may or may not have been written");
+    }
+  }
+
+  private void say(String words) {
+    err.println(words);
+    err.flush();
+  }
+}

@@ -1,0 +1,52 @@
+package dev.funes.cli.queue;
+
+import dev.funes.cli.console.ConnectionOptions;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.FormatOption;
+import dev.funes.client.QueueInfo;
+import dev.funes.client.QueueSettings;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "alter",
+    description = {
+      "Change the settings of a queue.",
+      "Settings that are not given stay as they are."
+    },
+    footer = {
+      "%nExamples:",
+      "  funes queue alter jobs --lease 2m --max-deliveries unlimited",
+      "  funes queue alter jobs --dead-letters queue:failed-jobs"
+    })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+final class QueueAlterCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private ConnectionOptions connection;
+  @Mixin private QueueSettingOptions settings;
+  @Mixin private FormatOption format;
+
+  @Parameters(index = "0", paramLabel = "QUEUE", description = "The queue.")
+  private String name;
+
+  @Override
+  public Integer call() {
+    QueueSettings changes = settings.settings();
+    if (changes.equals(QueueSettings.DEFAULTS)) {
+      throw new ParameterException(
+          spec.commandLine(), "nothing to change: give a setting, such as --lease");
+    }
+    QueueInfo queue = QueueActions.call(connection, name, queues -> queues.alter(name, changes));
+    QueueActions.print(
+        spec,
+        format,
+        "altered queue %s: %s".formatted(name, QueueSettingOptions.describe(queue.settings())),
+        json -> QueueJson.write(queue, json));
+    return ExitCode.OK;
+  }
+}

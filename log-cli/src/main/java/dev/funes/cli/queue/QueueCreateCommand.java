@@ -1,0 +1,107 @@
+package dev.funes.cli.queue;
+
+import dev.funes.cli.console.ConnectionOptions;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.console.Hints;
+import dev.funes.client.Admin;
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
+import dev.funes.client.NewQueue;
+import dev.funes.client.QueueInfo;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "create",
+    description = {
+      "Create a work queue.",
+      "The queue reads a topic, which is created if it does not exist. Send records to the queue with 'funes produce TOPIC'."
+    },
+    footer = {
+      "%nExamples:",
+      "  funes queue create jobs",
+      "  funes queue create jobs --lease 5m --max-deliveries 3 --ttl 1d",
+      "  funes queue create billing --topic orders --ordered-by-key --start-at-end",
+      "  funes queue create big --topic orders --filter 'json.total > 100'"
+    })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+final class QueueCreateCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private ConnectionOptions connection;
+  @Mixin private QueueSettingOptions settings;
+  @Mixin private FormatOption format;
+
+  @Parameters(index = "0", paramLabel = "QUEUE", description = "The queue.")
+  private String name;
+
+  @Option(
+      names = {"-t", "--topic"},
+      paramLabel = "TOPIC",
+      description = "The topic to read. Default: the queue's name.")
+  private @Nullable String topic;
+
+  @Option(
+      names = {"-p", "--partitions"},
+      paramLabel = "N",
+      description = "Number of partitions, if the topic is created. Default: 1.")
+  private int partitions = 1;
+
+  @Option(
+      names = "--ordered-by-key",
+      description = "Do not deliver a record while an earlier one with its key is unsettled.")
+  private boolean orderedByKey;
+
+  @Option(names = "--start-at-end", description = "Skip the records that the topic already has.")
+  private boolean startAtEnd;
+
+  @Option(
+      names = "--if-not-exists",
+      description = "Succeed if the queue exists, and leave it unchanged.")
+  private boolean ifNotExists;
+
+  @Override
+  public Integer call() {
+    NewQueue queue =
+        NewQueue.named(name)
+            .withTopic(topic == null ? name : topic)
+            .withPartitions(partitions)
+            .withStartAtEnd(startAtEnd)
+            .withSettings(settings.settings().withOrderedByKey(orderedByKey));
+    try (Admin admin = connection.admin()) {
+      try {
+        print(admin.queues().create(queue), true);
+      } catch (FunesException e) {
+        if (!ifNotExists || e.code() != ErrorCode.QUEUE_EXISTS) {
+          throw e;
+        }
+        print(admin.queues().describe(name).summary().info(), false);
+      }
+    }
+    return ExitCode.OK;
+  }
+
+  private void print(QueueInfo queue, boolean created) {
+    String text =
+        (created ? "created queue %s on topic %s: %s" : "queue %s already exists on topic %s: %s")
+            .formatted(name, queue.topic(), QueueSettingOptions.describe(queue.settings()));
+    QueueActions.print(
+        spec,
+        format,
+        text,
+        json -> {
+          QueueJson.write(queue, json);
+          json.writeBooleanField("created", created);
+        });
+    if (created) {
+      Hints.say(
+          spec, "funes produce %s hello; funes queue consume %s".formatted(queue.topic(), name));
+    }
+  }
+}

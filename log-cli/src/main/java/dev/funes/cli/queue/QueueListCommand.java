@@ -1,0 +1,60 @@
+package dev.funes.cli.queue;
+
+import dev.funes.cli.console.ConnectionOptions;
+import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.console.Hints;
+import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.console.WatchOptions;
+import dev.funes.client.Admin;
+import dev.funes.client.QueueSummary;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "list",
+    aliases = "ls",
+    description = {"List queues with their depth, age and dead letters."},
+    footer = {
+      "%nExamples:",
+      "  funes queue list",
+      "  funes queue list --topic orders --watch",
+      "  funes queue list -f json | jq 'select(.dead > 0) | .name'"
+    })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+final class QueueListCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private ConnectionOptions connection;
+  @Mixin private WatchOptions watch;
+  @Mixin private FormatOption format;
+
+  @Option(
+      names = {"-t", "--topic"},
+      paramLabel = "TOPIC",
+      description = "List only the queues that read this topic.")
+  private String topic = "";
+
+  @Override
+  public Integer call() throws InterruptedException {
+    try (Admin admin = connection.admin()) {
+      return watch.run(spec, format, () -> print(admin.queues().list(topic)));
+    }
+  }
+
+  private void print(List<QueueSummary> queues) {
+    PrintWriter out = spec.commandLine().getOut();
+    switch (format.value()) {
+      case JSON ->
+          queues.forEach(queue -> JsonOut.print(out, json -> QueueJson.write(queue, json)));
+      case TABLE -> QueueTables.printList(queues, out);
+    }
+    if (queues.isEmpty() && !watch.isOn()) {
+      Hints.say(spec, "funes queue create NAME");
+    }
+  }
+}

@@ -1,0 +1,186 @@
+package dev.funes.cli.queue;
+
+import dev.funes.cli.console.DurationConverter;
+import dev.funes.cli.console.Hints;
+import dev.funes.cli.console.OptionValues;
+import dev.funes.cli.format.TimeFormat;
+import dev.funes.client.DeadLetterPolicy;
+import dev.funes.client.QueueSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The settings that {@code queue create} and {@code queue alter} accept. */
+final class QueueSettingOptions {
+  private static final String FOREVER = "forever";
+  private static final String UNLIMITED = "unlimited";
+
+  @Option(
+      names = "--lease",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      description =
+          "How long a consumer may hold a record, 100ms to 12h. Default for a new queue: 30s.")
+  private @Nullable Duration lease;
+
+  @Option(
+      names = "--max-deliveries",
+      paramLabel = "N",
+      description =
+          "Deliveries after which a record becomes a dead letter, or 'unlimited'. Default for a new queue: 10.")
+  private @Nullable String deliveriesMax;
+
+  @Option(
+      names = "--ttl",
+      paramLabel = "DURATION",
+      description =
+          "Age at which a waiting record becomes a dead letter, or 'forever', the default for a new queue.")
+  private @Nullable String ttl;
+
+  @Option(
+      names = "--delay",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      description =
+          "How long a record without a delay of its own waits, at most 7d. Default for a new queue: 0s.")
+  private @Nullable Duration delay;
+
+  @Option(
+      names = "--max-length",
+      paramLabel = "N",
+      description =
+          "Ready records in a partition beyond which the oldest become dead letters, or 'unlimited', the default for a new queue.")
+  private @Nullable String lengthMax;
+
+  @Option(
+      names = "--filter",
+      paramLabel = "EXPR",
+      description =
+          "Deliver only records that match this expression; '' selects all. See docs/guide/replay.md.")
+  private @Nullable String filter;
+
+  @Option(
+      names = "--dead-letters",
+      paramLabel = "POLICY",
+      description =
+          "What to do with dead letters: keep, discard, queue:NAME or exchange:NAME. Default for a new queue: keep.")
+  private @Nullable String deadLetters;
+
+  @Option(
+      names = "--single-active-consumer",
+      negatable = true,
+      description = "Deliver only to the consumer that subscribed first, until it leaves.")
+  private @Nullable Boolean singleActive;
+
+  QueueSettings settings() {
+    QueueSettings settings = QueueSettings.DEFAULTS;
+    if (lease != null) {
+      settings = settings.withLeaseMillis(lease.toMillis());
+    }
+    if (deliveriesMax != null) {
+      settings =
+          settings.withDeliveriesMax(
+              (int) limit("--max-deliveries", deliveriesMax, Integer.MAX_VALUE));
+    }
+    if (ttl != null) {
+      settings =
+          settings.withTtlMillis(
+              ttl.equals(FOREVER)
+                  ? QueueSettings.UNLIMITED
+                  : OptionValues.parse("--ttl", ttl, TimeFormat::parseDuration).toMillis());
+    }
+    if (delay != null) {
+      settings = settings.withDelayMillis(delay.toMillis());
+    }
+    if (lengthMax != null) {
+      settings = settings.withLengthMax(limit("--max-length", lengthMax, Long.MAX_VALUE));
+    }
+    if (filter != null) {
+      settings = settings.withFilter(filter);
+    }
+    if (deadLetters != null) {
+      settings = settings.withDeadLetters(policy(deadLetters));
+    }
+    return singleActive == null ? settings : settings.withSingleActiveConsumer(singleActive);
+  }
+
+  private static long limit(String option, String text, long max) {
+    if (text.equals(UNLIMITED)) {
+      return QueueSettings.UNLIMITED;
+    }
+    if (!text.matches("[0-9]+")) {
+      throw new IllegalArgumentException(
+          "%s: '%s' is not a whole number or 'unlimited'".formatted(option, text));
+    }
+    if (text.length() > 18 || Long.parseLong(text) > max) {
+      throw new IllegalArgumentException(
+          "%s: '%s' is too large; use 'unlimited'".formatted(option, text));
+    }
+    return Long.parseLong(text);
+  }
+
+  private static DeadLetterPolicy policy(String text) {
+    String target = text.substring(text.indexOf(':') + 1);
+    return switch (text) {
+      case "keep" -> DeadLetterPolicy.KEEP;
+      case "discard" -> DeadLetterPolicy.DISCARD;
+      case String _ when text.matches("queue:.+") -> DeadLetterPolicy.toQueue(target);
+      case String _ when text.matches("exchange:.+") -> DeadLetterPolicy.toExchange(target, null);
+      default ->
+          throw new IllegalArgumentException(
+              "--dead-letters: '%s' is not keep, discard, queue:NAME or exchange:NAME"
+                  .formatted(text));
+    };
+  }
+
+  /** Returns the settings of a queue in the words of the options, without those that are off. */
+  static String describe(QueueSettings settings) {
+    List<String> words = new ArrayList<>();
+    words.add(
+        "lease "
+            + TimeFormat.printDuration(Objects.requireNonNullElse(settings.leaseMillis(), 0L)));
+    words.add(
+        "max-deliveries "
+            + (isLimit(settings.deliveriesMax()) ? settings.deliveriesMax() : UNLIMITED));
+    words.add(
+        "dead-letters "
+            + describe(Objects.requireNonNullElse(settings.deadLetters(), DeadLetterPolicy.KEEP)));
+    Long ttlMillis = settings.ttlMillis();
+    if (ttlMillis != null && isLimit(ttlMillis)) {
+      words.add("ttl " + TimeFormat.printDuration(ttlMillis));
+    }
+    long delayMillis = Objects.requireNonNullElse(settings.delayMillis(), 0L);
+    if (delayMillis > 0) {
+      words.add("delay " + TimeFormat.printDuration(delayMillis));
+    }
+    if (isLimit(settings.lengthMax())) {
+      words.add("max-length " + settings.lengthMax());
+    }
+    if (Objects.equals(settings.orderedByKey(), true)) {
+      words.add("ordered-by-key");
+    }
+    if (Objects.equals(settings.singleActiveConsumer(), true)) {
+      words.add("single-active-consumer");
+    }
+    String expression = settings.filter();
+    if (expression != null && !expression.isEmpty()) {
+      words.add("filter " + Hints.quoted(expression));
+    }
+    return String.join(", ", words);
+  }
+
+  static String describe(DeadLetterPolicy policy) {
+    return switch (policy.action()) {
+      case KEEP, DISCARD, UNKNOWN -> QueueJson.word(policy.action());
+      case TO_QUEUE -> "queue:" + policy.target();
+      case TO_EXCHANGE -> "exchange:" + policy.target();
+    };
+  }
+
+  private static boolean isLimit(@Nullable Number value) {
+    return value != null && value.longValue() >= 0;
+  }
+}

@@ -1,0 +1,144 @@
+package dev.funes.cli.topic;
+
+import dev.funes.cli.console.ConnectionOptions;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.console.Hints;
+import dev.funes.cli.console.JsonOut;
+import dev.funes.client.Admin;
+import dev.funes.client.CleanupSettings;
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
+import dev.funes.client.LocalRetention;
+import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicSchema;
+import dev.funes.client.TopicSettings;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "create",
+    description = "Create a topic. Exits with code 4 if the topic already exists.",
+    footer = {
+      "%nExamples:",
+      "  funes topic create orders --partitions 6",
+      "  funes topic create audit --retention forever --if-not-exists",
+      "  funes topic create prices --compact",
+      "  funes topic create events --retention 365d --local-retention 6h",
+      "  funes topic create payments --schema payment",
+      "  funes topic create clicks -p 12 --retention 2d --retention-bytes 10GiB"
+    })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+final class TopicCreateCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private ConnectionOptions connection;
+  @Mixin private TopicSettingOptions settings;
+  @Mixin private CleanupOptions compaction;
+  @Mixin private LocalRetentionOptions localRetention;
+  @Mixin private SchemaOptions schemaOptions;
+
+  @Parameters(
+      paramLabel = "TOPIC",
+      description = "Topic name: 1 to 249 characters from a-z, A-Z, 0-9, '.', '_' and '-'.")
+  private String name;
+
+  @Option(
+      names = {"-p", "--partitions"},
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Number of partitions. Default: ${DEFAULT-VALUE}.")
+  private int partitions;
+
+  @Option(names = "--if-not-exists", description = "Succeed if the topic already exists.")
+  private boolean ifNotExists;
+
+  @Mixin private FormatOption format;
+
+  @Override
+  public Integer call() {
+    if (partitions < 1) {
+      throw new ParameterException(
+          spec.commandLine(), "--partitions must be at least 1, was " + partitions);
+    }
+    if (compaction.hasTuning() && !compaction.compact()) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--tombstone-retention, --min-compaction-lag, --max-compaction-lag and --min-dirty-ratio"
+              + " require --compact");
+    }
+    TopicSchema schema = schemaOptions.schema();
+    if (schema.subject() == null && schema.mode() != null) {
+      throw new ParameterException(spec.commandLine(), "--schema-mode requires --schema");
+    }
+    TopicSettings given = settings.settings();
+    CleanupSettings cleanup = compaction.cleanup(given);
+    LocalRetention local = localRetention.given();
+    try (Admin admin = connection.admin()) {
+      TopicDetails topic;
+      String done = "created";
+      try {
+        topic =
+            admin.createTopic(name, partitions, compaction.settings(given), cleanup, schema, local);
+      } catch (FunesException e) {
+        if (!ifNotExists || e.code() != ErrorCode.TOPIC_EXISTS) {
+          throw e;
+        }
+        topic = admin.topicWithDetails(name);
+        done = "found existing";
+      }
+      print(topic, done);
+      if (schema.subject() != null && !schema.subject().equals(topic.schema().subject())) {
+        spec.commandLine()
+            .getErr()
+            .println(
+                "note: the existing topic does not have this schema; set it with 'funes topic alter %s --schema SUBJECT'"
+                    .formatted(name));
+        spec.commandLine().getErr().flush();
+      }
+      if (compaction.compact() && !TopicSummary.isCompacted(topic)) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println(
+            "note: the existing topic is not compacted; run 'funes topic alter %s --compact'"
+                .formatted(name));
+        err.flush();
+      }
+    }
+    return ExitCode.OK;
+  }
+
+  private void print(TopicDetails topic, String done) {
+    PrintWriter out = spec.commandLine().getOut();
+    switch (format.value()) {
+      case JSON -> JsonOut.print(out, json -> TopicJson.write(topic, json));
+      case TABLE ->
+          out.println(
+              "%s %stopic %s with %d partition%s%s"
+                  .formatted(
+                      done,
+                      TopicSummary.isCompacted(topic) ? "compacted " : "",
+                      topic.info().name(),
+                      topic.info().partitionCount(),
+                      topic.info().partitionCount() == 1 ? "" : "s",
+                      TopicSummary.schema(topic)));
+    }
+    out.flush();
+    String produce =
+        topic.schema().equals(TopicSchema.NONE)
+            ? "echo hello | funes produce " + name
+            : "funes produce " + name + " --file FILE";
+    Hints.say(
+        spec,
+        produce
+            + (TopicSummary.isCompacted(topic) ? " --key greeting" : "")
+            + "; funes consume "
+            + name
+            + " -e");
+  }
+}

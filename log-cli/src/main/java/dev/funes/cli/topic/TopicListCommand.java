@@ -1,0 +1,55 @@
+package dev.funes.cli.topic;
+
+import dev.funes.cli.console.ConnectionOptions;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.console.Hints;
+import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.console.TextTable;
+import dev.funes.client.Admin;
+import dev.funes.client.TopicDetails;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "list",
+    aliases = "ls",
+    description = "List topics, sorted by name.",
+    footer = {"%nExamples:", "  funes topic list", "  funes topic list -f json | jq -r .name"})
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+final class TopicListCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private ConnectionOptions connection;
+
+  @Mixin private FormatOption format;
+
+  @Override
+  public Integer call() {
+    List<TopicDetails> topics;
+    try (Admin admin = connection.admin()) {
+      topics = admin.listTopicsWithDetails();
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    switch (format.value()) {
+      case JSON ->
+          topics.forEach(topic -> JsonOut.print(out, json -> TopicJson.write(topic, json)));
+      case TABLE -> {
+        TextTable table = new TextTable("TOPIC", "PARTITIONS", "SETTINGS");
+        topics.forEach(
+            topic ->
+                table.row(
+                    topic.info().name(), topic.info().partitionCount(), TopicSummary.of(topic)));
+        table.print(out);
+      }
+    }
+    if (topics.isEmpty()) {
+      Hints.say(spec, "funes topic create greetings");
+    }
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,178 @@
+package dev.funes.client;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a client knows of topics: how many partitions, and who leads them. Thread-safe. */
+final class TopicMetadataCache {
+  /** Long enough for some batches, and too short for a consumer to be without work. */
+  private static final long STICKY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
+
+  /** How often a topic that is being written to is checked for new partitions and limits. */
+  private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private static final Logger LOG = LoggerFactory.getLogger(TopicMetadataCache.class);
+
+  /** One topic. */
+  static final class Route {
+    private final long topicId;
+    private final Map<Integer, ServerAddress> leaders = new ConcurrentHashMap<>();
+    private volatile long refreshedNanos = System.nanoTime();
+    private final AtomicBoolean refreshing = new AtomicBoolean();
+    private volatile int partitionCount;
+    private volatile int batchBytesMax;
+    private volatile int sticky;
+    private volatile long stickySinceNanos = System.nanoTime();
+    private final AtomicLong stickyBytes = new AtomicLong();
+
+    private Route(DescribedTopic found) {
+      this.topicId = found.topic().info().topicId();
+      this.sticky = ThreadLocalRandom.current().nextInt(found.topic().info().partitionCount());
+      update(found);
+    }
+
+    /** Takes the new partitions and the limit. Leaders learned from responses are kept. */
+    private synchronized void update(DescribedTopic found) {
+      for (PartitionDescription partition : found.description().partitions()) {
+        if (partition.leader() != null && partition.partition() >= partitionCount) {
+          leaders.putIfAbsent(partition.partition(), partition.leader().server());
+        }
+      }
+      String limit = found.topic().configs().get("max.message.bytes");
+      batchBytesMax = limit == null ? Integer.MAX_VALUE : Integer.parseInt(limit);
+      partitionCount = Math.max(partitionCount, found.topic().info().partitionCount());
+    }
+
+    int partitionCount() {
+      return partitionCount;
+    }
+
+    /** The topic's own limit on the size of a batch. */
+    int batchBytesMax() {
+      return batchBytesMax;
+    }
+
+    /**
+     * Where a record without a key goes. They stay together for a while: that makes fewer, larger
+     * batches, and small ones cost the nodes less one after the other in one raft group.
+     */
+    int stickyPartition(long recordBytes) {
+      stickyBytes.getAndAdd(recordBytes);
+      return sticky;
+    }
+
+    /** A batch of this partition was sealed: records without a key may go elsewhere now. */
+    private void sealed(int partition, int stickyBytesMax) {
+      int count = partitionCount();
+      long now = System.nanoTime();
+      if (partition == sticky
+          && count > 1
+          && (stickyBytes.get() >= stickyBytesMax || now - stickySinceNanos >= STICKY_NANOS_MAX)) {
+        stickyBytes.set(0);
+        stickySinceNanos = now;
+        sticky = (partition + 1) % count; // In turn, so that all raft groups have work.
+      }
+    }
+  }
+
+  private final TopicLookup lookup;
+  private final Duration retryTimeout;
+  private final ConcurrentHashMap<String, Route> routes = new ConcurrentHashMap<>();
+
+  /**
+   * @param retryTimeout how long to retry a lookup after transient failures
+   */
+  TopicMetadataCache(TopicLookup lookup, Duration retryTimeout) {
+    this.lookup = lookup;
+    this.retryTimeout = retryTimeout;
+  }
+
+  /** Finds a topic; asks the cluster the first time, and blocks for it. Throws FunesException. */
+  Route topic(String name) {
+    return topic(name, retryTimeout);
+  }
+
+  /** The same, with another retry timeout. */
+  Route topic(String name, Duration most) {
+    Route known = routes.get(name);
+    if (known != null) {
+      return known;
+    }
+    Route found = new Route(lookup.find(name, most));
+    Route other = routes.putIfAbsent(name, found);
+    return other == null ? found : other;
+  }
+
+  /** Looks a topic up again and blocks for it. Throws FunesException. */
+  Route refresh(String name, Duration most) {
+    DescribedTopic found = lookup.find(name, most);
+    return routes.compute(
+        name,
+        (unused, known) -> {
+          if (known == null || known.topicId < found.topic().info().topicId()) {
+            return new Route(found);
+          }
+          if (known.topicId == found.topic().info().topicId()) {
+            known.update(found);
+          }
+          return known;
+        });
+  }
+
+  private void refreshInBackground(String name, Route route) {
+    try {
+      var unused = refresh(name, Duration.ofNanos(REFRESH_NANOS));
+    } catch (RuntimeException e) {
+      LOG.debug("cannot refresh topic {}; keeping its partitions", name, e);
+    } finally {
+      route.refreshedNanos = System.nanoTime();
+      route.refreshing.set(false);
+    }
+  }
+
+  /** The id of the topic at the last lookup; 0 when it is unknown. */
+  long topicId(String topic) {
+    Route route = routes.get(topic);
+    return route == null ? 0 : route.topicId;
+  }
+
+  @Nullable ServerAddress leader(TopicPartition partition) {
+    Route route = routes.get(partition.topic());
+    return route == null ? null : route.leaders.get(partition.partition());
+  }
+
+  void learn(TopicPartition partition, @Nullable ServerAddress leader) {
+    Route route = routes.get(partition.topic());
+    if (route != null) {
+      route.leaders.compute(partition.partition(), (unused, former) -> leader);
+    }
+  }
+
+  /** See {@link Route#sealed}. Also starts a refresh of the topic if one is due. */
+  void sealed(TopicPartition partition, int stickyBytesMax) {
+    Route route = routes.get(partition.topic());
+    if (route == null) {
+      return;
+    }
+    route.sealed(partition.partition(), stickyBytesMax);
+    if (System.nanoTime() - route.refreshedNanos >= REFRESH_NANOS
+        && route.refreshing.compareAndSet(false, true)) {
+      Thread.ofVirtual()
+          .name("funes-topic-refresh")
+          .start(() -> refreshInBackground(partition.topic(), route));
+    }
+  }
+
+  /** The topic is not what it was; the next record asks the cluster again. */
+  void invalidate(String topic) {
+    routes.remove(topic);
+  }
+}

@@ -1,0 +1,41 @@
+package dev.funes.state;
+
+import java.nio.ByteBuffer;
+
+/**
+ * The tables of the keyed state whose keys and values are defined by the layer above. Rows are
+ * sorted by the unsigned bytes of their keys.
+ */
+public enum StateTable {
+  /** The coordinator's record of each transactional id. */
+  TRANSACTIONS('t'),
+  /** The slot of each transactional producer in a partition. */
+  PARTITION_SLOTS('s'),
+  /** The partitions that have had a transactional batch. */
+  TRANSACTIONAL_PARTITIONS('w'),
+  /** The slot of each transactional producer in a consumer group. */
+  GROUP_SLOTS('x'),
+  /** The aborted transactions of each partition. */
+  ABORTED('a'),
+  /** The progress of compaction in each partition. */
+  COMPACTION('k'),
+  /** The segments that are in the object store. */
+  TIER('u'),
+
+  /** The version of each owner of rows. */
+  ROW_VERSIONS('v'),
+  /** The rows of each owner, such as the leases of a queue. */
+  OWNED_ROWS('q');
+
+  /** Differs from those in {@link StateKeys}. */
+  private final byte prefix;
+
+  StateTable(char prefix) {
+    this.prefix = (byte) prefix;
+  }
+
+  /** Returns the database key of a row. */
+  byte[] key(byte[] rowKey) {
+    return ByteBuffer.allocate(1 + rowKey.length).put(prefix).put(rowKey).array();
+  }
+}

@@ -1,0 +1,28 @@
+package dev.funes.gateway;
+
+import java.util.concurrent.CompletableFuture;
+
+/** One consumer of a queue. Thread-safe. */
+public interface ConsumerSubscription {
+  /** The name of the queue, as the client knows it. */
+  String queue();
+
+  /** Allows this many more deliveries. Unused credit must not exceed 10,000. */
+  void grant(int messages);
+
+  /**
+   * Takes back unused credit. The result is the number taken back, and completes after the sink has
+   * received what was being leased.
+   */
+  CompletableFuture<Integer> withdraw();
+
+  /** Reports that the sink is ready again. */
+  void onReady();
+
+  /**
+   * Ends the subscription, and deletes an auto-delete queue that has no other. The sink gets
+   * nothing after the result, which never fails. Delivered messages stay with the client until it
+   * settles them or closes, so a protocol whose channel ends must requeue them.
+   */
+  CompletableFuture<Void> cancel();
+}

@@ -1,0 +1,97 @@
+package dev.funes.gateway;
+
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.gateway.GatewayException.Kind;
+import dev.funes.proto.v1.Author;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.util.concurrent.CompletableFuture;
+
+/** The principal and virtual host of a client, and the checks of its permissions. */
+public record GatewayCaller(Broker broker, RequestContext context, String virtualHost) {
+  public String queueResource(String name) {
+    return ResourceNames.queue(virtualHost, name);
+  }
+
+  public String exchangeTopic(String name) {
+    return ResourceNames.exchangeTopic(virtualHost, name);
+  }
+
+  /** The author of the declarations that the client makes. */
+  public Author author() {
+    return broker.authorizer().author(context);
+  }
+
+  public boolean allows(Operation operation, Resource resource) {
+    return broker.authorizer().allows(context, operation, resource);
+  }
+
+  public CompletableFuture<Void> require(Operation operation, Resource resource) {
+    return broker.authorizer().require(context, operation, resource);
+  }
+
+  public CompletableFuture<Void> requireOnExchange(Operation operation, String name) {
+    return require(operation, Resource.topic(exchangeTopic(name)));
+  }
+
+  /** The error does not name the topic, which the client may not know. */
+  public CompletableFuture<Void> requireWriteToQueue(String name, String topic) {
+    return require(Operation.WRITE, Resource.topic(topic))
+        .exceptionallyCompose(
+            failure ->
+                failedFuture(
+                    Futures.failedWith(failure, ErrorCode.PERMISSION_DENIED)
+                        ? new GatewayException(
+                            Kind.ACCESS_DENIED,
+                            "user %s has no WRITE permission on the topic of %s"
+                                .formatted(context.principal().name(), queue(name)))
+                        : failure))
+        .thenRun(
+            () -> {
+              if (ResourceNames.isReserved(topic)) {
+                throw new GatewayException(
+                    Kind.ACCESS_DENIED,
+                    queue(name)
+                        + " reads an exchange or an internal topic, and accepts no messages");
+              }
+            });
+  }
+
+  /** Writes an authorized change to the audit log when it ends. */
+  public <T> CompletableFuture<T> audited(
+      String call, Resource resource, String detail, CompletableFuture<T> change) {
+    return change.whenComplete(
+        (_, failure) ->
+            broker
+                .audit()
+                .adminCall(
+                    context,
+                    call,
+                    resource,
+                    detail,
+                    failure == null ? "ok" : GatewayException.from(failure).kind().name()));
+  }
+
+  /** Returns the queue as the subject of an error message. */
+  public String queue(String name) {
+    return GatewayException.subject("queue", virtualHost, name);
+  }
+
+  /** Returns the exchange as the subject of an error message. */
+  public String exchange(String name) {
+    return GatewayException.subject("exchange", virtualHost, name);
+  }
+
+  public GatewayException noQueue(String name) {
+    return GatewayException.notFound("queue", virtualHost, name);
+  }
+
+  public GatewayException noExchange(String name) {
+    return GatewayException.notFound("exchange", virtualHost, name);
+  }
+}

@@ -1,8 +1,0 @@
-package dev.funes.gateway;
-
-/**
- * The result of {@link GatewayClient#get}.
- *
- * @param remaining the approximate number of messages that are still ready
- */
-public record Taken(Received received, long remaining) {}

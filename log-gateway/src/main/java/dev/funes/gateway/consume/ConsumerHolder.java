@@ -1,0 +1,239 @@
+package dev.funes.gateway.consume;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.QueueSession;
+import dev.funes.broker.QueueSink;
+import dev.funes.gateway.ConsumerSubscription;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.MessageSink;
+import dev.funes.gateway.ReceivedMessage;
+import dev.funes.gateway.declare.QueueHandle;
+import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.Receipt;
+import dev.funes.proto.v1.Settlement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One session on a queue, and the messages that a client has from it. After it is cancelled, it
+ * keeps the session until they are settled, because leaving would release them. Thread-safe.
+ */
+final class ConsumerHolder implements ConsumerSubscription, QueueSink {
+  private static final long HAND_OVER_SECONDS_MAX = 10;
+
+  private final QueueHandle queue;
+  private final @Nullable MessageSink sink;
+  private final LeaseSettler settler;
+  private final Consumer<ConsumerHolder> onEnd;
+  private final CompletableFuture<QueueSession> session = new CompletableFuture<>();
+
+  // Guarded by this.
+  private long unsettled;
+  private boolean stopped;
+  private boolean failed;
+  private @Nullable CompletableFuture<Void> cancelled;
+  private @Nullable CompletableFuture<Void> allSettled;
+  private @Nullable CompletableFuture<Void> left;
+
+  /**
+   * @param sink null for a holder that only takes messages with {@link #take}
+   */
+  ConsumerHolder(
+      QueueHandle queue,
+      @Nullable MessageSink sink,
+      Executor executor,
+      Consumer<ConsumerHolder> onEnd) {
+    this.queue = queue;
+    this.sink = sink;
+    this.settler =
+        new LeaseSettler(queue::settle, Futures::retryIdempotent, executor, this::release);
+    this.onEnd = onEnd;
+  }
+
+  CompletableFuture<Void> open(boolean exclusive) {
+    return Futures.call(() -> sink == null ? queue.hold(this) : queue.consume(this, exclusive))
+        .whenComplete(
+            (opened, failure) -> {
+              if (failure == null) {
+                session.complete(opened);
+              } else {
+                onEnd.accept(this);
+                session.completeExceptionally(failure);
+              }
+            })
+        .thenRun(() -> {});
+  }
+
+  QueueHandle handle() {
+    return queue;
+  }
+
+  @Override
+  public String queue() {
+    return queue.name();
+  }
+
+  @Override
+  public void grant(int messages) {
+    session.join().grant(messages);
+  }
+
+  @Override
+  public CompletableFuture<Integer> withdraw() {
+    return session.thenCompose(QueueSession::withdraw);
+  }
+
+  @Override
+  public void onReady() {
+    session.join().onReady();
+  }
+
+  @Override
+  public CompletableFuture<Void> cancel() {
+    CompletableFuture<Void> result = new CompletableFuture<>();
+    synchronized (this) {
+      if (cancelled != null) {
+        return cancelled;
+      }
+      cancelled = result;
+    }
+    var _ =
+        (sink != null && queue.hasSingleActiveConsumer() ? handOver() : unsubscribe())
+            .whenComplete((_, _) -> result.complete(null));
+    return result;
+  }
+
+  @Override
+  public boolean isReady() {
+    return sink == null || sink.isReady();
+  }
+
+  @Override
+  public void deliver(List<Delivery> deliveries) {
+    Objects.requireNonNull(sink).deliver(leases(deliveries));
+  }
+
+  @Override
+  public void fail(BrokerError error) {
+    boolean isListening;
+    synchronized (this) {
+      isListening = cancelled == null && !failed;
+      failed = true;
+    }
+    onEnd.accept(this);
+    var _ = leave();
+    if (sink != null && isListening) {
+      sink.fail(GatewayException.of(error));
+    }
+  }
+
+  CompletableFuture<Optional<ReceivedMessage>> take() {
+    synchronized (this) {
+      unsettled++; // Keeps the session while the call is in flight.
+    }
+    return session
+        .thenCompose(opened -> Futures.retryIdempotent(() -> opened.receive(1)))
+        .thenApply(deliveries -> leases(deliveries).stream().findFirst())
+        .whenComplete((_, _) -> release(1));
+  }
+
+  CompletableFuture<Void> settle(Receipt receipt, Settlement.Action action) {
+    return settler.add(Settlement.newBuilder().setReceipt(receipt).setAction(action).build());
+  }
+
+  /** Ends the session after the pending settlements, and releases the other messages. */
+  CompletableFuture<Void> close() {
+    return settler.flushed().thenCompose(_ -> cancel()).thenCompose(_ -> leave());
+  }
+
+  /**
+   * Keeps the next single active consumer waiting until this one's messages are settled, because
+   * clients cancel before they close. The result does not wait for that.
+   */
+  private CompletableFuture<Void> handOver() {
+    return Futures.ended(withdraw())
+        .thenCompose(
+            _ -> {
+              CompletableFuture<Void> settled = new CompletableFuture<>();
+              synchronized (this) {
+                allSettled = settled;
+              }
+              release(0);
+              CompletableFuture<Void> done =
+                  settled
+                      .completeOnTimeout(null, HAND_OVER_SECONDS_MAX, TimeUnit.SECONDS)
+                      .thenCompose(_ -> unsubscribe());
+              return settled.isDone() ? done : completedFuture(null);
+            });
+  }
+
+  private CompletableFuture<Void> unsubscribe() {
+    return Futures.ended(session.thenCompose(QueueSession::unsubscribe))
+        .thenCompose(
+            _ -> {
+              synchronized (this) {
+                stopped = true;
+              }
+              release(0);
+              return sink == null ? completedFuture(null) : queue.consumerLeft();
+            });
+  }
+
+  private List<ReceivedMessage> leases(List<Delivery> deliveries) {
+    synchronized (this) {
+      unsettled += deliveries.size();
+    }
+    List<ReceivedMessage> leases = new ArrayList<>(deliveries.size());
+    deliveries.forEach(delivery -> leases.add(new UnsettledDelivery(this, delivery)));
+    return leases;
+  }
+
+  private void release(int count) {
+    CompletableFuture<Void> waiting;
+    boolean leaves;
+    synchronized (this) {
+      unsettled -= count;
+      if (unsettled > 0) {
+        return;
+      }
+      waiting = allSettled;
+      leaves = stopped;
+    }
+    if (waiting != null) {
+      waiting.complete(null);
+    }
+    if (leaves) {
+      var _ = leave();
+    }
+  }
+
+  private CompletableFuture<Void> leave() {
+    CompletableFuture<Void> result = new CompletableFuture<>();
+    synchronized (this) {
+      if (left != null) {
+        return left;
+      }
+      left = result;
+    }
+    settler.stop();
+    var _ =
+        session
+            .thenCompose(QueueSession::leave)
+            .whenComplete(
+                (_, _) -> {
+                  onEnd.accept(this);
+                  result.complete(null);
+                });
+    return result;
+  }
+}

@@ -1,0 +1,158 @@
+package dev.funes.gateway.declare;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.route.DeclaredQueue;
+import dev.funes.gateway.route.DeclaredQueue.ExchangeName;
+import dev.funes.gateway.route.RoutingTable;
+import dev.funes.proto.v1.DeleteQueueRequest;
+import dev.funes.proto.v1.DescribeQueueRequest;
+import dev.funes.proto.v1.DescribeQueueResponse;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.StoredTap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes definitions with the node's authority. The catalog deletes their bindings with them, and
+ * this class then deletes the auto-delete exchanges that have lost their last binding. Deleting
+ * what no longer exists succeeds. Thread-safe.
+ */
+public final class DefinitionRemover {
+  private final Broker broker;
+  private final RequestContext node;
+  private final RoutingTable routes;
+  private final DefinitionWriter definitions;
+
+  public DefinitionRemover(
+      Broker broker, RequestContext node, RoutingTable routes, DefinitionWriter definitions) {
+    this.broker = broker;
+    this.node = node;
+    this.routes = routes;
+    this.definitions = definitions;
+  }
+
+  public CompletableFuture<Void> deleteQueue(Queue queue) {
+    return deleteQueue(node, queue);
+  }
+
+  /** Leaves a later tap with the same name alone. */
+  public CompletableFuture<Void> deleteTap(StoredTap tap) {
+    CatalogKey key = ExchangeEntries.key(tap);
+    return Futures.retryIdempotent(
+        () -> {
+          CatalogEntry entry = routes.catalog().get(key);
+          return entry == null || !ExchangeEntries.tap(entry).equals(tap)
+              ? completedFuture(null)
+              : delete(entry);
+        });
+  }
+
+  /**
+   * Deletes the exchange if it is auto-delete, and has had a binding but has none now. Each binding
+   * of such an exchange gives it a new version, so one that is added meanwhile keeps it.
+   */
+  public CompletableFuture<Void> deleteIfAbandoned(String topic) {
+    return Futures.retryIdempotent(
+        () -> {
+          Catalog catalog = routes.catalog();
+          CatalogEntry entry = catalog.get(CatalogKind.EXCHANGE, topic);
+          return entry != null
+                  && entry.version() != entry.id()
+                  && ExchangeEntries.exchange(entry).getAutoDelete()
+                  && ExchangeEntries.bindingsFrom(catalog, topic).isEmpty()
+              ? delete(entry)
+              : completedFuture(null);
+        });
+  }
+
+  CompletableFuture<Void> deleteQueue(RequestContext context, Queue queue) {
+    var request =
+        DeleteQueueRequest.newBuilder().setName(queue.getName()).setQueueId(queue.getQueueId());
+    Set<String> sources = sourcesOf(routes.catalog().get(CatalogKind.QUEUE, queue.getName()));
+    return deadLettersForwarded(queue)
+        .thenCompose(
+            _ ->
+                Futures.retryIdempotent(
+                    () ->
+                        Futures.ignoring(
+                            ErrorCode.UNKNOWN_QUEUE,
+                            Futures.call(() -> broker.queues().delete(context, request.build())))))
+        .thenCompose(_ -> deleteAbandoned(sources));
+  }
+
+  /** Deletes an exchange, tap or binding. Fails as {@link DefinitionWriter#change} does. */
+  CompletableFuture<Void> delete(CatalogEntry entry) {
+    Set<String> sources = sourcesOf(entry);
+    CatalogChange change = CatalogChange.NONE.delete(entry.key(), entry.version());
+    // The topic of an exchange stays if it existed before, or while a client's queue reads it.
+    return definitions
+        .change(entry.ownsTopic() ? change.deleteTopicIfUnused(entry.topicId()) : change)
+        .thenCompose(_ -> deleteAbandoned(sources));
+  }
+
+  /**
+   * Waits for the dead letters of a queue to reach their exchange, if that exists. Never fails, and
+   * gives up in the end, because the exchange's queues may keep rejecting one.
+   */
+  private CompletableFuture<Void> deadLettersForwarded(Queue queue) {
+    ExchangeName target = DeclaredQueue.of(queue).deadLetterExchange().orElse(null);
+    if (target == null) {
+      return completedFuture(null);
+    }
+    CompletableFuture<Boolean> exists =
+        target.name().isEmpty()
+            ? completedFuture(true)
+            : definitions.find(target.virtualHost(), target.name()).thenApply(Optional::isPresent);
+    return Futures.ended(
+        exists.thenCompose(
+            found ->
+                found
+                    ? Futures.retryIdempotent(() -> requireNoDeadLetters(queue))
+                    : completedFuture(null)));
+  }
+
+  private CompletableFuture<Void> requireNoDeadLetters(Queue queue) {
+    return broker
+        .queues()
+        .describe(node, DescribeQueueRequest.newBuilder().setName(queue.getName()).build())
+        .thenApply(DescribeQueueResponse::getSummary)
+        .thenAccept(
+            summary -> {
+              if (summary.getIncomplete() || summary.getFigures().getDead() > 0) {
+                throw new GatewayException(
+                    GatewayException.Kind.UNAVAILABLE, "dead letters are still being forwarded");
+              }
+            });
+  }
+
+  private CompletableFuture<Void> deleteAbandoned(Set<String> topics) {
+    return Futures.all(topics.stream().map(this::deleteIfAbandoned).toList());
+  }
+
+  /** Returns the topics of the exchanges that lose a binding with the entry. */
+  private Set<String> sourcesOf(@Nullable CatalogEntry entry) {
+    if (entry == null) {
+      return Set.of();
+    }
+    return Stream.concat(Stream.of(entry), routes.catalog().children(entry).stream())
+        .filter(each -> each.key().kind() == CatalogKind.BINDING)
+        .map(binding -> ExchangeEntries.binding(binding).getSourceTopic())
+        .collect(Collectors.toSet());
+  }
+}

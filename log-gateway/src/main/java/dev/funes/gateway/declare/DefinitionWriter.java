@@ -1,0 +1,165 @@
+package dev.funes.gateway.declare;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.dependants.TopicSuitability;
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.CatalogResult;
+import dev.funes.cluster.Topic;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.route.RoutingTable;
+import dev.funes.log.LogSettings;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.ExchangeType;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Changes the catalog, and creates exchanges. It checks no permissions. Thread-safe.
+ *
+ * <p>An operation reads this node's catalog, and proposes a change that expects the versions it has
+ * read. If another node was faster, the change fails with UNAVAILABLE once this node has caught up,
+ * and {@link Futures#retryIdempotent} runs the operation again.
+ */
+public final class DefinitionWriter {
+  static final String RESERVED_PREFIX = "amq.";
+
+  private static final Map<String, ExchangeType> BUILT_IN =
+      Map.of(
+          "amq.direct", ExchangeType.EXCHANGE_TYPE_DIRECT,
+          "amq.fanout", ExchangeType.EXCHANGE_TYPE_FANOUT,
+          "amq.topic", ExchangeType.EXCHANGE_TYPE_TOPIC,
+          "amq.headers", ExchangeType.EXCHANGE_TYPE_HEADERS,
+          "amq.match", ExchangeType.EXCHANGE_TYPE_HEADERS);
+  private static final LogSettings TOPIC_SETTINGS =
+      new LogSettings(64 << 20, TimeUnit.HOURS.toMillis(1), TimeUnit.HOURS.toMillis(24), 1 << 30);
+
+  private final Broker broker;
+  private final RoutingTable routes;
+
+  public DefinitionWriter(Broker broker, RoutingTable routes) {
+    this.broker = broker;
+    this.routes = routes;
+  }
+
+  /** Returns an exchange that is about to be used. A built-in one gets its topic now. */
+  public CompletableFuture<Optional<Exchange>> use(String virtualHost, String name) {
+    String topic = ResourceNames.exchangeTopic(virtualHost, name);
+    return routes
+        .find(() -> routes.exchangeOfTopic(topic))
+        .thenCompose(
+            found -> {
+              Optional<Exchange> builtIn = builtIn(virtualHost, name);
+              if (found.isPresent() && found.get().getOrdered()) {
+                return Futures.retryIdempotent(() -> requireRouter(topic)).thenApply(_ -> found);
+              }
+              return found.isPresent() || builtIn.isEmpty()
+                  ? completedFuture(found)
+                  : Futures.retryIdempotent(() -> createIfAbsent(builtIn.get()))
+                      .thenApply(Optional::of);
+            });
+  }
+
+  /** Returns an exchange, which may be a built-in one that has not been used yet. */
+  CompletableFuture<Optional<Exchange>> find(String virtualHost, String name) {
+    Optional<Exchange> builtIn = builtIn(virtualHost, name);
+    String topic = ResourceNames.exchangeTopic(virtualHost, name);
+    return builtIn.isPresent()
+        ? completedFuture(builtIn)
+        : routes.find(() -> routes.exchangeOfTopic(topic));
+  }
+
+  /** Returns the exchange that has the name afterwards. An existing topic is attached. */
+  CompletableFuture<Exchange> createIfAbsent(Exchange exchange) {
+    Exchange known = routes.exchangeOfTopic(exchange.getTopic());
+    if (known != null) {
+      return completedFuture(known);
+    }
+    GatewayLimits.require(
+        "the number of exchanges", routes.exchangeCount() + 1L, GatewayLimits.EXCHANGES_MAX);
+    CatalogKey key = ExchangeEntries.key(exchange);
+    Topic topic = broker.view().topic(exchange.getTopic());
+    CatalogChange change = CatalogChange.NONE.require(key, CatalogChange.ABSENT);
+    if (topic == null) {
+      change = change.createTopic(exchange.getTopic(), 1, TOPIC_SETTINGS);
+    } else {
+      TopicSuitability.requireForExchange(topic, exchange);
+    }
+    long topicId = topic == null ? CatalogChange.CREATED_TOPIC : topic.topicId();
+    return change(change.put(key, CatalogChange.ABSENT, exchange.toByteArray(), topicId, List.of()))
+        .thenApply(_ -> exchange);
+  }
+
+  void requireRoomForBinding(String sourceTopic) {
+    GatewayLimits.require(
+        "the number of bindings", routes.bindingCount() + 1L, GatewayLimits.BINDINGS_MAX);
+    GatewayLimits.require(
+        "the number of bindings of an exchange",
+        routes.bindingCount(sourceTopic) + 1L,
+        GatewayLimits.EXCHANGE_BINDINGS_MAX);
+  }
+
+  CompletableFuture<Void> change(CatalogChange change) {
+    return Futures.call(() -> broker.catalog().change(change))
+        .thenApply(result -> result instanceof CatalogResult.Changed)
+        .exceptionallyCompose(
+            failure ->
+                Futures.failedWith(failure, ErrorCode.TOPIC_EXISTS)
+                        || Futures.failedWith(failure, ErrorCode.UNKNOWN_TOPIC)
+                    ? completedFuture(false)
+                    : failedFuture(failure))
+        .thenCompose(changed -> changed ? routes.ready() : conflict());
+  }
+
+  /** Catches up with the other nodes, and then fails so that the operation is repeated. */
+  <T> CompletableFuture<T> conflict() {
+    return routes
+        .sync()
+        .thenCompose(
+            _ ->
+                failedFuture(
+                    new GatewayException(
+                        GatewayException.Kind.UNAVAILABLE,
+                        "other clients keep changing the same exchange or queue")));
+  }
+
+  /** The router of an attached topic starts at its end, and would skip a message before that. */
+  CompletableFuture<Void> requireRouter(String topic) {
+    Catalog catalog = routes.catalog();
+    CatalogEntry entry = catalog.get(CatalogKind.EXCHANGE, topic);
+    if (entry != null
+        && !entry.ownsTopic()
+        && catalog.get(CatalogKind.QUEUE, InternalQueues.ofRouter(entry)) == null) {
+      throw new GatewayException(
+          GatewayException.Kind.UNAVAILABLE, "the exchange is not ready yet");
+    }
+    return completedFuture(null);
+  }
+
+  private static Optional<Exchange> builtIn(String virtualHost, String name) {
+    return Optional.ofNullable(BUILT_IN.get(name))
+        .map(
+            type ->
+                Exchange.newBuilder()
+                    .setVirtualHost(virtualHost)
+                    .setName(name)
+                    .setType(type)
+                    .setTopic(ResourceNames.exchangeTopic(virtualHost, name))
+                    .setDurable(true)
+                    .build());
+  }
+}

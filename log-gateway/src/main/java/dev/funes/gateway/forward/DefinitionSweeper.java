@@ -1,0 +1,88 @@
+package dev.funes.gateway.forward;
+
+import static dev.funes.gateway.forward.BlockingCalls.await;
+
+import dev.funes.broker.Topology;
+import dev.funes.cluster.NodeId;
+import dev.funes.gateway.route.DeclaredQueue;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.Queue;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes the definitions that no client will delete. Each node sweeps its own exclusive queues,
+ * and the responding node with the lowest id sweeps the rest. Two nodes may do so at once, because
+ * every deletion names an id. Not thread-safe.
+ */
+final class DefinitionSweeper implements ForwardingWorkers.Task {
+  private final ForwardContext node;
+  private final AbandonedQueues abandoned;
+  private final UnusedQueues unused;
+  private final NodeAbsences absences;
+  private long observedNanos = System.nanoTime();
+
+  /** The stored queues that are exclusive, auto-delete or expire, by id. */
+  private final Map<Long, DeclaredQueue> temporaryQueues = new ConcurrentHashMap<>();
+
+  DefinitionSweeper(
+      ForwardContext node, AbandonedQueues abandoned, UnusedQueues unused, long goneMillis) {
+    this.node = node;
+    this.abandoned = abandoned;
+    this.unused = unused;
+    this.absences = new NodeAbsences(node.self(), goneMillis);
+    node.broker().queueLookup().addListener(this::changed);
+  }
+
+  @Override
+  public void run() throws InterruptedException {
+    List<DeclaredQueue> temporary = List.copyOf(temporaryQueues.values());
+    List<String> unbound =
+        node.routes().exchanges().stream()
+            .filter(Exchange::getAutoDelete)
+            .map(Exchange::getTopic)
+            .filter(topic -> node.routes().bindingCount(topic) == 0)
+            .toList();
+    Set<Integer> owners = abandoned.owners(temporary);
+    boolean isLocal = owners.stream().allMatch(owner -> owner == node.self());
+    if (isLocal && temporary.isEmpty() && unbound.isEmpty()) {
+      absences.observe(owners, Set.of(node.self()), false, 0); // No need to ask the other nodes.
+    } else {
+      observe(owners);
+    }
+    abandoned.sweep(temporary, owner -> absences.sweeps() && absences.isGone(owner));
+    if (absences.sweeps()) {
+      for (String topic : unbound) {
+        await(node.removals().deleteIfAbandoned(topic));
+      }
+      unused.sweep(temporary);
+    }
+  }
+
+  private void changed(@Nullable Queue before, @Nullable Queue after) {
+    DeclaredQueue queue = after == null ? null : DeclaredQueue.of(after);
+    if (queue != null && (queue.owner().isPresent() || UnusedQueues.canGoUnused(queue))) {
+      temporaryQueues.put(queue.queue().getQueueId(), queue);
+    } else if (before != null) {
+      temporaryQueues.remove(before.getQueueId());
+    }
+  }
+
+  private void observe(Set<Integer> owners) throws InterruptedException {
+    Topology topology = await(node.broker().topology().describe(node.own()));
+    Set<Integer> reachable =
+        topology.reachable().keySet().stream().map(NodeId::value).collect(Collectors.toSet());
+    boolean hasQuorum =
+        node.broker().isServing()
+            && 2 * reachable.size() > topology.view().placement().nodes().size();
+    long now = System.nanoTime();
+    absences.observe(
+        owners, reachable, hasQuorum, TimeUnit.NANOSECONDS.toMillis(now - observedNanos));
+    observedNanos = now;
+  }
+}

@@ -1,0 +1,52 @@
+package dev.funes.gateway.forward;
+
+import dev.funes.cluster.CatalogKind;
+import dev.funes.gateway.publish.DropCounts;
+import java.time.InstantSource;
+import java.util.concurrent.TimeUnit;
+
+/** Runs the gateway's background work on virtual threads, from its creation until it is closed. */
+public final class ForwardingService implements AutoCloseable {
+  /** A node that has not responded for this long loses its exclusive queues. */
+  private static final long GONE_MILLIS = 30_000;
+
+  private static final long FLUSH_MILLIS_MAX = 1_000;
+
+  private final ForwardingWorkers workers = new ForwardingWorkers();
+  private final DropCounts drops;
+
+  public ForwardingService(ForwardContext node, InstantSource clock) {
+    this.drops = node.dispatcher().drops();
+    var _ = workers.repeat("count dropped messages", () -> BlockingCalls.await(drops.flush()));
+    var meters = new ForwardMeters(node.broker().metrics().registry());
+    var deadLetters = new DeadLetterForwarders(node, meters, workers);
+    node.broker().queues().watchDeadLetters(deadLetters::report);
+
+    Runnable assign =
+        workers.repeat(
+            "assign exchanges",
+            new LeaderTasks(node, workers, () -> ExchangeRouter.jobs(node, meters, clock)));
+    Runnable move = workers.repeat("assign move tasks", new MoveTaskRunners(node, workers));
+    var abandoned = new AbandonedQueues(node, meters);
+    var unused = new UnusedQueues(node, meters, GONE_MILLIS);
+    var _ = workers.repeat("sweep", new DefinitionSweeper(node, abandoned, unused, GONE_MILLIS));
+    node.broker()
+        .catalog()
+        .addListener(
+            update -> {
+              abandoned.endSweptTaps(update);
+              if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.MOVE_TASKS)) {
+                move.run();
+              }
+              if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.EXCHANGE)) {
+                assign.run();
+              }
+            });
+  }
+
+  @Override
+  public void close() {
+    workers.close();
+    drops.flush().completeOnTimeout(null, FLUSH_MILLIS_MAX, TimeUnit.MILLISECONDS).join();
+  }
+}

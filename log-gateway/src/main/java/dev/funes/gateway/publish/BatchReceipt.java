@@ -1,0 +1,43 @@
+package dev.funes.gateway.publish;
+
+import dev.funes.gateway.PublishResult;
+import dev.funes.proto.v1.AppendOnceResponse;
+import dev.funes.record.MessageHeaders;
+
+/** Where the records of a committed batch are. */
+sealed interface BatchReceipt {
+  /** The number of sequences that the batch has used. */
+  int storedCount();
+
+  /** Returns the position of the batch's record at the index. */
+  PublishResult.Position position(int partition, int index, PublishRecord record);
+
+  /** The partition has stored every record. */
+  record Whole(long baseOffset, int storedCount) implements BatchReceipt {
+    @Override
+    public PublishResult.Position position(int partition, int index, PublishRecord record) {
+      return new PublishResult.Position(
+          partition, baseOffset + index, MessageHeaders.messageId(record.headers()), false);
+    }
+  }
+
+  /** The partition has dropped the duplicates. */
+  record Deduplicated(AppendOnceResponse response) implements BatchReceipt {
+    @Override
+    public int storedCount() {
+      return (int)
+          response.getPositionsList().stream().filter(each -> !each.getDuplicate()).count();
+    }
+
+    @Override
+    public PublishResult.Position position(int partition, int index, PublishRecord record) {
+      var stored = response.getPositions(index);
+      String messageId =
+          stored.hasMessageId()
+              ? stored.getMessageId()
+              : MessageHeaders.messageId(record.headers());
+      return new PublishResult.Position(
+          partition, stored.getOffset(), messageId, stored.getDuplicate());
+    }
+  }
+}

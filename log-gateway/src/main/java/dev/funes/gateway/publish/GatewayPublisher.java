@@ -1,0 +1,279 @@
+package dev.funes.gateway.publish;
+
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerConnection;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.ListenerContext;
+import dev.funes.broker.NamedPartition;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.Topic;
+import dev.funes.gateway.Futures;
+import dev.funes.record.Murmur2;
+import dev.funes.record.RecordBatch;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An idempotent, batching producer that all clients of one listener share. It appends with the
+ * node's own authority, so callers authorize and charge their clients.
+ *
+ * <p>Each partition has its own {@link PartitionPublisher}, so a partition without a leader delays
+ * no other. A record is sent at once if its partition is idle, and otherwise joins the next batch.
+ * Thread-safe.
+ */
+final class GatewayPublisher implements AutoCloseable {
+  private final Broker broker;
+  private final RequestContext context;
+  private final Executor executor;
+  private final PublisherIdentities identities;
+  private final ScheduledFuture<?> ticks;
+
+  /** Queued copies of a message share its bytes, but encoded batches do not. */
+  private final long sentBytesMax;
+
+  /** Used only by the task that sends. */
+  private final PublishBatchWriter writer;
+
+  private final AtomicBoolean sending = new AtomicBoolean();
+
+  // Guarded by this.
+  private final Map<NamedPartition, PartitionPublisher> lanes = new HashMap<>();
+  private final Set<PartitionPublisher> toVisit = new LinkedHashSet<>();
+  private List<Runnable> completions = new ArrayList<>();
+  private long sentBytes;
+  private boolean closed;
+
+  /** The traffic counts under the listener of the context's connection. */
+  GatewayPublisher(ListenerContext node, RequestContext context) {
+    this.broker = node.broker();
+    this.context = context;
+    this.executor = node.executor();
+    this.sentBytesMax = broker.limits().inFlightBytesMax() / 2;
+    this.writer = new PublishBatchWriter(broker, context);
+    // Asynchronous, because Identities calls it with its own lock held.
+    this.identities =
+        new PublisherIdentities(
+            () -> broker.log().allocateProducerId(context), () -> execute(this::tick));
+    this.ticks = node.timer().scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+  }
+
+  /** Throws a {@link BrokerException} if the record would make the topic reject its batch. */
+  void check(Topic topic, PublishRecord record, long bytes) {
+    int limit =
+        Math.min(broker.limits().recordBytesMax(), batchBytesMax(topic) - RecordBatch.HEADER_BYTES);
+    if (bytes > limit) {
+      String message =
+          "the message has %d bytes with its headers, more than the limit of %d"
+              .formatted(bytes, limit);
+      throw new BrokerException(
+          BrokerErrors.overLimit(ErrorCode.RECORD_TOO_LARGE, "message", message, limit));
+    }
+    if (record.key() == null && topic.isCompacted()) {
+      throw new BrokerException(
+          BrokerErrors.invalid(
+              "key", "the message has no key, but is routed to a compacted topic"));
+    }
+  }
+
+  /**
+   * Queues a record that has passed {@link #check}. Its result fails with UNKNOWN_TOPIC if the
+   * topic is deleted.
+   */
+  QueuedPublish append(Topic topic, PublishRecord record, long bytes, PublishSource sender) {
+    int partition = partition(topic, record, sender);
+    QueuedPublish queued;
+    CompletableFuture<Void> room;
+    synchronized (this) {
+      if (closed) {
+        var failure = new BrokerException(BrokerErrors.unavailable("this node is shutting down"));
+        return new QueuedPublish(record, partition, failedFuture(failure), 0);
+      }
+      PartitionPublisher lane =
+          lanes.computeIfAbsent(new NamedPartition(topic.name(), partition), this::newLane);
+      lane.useTopic(topic.topicId());
+      queued = lane.add(record, bytes, batchBytesMax(topic), System.nanoTime());
+      room = lane.room();
+      toVisit.add(lane);
+    }
+    if (room != null) {
+      sender.pauseUntil(room);
+    }
+    wake();
+    return queued;
+  }
+
+  BrokerConnection connection() {
+    return context.connection();
+  }
+
+  /** The size of the records that are not confirmed yet. */
+  synchronized long bytes() {
+    return lanes.values().stream().mapToLong(PartitionPublisher::bytes).sum();
+  }
+
+  @Override
+  public void close() {
+    ticks.cancel(false);
+    synchronized (this) {
+      closed = true;
+      BrokerError error = BrokerErrors.unknownOutcome("this node is shutting down");
+      lanes.values().forEach(lane -> lane.failAll(error));
+    }
+    complete();
+    writer.close();
+    context.connection().close();
+  }
+
+  private static int partition(Topic topic, PublishRecord record, PublishSource sender) {
+    if (topic.partitionCount() == 1 || ResourceNames.usesOnePartition(topic.name())) {
+      return 0;
+    }
+    // A duplicate must reach the partition of its first version, also from another connection.
+    byte[] key = record.key() != null ? record.key() : record.deduplicationId();
+    return key == null
+        ? Math.floorMod(sender.number(), topic.partitionCount())
+        : Murmur2.partition(key, topic.partitionCount());
+  }
+
+  private PartitionPublisher newLane(NamedPartition partition) {
+    return new PartitionPublisher(partition, completion -> completions.add(completion));
+  }
+
+  private int batchBytesMax(Topic topic) {
+    return Math.min(broker.limits().batchBytesMax(), topic.batchBytesMax());
+  }
+
+  private void wake() {
+    if (!sending.get() && sending.compareAndSet(false, true)) {
+      execute(this::send);
+    }
+  }
+
+  private void send() {
+    while (true) {
+      PartitionPublisher lane;
+      PartitionPublisher.Attempt attempt;
+      synchronized (this) {
+        if (toVisit.isEmpty() || sentBytes >= sentBytesMax) {
+          sending.set(false);
+          return;
+        }
+        Iterator<PartitionPublisher> first = toVisit.iterator();
+        lane = first.next();
+        first.remove();
+        attempt = lane.next(identities::next, System.nanoTime());
+        if (attempt == null) {
+          continue;
+        }
+        toVisit.add(lane);
+        sentBytes += attempt.batch().bytes;
+      }
+      CompletableFuture<Void> queued = new CompletableFuture<>();
+      var _ =
+          Futures.call(() -> writer.write(lane.partition, attempt, () -> queued.complete(null)))
+              .whenComplete(
+                  (receipt, failure) -> {
+                    queued.complete(null);
+                    execute(() -> onResult(lane, attempt, receipt, failure));
+                  });
+      if (!queued.isDone()) {
+        var _ = queued.thenRun(() -> execute(this::send));
+        return;
+      }
+    }
+  }
+
+  private void onResult(
+      PartitionPublisher lane,
+      PartitionPublisher.Attempt attempt,
+      BatchReceipt receipt,
+      @Nullable Throwable failure) {
+    long delayMillis = 0;
+    synchronized (this) {
+      sentBytes -= attempt.batch().bytes;
+      if (failure == null) {
+        lane.onCommitted(attempt, receipt, System.nanoTime());
+      } else {
+        delayMillis = lane.onFailed(attempt, BrokerErrors.from(failure), System.nanoTime());
+      }
+    }
+    if (delayMillis > 0) {
+      CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS, this::execute)
+          .execute(() -> visit(lane));
+      wake();
+    } else {
+      visit(lane);
+    }
+    complete();
+  }
+
+  private void visit(PartitionPublisher lane) {
+    synchronized (this) {
+      failIfDeleted(lane);
+      toVisit.add(lane);
+    }
+    wake();
+    complete();
+  }
+
+  private void tick() {
+    long now = System.nanoTime();
+    synchronized (this) {
+      lanes.values().removeIf(lane -> lane.isIdle(now));
+      for (PartitionPublisher lane : lanes.values()) {
+        if (lane.bytes() > 0) {
+          failIfDeleted(lane);
+          lane.expire(now);
+          toVisit.add(lane);
+        }
+      }
+    }
+    wake();
+    complete();
+  }
+
+  private void failIfDeleted(PartitionPublisher lane) {
+    Topic topic = broker.view().topic(lane.partition.topic());
+    if (topic == null || !topic.hasPartition(lane.partition.partition())) {
+      lane.failAll(BrokerErrors.unknownTopic(lane.partition.topic()));
+    }
+  }
+
+  private void complete() {
+    List<Runnable> due;
+    synchronized (this) {
+      if (completions.isEmpty()) {
+        return;
+      }
+      due = completions;
+      completions = new ArrayList<>();
+    }
+    due.forEach(Runnable::run);
+  }
+
+  private void execute(Runnable task) {
+    try {
+      executor.execute(task);
+    } catch (RejectedExecutionException e) {
+      // The node is stopping, and close() fails what is left.
+    }
+  }
+}

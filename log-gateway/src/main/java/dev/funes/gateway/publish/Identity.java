@@ -1,4 +1,0 @@
-package dev.funes.gateway.publish;
-
-/** The producer id and epoch under which a lane numbers its records from 0. */
-record Identity(long producerId, short epoch) {}

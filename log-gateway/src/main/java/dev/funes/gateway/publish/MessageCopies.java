@@ -1,0 +1,143 @@
+package dev.funes.gateway.publish;
+
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.Topic;
+import dev.funes.gateway.route.RouteTargets;
+import dev.funes.gateway.route.RoutingDropReason;
+import dev.funes.gateway.tap.InboxFormat;
+import dev.funes.gateway.tap.TransientQueueAddress;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The copies of one message, from which those that a topic rejects are removed. One thread at a
+ * time may use it.
+ */
+final class MessageCopies {
+  private final RouteTargets targets;
+  private final AcceptanceRule acceptance;
+  private final List<MessageCopy> copies = new ArrayList<>(2);
+  private final Map<String, List<String>> queuesByTopic = HashMap.newHashMap(1);
+  private @Nullable MessageCopy ofExchange;
+  private @Nullable RuntimeException exchangeRejection;
+
+  MessageCopies(RouteTargets targets, AcceptanceRule acceptance) {
+    this.targets = targets;
+    this.acceptance = acceptance;
+  }
+
+  /** Returns a single copy, which its topic must accept. */
+  static MessageCopies only(Topic topic, PublishRecord record) {
+    MessageCopies only = new MessageCopies(new RouteTargets(""), AcceptanceRule.ALL);
+    only.copies.add(new MessageCopy(topic, record, record.bytes()));
+    return only;
+  }
+
+  /** Queues that read the same topic share one copy. */
+  void addForQueue(String queue, Topic topic, PublishRecord record, long bytes) {
+    if (!ResourceNames.isReserved(topic.name())) {
+      List<String> queues = queuesByTopic.computeIfAbsent(topic.name(), _ -> new ArrayList<>(1));
+      if (queues.isEmpty()) {
+        copies.add(new MessageCopy(topic, record, bytes));
+      }
+      queues.add(queue);
+    }
+  }
+
+  /** Call it last. */
+  void addForExchange(MessageCopy copy) {
+    ofExchange = copy;
+    copies.add(copy);
+  }
+
+  void addForTaps(PublishRecord record, Set<TransientQueueAddress> taps, ClusterView view) {
+    Map<Integer, List<String>> byNode = new HashMap<>();
+    taps.forEach(tap -> byNode.computeIfAbsent(tap.node(), _ -> new ArrayList<>()).add(tap.id()));
+    byNode.forEach(
+        (id, tapIds) -> {
+          tapIds.sort(null);
+          Topic inbox = view.topic(InboxFormat.topic(id));
+          for (int from = 0; inbox != null && from < tapIds.size(); from += InboxFormat.TAPS_MAX) {
+            int to = Math.min(tapIds.size(), from + InboxFormat.TAPS_MAX);
+            PublishRecord addressed =
+                forInbox(record, from).with(InboxFormat.header(tapIds.subList(from, to)));
+            copies.add(new MessageCopy(inbox, addressed, addressed.bytes()));
+          }
+        });
+  }
+
+  /** The copies for one inbox share a partition, where they must not count as duplicates. */
+  private static PublishRecord forInbox(PublishRecord record, int firstTap) {
+    byte[] id = record.deduplicationId();
+    return id == null || firstTap == 0
+        ? record
+        : record.withDeduplicationId(
+            ByteBuffer.allocate(id.length + Integer.BYTES).put(id).putInt(firstTap).array());
+  }
+
+  List<MessageCopy> remaining() {
+    return List.copyOf(copies);
+  }
+
+  void reject(MessageCopy copy, RoutingDropReason reason, RuntimeException cause) {
+    if (acceptance == AcceptanceRule.ALL) {
+      throw cause;
+    }
+    copies.remove(copy);
+    if (copy.equals(ofExchange)) {
+      ofExchange = null;
+      exchangeRejection = cause;
+    }
+    for (String queue :
+        queuesByTopic.getOrDefault(copy.topic().name(), List.of(targets.router()))) {
+      targets.refusals().add(new RouteTargets.Refusal(queue, reason, cause));
+    }
+  }
+
+  /** Returns the copies to write. Throws if the rejections fail the whole message. */
+  List<MessageCopy> accepted() {
+    if (exchangeRejection != null && acceptance == AcceptanceRule.EACH) {
+      throw exchangeRejection;
+    }
+    for (RouteTargets.Refusal refusal : targets.refusals()) {
+      boolean fails =
+          switch (acceptance) {
+            // Another user's binding must not stop the publishers of an exchange.
+            case ALL -> refusal.reason() != RoutingDropReason.DENIED;
+            case EACH -> false;
+            case ANY -> !isRouted();
+          };
+      if (fails) {
+        throw refusal.cause();
+      }
+    }
+    return isRoutedLater() ? List.of(copies.getLast()) : copies;
+  }
+
+  boolean isRouted() {
+    return copies.size() > (ofExchange == null ? 0 : 1)
+        || (targets.reachesUrl() && exchangeRejection == null);
+  }
+
+  /** Call it once the accepted copies are committed. */
+  void countDrops(DropCounts drops) {
+    if (isRoutedLater()) {
+      return;
+    }
+    targets.refusals().forEach(refusal -> drops.count(refusal.queue(), refusal.reason()));
+    if (!isRouted() && targets.refusals().isEmpty() && !targets.hasReaders()) {
+      drops.count(targets.router(), RoutingDropReason.UNROUTABLE);
+    }
+  }
+
+  /** The router of an ordered exchange makes the other copies, from the exchange's topic. */
+  private boolean isRoutedLater() {
+    return ofExchange != null && targets.isOrdered();
+  }
+}

@@ -1,0 +1,86 @@
+package dev.funes.gateway.publish;
+
+import com.google.protobuf.UnsafeByteOperations;
+import dev.funes.broker.AppendRequest;
+import dev.funes.broker.AppendResult;
+import dev.funes.broker.Appender;
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.DeduplicationApi;
+import dev.funes.broker.NamedPartition;
+import dev.funes.broker.RequestContext;
+import dev.funes.proto.v1.AppendOnceRequest;
+import dev.funes.record.Compression;
+import dev.funes.record.RecordBatchBuilder;
+import java.nio.ByteBuffer;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+
+/** Encodes the attempts of lanes and passes them to the broker. One thread at a time writes. */
+final class PublishBatchWriter implements AutoCloseable {
+  private final RequestContext context;
+  private final Appender appender;
+  private final DeduplicationApi deduplication;
+  private final RecordBatchBuilder builder;
+
+  PublishBatchWriter(Broker broker, RequestContext context) {
+    this.context = context;
+    this.appender = broker.log().openAppender(context);
+    this.deduplication = broker.deduplication();
+    this.builder = new RecordBatchBuilder(Compression.NONE, broker.limits().batchBytesMax());
+  }
+
+  /**
+   * @param queued runs when the batch has its place in the order; the next call must wait for it
+   */
+  CompletableFuture<BatchReceipt> write(
+      NamedPartition to, PartitionPublisher.Attempt attempt, Runnable queued) {
+    ByteBuffer batch = encode(attempt);
+    if (attempt.batch().deduplicates) {
+      queued.run(); // Its lane has no other batch in flight.
+      var request =
+          AppendOnceRequest.newBuilder()
+              .setTopic(to.topic())
+              .setPartition(to.partition())
+              .setBatch(UnsafeByteOperations.unsafeWrap(batch));
+      return deduplication
+          .appendOnce(context, request.build())
+          .thenApply(BatchReceipt.Deduplicated::new);
+    }
+    var request =
+        new AppendRequest(
+            to.topic(),
+            to.partition(),
+            () -> batch,
+            OptionalLong.empty(),
+            false,
+            batch.remaining(),
+            false);
+    return appender
+        .append(context, request, queued)
+        .thenApply(
+            result ->
+                switch (result) {
+                  case AppendResult.Appended appended ->
+                      new BatchReceipt.Whole(appended.baseOffset(), attempt.batch().records.size());
+                  case AppendResult.Failed failed -> throw new BrokerException(failed.error());
+                });
+  }
+
+  @Override
+  public void close() {
+    appender.close();
+  }
+
+  private ByteBuffer encode(PartitionPublisher.Attempt attempt) {
+    for (PublishRecord record : attempt.batch().records) {
+      if (!builder.append(
+          record.timestampMillis(), record.key(), record.value(), record.headers())) {
+        var _ = builder.build(); // Empties it for the next batch.
+        throw new IllegalStateException("a batch is larger than its estimate");
+      }
+    }
+    PublisherIdentity identity = attempt.identity();
+    return builder.producer(identity.producerId(), identity.epoch(), attempt.sequence()).build();
+  }
+}

@@ -1,0 +1,12 @@
+package dev.funes.gateway.publish;
+
+import java.util.concurrent.CompletableFuture;
+
+/** The source of a sequence of records, such as one client. */
+interface PublishSource {
+  /** Selects the partition of the records without a key, which therefore keep their order. */
+  int number();
+
+  /** Asks the sender to add no records until the future completes. Must not block. */
+  void pauseUntil(CompletableFuture<Void> room);
+}

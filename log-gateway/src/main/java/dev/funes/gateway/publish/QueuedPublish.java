@@ -1,0 +1,22 @@
+package dev.funes.gateway.publish;
+
+import dev.funes.gateway.PublishResult;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+
+/**
+ * A record in a lane.
+ *
+ * @param committed the result of its batch, which other records share
+ * @param index its place in that batch
+ */
+record QueuedPublish(
+    PublishRecord record, int partition, CompletableFuture<BatchReceipt> committed, int index) {
+  /** Empty unless the record is committed. */
+  Optional<PublishResult.Position> position() {
+    return committed.state() == Future.State.SUCCESS
+        ? Optional.of(committed.resultNow().position(partition, index, record))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,189 @@
+package dev.funes.gateway.pubsub;
+
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.PatternTrie;
+import dev.funes.gateway.SessionSpec;
+import dev.funes.gateway.TopicSubscription;
+import dev.funes.proto.v1.StoredSubscriptions.Entry;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The subscriptions of one session. Not thread-safe. */
+final class SessionSubscriptions {
+  private static final int WORDS_MAX = 10_000;
+
+  /** A word of a pattern takes about 400 bytes in the tries of its session and of its feed. */
+  static final long NODE_WORDS_MAX = Runtime.getRuntime().maxMemory() / 2_048;
+
+  /** How a record is delivered. */
+  record Match(int qos, boolean retained, List<Integer> identifiers) {}
+
+  private record Parsed(Entry entry, List<String> words) {}
+
+  private final SessionSpec.Dialect dialect;
+  private final String self;
+  private final Map<String, Parsed> byPattern = new LinkedHashMap<>(2);
+  private final PatternTrie<String> trie = new PatternTrie<>();
+  private final AtomicLong nodeWords;
+  private int wordCount;
+  private int noLocalCount;
+  private boolean closed;
+
+  /**
+   * @param self the session, as {@link TopicRecord#publisher} names it
+   * @param nodeWords counts the words of all patterns on the node
+   */
+  SessionSubscriptions(SessionSpec.Dialect dialect, String self, AtomicLong nodeWords) {
+    this.nodeWords = nodeWords;
+    this.dialect = dialect;
+    this.self = self;
+  }
+
+  /** Thread-safe. */
+  List<String> words(String pattern) {
+    return PatternTrie.pattern(pattern, dialect == SessionSpec.Dialect.MQTT ? "+" : "*");
+  }
+
+  /** Throws if the session cannot have these subscriptions too. */
+  void validate(List<TopicSubscription> added) {
+    for (TopicSubscription each : added) {
+      GatewayLimits.requireKey("a pattern", each.pattern());
+      GatewayLimits.require(
+          "the wildcards of a pattern",
+          words(each.pattern()).stream().filter(PatternTrie::isWildcard).count(),
+          SessionSpec.WILDCARDS_MAX);
+      if (each.qos() < 0 || each.qos() > 2) {
+        throw new GatewayException(
+            GatewayException.Kind.INVALID, "qos must be 0, 1 or 2, was " + each.qos());
+      }
+    }
+    List<String> more =
+        added.stream()
+            .map(TopicSubscription::pattern)
+            .distinct()
+            .filter(pattern -> !has(pattern))
+            .toList();
+    GatewayLimits.require(
+        "the subscriptions of a session",
+        (long) size() + more.size(),
+        SessionSpec.SUBSCRIPTIONS_MAX);
+    if (!more.isEmpty()) {
+      requireRoom(more.stream().mapToLong(pattern -> words(pattern).size()).sum());
+    }
+  }
+
+  /** Throws if the session or the node cannot hold this many more words. */
+  void requireRoom(long moreWords) {
+    GatewayLimits.require(
+        "the levels of a session's subscriptions", wordCount + moreWords, WORDS_MAX);
+    GatewayLimits.require(
+        "the levels of all subscriptions on this node",
+        nodeWords.get() + moreWords,
+        NODE_WORDS_MAX);
+  }
+
+  /** Stops counting the patterns against the node's limit. They can still be stored. */
+  void close() {
+    count(-wordCount);
+    closed = true;
+  }
+
+  /** A subscription that replaces another keeps its start, so that no message is lost. */
+  void put(TopicSubscription added, long startOffset) {
+    Parsed before = byPattern.get(added.pattern());
+    put(
+        Entry.newBuilder()
+            .setPattern(added.pattern())
+            .setQos(added.qos())
+            .setNoLocal(added.noLocal())
+            .setKeepsRetainedFlag(added.keepsRetainedFlag())
+            .setIdentifier(added.identifier())
+            .setStartOffset(before == null ? startOffset : before.entry.getStartOffset())
+            .build());
+  }
+
+  void put(Entry entry) {
+    remove(entry.getPattern());
+    Parsed parsed = new Parsed(entry, words(entry.getPattern()));
+    byPattern.put(entry.getPattern(), parsed);
+    trie.add(parsed.words, entry.getPattern());
+    count(parsed.words.size());
+    noLocalCount += entry.getNoLocal() ? 1 : 0;
+  }
+
+  boolean remove(String pattern) {
+    Parsed removed = byPattern.remove(pattern);
+    if (removed != null) {
+      trie.remove(removed.words, pattern);
+      count(-removed.words.size());
+      noLocalCount -= removed.entry.getNoLocal() ? 1 : 0;
+    }
+    return removed != null;
+  }
+
+  boolean has(String pattern) {
+    return byPattern.containsKey(pattern);
+  }
+
+  int size() {
+    return byPattern.size();
+  }
+
+  boolean hasNoLocal() {
+    return noLocalCount > 0;
+  }
+
+  List<Entry> entries() {
+    return byPattern.values().stream().map(Parsed::entry).toList();
+  }
+
+  /** Matches a record of the log. Returns null if no subscription wants it. */
+  @Nullable Match match(TopicRecord record) {
+    return match(
+        record,
+        false,
+        entry ->
+            record.offset() >= entry.getStartOffset()
+                && !(entry.getNoLocal() && record.publisher().equals(self)));
+  }
+
+  /** Matches a retained message, for the subscriptions with these patterns. */
+  @Nullable Match matchRetained(TopicRecord record, Predicate<String> patterns) {
+    return match(record, true, entry -> patterns.test(entry.getPattern()));
+  }
+
+  private void count(int words) {
+    if (!closed) {
+      wordCount += words;
+      nodeWords.addAndGet(words);
+    }
+  }
+
+  private @Nullable Match match(TopicRecord record, boolean isRetained, Predicate<Entry> wants) {
+    List<Parsed> matched = new ArrayList<>(1);
+    trie.match(record.words(), pattern -> matched.add(byPattern.get(pattern)));
+    boolean isMqtt = dialect == SessionSpec.Dialect.MQTT;
+    boolean isHidden = isMqtt && record.message().routingKey().startsWith("$");
+    int qos = -1;
+    boolean retained = isRetained;
+    List<Integer> identifiers = new ArrayList<>(0);
+    for (Parsed each : matched) {
+      if (wants.test(each.entry) && !(isHidden && PatternTrie.isWildcard(each.words.getFirst()))) {
+        qos = Math.max(qos, each.entry.getQos());
+        retained |= record.retain() && each.entry.getKeepsRetainedFlag();
+        if (each.entry.getIdentifier() != 0) {
+          identifiers.add(each.entry.getIdentifier());
+        }
+      }
+    }
+    return qos < 0
+        ? null
+        : new Match(isMqtt ? Math.min(qos, record.qos()) : qos, retained, identifiers);
+  }
+}

@@ -1,0 +1,134 @@
+package dev.funes.gateway.pubsub;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.Capacity;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.Topic;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.TopicSession;
+import dev.funes.gateway.declare.DefinitionWriter;
+import dev.funes.gateway.forward.ForwardingWorkers;
+import dev.funes.proto.v1.RowTable;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The feeds of a node: one for each virtual host that has subscribers here. They share a thread,
+ * which starts with the first. Thread-safe.
+ */
+public final class SharedFeeds implements AutoCloseable {
+  final Broker broker;
+  final InstantSource clock;
+  final RetainedMessages retained;
+  final SubscriberMeters meters;
+  final AtomicLong bufferedBytes = new AtomicLong();
+  final AtomicLong patternWords = new AtomicLong();
+  final ScheduledThreadPoolExecutor thread =
+      new ScheduledThreadPoolExecutor(
+          1,
+          Thread.ofPlatform().name("funes-topics").daemon().factory(),
+          new ThreadPoolExecutor.DiscardPolicy());
+
+  private final RequestContext own;
+  private final DefinitionWriter definitions;
+
+  /** By topic id. Confined to the thread. */
+  private final Map<Long, SharedFeed> running = new HashMap<>();
+
+  /**
+   * Starts no thread yet.
+   *
+   * @param own has the node's authority
+   */
+  public SharedFeeds(
+      Broker broker, RequestContext own, DefinitionWriter definitions, InstantSource clock) {
+    this.broker = broker;
+    this.own = own;
+    this.definitions = definitions;
+    this.clock = clock;
+    this.retained = new RetainedMessages(broker.rows(), () -> log(RetainedMessages.VIRTUAL_HOST));
+    this.meters = new SubscriberMeters(broker.metrics().registry(), bufferedBytes);
+    Capacity.RETAINED_BYTES.register(
+        broker.metrics().registry(),
+        RetainedMessages.BYTES_MAX,
+        () -> broker.rows().largestShardBytes(RowTable.ROW_TABLE_RETAINED));
+    Capacity.FILTER_LEVELS.register(
+        broker.metrics().registry(), SessionSubscriptions.NODE_WORDS_MAX, patternWords::get);
+    thread.setRemoveOnCancelPolicy(true);
+    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+  }
+
+  public RetainedMessages retained() {
+    return retained;
+  }
+
+  /** Returns the task that stores retained messages, which the caller runs again when it ends. */
+  public ForwardingWorkers.Task retainedWriter() {
+    return new RetainedWriter(this);
+  }
+
+  @Override
+  public void close() {
+    if (thread.getPoolSize() > 0) {
+      BrokerError stopping = BrokerErrors.unavailable("this node is shutting down");
+      thread.execute(() -> List.copyOf(running.values()).forEach(feed -> feed.lost(stopping)));
+    }
+    thread.shutdown();
+  }
+
+  /** Returns null if the exchange has not been used yet. */
+  @Nullable TopicLog log(String virtualHost) {
+    Topic topic =
+        broker.view().topic(ResourceNames.exchangeTopic(virtualHost, TopicSession.EXCHANGE));
+    return topic == null ? null : new TopicLog(broker, own, thread, topic);
+  }
+
+  /** Adds a subscriber without patterns to the feed of a virtual host. Completes on the thread. */
+  CompletableFuture<SharedFeed> join(String virtualHost, FeedSubscriber subscriber) {
+    return definitions
+        .use(virtualHost, TopicSession.EXCHANGE)
+        .thenComposeAsync(
+            _ -> {
+              TopicLog log = log(virtualHost);
+              if (log == null) {
+                throw new GatewayException(
+                    GatewayException.Kind.UNAVAILABLE,
+                    "the topic of the exchange was just deleted");
+              }
+              SharedFeed feed = running.get(log.topic().topicId());
+              return feed != null
+                  ? completedFuture(join(feed, subscriber))
+                  : log.endOffset()
+                      .thenApplyAsync(end -> join(start(log, end), subscriber), thread);
+            },
+            thread);
+  }
+
+  private static SharedFeed join(SharedFeed feed, FeedSubscriber subscriber) {
+    feed.add(subscriber, List.of());
+    return feed;
+  }
+
+  private SharedFeed start(TopicLog log, long offset) {
+    long id = log.topic().topicId();
+    SharedFeed feed = running.get(id);
+    if (feed == null) {
+      feed = new SharedFeed(log, offset, meters, ended -> running.remove(id, ended));
+      running.put(id, feed);
+      thread.execute(feed::start);
+    }
+    return feed;
+  }
+}

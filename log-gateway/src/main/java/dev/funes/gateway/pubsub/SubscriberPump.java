@@ -1,0 +1,143 @@
+package dev.funes.gateway.pubsub;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.quota.ConnectionThrottle;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayCaller;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.TopicDelivery;
+import dev.funes.gateway.TopicSink;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Does the work of one subscriber on its sink's executor, one piece at a time, within the client's
+ * permissions and fetch quota. Thread-safe.
+ */
+final class SubscriberPump {
+  sealed interface Work {}
+
+  record Send(List<Integer> released, List<TopicDelivery> batch) implements Work {}
+
+  /** Reads retained messages into the outbox. */
+  non-sealed interface Read extends Work {
+    CompletableFuture<Void> start();
+  }
+
+  private static final CompletableFuture<Void> DONE = completedFuture(null);
+
+  private final SubscriberMeters meters;
+  private final GatewayCaller caller;
+  private final Resource topic;
+  private final TopicSink sink;
+  private final FeedSubscriber.Owner owner;
+  private final FeedSubscriber subscriber;
+  private final AtomicBoolean scheduled = new AtomicBoolean();
+  private volatile boolean started;
+  private volatile boolean stopped;
+
+  /** A piece of work has not ended. Confined to the executor. */
+  private boolean busy;
+
+  SubscriberPump(
+      SubscriberMeters meters,
+      GatewayCaller caller,
+      Resource topic,
+      TopicSink sink,
+      FeedSubscriber.Owner owner,
+      FeedSubscriber subscriber) {
+    this.meters = meters;
+    this.caller = caller;
+    this.topic = topic;
+    this.sink = sink;
+    this.owner = owner;
+    this.subscriber = subscriber;
+  }
+
+  void start() {
+    started = true;
+    schedule();
+  }
+
+  void stop() {
+    stopped = true;
+  }
+
+  void schedule() {
+    if (started && scheduled.compareAndSet(false, true)) {
+      later(this::run);
+    }
+  }
+
+  private void run() {
+    scheduled.set(false);
+    Work work = busy ? null : subscriber.next(sink.isReady());
+    if (work == null) {
+      return;
+    }
+    busy = true;
+    switch (work) {
+      case Read read -> after(Futures.call(read::start), this::proceed);
+      case Send send -> {
+        // After a crash, a message of QoS 2 must be sent with the same id, and never after its
+        // release.
+        boolean saves =
+            !send.released.isEmpty() || send.batch.stream().anyMatch(each -> each.qos() == 2);
+        CompletableFuture<Void> allowed =
+            caller.allows(Operation.READ, topic) ? DONE : caller.require(Operation.READ, topic);
+        after(saves ? allowed.thenCompose(_ -> owner.save()) : allowed, () -> send(send));
+      }
+    }
+  }
+
+  private void send(Send send) {
+    if (!send.released.isEmpty()) {
+      sink.release(send.released);
+    }
+    ConnectionThrottle quota = caller.context().fetchThrottle();
+    if (!send.batch.isEmpty()) {
+      sink.deliver(send.batch);
+      meters.delivered.increment(send.batch.size());
+      if (quota.isLimited()) {
+        quota.charge(
+            send.batch.stream().mapToLong(each -> TopicRecord.contentBytes(each.message())).sum());
+      }
+    }
+    after(quota.whenAllowed(() -> {}), this::proceed);
+  }
+
+  private void proceed() {
+    busy = false;
+    schedule();
+  }
+
+  private void after(CompletableFuture<Void> operation, Runnable next) {
+    var _ =
+        operation
+            .thenRunAsync(
+                () -> {
+                  if (!stopped) {
+                    next.run();
+                  }
+                },
+                operation.isDone() ? Runnable::run : this::later)
+            .exceptionally(
+                failure -> {
+                  owner.fail(GatewayException.from(failure));
+                  return null;
+                });
+  }
+
+  private void later(Runnable task) {
+    try {
+      sink.executor().execute(task);
+    } catch (RejectedExecutionException stopping) {
+      // The listener is closing its connections.
+    }
+  }
+}

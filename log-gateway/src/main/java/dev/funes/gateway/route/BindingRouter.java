@@ -1,0 +1,244 @@
+package dev.funes.gateway.route;
+
+import dev.funes.broker.InternalNames;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.Topic;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.Notification;
+import dev.funes.gateway.TopicSession;
+import dev.funes.gateway.policy.FilterWork;
+import dev.funes.gateway.tap.TransientQueueAddress;
+import dev.funes.proto.v1.Author;
+import dev.funes.proto.v1.Binding;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.ExchangeType;
+import dev.funes.proto.v1.StoredBinding;
+import dev.funes.proto.v1.StoredTap;
+import dev.funes.proto.v1.Subscriber;
+import java.net.URL;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Follows bindings and alternate exchanges to the queues of a message. A route whose author lacks a
+ * permission does not match. Thread-safe.
+ */
+public final class BindingRouter {
+  /** Longer than any binding key. Only the key of a record from another protocol can exceed it. */
+  private static final int MATCHED_KEY_LENGTH_MAX = 1_024;
+
+  private final RoutingTable routes;
+  private final InstantSource clock;
+
+  private final DeclarationAuthors authors;
+
+  public BindingRouter(RoutingTable routes, DeclarationAuthors authors, InstantSource clock) {
+    this.authors = authors;
+    this.routes = routes;
+    this.clock = clock;
+  }
+
+  /** Throws INVALID if a binding from an exchange of this type cannot have the arguments. */
+  public static void validate(ExchangeType type, Map<String, String> arguments) {
+    String mode = arguments.get(HeadersMatcher.MODE);
+    if (type == ExchangeType.EXCHANGE_TYPE_HEADERS
+        && mode != null
+        && !HeadersMatcher.MODES.contains(mode)) {
+      throw new GatewayException(
+          GatewayException.Kind.INVALID,
+          "x-match must be one of %s, was '%s'"
+              .formatted(String.join(", ", HeadersMatcher.MODES), GatewayException.shown(mode)));
+    }
+  }
+
+  /**
+   * Visits each exchange once, so cycles end. An exchange that does not exist routes nothing.
+   *
+   * @param author of the declaration that publishes the message; empty if the caller authorizes it
+   * @throws GatewayException ACCESS_DENIED if the author could not publish the message
+   */
+  public RouteTargets route(String virtualHost, Message message, List<String> keys, Author author) {
+    String exchange = message.exchange();
+    String firstTopic = ResourceNames.exchangeTopic(virtualHost, exchange);
+    RoutingTable.Source first = routes.source(firstTopic);
+    RouteTargets targets = new RouteTargets(first == null ? "" : InternalNames.router(first.id()));
+    if (exchange.isEmpty()) {
+      keys.forEach(key -> routeByName(virtualHost, key, author, targets));
+      return targets;
+    }
+    authors.requireWrite(author, firstTopic);
+    List<String> matched =
+        keys.stream()
+            .map(key -> key.substring(0, Math.min(key.length(), MATCHED_KEY_LENGTH_MAX)))
+            .toList();
+    Set<String> visited = new HashSet<>();
+    Deque<String> topics = new ArrayDeque<>();
+    topics.add(firstTopic);
+    while (!topics.isEmpty()) {
+      String topic = topics.remove();
+      RoutingTable.Source source = visited.add(topic) ? routes.source(topic) : null;
+      if (source == null) {
+        continue;
+      }
+      boolean isFirst = visited.size() == 1;
+      if (isFirst) {
+        targets.setOrdered(source.exchange().getOrdered());
+        targets.setHasReaders(exchange.equals(TopicSession.EXCHANGE));
+      }
+      boolean notified = notifySubscribers(source, message, isFirst, targets);
+      List<StoredBinding> bindings = new ArrayList<>();
+      source.matcher().match(matched, message.headers(), bindings::add);
+      boolean followed = false;
+      for (StoredBinding binding : bindings) {
+        followed |= follow(binding, targets, topics);
+      }
+      if (!followed && !notified && source.exchange().hasAlternateExchange()) {
+        followAlternate(source.exchange(), matched, targets, topics);
+      }
+    }
+    targets.removeRedundantRefusals();
+    return targets;
+  }
+
+  private void followAlternate(
+      Exchange exchange, List<String> keys, RouteTargets targets, Deque<String> topics) {
+    Author author = exchange.getAlternateAuthor();
+    String host = exchange.getVirtualHost();
+    String topic = ResourceNames.exchangeTopic(host, exchange.getAlternateExchange());
+    try {
+      authors.requireRead(author, exchange.getTopic());
+      authors.requireWrite(author, topic);
+    } catch (GatewayException denial) {
+      deny(targets.router(), denial, targets);
+      return;
+    }
+    if (!exchange.getAlternateExchange().isEmpty()) {
+      topics.add(topic);
+      return;
+    }
+    for (String key : keys) {
+      try {
+        routeByName(host, key, author, targets);
+      } catch (GatewayException denial) {
+        String queue = ResourceNames.queue(host, key);
+        deny(routes.tap(queue) == null ? queue : targets.router(), denial, targets);
+      }
+    }
+  }
+
+  /** URLs read the exchange's topic, which has only what was published to this exchange itself. */
+  private boolean notifySubscribers(
+      RoutingTable.Source source, Message message, boolean isInTopic, RouteTargets targets) {
+    if (source.subscribers().isEmpty()) {
+      return false;
+    }
+    Notification notification = routes.format().read(source.exchange(), message, clock.millis());
+    FilterWork work = new FilterWork();
+    boolean isExhausted = false;
+    boolean selected = false;
+    for (SubscriberBinding each : source.subscribers().values()) {
+      Subscriber subscriber = each.subscriber();
+      if (subscriber.hasUrl() && (!isInTopic || subscriber.getPending())) {
+        continue;
+      }
+      // The internal queue of a URL does its own counting.
+      String queue = subscriber.hasUrl() ? "" : each.stored().getBinding().getResource();
+      try {
+        // One expensive policy must not cost the later ones their message.
+        if (!each.selects(
+            notification,
+            isExhausted ? FilterWork.share(GatewayLimits.EXCHANGE_POLICIES_MAX) : work)) {
+          continue;
+        }
+      } catch (GatewayException e) {
+        isExhausted = true;
+        targets.refusals().add(new RouteTargets.Refusal(queue, RoutingDropReason.FILTER_ERROR, e));
+        continue;
+      }
+      Topic topic = subscriber.hasUrl() ? null : authors.topicOf(queue);
+      if (!isAuthorized(each.stored(), queue, targets)) {
+        continue;
+      }
+      selected = true;
+      if (subscriber.hasUrl()) {
+        targets.addUrl();
+      } else if (topic != null) {
+        targets
+            .notified()
+            .add(new RouteTargets.Notified(queue, topic, notification.toQueue(subscriber)));
+      }
+    }
+    return selected;
+  }
+
+  /** Returns false if the binding is denied. */
+  private boolean follow(StoredBinding stored, RouteTargets targets, Deque<String> topics) {
+    Binding binding = stored.getBinding();
+    String resource = binding.getResource();
+    Topic topic =
+        binding.getDestinationType() == Binding.DestinationType.QUEUE
+            ? authors.topicOf(resource)
+            : null;
+    if (!isAuthorized(stored, topic == null ? targets.router() : resource, targets)) {
+      return false;
+    }
+    switch (binding.getDestinationType()) {
+      case EXCHANGE -> topics.add(resource);
+      case EXCLUSIVE_QUEUE -> addTap(resource, targets);
+      case QUEUE -> {
+        if (topic != null) {
+          targets.queues().put(resource, topic);
+        }
+      }
+      case URL, DESTINATION_TYPE_UNSPECIFIED, UNRECOGNIZED -> {}
+    }
+    return true;
+  }
+
+  private boolean isAuthorized(StoredBinding stored, String queue, RouteTargets targets) {
+    try {
+      authors.require(stored);
+      return true;
+    } catch (GatewayException denial) {
+      deny(queue, denial, targets);
+      return false;
+    }
+  }
+
+  private static void deny(String queue, GatewayException denial, RouteTargets targets) {
+    targets.refusals().add(new RouteTargets.Refusal(queue, RoutingDropReason.DENIED, denial));
+  }
+
+  /** Throws ACCESS_DENIED if the author may not write to the queue. */
+  private void routeByName(String virtualHost, String key, Author author, RouteTargets targets) {
+    if (key.startsWith(TransientQueueAddress.REPLY_PREFIX)) {
+      Optional.ofNullable(TransientQueueAddress.ofReplyName(key)).ifPresent(targets.taps()::add);
+      return;
+    }
+    String resource = ResourceNames.queue(virtualHost, key);
+    Topic topic = authors.topicOf(resource);
+    if (routes.tap(resource) != null) {
+      authors.requireWrite(author, resource);
+      addTap(resource, targets);
+    } else if (topic != null) {
+      authors.requireWrite(author, topic.name());
+      targets.queues().put(resource, topic);
+    }
+  }
+
+  private void addTap(String resource, RouteTargets targets) {
+    StoredTap tap = routes.tap(resource);
+    if (tap != null) {
+      targets.taps().add(new TransientQueueAddress(tap.getNodeId(), tap.getTapId()));
+    }
+  }
+}

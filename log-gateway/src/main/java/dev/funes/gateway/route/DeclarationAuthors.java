@@ -1,0 +1,91 @@
+package dev.funes.gateway.route;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerConnection;
+import dev.funes.broker.RequestContext;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.Topic;
+import dev.funes.gateway.GatewayException;
+import dev.funes.proto.v1.Author;
+import dev.funes.proto.v1.Binding;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.StoredBinding;
+import dev.funes.security.Operation;
+import dev.funes.security.Principal;
+import dev.funes.security.Resource;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the current access rules to the authors of declarations. The checks audit a denial and
+ * throw ACCESS_DENIED, whose text names no resource. Call them once {@link RoutingTable#ready} is
+ * complete. Thread-safe.
+ *
+ * @param connection gives the audit log its listener
+ */
+public record DeclarationAuthors(Broker broker, Supplier<BrokerConnection> connection) {
+  public void requireWrite(Author author, String topic) {
+    require(author, Operation.WRITE, Resource.topic(topic), "the topic of the target");
+  }
+
+  public void requireRead(Author author, String topic) {
+    require(author, Operation.READ, Resource.topic(topic), "the topic of the source");
+  }
+
+  public void requireRead(Author author, Queue queue) {
+    require(author, Operation.READ, Resource.group(queue.getName()), "the source queue");
+    requireRead(author, queue.getTopic());
+  }
+
+  /** Requires the permissions that creating the binding does. */
+  public void require(StoredBinding stored) {
+    Author author = stored.getAuthor();
+    if (author.getPrincipal().isEmpty()) {
+      return;
+    }
+    requireRead(author, stored.getSourceTopic());
+    Binding binding = stored.getBinding();
+    if (binding.getDestinationType() == Binding.DestinationType.EXCHANGE) {
+      requireWrite(author, binding.getResource());
+    } else if (binding.getDestinationType() == Binding.DestinationType.QUEUE) {
+      Topic topic = topicOf(binding.getResource());
+      if (topic != null) {
+        requireWrite(author, topic.name());
+      }
+    }
+  }
+
+  public boolean allows(StoredBinding stored) {
+    try {
+      require(stored);
+      return true;
+    } catch (GatewayException denied) {
+      return false;
+    }
+  }
+
+  /** Returns the topic that a stored queue reads; null if there is no such queue. */
+  public @Nullable Topic topicOf(String queue) {
+    CatalogEntry entry = broker.catalog().current().get(CatalogKind.QUEUE, queue);
+    return entry == null ? null : broker.view().topic(entry.topicId());
+  }
+
+  private void require(Author author, Operation operation, Resource resource, String shownAs) {
+    if (!broker.authorizer().allowsAuthor(author, operation, resource)) {
+      // Only the name reaches the audit log.
+      var principal =
+          new Principal(author.getPrincipal(), Principal.Kind.CERTIFICATE, Principal.NEVER, 0);
+      broker
+          .audit()
+          .denied(
+              RequestContext.ofClient(principal, connection.get().withHost(author.getHost())),
+              operation,
+              resource);
+      throw new GatewayException(
+          GatewayException.Kind.ACCESS_DENIED,
+          "user %s has no %s permission on %s"
+              .formatted(author.getPrincipal(), operation, shownAs));
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package dev.funes.gateway.route;
+
+import dev.funes.cluster.Topic;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.tap.TransientQueueAddress;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Where a message is routed to, each place once. Not thread-safe. */
+public final class RouteTargets {
+  /** A message in the form that a subscriber's queue receives. */
+  public record Notified(String queue, Topic topic, Message message) {}
+
+  /**
+   * A target that gets no copy.
+   *
+   * @param queue counts the drop. For a target that is no stored queue, it is the internal queue of
+   *     the exchange
+   */
+  public record Refusal(String queue, RoutingDropReason reason, RuntimeException cause) {}
+
+  private final List<Refusal> refusals = new ArrayList<>(0);
+  private final Map<String, Topic> queues = LinkedHashMap.newLinkedHashMap(1);
+  private final Set<TransientQueueAddress> taps = new HashSet<>();
+  private final List<Notified> notified = new ArrayList<>(0);
+  private boolean reachesUrl;
+  private boolean isOrdered;
+  private boolean hasReaders;
+  private final String router;
+
+  /**
+   * @param router the internal queue of the message's exchange; empty for the default exchange
+   */
+  public RouteTargets(String router) {
+    this.router = router;
+  }
+
+  public String router() {
+    return router;
+  }
+
+  /** Grows until the copies have been checked. */
+  public List<Refusal> refusals() {
+    return refusals;
+  }
+
+  public int storedCount() {
+    return queues.size() + notified.size();
+  }
+
+  /** Throws LIMIT if there are too many stored queues. */
+  public void requireWithinLimit() {
+    GatewayLimits.require(
+        "the stored queues of a message", storedCount(), GatewayLimits.COPIES_MAX);
+  }
+
+  /**
+   * The stored queues that receive the message as it is, each with the topic that was authorized. A
+   * queue may be re-created on another topic at any time.
+   */
+  public Map<String, Topic> queues() {
+    return queues;
+  }
+
+  public Set<TransientQueueAddress> taps() {
+    return taps;
+  }
+
+  public List<Notified> notified() {
+    return notified;
+  }
+
+  /** True if a URL receives the message, from the exchange's topic. */
+  public boolean reachesUrl() {
+    return reachesUrl;
+  }
+
+  /** True if the copies are made only after the exchange's topic has stored the message. */
+  public boolean isOrdered() {
+    return isOrdered;
+  }
+
+  public boolean isEmpty() {
+    return queues.isEmpty() && taps.isEmpty() && notified.isEmpty() && !reachesUrl;
+  }
+
+  /** True if sessions read the exchange's topic, so that a message needs no binding. */
+  public boolean hasReaders() {
+    return hasReaders;
+  }
+
+  void setHasReaders(boolean readers) {
+    hasReaders = readers;
+  }
+
+  /** Counts a stored queue once, and only if no other route reaches it. */
+  void removeRedundantRefusals() {
+    if (!refusals.isEmpty()) {
+      Set<String> seen = new HashSet<>(queues.keySet());
+      notified.forEach(each -> seen.add(each.queue()));
+      refusals.removeIf(
+          each -> each.reason() == RoutingDropReason.DENIED && !seen.add(each.queue()));
+    }
+  }
+
+  void addUrl() {
+    reachesUrl = true;
+  }
+
+  void setOrdered(boolean ordered) {
+    isOrdered = ordered;
+  }
+}

@@ -1,0 +1,24 @@
+package dev.funes.gateway.route;
+
+import java.util.Locale;
+
+/** Why the gateway did not deliver a message to one of its targets. */
+public enum RoutingDropReason {
+  TOO_LARGE,
+  /** The target's topic is compacted. */
+  MISSING_KEY,
+  SCHEMA_MISMATCH,
+  /** The author of the route lacks a permission. */
+  DENIED,
+  FILTERED,
+  /** A filter policy took too much work. */
+  FILTER_ERROR,
+  UNROUTABLE,
+  /** Neither a URL nor its dead-letter queue accepted the message. */
+  UNDELIVERABLE;
+
+  /** The name among a queue's counts of dropped records. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,231 @@
+package dev.funes.gateway.route;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.CatalogApi;
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.CatalogUpdate;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.NotificationFormat;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.StoredBinding;
+import dev.funes.proto.v1.StoredTap;
+import dev.funes.proto.v1.Subscriber;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The exchanges, bindings and taps of the catalog, decoded and indexed. The thread that applies the
+ * catalog updates it with each change. Any thread reads it, without a lock.
+ */
+public final class RoutingTable {
+  /** A message that matches nothing causes a read barrier at most this often. */
+  private static final long SYNC_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** An exchange, and the bindings whose source it is. */
+  record Source(
+      long id,
+      Exchange exchange,
+      BindingMatcher matcher,
+      Map<String, SubscriberBinding> subscribers,
+      AtomicInteger bindingCount) {}
+
+  private final CatalogApi catalog;
+  private final Supplier<NotificationFormat> format = NotificationFormat.installed();
+  private final Map<Long, SubscriberBinding> urls = new ConcurrentHashMap<>();
+  private final Map<String, Source> sources = new ConcurrentHashMap<>();
+  private final Map<String, StoredTap> taps = new ConcurrentHashMap<>();
+  private final AtomicInteger bindingCount = new AtomicInteger();
+  private final AtomicLong indexedVersion = new AtomicLong();
+  private volatile boolean hasSynced;
+  private volatile long syncedNanos;
+
+  public RoutingTable(CatalogApi catalog) {
+    this.catalog = catalog;
+    catalog.addListener(this::apply);
+  }
+
+  public Catalog catalog() {
+    return catalog.current();
+  }
+
+  /** Completes when the index has every change that was committed before the call. */
+  public CompletableFuture<Void> sync() {
+    long startNanos = System.nanoTime();
+    long version = catalog.current().version();
+    return catalog
+        .sync()
+        .thenRun(
+            () -> {
+              indexedVersion.accumulateAndGet(version, Math::max);
+              syncedNanos = startNanos;
+              hasSynced = true;
+            });
+  }
+
+  /** Like {@link #sync}, but complete at once unless this node is starting or applying a change. */
+  public CompletableFuture<Void> ready() {
+    return hasSynced && catalog.current().version() <= indexedVersion.get()
+        ? completedFuture(null)
+        : Futures.retryIdempotent(this::sync);
+  }
+
+  /** False if this node may have missed a change because it was cut off from the others. */
+  public boolean hasSyncedRecently() {
+    return hasSynced && System.nanoTime() - syncedNanos < SYNC_INTERVAL_NANOS;
+  }
+
+  /** Looks something up, and again after a read barrier if it is missing. */
+  public <T> CompletableFuture<Optional<T>> find(Supplier<@Nullable T> lookup) {
+    return ready()
+        .thenCompose(
+            _ -> {
+              T known = lookup.get();
+              return known != null
+                  ? completedFuture(Optional.of(known))
+                  : Futures.retryIdempotent(this::sync)
+                      .thenApply(_ -> Optional.ofNullable(lookup.get()));
+            });
+  }
+
+  public @Nullable Exchange exchangeOfTopic(String topic) {
+    Source source = sources.get(topic);
+    return source == null ? null : source.exchange();
+  }
+
+  public List<Exchange> exchanges() {
+    return sources.values().stream().map(Source::exchange).toList();
+  }
+
+  public @Nullable StoredTap tap(String resource) {
+    return taps.get(resource);
+  }
+
+  public List<StoredTap> taps() {
+    return List.copyOf(taps.values());
+  }
+
+  /** Returns the subscribers of the exchange with this topic, by id. */
+  public Map<String, SubscriberBinding> subscribers(String topic) {
+    Source source = sources.get(topic);
+    return source == null ? Map.of() : Collections.unmodifiableMap(source.subscribers());
+  }
+
+  /** Returns all subscribers that are URLs, by the id of their catalog entry. */
+  public Map<Long, SubscriberBinding> urls() {
+    return Collections.unmodifiableMap(urls);
+  }
+
+  public NotificationFormat format() {
+    return format.get();
+  }
+
+  public int exchangeCount() {
+    return sources.size();
+  }
+
+  public int bindingCount() {
+    return bindingCount.get();
+  }
+
+  /** Returns the number of bindings whose source is the exchange with this topic. */
+  public int bindingCount(String topic) {
+    Source source = sources.get(topic);
+    return source == null ? 0 : source.bindingCount().get();
+  }
+
+  @Nullable Source source(String topic) {
+    return sources.get(topic);
+  }
+
+  /** Old bindings go first and new ones last, because an update can replace their exchange. */
+  private void apply(CatalogUpdate update) {
+    for (CatalogKey key : update.keys()) {
+      CatalogEntry before = update.before().get(key);
+      if (key.kind() == CatalogKind.BINDING && before != null) {
+        CatalogEntry after = update.after().get(key);
+        remove(before, after != null && after.id() == before.id());
+      }
+    }
+    for (CatalogKey key : update.keys()) {
+      CatalogEntry after = update.after().get(key);
+      if (key.kind() == CatalogKind.EXCHANGE) {
+        sources.compute(key.name(), (_, known) -> after == null ? null : source(after, known));
+      } else if (key.kind() == CatalogKind.TAP) {
+        taps.compute(key.name(), (_, _) -> after == null ? null : ExchangeEntries.tap(after));
+      }
+    }
+    for (CatalogKey key : update.keys()) {
+      CatalogEntry after = update.after().get(key);
+      if (key.kind() == CatalogKind.BINDING && after != null) {
+        add(after);
+      }
+    }
+    indexedVersion.accumulateAndGet(update.after().version(), Math::max);
+  }
+
+  /** An altered subscriber stays until it is replaced, so that it misses no message. */
+  private void remove(CatalogEntry entry, boolean isAltered) {
+    StoredBinding binding = ExchangeEntries.binding(entry);
+    Source source = sources.get(binding.getSourceTopic());
+    if (source == null) {
+      return;
+    }
+    if (!binding.hasSubscriber()) {
+      source.matcher().remove(binding);
+    } else if (!isAltered) {
+      source.subscribers().remove(binding.getSubscriber().getId());
+      urls.remove(entry.id());
+    }
+    source.bindingCount().decrementAndGet();
+    bindingCount.decrementAndGet();
+  }
+
+  private void add(CatalogEntry entry) {
+    StoredBinding binding = ExchangeEntries.binding(entry);
+    Source source = sources.get(binding.getSourceTopic());
+    if (source == null) {
+      return;
+    }
+    if (binding.hasSubscriber()) {
+      Subscriber subscriber = binding.getSubscriber();
+      var subscribed =
+          new SubscriberBinding(entry.id(), binding, SubscriberBinding.policyOf(subscriber));
+      source.subscribers().put(subscriber.getId(), subscribed);
+      if (subscriber.hasUrl()) {
+        urls.put(entry.id(), subscribed);
+      }
+    } else {
+      source.matcher().add(binding);
+    }
+    source.bindingCount().incrementAndGet();
+    bindingCount.incrementAndGet();
+  }
+
+  private static Source source(CatalogEntry entry, @Nullable Source known) {
+    Exchange exchange = ExchangeEntries.exchange(entry);
+    if (known != null && known.id() == entry.id()) { // Only its attributes can change.
+      return new Source(
+          entry.id(), exchange, known.matcher(), known.subscribers(), known.bindingCount());
+    }
+    return new Source(
+        entry.id(),
+        exchange,
+        BindingMatcher.of(exchange.getType()),
+        new ConcurrentHashMap<>(),
+        new AtomicInteger());
+  }
+}

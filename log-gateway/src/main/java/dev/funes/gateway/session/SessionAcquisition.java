@@ -1,0 +1,126 @@
+package dev.funes.gateway.session;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.RowApi;
+import dev.funes.broker.SessionKeys;
+import dev.funes.cluster.NodeId;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.session.SessionRows.Stored;
+import dev.funes.proto.v1.StoredProgress;
+import dev.funes.proto.v1.StoredSession;
+import dev.funes.proto.v1.StoredSubscriptions;
+import dev.funes.proto.v1.StoredWill;
+import dev.funes.proto.v1.TableRow;
+import dev.funes.security.Principal;
+import io.micrometer.core.instrument.Counter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Makes a new connection the holder of a session. It first asks the previous connection to store
+ * its state and end. If that node does not respond, the changed head fences it.
+ *
+ * @param head the session's head for the new connection
+ * @param abandoned true once the new connection has closed. It must then displace no other
+ */
+record SessionAcquisition(
+    SessionDepartures node,
+    RowApi api,
+    Counter takeovers,
+    String name,
+    boolean clean,
+    StoredSession head,
+    StoredWill will,
+    BooleanSupplier abandoned) {
+
+  /** Returns the session if it is resumed. */
+  CompletableFuture<Optional<Stored>> run() {
+    return Futures.retryIdempotent(
+        () -> node.rows().read(name).thenCompose(this::recall).thenCompose(this::claim), abandoned);
+  }
+
+  private CompletableFuture<Optional<Stored>> recall(Optional<Stored> found) {
+    requireWanted();
+    StoredSession previous = found.map(this::requireOwn).orElse(null);
+    if (previous == null
+        || !previous.hasNodeId()
+        || previous.getHolder().equals(head.getHolder())) {
+      return completedFuture(found);
+    }
+    takeovers.increment();
+    return Futures.ended(api.recall(new NodeId(previous.getNodeId()), previous.getHolder()))
+        .thenCompose(_ -> node.rows().read(name))
+        .thenApply(
+            now -> {
+              if (now.filter(
+                      each ->
+                          each.head().hasNodeId()
+                              && !each.head().getHolder().equals(previous.getHolder()))
+                  .isPresent()) {
+                throw contended();
+              }
+              return now;
+            });
+  }
+
+  private CompletableFuture<Optional<Stored>> claim(Optional<Stored> found) {
+    requireWanted();
+    StoredSession stored = found.map(this::requireOwn).orElse(null);
+    boolean resumes = false;
+    CompletableFuture<Void> published = completedFuture(null);
+    if (stored != null) {
+      StoredSession left = node.disconnected(stored);
+      long now = Math.max(node.clock().millis(), left.getDisconnectedAtMillis());
+      resumes = !clean && SessionKeys.expiresAtMillis(left) > now;
+      if (left.hasWillDelayMillis() && (!resumes || SessionKeys.dueAtMillis(left) <= now)) {
+        published = node.wills().publish(left.getHolder(), found.orElseThrow().will());
+      }
+    }
+    List<TableRow> rows = new ArrayList<>(List.of(SessionRows.will(name, will)));
+    if (stored != null && !resumes) {
+      rows.add(SessionRows.subscriptions(name, StoredSubscriptions.getDefaultInstance()));
+      rows.add(SessionRows.progress(name, StoredProgress.getDefaultInstance()));
+    } else if (stored != null && !stored.getPrincipal().equals(head.getPrincipal())) {
+      // Written again, so that they count against the new user.
+      rows.add(SessionRows.subscriptions(name, found.orElseThrow().subscriptions()));
+      rows.add(SessionRows.progress(name, found.orElseThrow().progress()));
+    }
+    Optional<Stored> resumed = resumes ? found : Optional.empty();
+    return published
+        .thenCompose(_ -> node.rows().change(name, stored, head, rows))
+        .thenApply(
+            applied -> {
+              if (!applied) {
+                throw contended();
+              }
+              return resumed;
+            });
+  }
+
+  /** An anonymous session passes to the first user, so that it survives turning security on. */
+  private StoredSession requireOwn(Stored stored) {
+    String owner = stored.head().getPrincipal();
+    if (!owner.equals(head.getPrincipal()) && !owner.equals(Principal.ANONYMOUS.name())) {
+      throw new GatewayException(
+          GatewayException.Kind.ACCESS_DENIED,
+          "session '%s' belongs to another user".formatted(GatewayException.shown(name)));
+    }
+    return stored.head();
+  }
+
+  private void requireWanted() {
+    if (abandoned.getAsBoolean()) {
+      throw new GatewayException(GatewayException.Kind.UNAVAILABLE, "the connection has closed");
+    }
+  }
+
+  private static GatewayException contended() {
+    return new GatewayException(
+        GatewayException.Kind.UNAVAILABLE, "other connections keep taking over the same session");
+  }
+}

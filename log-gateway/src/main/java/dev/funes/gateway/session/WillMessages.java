@@ -1,0 +1,133 @@
+package dev.funes.gateway.session;
+
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.Topic;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayCaller;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.SessionSpec;
+import dev.funes.gateway.TopicAddress;
+import dev.funes.gateway.publish.ClientPublisher;
+import dev.funes.gateway.pubsub.TopicRecord;
+import dev.funes.gateway.route.RoutingTable;
+import dev.funes.gateway.tap.ReplyAddress;
+import dev.funes.proto.v1.StoredWill;
+import dev.funes.record.MessageHeaders;
+import dev.funes.security.Operation;
+import io.micrometer.core.instrument.Counter;
+import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks wills when a client connects, and again when it publishes them. Thread-safe. */
+final class WillMessages {
+  private static final Logger LOG = LoggerFactory.getLogger(WillMessages.class);
+
+  private final ClientPublisher publisher;
+  private final RoutingTable routes;
+  private final InstantSource clock;
+  private final Counter published;
+  private final Counter dropped;
+
+  WillMessages(
+      ClientPublisher publisher,
+      RoutingTable routes,
+      InstantSource clock,
+      Counter published,
+      Counter dropped) {
+    this.dropped = dropped;
+    this.publisher = publisher;
+    this.routes = routes;
+    this.clock = clock;
+    this.published = published;
+  }
+
+  static StoredWill encode(SessionSpec.Will will) {
+    var stored =
+        StoredWill.newBuilder().setRecord(TopicRecord.encode(TopicAddress.resolve(will.message())));
+    will.timeToLive().ifPresent(time -> stored.setTimeToLiveMillis(NodeTopicSessions.millis(time)));
+    GatewayLimits.require(
+        "the bytes of a will", stored.getRecord().getSerializedSize(), SessionSpec.WILL_BYTES_MAX);
+    return stored.build();
+  }
+
+  /** Fails unless the client could publish the message itself. */
+  CompletableFuture<Void> authorize(GatewayCaller caller, Message message) {
+    String key = message.routingKey();
+    GatewayLimits.requireKey("the routing key of a will", key);
+    if (!message.exchange().isEmpty()) {
+      return caller.requireOnExchange(Operation.WRITE, message.exchange());
+    }
+    if (ReplyAddress.parse(key) != null) {
+      throw new GatewayException(
+          GatewayException.Kind.INVALID, "a will must not go to a reply address");
+    }
+    String resource = caller.queueResource(key);
+    return routes
+        .find(() -> routes.catalog().get(CatalogKind.QUEUE, resource))
+        .thenCompose(
+            queue ->
+                caller
+                    .requireWriteToQueue(
+                        key,
+                        queue
+                            .map(entry -> caller.broker().view().topic(entry.topicId()))
+                            .map(Topic::name)
+                            .orElse(resource))
+                    .thenRun(
+                        () -> {
+                          if (queue.isEmpty()) {
+                            throw caller.noQueue(key);
+                          }
+                        }));
+  }
+
+  /** False only if the client is known to have lost its permission or its credential. */
+  CompletableFuture<Boolean> isStillAllowed(GatewayCaller caller, Message message) {
+    return Futures.call(() -> authorize(caller, message))
+        .handle(
+            (_, failure) ->
+                failure == null
+                    || switch (GatewayException.from(failure).kind()) {
+                      case ACCESS_DENIED, UNAUTHENTICATED -> {
+                        dropped.increment();
+                        yield false;
+                      }
+                      default -> true;
+                    });
+  }
+
+  /** Stores the will once, also if several nodes publish it. Fails if it should be tried again. */
+  CompletableFuture<Void> publish(String holder, StoredWill will) {
+    Message message =
+        SessionPublisher.with(
+            Message.of(will.getRecord(), ""), MessageHeaders.DEDUP_ID, "will:" + holder);
+    Message timed =
+        will.hasTimeToLiveMillis()
+            ? SessionPublisher.with(
+                message,
+                MessageHeaders.EXPIRES_AT,
+                Long.toString(clock.millis() + will.getTimeToLiveMillis()))
+            : message;
+    return Futures.call(() -> publisher.publishToEach(timed, will.getAuthor()))
+        .handle(
+            (_, failure) -> {
+              GatewayException cause = failure == null ? null : GatewayException.from(failure);
+              if (cause == null) {
+                published.increment();
+              } else if (cause.kind() == GatewayException.Kind.UNAVAILABLE) {
+                throw cause;
+              } else {
+                dropped.increment();
+                LOG.warn(
+                    "dropped the will for '{}': {}",
+                    GatewayException.shown(timed.routingKey()),
+                    cause.getMessage());
+              }
+              return null;
+            });
+  }
+}

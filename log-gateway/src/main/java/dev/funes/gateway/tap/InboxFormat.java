@@ -1,0 +1,29 @@
+package dev.funes.gateway.tap;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.funes.broker.InternalNames;
+import dev.funes.record.Header;
+import java.util.Collection;
+
+/**
+ * The format of an inbox: the topic through which messages reach the taps of one node. It has one
+ * partition, and the last header of each record lists the taps that the record is for.
+ */
+public final class InboxFormat {
+  /** The most taps that one record should name. */
+  public static final int TAPS_MAX = 1_000;
+
+  static final String TAPS_HEADER = "funes-taps";
+
+  private InboxFormat() {}
+
+  public static String topic(int node) {
+    return InternalNames.TOPIC_PREFIX + node;
+  }
+
+  /** Returns the header that must be the last of the record. */
+  public static Header header(Collection<String> tapIds) {
+    return new Header(TAPS_HEADER, String.join(",", tapIds).getBytes(UTF_8));
+  }
+}

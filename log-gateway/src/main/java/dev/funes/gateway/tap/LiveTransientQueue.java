@@ -1,0 +1,251 @@
+package dev.funes.gateway.tap;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.gateway.tap.TransientQueueMeters.Drop;
+import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.Receipt;
+import dev.funes.proto.v1.SettleResponse.Result;
+import dev.funes.proto.v1.Settlement;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Passes the messages of one tap to its consumers. Confined to the thread of the taps. */
+final class LiveTransientQueue {
+  /** A request for messages that is waiting for them to be read from the inbox. */
+  private record Get(
+      TransientQueueSession holder, int recordsMax, CompletableFuture<List<Delivery>> result) {}
+
+  private final TransientQueueContext node;
+  private final String id;
+  private final Queue queue;
+  private final Consumer<BrokerError> onLost;
+  private final TransientQueueMessages messages;
+  private final List<TransientQueueSession> sessions = new ArrayList<>();
+
+  /** The subscribed sessions; the first has the next turn. */
+  private final Deque<TransientQueueSession> consumers = new ArrayDeque<>();
+
+  private final Deque<Get> gets = new ArrayDeque<>();
+  private @Nullable BrokerError ended;
+
+  LiveTransientQueue(
+      TransientQueueContext node, String id, Queue queue, Consumer<BrokerError> onLost) {
+    this.node = node;
+    this.id = id;
+    this.queue = queue;
+    this.onLost = onLost;
+    this.messages = new TransientQueueMessages(node.memory());
+  }
+
+  String id() {
+    return id;
+  }
+
+  Queue queue() {
+    return queue;
+  }
+
+  void requireOpen() {
+    if (ended != null) {
+      throw new BrokerException(ended);
+    }
+  }
+
+  /** Adds the next record of the inbox. {@link #dispatch} must follow. */
+  void add(TransientQueueRecord record) {
+    messages.add(record);
+  }
+
+  long missingOffset() {
+    return messages.missingOffset();
+  }
+
+  void reread(long fromOffset, List<TransientQueueRecord> records, long nextOffset) {
+    messages.reread(fromOffset, records, nextOffset);
+    dispatch();
+  }
+
+  void join(TransientQueueSession session) {
+    requireOpen();
+    sessions.add(session);
+  }
+
+  void subscribe(TransientQueueSession session) {
+    if (consumers.stream().anyMatch(other -> other.isExclusive() || session.isExclusive())) {
+      throw new BrokerException(
+          BrokerErrors.of(
+              ErrorCode.QUEUE_IN_USE, "queue " + queue.getName() + " is in exclusive use"));
+    }
+    join(session);
+    consumers.add(session);
+  }
+
+  void unsubscribe(TransientQueueSession session) {
+    consumers.remove(session);
+  }
+
+  void leave(TransientQueueSession session) {
+    consumers.remove(session);
+    sessions.remove(session);
+    gets.removeIf(get -> get.holder.equals(session) && get.result.complete(List.of()));
+    messages.requeueAll(session);
+    dispatch();
+  }
+
+  CompletableFuture<List<Delivery>> get(TransientQueueSession holder, int recordsMax) {
+    requireOpen();
+    if (!sessions.contains(holder)) {
+      return CompletableFuture.completedFuture(List.of());
+    }
+    Get get = new Get(holder, recordsMax, new CompletableFuture<>());
+    gets.add(get);
+    dispatch();
+    return get.result;
+  }
+
+  /** {@link #dispatch} must follow. A rejected message is dropped, and a lease never expires. */
+  Result settle(Settlement settlement) {
+    long offset = settlement.getReceipt().getOffset();
+    long leaseId = settlement.getReceipt().getLeaseId();
+    boolean settled =
+        switch (settlement.getAction()) {
+          case ACK, REJECT -> messages.remove(offset, leaseId);
+          case NACK, EXPIRE -> messages.requeue(offset, leaseId, true);
+          case RETURN -> messages.requeue(offset, leaseId, false);
+          case EXTEND -> true;
+          case ACTION_UNSPECIFIED, UNRECOGNIZED -> false;
+        };
+    if (settled && settlement.getAction() == Settlement.Action.REJECT) {
+      node.meters().countDropped(Drop.REJECTED, 1);
+    }
+    return settled ? Result.SETTLED : Result.LEASE_LOST;
+  }
+
+  TransientQueue.Counts counts() {
+    requireOpen();
+    expire();
+    return new TransientQueue.Counts(messages.readyCount(), consumers.size());
+  }
+
+  long purge() {
+    requireOpen();
+    expire();
+    long count = messages.purge();
+    node.meters().countDropped(Drop.PURGED, count);
+    dispatch();
+    return count;
+  }
+
+  /** Delivers what is wanted, and frees the memory that the tap may not keep. */
+  void dispatch() {
+    expire();
+    serveGets();
+    serveConsumers();
+    messages.trim();
+    boolean isWanted =
+        !gets.isEmpty() || consumers.stream().anyMatch(TransientQueueSession::wantsMore);
+    if (isWanted && messages.canLease() && missingOffset() != TransientQueueMessages.NONE) {
+      node.rereads().request(this);
+    }
+  }
+
+  /** Ends the tap because it cannot deliver all of its messages. */
+  void lose(BrokerError cause) {
+    if (ended == null) {
+      String message =
+          "exclusive queue %s has ended: %s".formatted(queue.getName(), cause.message());
+      BrokerError error = BrokerErrors.of(ErrorCode.UNKNOWN_QUEUE, message);
+      node.meters().lost.increment();
+      node.meters().countDropped(Drop.LOST, messages.clear());
+      end(error);
+      onLost.accept(error);
+    }
+  }
+
+  void end(BrokerError error) {
+    if (ended != null) {
+      return;
+    }
+    ended = error;
+    node.taps().remove(id);
+    node.rereads().cancel(this);
+    node.meters().countDropped(Drop.DELETED, messages.clear());
+    consumers.clear();
+    gets.forEach(get -> get.result.completeExceptionally(new BrokerException(error)));
+    gets.clear();
+    sessions.forEach(session -> session.fail(error));
+    sessions.clear();
+  }
+
+  private void serveGets() {
+    for (Get get; (get = gets.peek()) != null; ) {
+      List<Delivery> deliveries = new ArrayList<>();
+      for (Delivery next;
+          deliveries.size() < get.recordsMax && (next = lease(get.holder)) != null; ) {
+        deliveries.add(next);
+      }
+      if (!deliveries.isEmpty() || messages.readyCount() == 0) {
+        gets.remove().result.complete(deliveries);
+      } else if (!messages.canLease()) {
+        String message =
+            "queue %s has reached its limit of %d unacknowledged messages"
+                .formatted(queue.getName(), TransientQueueMessages.LEASES_MAX);
+        var error = BrokerErrors.of(ErrorCode.LIMIT_EXCEEDED, message);
+        gets.remove().result.completeExceptionally(new BrokerException(error));
+      } else {
+        return;
+      }
+    }
+  }
+
+  private void serveConsumers() {
+    for (int skipped = 0; skipped < consumers.size(); ) {
+      TransientQueueSession consumer = consumers.getFirst();
+      if (consumer.wantsMore()) {
+        Delivery delivery = lease(consumer);
+        if (delivery == null) {
+          break;
+        }
+        consumer.add(delivery);
+        skipped = 0;
+      } else {
+        skipped++;
+      }
+      consumers.addLast(consumers.removeFirst());
+    }
+    consumers.forEach(TransientQueueSession::flush);
+  }
+
+  private @Nullable Delivery lease(TransientQueueSession holder) {
+    TransientQueueMessages.Lease lease = messages.lease(holder);
+    if (lease == null) {
+      return null;
+    }
+    expire();
+    node.meters().delivered.increment();
+    return Delivery.newBuilder()
+        .setReceipt(
+            Receipt.newBuilder().setOffset(lease.record().offset()).setLeaseId(lease.leaseId()))
+        .setRecord(lease.record().record())
+        .setDeliveryCount(lease.deliveryCount())
+        .setDeadlineMillis(Long.MAX_VALUE)
+        .build();
+  }
+
+  private void expire() {
+    int count = messages.expire(node.clock().millis());
+    if (count > 0) {
+      node.meters().expired.increment(count);
+      node.meters().countDropped(Drop.EXPIRED, count);
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package dev.funes.gateway.tap;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.QueueSession;
+import dev.funes.broker.QueueSink;
+import dev.funes.proto.v1.SettleResponse;
+import dev.funes.proto.v1.Settlement;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * A queue in the memory of this node. It has the sessions and settlements of a stored queue, but no
+ * delays, lease deadlines or dead letters. Thread-safe; the operations of one thread take effect in
+ * order. Sinks and dependent actions run on the thread of the taps, and must not block.
+ *
+ * <p>Once the tap has ended, its sinks and operations fail with UNKNOWN_QUEUE and the reason.
+ */
+public final class TransientQueue {
+  /**
+   * The state of a tap.
+   *
+   * @param ready includes expired messages that have not reached the head in memory
+   */
+  public record Counts(long ready, int consumers) {}
+
+  private final TransientQueueContext node;
+  private final TransientQueueAddress address;
+  private final LiveTransientQueue live;
+
+  TransientQueue(
+      TransientQueueContext node, TransientQueueAddress address, LiveTransientQueue live) {
+    this.node = node;
+    this.address = address;
+    this.live = live;
+  }
+
+  public TransientQueueAddress address() {
+    return address;
+  }
+
+  /** Adds a consumer without credit. Fails with QUEUE_IN_USE if it conflicts with another. */
+  public CompletableFuture<QueueSession> consume(QueueSink sink, boolean exclusive) {
+    return call(
+        () -> {
+          TransientQueueSession session = new TransientQueueSession(node, live, sink, exclusive);
+          live.subscribe(session);
+          return session;
+        });
+  }
+
+  /** Adds a holder that takes messages only with {@link QueueSession#receive}. */
+  public CompletableFuture<QueueSession> hold(QueueSink sink) {
+    return call(
+        () -> {
+          TransientQueueSession session = new TransientQueueSession(node, live, sink, false);
+          live.join(session);
+          return session;
+        });
+  }
+
+  /** Never fails: the leases of a tap that has ended are lost. */
+  public CompletableFuture<SettleResponse> settle(List<Settlement> settlements) {
+    return call(
+        () -> {
+          var response = SettleResponse.newBuilder();
+          settlements.forEach(settlement -> response.addResults(live.settle(settlement)));
+          live.dispatch();
+          return response.build();
+        });
+  }
+
+  /** Counts every message that was confirmed before the call. */
+  public CompletableFuture<Counts> counts() {
+    return node.inbox().catchUp().thenApplyAsync(_ -> live.counts(), node.thread());
+  }
+
+  /** Like {@link #counts}, but asks no leader, and so can miss the latest messages. */
+  public CompletableFuture<Counts> recentCounts() {
+    return call(live::counts);
+  }
+
+  /** Removes the ready messages, including all that were confirmed, and returns their number. */
+  public CompletableFuture<Long> purge() {
+    return node.inbox().catchUp().thenApplyAsync(_ -> live.purge(), node.thread());
+  }
+
+  /** Ends the tap and drops its messages. */
+  public void close() {
+    String name = live.queue().getName();
+    BrokerError deleted =
+        BrokerErrors.of(ErrorCode.UNKNOWN_QUEUE, "queue " + name + " was deleted");
+    node.thread().execute(() -> live.end(deleted));
+  }
+
+  private <T> CompletableFuture<T> call(Supplier<T> operation) {
+    return CompletableFuture.supplyAsync(operation, node.thread());
+  }
+}

@@ -1,0 +1,39 @@
+package dev.funes.gateway.tap;
+
+/**
+ * The memory that the messages of a node's taps occupy. A message that does not fit is read from
+ * the inbox again when it is needed. One thread changes it; any may read the total.
+ */
+final class TransientQueueMemory {
+  static final long NODE_BYTES_MAX = 64 << 20;
+  static final long TAP_BYTES_MAX = 4 << 20;
+
+  /** The second half of the node's memory is given in small shares, so that many taps get some. */
+  private static final int SMALL_SHARE_DIVISOR = 64;
+
+  private final long nodeBytesMax;
+  private final long tapBytesMax;
+  private volatile long usedBytes;
+
+  TransientQueueMemory(long nodeBytesMax, long tapBytesMax) {
+    this.nodeBytesMax = nodeBytesMax;
+    this.tapBytesMax = tapBytesMax;
+  }
+
+  long usedBytes() {
+    return usedBytes;
+  }
+
+  /** What one tap may keep now for ready messages, and again for unsettled ones. */
+  long allowanceBytes() {
+    if (usedBytes > nodeBytesMax) {
+      return 0;
+    }
+    return usedBytes > nodeBytesMax / 2 ? tapBytesMax / SMALL_SHARE_DIVISOR : tapBytesMax;
+  }
+
+  @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
+  void add(long bytes) {
+    usedBytes += bytes;
+  }
+}

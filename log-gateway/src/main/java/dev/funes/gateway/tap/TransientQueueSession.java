@@ -1,0 +1,125 @@
+package dev.funes.gateway.tap;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.QueueSession;
+import dev.funes.broker.QueueSink;
+import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.Queue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A holder of a tap's messages. The public methods are thread-safe; the others belong to the thread
+ * of the taps.
+ */
+final class TransientQueueSession implements QueueSession {
+  private static final int BATCH_BYTES_MAX = 256 << 10;
+
+  private final TransientQueueContext node;
+  private final LiveTransientQueue tap;
+  private final QueueSink sink;
+  private final boolean exclusive;
+  private List<Delivery> batch = new ArrayList<>();
+  private int batchBytes;
+  private int credit;
+  private boolean unsubscribed;
+
+  TransientQueueSession(
+      TransientQueueContext node, LiveTransientQueue tap, QueueSink sink, boolean exclusive) {
+    this.node = node;
+    this.tap = tap;
+    this.sink = sink;
+    this.exclusive = exclusive;
+  }
+
+  @Override
+  public Queue queue() {
+    return tap.queue();
+  }
+
+  @Override
+  public void grant(int records) {
+    node.thread()
+        .execute(
+            () -> {
+              credit = Math.clamp((long) credit + records, 0, Integer.MAX_VALUE);
+              tap.dispatch();
+            });
+  }
+
+  @Override
+  public CompletableFuture<Integer> withdraw() {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          int unused = credit;
+          credit = 0;
+          return unused;
+        },
+        node.thread());
+  }
+
+  @Override
+  public void onReady() {
+    node.thread().execute(tap::dispatch);
+  }
+
+  /** Sees every message that was confirmed before the call. */
+  @Override
+  public CompletableFuture<List<Delivery>> receive(int recordsMax) {
+    return node.inbox().catchUp().thenComposeAsync(_ -> tap.get(this, recordsMax), node.thread());
+  }
+
+  @Override
+  public CompletableFuture<Void> unsubscribe() {
+    return CompletableFuture.runAsync(
+        () -> {
+          unsubscribed = true;
+          tap.unsubscribe(this);
+        },
+        node.thread());
+  }
+
+  @Override
+  public CompletableFuture<Void> leave() {
+    return CompletableFuture.runAsync(() -> tap.leave(this), node.thread());
+  }
+
+  /** A tap ends with its connection, so no holder can resume. */
+  @Override
+  public void detach() {
+    var _ = leave();
+  }
+
+  boolean isExclusive() {
+    return exclusive;
+  }
+
+  boolean wantsMore() {
+    return credit > 0 && (!batch.isEmpty() || sink.isReady());
+  }
+
+  void add(Delivery delivery) {
+    credit--;
+    batch.add(delivery);
+    batchBytes += delivery.getRecord().getSerializedSize();
+    if (batchBytes >= BATCH_BYTES_MAX) {
+      flush();
+    }
+  }
+
+  void flush() {
+    if (!batch.isEmpty()) {
+      List<Delivery> deliveries = batch;
+      batch = new ArrayList<>();
+      batchBytes = 0;
+      sink.deliver(deliveries);
+    }
+  }
+
+  void fail(BrokerError error) {
+    if (!unsubscribed) {
+      sink.fail(error);
+    }
+  }
+}

@@ -1,0 +1,149 @@
+package dev.funes.gateway.tap;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.RequestContext;
+import dev.funes.proto.v1.Queue;
+import dev.funes.record.LogRecord;
+import java.time.InstantSource;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.Consumer;
+
+/**
+ * The taps of one node. One thread, which starts with the first tap, reads the node's inbox and
+ * distributes its records. Thread-safe.
+ */
+public final class TransientQueues implements AutoCloseable {
+  private final int self;
+  private final String incarnation = TransientQueueAddress.randomId();
+  private final Map<String, LiveTransientQueue> taps = new ConcurrentHashMap<>();
+  private final ScheduledThreadPoolExecutor thread =
+      new ScheduledThreadPoolExecutor(
+          1,
+          Thread.ofPlatform().name("funes-taps").daemon().factory(),
+          new ThreadPoolExecutor.DiscardPolicy());
+  private final TransientQueueContext node;
+
+  /**
+   * @param context the node's own, because no client may use an inbox
+   */
+  public TransientQueues(Broker broker, RequestContext context, int self, InstantSource clock) {
+    this(
+        broker,
+        context,
+        self,
+        clock,
+        new TransientQueueMemory(
+            TransientQueueMemory.NODE_BYTES_MAX, TransientQueueMemory.TAP_BYTES_MAX));
+  }
+
+  TransientQueues(
+      Broker broker,
+      RequestContext context,
+      int self,
+      InstantSource clock,
+      TransientQueueMemory memory) {
+    this.self = self;
+    thread.setRemoveOnCancelPolicy(true);
+    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    var meters = new TransientQueueMeters(broker.metrics().registry(), taps::size, memory);
+    var inbox =
+        new InboxReader(broker, context, thread, InboxFormat.topic(self), new Distribution());
+    node =
+        new TransientQueueContext(
+            thread, clock, taps, inbox, new InboxRereads(inbox, memory, meters), memory, meters);
+  }
+
+  /** Differs after each restart of the node. */
+  public String incarnation() {
+    return incarnation;
+  }
+
+  /**
+   * Opens a tap, which receives every record that names its address from then on.
+   *
+   * @param name for error messages
+   * @param onLost told when the tap ends for another reason than {@link TransientQueue#close}; must
+   *     not block
+   */
+  public CompletableFuture<TransientQueue> open(String name, Consumer<BrokerError> onLost) {
+    var address = new TransientQueueAddress(self, TransientQueueAddress.randomId());
+    var live =
+        new LiveTransientQueue(
+            node, address.id(), Queue.newBuilder().setName(name).build(), onLost);
+    // The tap is registered first, so that it ends if the inbox is lost while it is opened.
+    return CompletableFuture.runAsync(() -> taps.put(address.id(), live), thread)
+        .thenComposeAsync(_ -> node.inbox().start(), thread)
+        .thenApply(_ -> new TransientQueue(node, address, live))
+        .whenCompleteAsync(
+            (_, failure) -> {
+              if (failure != null) {
+                live.end(BrokerErrors.from(failure));
+              }
+            },
+            thread);
+  }
+
+  public boolean isOpen(String id) {
+    return taps.containsKey(id);
+  }
+
+  /** Ends a tap, if it is open, and fails its consumers with this cause. */
+  public void lose(String id, BrokerError cause) {
+    thread.execute(
+        () -> {
+          LiveTransientQueue tap = taps.get(id);
+          if (tap != null) {
+            tap.lose(cause);
+          }
+        });
+  }
+
+  @Override
+  public void close() {
+    if (thread.getPoolSize() > 0) {
+      BrokerError stopping = BrokerErrors.unavailable("this node is shutting down");
+      thread.execute(
+          () -> {
+            List.copyOf(taps.values()).forEach(tap -> tap.end(stopping));
+            node.inbox().lost(stopping);
+          });
+    }
+    thread.shutdown();
+  }
+
+  /** Passes each record of the inbox to the taps that it names. */
+  private final class Distribution implements PartitionFollower.Reader {
+    @Override
+    public void read(List<LogRecord> records, long nextOffset) {
+      Set<LiveTransientQueue> changed = new LinkedHashSet<>();
+      for (LogRecord stored : records) {
+        TransientQueueRecord record = null;
+        for (String id : TransientQueueRecord.addressees(stored)) {
+          LiveTransientQueue tap = taps.get(id);
+          if (tap != null) {
+            record = record == null ? TransientQueueRecord.of(stored) : record;
+            tap.add(record);
+            changed.add(tap);
+          } else {
+            node.meters().countDropped(TransientQueueMeters.Drop.DELETED, 1);
+          }
+        }
+      }
+      changed.forEach(LiveTransientQueue::dispatch);
+    }
+
+    @Override
+    public void lost(BrokerError error) {
+      List.copyOf(taps.values()).forEach(tap -> tap.lose(error));
+    }
+  }
+}

@@ -1,0 +1,313 @@
+package dev.funes.gateway.tap;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.QueueSession;
+import dev.funes.broker.QueueSink;
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.LogPosition;
+import dev.funes.client.Producer;
+import dev.funes.client.ProducerRecord;
+import dev.funes.gateway.NodeContexts;
+import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.SettleResponse.Result;
+import dev.funes.proto.v1.Settlement;
+import dev.funes.proto.v1.Settlement.Action;
+import dev.funes.record.Header;
+import dev.funes.record.MessageHeaders;
+import dev.funes.server.testing.FunesCluster;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Each test has an inbox of its own, and writes to it as a publishing node would. */
+@Timeout(120)
+class TransientQueuesTest {
+  @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(1);
+  private static final long TAP_BYTES_MAX = 8 << 10;
+  private static int lastNode = 100;
+
+  private final int node = ++lastNode;
+  private final TransientQueueMemory memory = new TransientQueueMemory(1 << 20, TAP_BYTES_MAX);
+  private final List<BrokerError> losses = new CopyOnWriteArrayList<>();
+  private final Sink sink = new Sink();
+  private TransientQueues taps;
+  private Producer producer;
+
+  @BeforeEach
+  void open() {
+    Broker broker = NodeContexts.of(CLUSTER, 1).broker();
+    taps =
+        new TransientQueues(
+            broker, NodeContexts.anonymous(broker), node, InstantSource.system(), memory);
+    producer = Producer.open(config());
+  }
+
+  @AfterEach
+  void close() {
+    producer.close();
+    taps.close();
+    // Their messages count as dropped, which must not happen during the next test.
+    await(() -> assertThat(memory.usedBytes()).isZero());
+  }
+
+  @Test
+  void aTapGetsOnlyTheMessagesThatNameIt() {
+    TransientQueue first = tap();
+    publish(List.of("old"), first);
+    TransientQueue second = tap();
+    publish(List.of("both"), first, second);
+    publish(List.of("own"), second);
+
+    assertThat(first.counts().join()).isEqualTo(new TransientQueue.Counts(2, 0));
+    assertThat(values(get(first))).containsExactly("old", "both");
+    List<Delivery> deliveries = get(second);
+    assertThat(values(deliveries)).containsExactly("both", "own");
+    assertThat(deliveries.getFirst().getRecord().getHeadersList()).isEmpty();
+    assertThat(get(second)).isEmpty();
+  }
+
+  @Test
+  void consumersTakeTurnsWithinTheirCredit() {
+    TransientQueue tap = tap();
+    Sink other = new Sink();
+    tap.consume(sink, false).join().grant(2);
+    QueueSession session = tap.consume(other, false).join();
+    session.grant(5);
+    publish(numbers(6), tap);
+
+    assertThat(tap.counts().join()).isEqualTo(new TransientQueue.Counts(0, 2));
+    assertThat(values(sink.received)).containsExactly("0", "2");
+    assertThat(values(other.received)).containsExactly("1", "3", "4", "5");
+    assertThat(session.withdraw().join()).isEqualTo(1);
+    assertThatThrownBy(tap.consume(new Sink(), true)::join).hasMessageContaining("exclusive use");
+  }
+
+  @Test
+  void aRequeuedMessageReturnsToItsPlaceAndCountsAsDelivered() {
+    TransientQueue tap = tap();
+    publish(numbers(5), tap);
+    QueueSession holder = tap.hold(sink).join();
+    List<Delivery> held = holder.receive(4).join();
+
+    assertThat(settle(tap, held.get(2), Action.NACK)).isEqualTo(Result.SETTLED);
+    assertThat(settle(tap, held.get(2), Action.ACK)).isEqualTo(Result.LEASE_LOST);
+    assertThat(settle(tap, held.get(1), Action.ACK)).isEqualTo(Result.SETTLED);
+    assertThat(settle(tap, held.get(3), Action.RETURN)).isEqualTo(Result.SETTLED);
+    holder.leave().join();
+
+    List<Delivery> again = get(tap);
+    assertThat(values(again)).containsExactly("0", "2", "3", "4");
+    assertThat(again).map(Delivery::getDeliveryCount).containsExactly(2, 2, 1, 1);
+  }
+
+  @Test
+  void anExpiredMessageIsNotDelivered() {
+    TransientQueue tap = tap();
+    send("expired", List.of(expiresAt(1)), tap).join();
+    send("valid", List.of(expiresAt(Long.MAX_VALUE - 1)), tap).join();
+    send("expired", List.of(expiresAt(1)), tap).join();
+
+    assertThat(values(get(tap))).containsExactly("valid");
+    assertThat(tap.counts().join().ready()).isZero();
+  }
+
+  @Test
+  void aSlowTapHoldsLittleMemoryAndCatchesUpInOrder() {
+    TransientQueue tap = tap();
+    sink.ready = false;
+    QueueSession session = tap.consume(sink, false).join();
+    session.grant(10_000);
+    publish(numbers(2_000), tap);
+    assertThat(tap.counts().join().ready()).isEqualTo(2_000);
+    assertThat(sink.received).isEmpty();
+    assertThat(memory.usedBytes()).isBetween(1L, TAP_BYTES_MAX);
+
+    sink.ready = true;
+    session.onReady();
+    await(() -> assertThat(values(sink.received)).isEqualTo(numbers(2_000)));
+    assertThat(tap.counts().join().ready()).isZero();
+    assertThat(memory.usedBytes()).isBetween(1L, TAP_BYTES_MAX);
+
+    // Most of the unsettled messages are no longer in memory.
+    session.leave().join();
+    Sink next = new Sink();
+    tap.consume(next, false).join().grant(10_000);
+    await(() -> assertThat(values(next.received)).isEqualTo(numbers(2_000)));
+    assertThat(next.received).allMatch(delivery -> delivery.getDeliveryCount() == 2);
+  }
+
+  @Test
+  void aPurgeRemovesWhatIsNotInMemoryToo() {
+    TransientQueue tap = tap();
+    publish(numbers(500), tap);
+    assertThat(tap.purge().join()).isEqualTo(500);
+    assertThat(memory.usedBytes()).isZero();
+    publish(List.of("later"), tap);
+    assertThat(values(get(tap))).containsExactly("later");
+  }
+
+  @Test
+  void aTapThatRetentionHasPassedEndsWithAnError() {
+    TransientQueue slow = tap();
+    TransientQueue other = tap();
+    publish(numbers(500), slow);
+    assertThat(slow.counts().join().ready()).isEqualTo(500);
+    try (Admin admin = Admin.open(config())) {
+      var _ = admin.trimTopic(InboxFormat.topic(node), new LogPosition.End(), false);
+    }
+
+    slow.consume(sink, false).join().grant(1_000);
+    assertThat(sink.failure.join().message())
+        .startsWith("exclusive queue q has ended: retention removed offset");
+    assertThat(values(sink.received)).isEqualTo(numbers(sink.received.size()));
+    assertThatThrownBy(slow.counts()::join).hasMessageContaining("retention removed");
+    assertThat(losses).hasSize(1);
+    assertThat(memory.usedBytes()).isZero();
+    publish(List.of("unaffected"), other);
+    assertThat(values(get(other))).containsExactly("unaffected");
+  }
+
+  @Test
+  void deletingTheInboxEndsItsTapsAndTheNextTapCreatesItAgain() {
+    tap().consume(sink, false).join();
+    try (Admin admin = Admin.open(config())) {
+      admin.deleteTopic(InboxFormat.topic(node));
+    }
+    assertThat(sink.failure.join().message()).contains(InboxFormat.topic(node) + " does not exist");
+
+    TransientQueue next = tap();
+    publish(List.of("new"), next);
+    assertThat(values(get(next))).containsExactly("new");
+  }
+
+  @Test
+  void aClosedTapFailsItsConsumersAndFreesItsMemory() {
+    TransientQueue tap = tap();
+    publish(numbers(3), tap);
+    tap.consume(sink, false).join().grant(1);
+    assertThat(tap.counts().join().ready()).isEqualTo(2);
+    tap.close();
+
+    assertThat(sink.failure.join().message()).isEqualTo("queue q was deleted");
+    assertThat(memory.usedBytes()).isZero();
+    assertThat(taps.isOpen(tap.address().id())).isFalse();
+    assertThat(losses).isEmpty();
+  }
+
+  @Test
+  void droppedMessagesAreCountedByReason() {
+    List<String> reasons = List.of("expired", "rejected", "purged", "deleted", "lost");
+    List<Long> before = reasons.stream().map(TransientQueuesTest::dropped).toList();
+    TransientQueue tap = tap();
+    TransientQueue cutOff = tap();
+    send("expired", List.of(expiresAt(1)), tap).join();
+    publish(numbers(3), tap);
+    get(tap).subList(0, 2).forEach(each -> settle(tap, each, Action.REJECT));
+    publish(numbers(3), tap, cutOff);
+    tap.purge().join();
+    tap.close();
+    publish(numbers(3), tap, cutOff);
+    cutOff.counts().join();
+    taps.lose(cutOff.address().id(), BrokerErrors.unavailable("cut off"));
+
+    await(
+        () ->
+            assertThat(reasons)
+                .map(reason -> dropped(reason) - before.get(reasons.indexOf(reason)))
+                .containsExactly(1L, 2L, 3L, 4L, 6L));
+  }
+
+  private static long dropped(String reason) {
+    return (long)
+        NodeContexts.of(CLUSTER, 1)
+            .broker()
+            .metrics()
+            .registry()
+            .counter("taps.dropped", "reason", reason)
+            .count();
+  }
+
+  private TransientQueue tap() {
+    return taps.open("q", losses::add).join();
+  }
+
+  private void publish(List<String> values, TransientQueue... to) {
+    values.stream().map(value -> send(value, List.of(), to)).toList().forEach(sent -> sent.join());
+  }
+
+  private CompletableFuture<?> send(String value, List<Header> headers, TransientQueue... to) {
+    List<Header> all = new ArrayList<>(headers);
+    all.add(InboxFormat.header(Stream.of(to).map(tap -> tap.address().id()).toList()));
+    return producer.send(
+        new ProducerRecord(
+            InboxFormat.topic(node), 0, null, value.getBytes(UTF_8), all, ProducerRecord.NOW));
+  }
+
+  private static List<Delivery> get(TransientQueue tap) {
+    return tap.hold(new Sink()).join().receive(100).join();
+  }
+
+  private static Result settle(TransientQueue tap, Delivery delivery, Action action) {
+    var settlement = Settlement.newBuilder().setReceipt(delivery.getReceipt()).setAction(action);
+    return tap.settle(List.of(settlement.build())).join().getResults(0);
+  }
+
+  private static Header expiresAt(long millis) {
+    return new Header(MessageHeaders.EXPIRES_AT, Long.toString(millis).getBytes(UTF_8));
+  }
+
+  private static List<String> numbers(int count) {
+    return IntStream.range(0, count).mapToObj(Integer::toString).toList();
+  }
+
+  private static List<String> values(List<Delivery> deliveries) {
+    return deliveries.stream().map(each -> each.getRecord().getValue().toStringUtf8()).toList();
+  }
+
+  private static ClientConfig config() {
+    return ClientConfig.builder().servers(CLUSTER.addresses()).build();
+  }
+
+  private static void await(Runnable assertion) {
+    Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(assertion::run);
+  }
+
+  private static final class Sink implements QueueSink {
+    final List<Delivery> received = new CopyOnWriteArrayList<>();
+    final CompletableFuture<BrokerError> failure = new CompletableFuture<>();
+    volatile boolean ready = true;
+
+    @Override
+    public boolean isReady() {
+      return ready;
+    }
+
+    @Override
+    public void deliver(List<Delivery> deliveries) {
+      received.addAll(deliveries);
+    }
+
+    @Override
+    public void fail(BrokerError error) {
+      failure.complete(error);
+    }
+  }
+}

@@ -1,0 +1,281 @@
+package dev.funes.replication.apply;
+
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.TopicName;
+import dev.funes.log.PartitionLog;
+import dev.funes.record.InvalidBatchException;
+import dev.funes.record.RecordBatch;
+import dev.funes.replication.command.Command;
+import dev.funes.replication.command.Command.Append;
+import dev.funes.replication.command.Command.AppendInTerm;
+import dev.funes.replication.command.Command.CloseSlot;
+import dev.funes.replication.command.Command.DirectAppend;
+import dev.funes.replication.command.Command.DropPartition;
+import dev.funes.replication.command.Command.ExpireProducers;
+import dev.funes.replication.command.Command.ExpireSlots;
+import dev.funes.replication.command.Command.OpenSlot;
+import dev.funes.replication.command.Command.PutPartition;
+import dev.funes.replication.command.Command.TrimBefore;
+import dev.funes.replication.command.CompactionCommand;
+import dev.funes.replication.command.DataEntry;
+import dev.funes.replication.command.EntryReply;
+import dev.funes.replication.command.GroupCommand;
+import dev.funes.replication.command.Outcome.Appended;
+import dev.funes.replication.command.Outcome.Applied;
+import dev.funes.replication.command.Outcome.Conflict;
+import dev.funes.replication.command.Outcome.Done;
+import dev.funes.replication.command.Outcome.Fenced;
+import dev.funes.replication.command.Outcome.Invalid;
+import dev.funes.replication.command.Outcome.OutOfOrder;
+import dev.funes.replication.command.Outcome.UnknownPartition;
+import dev.funes.replication.command.Outcome.UnknownProducer;
+import dev.funes.replication.command.RowCommand;
+import dev.funes.replication.command.TierCommand;
+import dev.funes.replication.command.TransactionCommand;
+import dev.funes.replication.disk.LocalPartitions;
+import dev.funes.state.KeyedState;
+import dev.funes.state.ProducerState;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What the commands of an entry do to the partitions and the keyed state. Depends on nothing but
+ * the entries, in their order: no clock, no setting of the node. Apply thread only.
+ */
+final class CommandApplier implements AutoCloseable {
+
+  private final LocalPartitions partitions;
+  private final KeyedState keyed;
+  private final EntryChanges changes;
+  private final GroupApplier groups;
+  private final SlotApplier slots;
+  private final CompactionApplier compaction;
+  private final TierApplier tiers;
+  private final TransactionApplier transactions;
+
+  private int leaderEpoch;
+  private long index;
+  private long timeMillis;
+
+  CommandApplier(LocalPartitions partitions, KeyedState keyed) {
+    this.partitions = partitions;
+    this.keyed = keyed;
+    this.changes = new EntryChanges(keyed);
+    this.slots = new SlotApplier(partitions, keyed, changes);
+    this.groups = new GroupApplier(keyed, changes);
+    this.compaction = new CompactionApplier(partitions, changes);
+    this.tiers = new TierApplier(partitions, keyed, changes);
+    this.transactions = new TransactionApplier(keyed, changes);
+  }
+
+  PartitionSlots slots() {
+    return slots.slots();
+  }
+
+  CompactionApplier compaction() {
+    return compaction;
+  }
+
+  /**
+   * Total for every entry; an IOException is this node's own trouble.
+   *
+   * @param data the batches that are not in the entry
+   */
+  EntryReply apply(long term, long index, DataEntry entry, DirectData data) throws IOException {
+    this.leaderEpoch = Math.toIntExact(term);
+    this.index = index;
+    this.timeMillis = entry.timeMillis();
+    changes.begin(index);
+    compaction.beginEntry(term, index, timeMillis);
+    List<Applied> outcomes = new ArrayList<>(entry.commands().size());
+    for (Command command : entry.commands()) {
+      outcomes.add(apply(command, data));
+    }
+    changes.flush();
+    slots.raiseStableOffsets();
+    return new EntryReply(outcomes);
+  }
+
+  private Applied apply(Command command, DirectData data) throws IOException {
+    return switch (command) {
+      case Append append -> append(append);
+      case AppendInTerm inTerm -> append(inTerm);
+      case DirectAppend direct -> append(direct, data);
+      case PutPartition put -> put(put);
+      case DropPartition(PartitionId partition) -> drop(partition);
+      case TrimBefore(PartitionId partition, long startOffset) -> trim(partition, startOffset);
+      case ExpireProducers(long beforeMillis) -> expire(beforeMillis);
+      case OpenSlot open -> slots.open(open, timeMillis);
+      case CloseSlot close -> slots.close(close, leaderEpoch, timeMillis);
+      case ExpireSlots(long beforeMillis) -> slots.expire(beforeMillis);
+      case RowCommand rows -> OwnedRows.apply(rows, index, changes.now().rows());
+      case GroupCommand ofGroup -> groups.apply(ofGroup, timeMillis);
+      case CompactionCommand rewrite -> compaction.apply(rewrite);
+      case TierCommand tier -> tiers.apply(tier, leaderEpoch);
+      case TransactionCommand transaction -> transactions.apply(transaction, timeMillis);
+    };
+  }
+
+  private Applied append(AppendInTerm append) throws IOException {
+    PartitionLog log = partitions.log(append.partition());
+    return log != null && append.term() != leaderEpoch
+        ? new Conflict(log.endOffset())
+        : append(new Append(append.partition(), append.batch()));
+  }
+
+  private Applied append(Append append) throws IOException {
+    ByteBuffer bytes = append.batch();
+    PartitionLog log = partitions.log(append.partition());
+    if (log == null) {
+      return new UnknownPartition();
+    }
+    RecordBatch batch;
+    try {
+      batch = RecordBatch.at(bytes, bytes.position());
+    } catch (InvalidBatchException e) {
+      return new Invalid(String.valueOf(e.getMessage()));
+    }
+    if (batch.sizeBytes() != bytes.remaining() || batch.lastOffsetDelta() < 0) {
+      return new Invalid(
+          "expected one batch of " + bytes.remaining() + " bytes, was " + batch.sizeBytes());
+    }
+    return admit(
+        append.partition(),
+        log,
+        batch,
+        () ->
+            append.expectedOffset() >= 0 && append.expectedOffset() != log.endOffset()
+                ? new Conflict(log.endOffset())
+                : new Appended(log.append(bytes, leaderEpoch, timeMillis), false));
+  }
+
+  private Applied append(DirectAppend append, DirectData data) throws IOException {
+    Applied outcome = tryAppend(append, data);
+    if (!(outcome instanceof Appended appended) || appended.duplicate()) {
+      data.discard(index);
+    }
+    return outcome;
+  }
+
+  private Applied tryAppend(DirectAppend append, DirectData data) throws IOException {
+    PartitionLog log = partitions.log(append.partition());
+    if (log == null) {
+      return new UnknownPartition();
+    }
+    RecordBatch header = append.batch();
+    return admit(
+        append.partition(),
+        log,
+        header,
+        () -> {
+          long endOffset = log.endOffset();
+          if (header.leaderEpoch() != leaderEpoch || header.baseOffset() != endOffset) {
+            return new Conflict(endOffset);
+          }
+          data.append(append, log, index, timeMillis);
+          return new Appended(endOffset, false);
+        });
+  }
+
+  /** Appends a batch, or says why not. */
+  @FunctionalInterface
+  interface Attempt {
+    Applied make() throws IOException;
+  }
+
+  private Applied admit(PartitionId id, PartitionLog log, RecordBatch batch, Attempt attempt)
+      throws IOException {
+    return batch.isTransactional()
+        ? slots.append(id, log, batch, () -> appendOnce(id, batch, attempt))
+        : appendOnce(id, batch, attempt);
+  }
+
+  /** A duplicate is one whatever was expected; a conflict leaves the producer where it was. */
+  private Applied appendOnce(PartitionId id, RecordBatch batch, Attempt attempt)
+      throws IOException {
+    if (batch.producerId() < 0) {
+      return attempt.make();
+    }
+    short epoch = batch.producerEpoch();
+    int first = batch.baseSequence();
+    int last = batch.lastSequence();
+    ProducerState known = changes.now().producer(id.topicId(), id.partition(), batch.producerId());
+    return switch (ProducerState.judge(known, epoch, first, last)) {
+      case ProducerState.Check.Next() -> {
+        Applied outcome = attempt.make();
+        if (outcome instanceof Appended(long baseOffset, _)) {
+          changes
+              .now()
+              .putProducer(
+                  id.topicId(),
+                  id.partition(),
+                  batch.producerId(),
+                  known == null
+                      ? ProducerState.first(epoch, first, last, baseOffset, timeMillis)
+                      : known.appended(epoch, first, last, baseOffset, timeMillis));
+        }
+        yield outcome;
+      }
+      case ProducerState.Check.Duplicate(long baseOffset) -> new Appended(baseOffset, true);
+      case ProducerState.Check.OutOfOrder(int expected) -> new OutOfOrder(expected, first);
+      case ProducerState.Check.Fenced(short newest) -> new Fenced(newest);
+      case ProducerState.Check.UnknownProducer() -> new UnknownProducer();
+    };
+  }
+
+  private Applied put(PutPartition put) throws IOException {
+    // The name becomes a directory, so it is never taken on trust.
+    String problem = TopicName.problem(put.topicName());
+    if (problem != null) {
+      return new Invalid(problem);
+    }
+    partitions.put(put.partition(), put.topicName(), put.settings());
+    return new Done();
+  }
+
+  private Applied drop(PartitionId id) throws IOException {
+    tiers.drop(id);
+    if (!partitions.drop(id, index)) {
+      return new UnknownPartition();
+    }
+    changes.now().deletePartition(id.topicId(), id.partition());
+    slots.dropped(id);
+    compaction.dropped(id);
+    return new Done();
+  }
+
+  private Applied trim(PartitionId id, long startOffset) throws IOException {
+    PartitionLog log = partitions.log(id);
+    if (log == null) {
+      return new UnknownPartition();
+    }
+    if (startOffset > log.logStartOffset() && startOffset <= log.endOffset()) {
+      long formerStartOffset = log.logStartOffset();
+      tiers.trim(id, log, startOffset);
+      partitions.trim(log, startOffset);
+      slots.trimmed(id, formerStartOffset, startOffset);
+    }
+    return new Done();
+  }
+
+  private Applied expire(long beforeMillis) throws IOException {
+    changes.flush();
+    keyed.forEachProducer(
+        (topicId, partition, producerId, state) -> {
+          if (state.lastTimestampMillis() < beforeMillis
+              && slots.slots().open(new PartitionId(topicId, partition), producerId) == null) {
+            changes.now().deleteProducer(topicId, partition, producerId);
+          }
+        });
+    changes.flush();
+    return new Done();
+  }
+
+  @Override
+  public void close() {
+    compaction.close();
+    changes.close();
+  }
+}

@@ -1,0 +1,197 @@
+package dev.funes.replication.data;
+
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.PartitionId;
+import dev.funes.group.ClassicRecord;
+import dev.funes.group.StoredGroup;
+import dev.funes.log.PartitionLog;
+import dev.funes.replication.ReplicaLimits;
+import dev.funes.replication.command.Command;
+import dev.funes.replication.command.Command.ExpireProducers;
+import dev.funes.replication.command.Command.TrimBefore;
+import dev.funes.replication.command.GroupCommand.DeleteOffsets;
+import dev.funes.replication.command.GroupCommand.LegacyDeleteOffsets;
+import dev.funes.replication.command.Outcome;
+import dev.funes.replication.disk.LocalPartitions;
+import dev.funes.state.GroupCursor;
+import dev.funes.state.GroupOffset;
+import dev.funes.state.KeyedState;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+/**
+ * What the leader of a data raft group lets go when its time has come, by its own clock: segments
+ * past retention, silent producers, closed slots, stored offsets of deleted topics, rows of deleted
+ * queues, and what {@link GroupExpiry} finds. It only proposes; every replica then does the same.
+ * Runs on the upkeep thread; what did not come through comes again with the next round.
+ */
+final class LeaderExpiry {
+
+  // Producers and stored offsets are read from the disk, so they are looked at less often.
+  private static final int PRODUCER_ROUNDS_PER_LIFE = 20;
+  private static final long OFFSETS_EVERY_MILLIS = 10 * 60_000;
+
+  /** The pace of a pass over the consumer groups, whose cost per second is therefore constant. */
+  private static final long MILLIS_PER_GROUP = 10;
+
+  private final DataGroup group;
+  private final Supplier<ClusterView> views;
+  private final InstantSource clock;
+  private final ReplicaLimits limits;
+  private final GroupExpiry groups;
+  private final SlotExpiry slots;
+  private final Supplier<Catalog> catalogs;
+  private final RetentionFloor floor;
+  private final RowExpiry rows;
+  private final int groupsPerRound;
+  private final GroupCursor orphanCursor = new GroupCursor();
+  private long producersLookedAtMillis;
+  private long topicsLookedAt = -1;
+  private long offsetsLookedAtMillis;
+
+  LeaderExpiry(
+      DataGroup group,
+      Supplier<ClusterView> views,
+      Supplier<Catalog> catalogs,
+      RetentionFloor floor,
+      InstantSource clock,
+      ReplicaLimits limits,
+      Executor maintenance) {
+    this.catalogs = catalogs;
+    this.floor = floor;
+    this.rows = new RowExpiry(group::rows, group::propose, maintenance);
+    this.group = group;
+    this.views = views;
+    this.clock = clock;
+    this.limits = limits;
+    this.slots = new SlotExpiry(limits.producerExpiryMillis());
+    this.groupsPerRound =
+        Math.clamp(limits.retentionMillis() / MILLIS_PER_GROUP, 1, Integer.MAX_VALUE);
+    this.groups =
+        new GroupExpiry(group::state, this::propose, clock, limits.groups(), groupsPerRound);
+  }
+
+  void run() {
+    if (group.leads()) {
+      trim();
+      expireProducers();
+      expireSlots();
+      forgetOffsetsOfDeletedTopics();
+      groups.run();
+      rows.run(catalogs.get(), clock.millis());
+    }
+  }
+
+  private void trim() {
+    for (LocalPartitions.Partition partition : group.groupState().partitions().all()) {
+      PartitionLog log = partition.log();
+      long start = log.retentionStart(clock.millis());
+      if (start > log.logStartOffset()) {
+        start = Math.min(start, neededFrom(partition.id()));
+      }
+      if (start > log.logStartOffset()) {
+        propose(new TrimBefore(partition.id(), start));
+      }
+    }
+  }
+
+  /**
+   * The first offset that retention must keep for a queue that owns the topic, and for the internal
+   * queues of an exchange, which are those with a parent.
+   */
+  private long neededFrom(PartitionId partition) {
+    // A queue is created together with its topic. A node that has not applied that, such as
+    // shortly after a restart, cannot tell whether there is one.
+    if (views.get().topic(partition.topicId()) == null) {
+      return RetentionFloor.UNKNOWN;
+    }
+    var entries = catalogs.get().ofTopic(partition.topicId());
+    for (CatalogEntry entry : entries) {
+      if (entry.key().kind() == CatalogKind.EXCHANGE
+          && entries.stream().noneMatch(queue -> queue.parents().contains(entry.id()))) {
+        return RetentionFloor.UNKNOWN; // Its routing queue is about to be created.
+      }
+    }
+    return entries.stream()
+        .filter(entry -> entry.key().kind() == CatalogKind.QUEUE)
+        .filter(queue -> catalogs.get().holdsRetention(queue.id()) || !queue.parents().isEmpty())
+        .mapToLong(queue -> floor.offset(queue.id(), partition))
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  private void expireProducers() {
+    long lifeMillis = limits.producerExpiryMillis();
+    if (clock.millis() - producersLookedAtMillis < lifeMillis / PRODUCER_ROUNDS_PER_LIFE) {
+      return;
+    }
+    producersLookedAtMillis = clock.millis();
+    long beforeMillis = clock.millis() - lifeMillis;
+    AtomicBoolean due = new AtomicBoolean();
+    group
+        .state()
+        .forEachProducer(
+            (_, _, _, producer) -> {
+              if (producer.lastTimestampMillis() < beforeMillis) {
+                due.set(true);
+              }
+            });
+    if (due.get()) {
+      propose(new ExpireProducers(beforeMillis));
+    }
+  }
+
+  private void expireSlots() {
+    Command due = slots.due(group.state().rows(), clock.millis());
+    if (due != null) {
+      propose(due);
+    }
+  }
+
+  private void forgetOffsetsOfDeletedTopics() {
+    if (!group.knowsTopics()) {
+      return;
+    }
+    ClusterView view = views.get();
+    boolean due =
+        view.version() != topicsLookedAt
+            || clock.millis() - offsetsLookedAtMillis >= OFFSETS_EVERY_MILLIS;
+    if (due && !orphanCursor.isRunning()) {
+      topicsLookedAt = view.version();
+      offsetsLookedAtMillis = clock.millis();
+      orphanCursor.start();
+    }
+    KeyedState state = group.state();
+    for (String consumerGroup : orphanCursor.next(state, groupsPerRound)) {
+      List<PartitionId> orphans =
+          state.offsets(consumerGroup).stream()
+              .filter(offset -> DataGroup.isDeleted(view, offset.topicId()))
+              .map(LeaderExpiry::partition)
+              .toList();
+      if (!orphans.isEmpty()) {
+        // Apply rejects DeleteOffsets while a classic group has members, whatever they consume.
+        byte[] stored = state.groupRecord(consumerGroup);
+        boolean classic = stored != null && StoredGroup.decode(stored) instanceof ClassicRecord;
+        propose(
+            classic
+                ? new LegacyDeleteOffsets(consumerGroup, orphans)
+                : new DeleteOffsets(consumerGroup, orphans));
+      }
+    }
+  }
+
+  private static PartitionId partition(GroupOffset offset) {
+    return new PartitionId(offset.topicId(), offset.partition());
+  }
+
+  private void propose(Command command) {
+    CompletableFuture<Outcome> _ = group.propose(command);
+  }
+}

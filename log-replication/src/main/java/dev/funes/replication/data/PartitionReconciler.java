@@ -1,0 +1,159 @@
+package dev.funes.replication.data;
+
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.cluster.Topic;
+import dev.funes.log.PartitionLog;
+import dev.funes.raft.node.RaftNode;
+import dev.funes.replication.command.Outcome;
+import dev.funes.replication.disk.LocalPartitions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings the partitions of a data raft group in line with the topics, while this node leads it: on
+ * every change of the topics, on becoming leader, and again after a while when a proposal did not
+ * come through. Runs on the upkeep thread.
+ */
+final class PartitionReconciler {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PartitionReconciler.class);
+  private static final long RETRY_MILLIS = 300;
+
+  private final DataGroup group;
+  private final RaftNode raft;
+  private final Supplier<ClusterView> views;
+  private final ScheduledExecutorService maintenance;
+  private final AtomicBoolean queued = new AtomicBoolean();
+  private boolean retrying; // upkeep thread only
+  private boolean asking; // upkeep thread only
+
+  PartitionReconciler(
+      DataGroup group,
+      RaftNode raft,
+      Supplier<ClusterView> views,
+      ScheduledExecutorService maintenance) {
+    this.group = group;
+    this.raft = raft;
+    this.views = views;
+    this.maintenance = maintenance;
+  }
+
+  /** Leadership came or went. */
+  void leadershipChanged() {
+    if (group.leads()) {
+      if (group.lacksObjectStore()) {
+        LOG.warn(
+            "raft group {} has tiered partitions, but the configuration of this node has no object-store; while the node leads, nothing is uploaded and Kafka clients and queues cannot read old records",
+            group.id());
+      }
+      reconcile();
+    } else {
+      group.refuseQueued();
+    }
+  }
+
+  /** Any thread. Many changes in a row are looked at together. */
+  void topicsChanged() {
+    if (group.leads() && queued.compareAndSet(false, true)) {
+      MaintenanceScheduler.execute(
+          maintenance,
+          () -> {
+            queued.set(false);
+            reconcile();
+          });
+    }
+  }
+
+  private void reconcile() {
+    if (!group.leads()) {
+      return;
+    }
+    if (!group.knowsTopics()) {
+      askForTopics();
+      return;
+    }
+    ClusterView view = views.get();
+    List<CompletableFuture<Outcome>> proposed = new ArrayList<>();
+    view.partitionsOf(group.id())
+        .filter(id -> !isAsWished(view, id))
+        .forEach(id -> addUnlessNull(proposed, group.put(id)));
+    for (LocalPartitions.Partition partition : group.groupState().partitions().all()) {
+      if (DataGroup.isDeleted(view, partition.id().topicId())) {
+        addUnlessNull(proposed, group.drop(partition.id()));
+      }
+    }
+    if (!proposed.isEmpty()) {
+      LOG.debug("raft group {}: created or deleted {} partitions", group.id(), proposed.size());
+    }
+    for (CompletableFuture<Outcome> each : proposed) {
+      var _ = each.thenAccept(this::retryUnlessApplied);
+    }
+  }
+
+  private boolean isAsWished(ClusterView view, PartitionId id) {
+    PartitionLog log = group.log(id);
+    Topic topic = view.topic(id.topicId());
+    return log != null && topic != null && log.settings().equals(group.settingsOf(topic));
+  }
+
+  private void askForTopics() {
+    if (asking) {
+      return;
+    }
+    asking = true;
+    int leadership = group.leadership();
+    var _ =
+        raft.readBarrier(RaftGroupId.METADATA)
+            .whenComplete(
+                (_, failure) ->
+                    MaintenanceScheduler.execute(
+                        maintenance,
+                        () -> {
+                          asking = false;
+                          if (failure == null) {
+                            group.knowsTopics(leadership);
+                            reconcile();
+                          } else {
+                            retry();
+                          }
+                        }));
+  }
+
+  private void retryUnlessApplied(Outcome outcome) {
+    if (!(outcome instanceof Outcome.Applied)) {
+      MaintenanceScheduler.execute(maintenance, this::retry);
+    }
+  }
+
+  private void retry() {
+    if (retrying || maintenance.isShutdown()) {
+      return;
+    }
+    retrying = true;
+    var _ =
+        maintenance.schedule(
+            () -> {
+              retrying = false;
+              reconcile();
+            },
+            RETRY_MILLIS,
+            TimeUnit.MILLISECONDS);
+  }
+
+  private static void addUnlessNull(
+      List<CompletableFuture<Outcome>> proposed, @Nullable CompletableFuture<Outcome> outcome) {
+    if (outcome != null) {
+      proposed.add(outcome);
+    }
+  }
+}

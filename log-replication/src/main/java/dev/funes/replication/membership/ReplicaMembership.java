@@ -1,0 +1,343 @@
+package dev.funes.replication.membership;
+
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.cluster.Placement;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.raft.FatalHandler;
+import dev.funes.raft.node.RaftNode;
+import dev.funes.replication.data.DataGroups;
+import dev.funes.replication.data.MaintenanceScheduler;
+import dev.funes.replication.data.ReplicaConfig;
+import dev.funes.replication.disk.Quarantine;
+import dev.funes.replication.disk.ReplicaMarks;
+import dev.funes.replication.metadata.MetadataState;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has this node replicate what the placement puts here, and nothing else. One thread of its own,
+ * which may wait for the disk, but not for other nodes.
+ *
+ * <p>A replica comes empty, and only after the raft group has confirmed that it does not count on
+ * one here: a voter that has lost what it acknowledged must not vote. For a damaged replica that
+ * means that the others remove this node from their voters first; the {@link VoterReconciler} of
+ * their leader then adds it again. A replica goes only when it has stopped and the raft group has
+ * confirmed that this node is not a voter.
+ */
+public final class ReplicaMembership implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaMembership.class);
+  private static final long LOOK_MILLIS = 500;
+  private static final long WAITING_LINE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private final ReplicaConfig config;
+  private final RaftNode raft;
+  private final MetadataState metadata;
+  private final DataGroups dataGroups;
+  private final ReplicaMarks marks;
+  private final Quarantine quarantine;
+  private final FatalHandler fatal;
+  private final AddedRaftGroups added;
+  private final VoterReconciler voterReconciler;
+  private final ScheduledExecutorService thread;
+  private final Set<RaftGroupId> toldToLeave = ConcurrentHashMap.newKeySet();
+  private final Map<RaftGroupId, Question> questions = new ConcurrentHashMap<>();
+  // Replicas whose files are still in use, until the node restarts. Its own thread only.
+  private final Set<RaftGroupId> notStopped = new HashSet<>();
+  private volatile @Nullable ReplicaPeers peers;
+  private volatile boolean metadataRuns;
+
+  /** What the raft group is being asked before a replica may come or go. */
+  private static final class Question {
+    private final String doing;
+    private final LeaderSearch search = new LeaderSearch();
+    private final long sinceNanos = System.nanoTime();
+    private long linesAtNanos = sinceNanos;
+    private @Nullable CompletableFuture<VoterRemovalOutcome> answer;
+    private int asked;
+    private boolean stopped;
+
+    Question(String doing) {
+      this.doing = doing;
+    }
+  }
+
+  public ReplicaMembership(
+      ReplicaConfig config,
+      RaftNode raft,
+      MetadataState metadata,
+      DataGroups dataGroups,
+      ReplicaMarks marks,
+      Quarantine quarantine,
+      VoterReconciler voterReconciler,
+      FatalHandler fatal,
+      boolean metadataRuns,
+      AddedRaftGroups added) {
+    this.added = added;
+    this.config = config;
+    this.raft = raft;
+    this.metadata = metadata;
+    this.dataGroups = dataGroups;
+    this.marks = marks;
+    this.quarantine = quarantine;
+    this.voterReconciler = voterReconciler;
+    this.fatal = fatal;
+    this.metadataRuns = metadataRuns;
+    this.thread =
+        Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("funes-membership-" + config.self()).factory());
+  }
+
+  public void start() {
+    var _ = MaintenanceScheduler.every(thread, LOOK_MILLIS, this::look);
+    metadata.addListener(_ -> MaintenanceScheduler.execute(thread, this::look));
+  }
+
+  /** Until this is called no other node can be asked. */
+  public void connect(ReplicaPeers reached) {
+    peers = reached;
+    MaintenanceScheduler.execute(thread, this::look);
+  }
+
+  /** Any thread: the leader says that this node is not a voter. */
+  public void toldToLeave(RaftGroupId id) {
+    if (id.isMetadata()) {
+      // Everything here hangs on it, so it comes back with a new start.
+      MaintenanceScheduler.execute(
+          thread,
+          () -> {
+            try {
+              marks.setRejoin(id, "this node is not one of its voters any more");
+            } catch (IOException e) {
+              LOG.error("metadata raft group: cannot write the rejoin marker", e);
+            }
+            fatal.fatal(
+                "this node is no longer a member of the metadata raft group; it will ask to rejoin when it restarts",
+                null);
+          });
+      return;
+    }
+    toldToLeave.add(id);
+    MaintenanceScheduler.execute(thread, this::look);
+  }
+
+  /**
+   * Stops a stalled data replica and starts it again from its files. If it is to be new, or does
+   * not start, it stays stopped and joins as any missing replica does: its files stay in place
+   * until the raft group has removed this node from its voters. Any thread.
+   *
+   * @return the failure, if the replica did not stop
+   */
+  public CompletableFuture<Optional<IOException>> restartStalled(RaftGroupId id, boolean asNew) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          if (!dataGroups.has(id)) {
+            return Optional.empty();
+          }
+          try {
+            dataGroups.stop(id);
+          } catch (IOException e) {
+            notStopped.add(id);
+            return Optional.of(e);
+          }
+          questions.remove(id);
+          try {
+            if (!asNew) {
+              dataGroups.start(id, List.of());
+            }
+          } catch (IOException | RuntimeException e) {
+            LOG.error(
+                "raft group {}: the local replica failed to restart and will rejoin as a new replica",
+                id,
+                e);
+          }
+          return Optional.empty();
+        },
+        thread);
+  }
+
+  /** What is done about a raft group here; empty when nothing is. Any thread. */
+  public String doing(RaftGroupId id) {
+    Question question = questions.get(id);
+    if (question != null) {
+      return question.doing;
+    }
+    return voterReconciler.doing(id);
+  }
+
+  private void look() {
+    if (!metadataRuns) {
+      come(RaftGroupId.METADATA, "rejoining");
+    }
+    ClusterView view = metadata.view();
+    Placement placement = view.placement();
+    if (!added.startAll(placement)) {
+      return;
+    }
+    for (RaftGroupId id : placement.dataRaftGroups()) {
+      boolean wished = placement.replicas(id).contains(config.self());
+      if (notStopped.contains(id)) {
+        continue;
+      }
+      if (marks.mustRejoin(id)) {
+        come(id, "rejoining");
+      } else if (isLeaving(id) || (dataGroups.has(id) && (toldToLeave.contains(id) || !wished))) {
+        if (view.members().founded()) {
+          go(id);
+        }
+      } else if (!dataGroups.has(id) && wished && view.members().founded()) {
+        come(id, "joining");
+      } else {
+        questions.remove(id);
+      }
+    }
+    voterReconciler.look();
+  }
+
+  private boolean isLeaving(RaftGroupId id) {
+    Question question = questions.get(id);
+    return question != null && question.stopped;
+  }
+
+  /** A replica that is to come, once nobody counts on one here. */
+  private void come(RaftGroupId id, String doing) {
+    Question question = questions.computeIfAbsent(id, _ -> new Question(doing));
+    if (!(answer(id, question, false) instanceof VoterRemovalOutcome.Removed)) {
+      return;
+    }
+    try {
+      marks.setJoined(id);
+      marks.clearRejoin(id);
+      questions.remove(id);
+      if (id.isMetadata()) {
+        raft.addRaftGroup(id, metadata, List.of()).join();
+        metadataRuns = true;
+      } else if (metadata.view().placement().replicas(id).contains(config.self())) {
+        quarantine.keep(id);
+        dataGroups.start(id, List.of());
+      }
+      LOG.info("raft group {}: created an empty replica, waiting for the leader to add it", id);
+    } catch (IOException | RuntimeException e) {
+      LOG.error("raft group {}: failed to create the local replica; will retry", id, e);
+    }
+  }
+
+  /** A replica that is to go, once nobody counts on it. */
+  private void go(RaftGroupId id) {
+    Question question = questions.computeIfAbsent(id, _ -> new Question("leaving"));
+    if (!(answer(id, question, true) instanceof VoterRemovalOutcome.Removed)) {
+      return;
+    }
+    try {
+      if (!question.stopped) {
+        // It might have been made a voter since the answer; from here on it cannot be.
+        LOG.info("raft group {}: stopping the local replica because this node is not a voter", id);
+        dataGroups.stop(id);
+        question.stopped = true;
+        return; // to ask once more
+      }
+      toldToLeave.remove(id);
+      questions.remove(id);
+      quarantine.delete(id);
+      marks.clearJoined(id);
+      LOG.info("raft group {}: deleted the local replica", id);
+    } catch (IOException | RuntimeException e) {
+      LOG.error("raft group {}: failed to delete the local replica; will retry", id, e);
+    }
+  }
+
+  /** The answer to the question, if there is one by now; it is asked again when there is not. */
+  private @Nullable VoterRemovalOutcome answer(RaftGroupId id, Question question, boolean onlyAsk) {
+    CompletableFuture<VoterRemovalOutcome> asked = question.answer;
+    VoterRemovalOutcome outcome = null;
+    if (asked != null) {
+      if (!asked.isDone()) {
+        return null;
+      }
+      outcome = asked.isCompletedExceptionally() ? null : asked.join();
+    }
+    question.answer = null;
+    if (outcome instanceof VoterRemovalOutcome.Removed) {
+      return outcome;
+    }
+    question.search.answered(outcome);
+    if (outcome instanceof VoterRemovalOutcome.NotYet && question.stopped) {
+      restart(id, question);
+      return outcome;
+    }
+    tell(id, question, outcome);
+    question.answer = ask(id, question, onlyAsk);
+    return outcome;
+  }
+
+  /** It was made a voter just before it stopped, and still has everything. */
+  private void restart(RaftGroupId id, Question question) {
+    try {
+      questions.remove(id);
+      toldToLeave.remove(id);
+      dataGroups.start(id, List.of());
+      LOG.info("raft group {}: restarted the local replica because this node is still a voter", id);
+    } catch (IOException | RuntimeException e) {
+      questions.put(id, question);
+      LOG.error("raft group {}: failed to restart the local replica; will retry", id, e);
+    }
+  }
+
+  private void tell(RaftGroupId id, Question question, @Nullable VoterRemovalOutcome outcome) {
+    if (question.asked > 0 && System.nanoTime() - question.linesAtNanos > WAITING_LINE_NANOS) {
+      question.linesAtNanos = System.nanoTime();
+      LOG.warn(
+          "raft group {}: still {} after {} s, waiting for the leader's approval: {}",
+          id,
+          question.doing,
+          TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - question.sinceNanos),
+          outcome);
+    }
+  }
+
+  private @Nullable CompletableFuture<VoterRemovalOutcome> ask(
+      RaftGroupId id, Question question, boolean onlyAsk) {
+    ReplicaPeers reached = peers;
+    NodeEndpoint to =
+        reached == null
+            ? null
+            : question.search.next(metadata.view().placement(), id, config.self());
+    if (reached == null || to == null) {
+      return null;
+    }
+    if (question.asked++ == 0) {
+      LOG.info("raft group {}: {}, requesting the leader's approval", id, question.doing);
+    }
+    try {
+      return reached.forget(to, id, config.self(), onlyAsk);
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdown();
+    try {
+      // A replica may be coming just now; it must be whole before everything is closed.
+      if (!thread.awaitTermination(60, TimeUnit.SECONDS)) {
+        LOG.warn("timed out waiting for a replica to be added or removed");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

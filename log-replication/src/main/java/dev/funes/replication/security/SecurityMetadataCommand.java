@@ -1,0 +1,57 @@
+package dev.funes.replication.security;
+
+import dev.funes.security.AccessKey;
+import dev.funes.security.Acl;
+import dev.funes.security.AclSelector;
+import dev.funes.security.Quota;
+import dev.funes.security.ScramCredential;
+import dev.funes.security.ScramMechanism;
+import java.util.List;
+
+/**
+ * A change to the users, access rules or quotas. Requires {@link
+ * dev.funes.cluster.FeatureLevel#SECURITY}.
+ *
+ * <p>The proposer validates names, because the rules for them depend on the JDK's Unicode tables. A
+ * command carries its limit, so that a build with other limits applies it the same way.
+ */
+public sealed interface SecurityMetadataCommand {
+  /** Whether the user must exist before a change. */
+  enum Condition {
+    NONE,
+    ABSENT,
+    PRESENT
+  }
+
+  /** Sets some credentials and removes others. A user without credentials is deleted. */
+  record AlterUser(
+      String name,
+      Condition condition,
+      List<ScramCredential> set,
+      List<ScramMechanism> remove,
+      int usersMax)
+      implements SecurityMetadataCommand {}
+
+  record DeleteUser(String name) implements SecurityMetadataCommand {}
+
+  record AddAcls(List<Acl> acls, int aclsMax) implements SecurityMetadataCommand {}
+
+  /** Removes the rules that any of the selectors matches. */
+  record RemoveAcls(List<AclSelector> selectors) implements SecurityMetadataCommand {}
+
+  /**
+   * Changes the limits of a principal.
+   *
+   * @param values {@link #KEEP} leaves a limit unchanged, and 0 removes it
+   */
+  record AlterQuota(String principal, Quota values, int quotasMax)
+      implements SecurityMetadataCommand {
+    public static final int KEEP = -1;
+  }
+
+  /** Requires {@link dev.funes.cluster.FeatureLevel#PROTOCOLS}. */
+  record AddAccessKey(AccessKey key, int keysPerUserMax) implements SecurityMetadataCommand {}
+
+  /** Requires {@link dev.funes.cluster.FeatureLevel#PROTOCOLS}. */
+  record DeleteAccessKey(String user, long number) implements SecurityMetadataCommand {}
+}

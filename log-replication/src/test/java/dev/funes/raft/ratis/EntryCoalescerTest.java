@@ -1,0 +1,110 @@
+package dev.funes.raft.ratis;
+
+import static dev.funes.raft.ratis.EntryCoalescer.AWAITED_NANOS_MAX;
+import static dev.funes.raft.ratis.EntryCoalescer.BYTES_MAX;
+import static dev.funes.raft.ratis.EntryCoalescer.HURRY_NANOS_MAX;
+import static dev.funes.raft.ratis.EntryCoalescer.HURRY_NANOS_MIN;
+import static dev.funes.raft.ratis.EntryCoalescer.NANOS_MAX;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class EntryCoalescerTest {
+
+  private long now = Long.MAX_VALUE - 1; // It may run over.
+  private long bytes;
+  private final EntryCoalescer coalescer = new EntryCoalescer(() -> bytes, () -> now);
+
+  @BeforeEach
+  void everythingWasSent() {
+    coalescer.sent(true);
+  }
+
+  @Test
+  void whatNobodyNeedsWaitsForMore() {
+    bytes += 100;
+    assertThat(coalescer.leftNanos(false, 0)).isEqualTo(AWAITED_NANOS_MAX);
+    now += NANOS_MAX - 1;
+    bytes += 100;
+    assertThat(coalescer.leftNanos(false, 0)).isEqualTo(1);
+    now += 1;
+    assertThat(coalescer.leftNanos(false, 0)).isZero();
+
+    coalescer.sent(true);
+    assertThat(coalescer.leftNanos(false, 0)).isEqualTo(AWAITED_NANOS_MAX);
+  }
+
+  @Test
+  void muchGoesAtOnce() {
+    bytes += BYTES_MAX - 1;
+    assertThat(coalescer.leftNanos(false, 0)).isPositive();
+    bytes += 1;
+    assertThat(coalescer.leftNanos(false, 0)).isZero();
+  }
+
+  @Test
+  void whatSomebodyWaitsForGoesSoonAndNothingIsHeldBackForAWhile() {
+    assertThat(coalescer.leftNanos(true, 0)).isEqualTo(AWAITED_NANOS_MAX);
+    assertThat(coalescer.leftNanos(true, AWAITED_NANOS_MAX - 1)).isEqualTo(1);
+    assertThat(coalescer.leftNanos(true, AWAITED_NANOS_MAX)).isZero();
+    coalescer.sent(true);
+
+    now += HURRY_NANOS_MIN - 1;
+    assertThat(coalescer.leftNanos(false, 0)).isZero();
+    coalescer.sent(true);
+    now += 1;
+    assertThat(coalescer.leftNanos(false, 0)).isPositive();
+  }
+
+  /** Else a pause of the follower that is asked first would last until the time of the others. */
+  @Test
+  void itGoesAlsoWhenOnlyTheLastOfItIsWaitedFor() {
+    assertThat(coalescer.leftNanos(false, 0)).isPositive();
+    now += AWAITED_NANOS_MAX;
+    assertThat(coalescer.leftNanos(false, AWAITED_NANOS_MAX - 1)).isEqualTo(1);
+    assertThat(coalescer.leftNanos(false, AWAITED_NANOS_MAX)).isZero();
+  }
+
+  @Test
+  void thatWhileGrowsUntilSomethingWasDoneWithoutIt() {
+    long hurry = HURRY_NANOS_MIN;
+    for (int i = 0; i < 10; i++) {
+      assertThat(coalescer.leftNanos(true, 0)).isPositive();
+      assertThat(coalescer.leftNanos(true, AWAITED_NANOS_MAX)).isZero();
+      coalescer.sent(true);
+      now += hurry - 1;
+      assertThat(coalescer.leftNanos(true, 0)).isZero();
+      coalescer.sent(true);
+      now += 1;
+      hurry = Math.min(2 * hurry, HURRY_NANOS_MAX);
+    }
+    assertThat(hurry).isEqualTo(HURRY_NANOS_MAX);
+
+    assertThat(coalescer.leftNanos(false, 0)).isPositive();
+    assertThat(coalescer.leftNanos(true, AWAITED_NANOS_MAX)).isZero();
+    now += HURRY_NANOS_MIN;
+    coalescer.sent(true);
+    assertThat(coalescer.leftNanos(true, 0)).isPositive();
+  }
+
+  @Test
+  void nothingWaitsWhileSomethingWasLeft() {
+    coalescer.sent(false);
+    assertThat(coalescer.leftNanos(false, 0)).isZero();
+    assertThat(coalescer.leftNanos(true, 0)).isZero();
+    coalescer.sent(true);
+    assertThat(coalescer.leftNanos(false, 0)).isEqualTo(AWAITED_NANOS_MAX);
+  }
+
+  @Test
+  void oneTimerIsAskedForEachTimeThatSomethingWaits() {
+    for (int i = 0; i < 3; i++) {
+      assertThat(coalescer.leftNanos(false, 0)).isPositive();
+      assertThat(coalescer.beginTimer()).isTrue();
+      assertThat(coalescer.leftNanos(true, 0)).isPositive();
+      assertThat(coalescer.beginTimer()).isFalse();
+      coalescer.sent(true);
+    }
+  }
+}

@@ -1,0 +1,502 @@
+package dev.funes.replication.propose;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.PartitionId;
+import dev.funes.raft.StageTimes;
+import dev.funes.raft.SubmissionOutcome;
+import dev.funes.record.RecordBatch;
+import dev.funes.replication.ReplicaLimits;
+import dev.funes.replication.command.Command;
+import dev.funes.replication.command.DataEntry;
+import dev.funes.replication.command.EntryReply;
+import dev.funes.replication.command.Outcome;
+import dev.funes.replication.command.Outcome.Appended;
+import dev.funes.replication.command.Outcome.Applied;
+import dev.funes.replication.command.Outcome.Busy;
+import dev.funes.replication.command.Outcome.NotLeader;
+import dev.funes.replication.command.Outcome.UnknownOutcome;
+import dev.funes.replication.propose.BulkThrottle.Others;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class EntryBatcherTest {
+
+  private static final PartitionId PARTITION = new PartitionId(1, 0);
+  private static final PartitionId OTHER = new PartitionId(1, 1);
+  private static final int KIB = 1 << 10;
+
+  private final RecordingProposals raft = new RecordingProposals();
+  private final List<EntryBatcher> batchers = new ArrayList<>();
+  private volatile Others others = Others.NOWHERE;
+  private volatile long nanos;
+  private RefillWait refill = new RefillWait(System::nanoTime);
+
+  @AfterEach
+  void close() {
+    batchers.forEach(EntryBatcher::close);
+  }
+
+  @Test
+  void anIdleBatcherSendsAtOnce() {
+    EntryBatcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
+
+    CompletableFuture<Outcome> outcome = batcher.propose(append(0, 10));
+
+    raft.awaitSent(1);
+    assertThat(outcome).isNotDone();
+    raft.commit(0);
+    assertThat(outcome.join()).isEqualTo(new Appended(0, false));
+  }
+
+  @Test
+  void commandsQueueUntilTheLastPauseEnds() throws InterruptedException {
+    EntryBatcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
+    propose(batcher, append(0, 10));
+    batcher.pause();
+    batcher.pause();
+    assertThat(batcher.awaitIdle(1)).isFalse();
+    raft.commit(0);
+    batcher.resume();
+
+    propose(batcher, append(1, 10));
+    assertThat(batcher.awaitIdle(60_000)).isTrue();
+    assertThat(raft.sent).hasSize(1);
+    batcher.resume();
+    raft.awaitSent(2);
+  }
+
+  @Test
+  void anAppendThatMeetsNothingIsSentByItsOwnThread() {
+    EntryBatcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
+
+    propose(batcher, append(0, 10));
+
+    assertThat(raft.threads).containsExactly(Thread.currentThread());
+    propose(batcher, append(1, 10));
+    raft.commit(0);
+    raft.awaitSent(2);
+    assertThat(raft.threads).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void appendsThatFollowOneAnotherAtOnceShareAnEntry() {
+    EntryBatcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
+    raft.answersAtOnce = true;
+
+    for (int pair = 0; pair < 200; pair++) {
+      var _ = batcher.propose(append(2 * pair, 10), true);
+      batcher.propose(append(2 * pair + 1, 10), false).join();
+    }
+
+    // Not each time: the second may be late on a busy machine.
+    assertThat(raft.sent).hasSizeLessThan(300);
+  }
+
+  @Test
+  void anEntryWaitsForTheBatchThatReplacesAnAcknowledgedOne() {
+    EntryBatcher batcher = waitingForARefill();
+
+    propose(batcher, append(3, 100 * KIB));
+
+    raft.awaitSent(2);
+    assertThat(raft.numbers(1)).containsExactly(1, 2, 3);
+  }
+
+  @Test
+  void theWaitForARefillEndsByItself() {
+    var _ = waitingForARefill();
+
+    nanos = TimeUnit.SECONDS.toNanos(1);
+
+    raft.awaitSent(2);
+    assertThat(raft.numbers(1)).containsExactly(1, 2);
+  }
+
+  @Test
+  void aSmallAppendDoesNotWaitForARefill() {
+    propose(waitingForARefill(), append(OTHER, 3, 10));
+
+    raft.awaitSent(2);
+    assertThat(raft.numbers(1)).containsExactlyInAnyOrder(1, 2, 3);
+  }
+
+  /** One large append is acknowledged and two are queued. The clock stands still. */
+  private EntryBatcher waitingForARefill() {
+    refill = new RefillWait(() -> nanos);
+    EntryBatcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
+    for (int number = 0; number < 3; number++) {
+      propose(batcher, append(number, 100 * KIB));
+    }
+    raft.commit(0);
+    await().during(Duration.ofMillis(30)).until(() -> raft.sent.size() == 1);
+    return batcher;
+  }
+
+  @Test
+  void anAppendDoesNotWaitForOneThatDoesNotFollow() {
+    EntryBatcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
+
+    var _ = batcher.propose(append(0, 10), true);
+
+    raft.awaitSent(1);
+  }
+
+  @Test
+  void commandsOfManyThreadsAreSentOnceAndInTheOrderOfEach() throws Exception {
+    EntryBatcher batcher = batcher(8 * KIB, 3, 1 << 26, 60_000);
+    raft.answersAtOnce = true;
+    List<Thread> threads =
+        IntStream.range(0, 4)
+            .mapToObj(
+                thread ->
+                    Thread.ofPlatform()
+                        .start(
+                            () -> {
+                              for (int i = 0; i < 2_000; i++) {
+                                propose(batcher, append(thread * 10_000 + i, 10 + i % 900));
+                              }
+                            }))
+            .toList();
+    for (Thread thread : threads) {
+      thread.join();
+    }
+    await().until(() -> batcher.pendingBytes() == 0);
+
+    List<Integer> numbers =
+        IntStream.range(0, raft.sent.size()).mapToObj(raft::numbers).flatMap(List::stream).toList();
+    assertThat(numbers).hasSize(8_000);
+    for (int thread = 0; thread < 4; thread++) {
+      int first = thread * 10_000;
+      assertThat(numbers.stream().filter(number -> number / 10_000 * 10_000 == first))
+          .containsExactlyElementsOf(IntStream.range(first, first + 2_000).boxed().toList());
+    }
+  }
+
+  @Test
+  void itGathersWhileAnEntryIsInFlightAndKeepsTheOrder() {
+    EntryBatcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
+    propose(batcher, append(0, 10));
+    raft.awaitSent(1);
+
+    List<CompletableFuture<Outcome>> outcomes =
+        IntStream.range(1, 100).mapToObj(i -> batcher.propose(append(i, 10))).toList();
+    assertThat(raft.sent).hasSize(1);
+    raft.commit(0);
+    raft.awaitSent(2);
+
+    assertThat(raft.numbers(1)).containsExactlyElementsOf(IntStream.range(1, 100).boxed().toList());
+    raft.commit(1);
+    for (int i = 1; i < 100; i++) {
+      assertThat(outcomes.get(i - 1).join()).isEqualTo(new Appended(i, false));
+    }
+  }
+
+  @Test
+  void fullEntriesGoWithoutWaitingUpToTheNumberInFlight() {
+    EntryBatcher batcher = batcher(8 * KIB, 3, 1 << 26, 60_000);
+    for (int i = 0; i < 40; i++) {
+      propose(batcher, append(i, KIB));
+    }
+
+    raft.awaitSent(3);
+
+    assertThat(raft.sent).hasSize(3);
+    assertThat(IntStream.range(0, 3).mapToObj(raft::numbers).flatMap(List::stream).toList())
+        .isSorted()
+        .doesNotHaveDuplicates();
+    assertThat(raft.sent).allSatisfy(sent -> assertThat(sent.bytes).isLessThanOrEqualTo(8 * KIB));
+  }
+
+  @Test
+  void whatIsSmallFollowsWhileLargeAppendsWait() {
+    EntryBatcher batcher = batcher(64 * KIB, 8, 1 << 26, 60_000);
+    propose(batcher, append(0, 70 * KIB));
+    raft.awaitSent(1);
+    propose(batcher, append(1, 70 * KIB));
+
+    propose(batcher, append(OTHER, 2, 10));
+
+    raft.awaitSent(2);
+    assertThat(raft.numbers(1)).containsExactly(2);
+    propose(batcher, append(OTHER, 3, 10));
+    raft.commit(1);
+    raft.awaitSent(3);
+    assertThat(raft.numbers(2)).containsExactly(3);
+    raft.commit(0);
+    raft.awaitSent(4);
+    assertThat(raft.numbers(3)).containsExactly(1);
+  }
+
+  @Test
+  void lessIsInFlightWhileOthersAppendLittle() {
+    others = Others.BESIDE;
+    EntryBatcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
+    propose(batcher, append(0, 10));
+    raft.awaitSent(1);
+    for (int large = 1; large <= 14; large++) {
+      propose(batcher, append(large, 60 * KIB));
+    }
+    raft.awaitSent(3);
+    assertThat(raft.numbers(1)).containsExactly(1, 2, 3, 4);
+    assertThat(raft.numbers(2)).containsExactly(5, 6, 7, 8);
+
+    raft.commit(0);
+    propose(batcher, append(OTHER, 15, 10));
+
+    raft.awaitSent(4);
+    assertThat(raft.numbers(3)).containsExactly(15);
+    raft.commit(1);
+    nanos = BulkThrottle.PAUSE_NANOS_MAX;
+    raft.awaitSent(5);
+    assertThat(raft.numbers(4)).containsExactly(9, 10, 11, 12);
+  }
+
+  @Test
+  void largeAppendsPauseWhileOthersAppendLittle() {
+    others = Others.BESIDE;
+    EntryBatcher batcher = batcher(64 * KIB, 8, 1 << 26, 60_000);
+    propose(batcher, append(0, 70 * KIB));
+    raft.awaitSent(1);
+    propose(batcher, append(1, 70 * KIB));
+    raft.commit(0);
+
+    for (int small = 2; small < 5; small++) {
+      propose(batcher, append(OTHER, small, 10));
+      raft.awaitSent(small);
+      assertThat(raft.numbers(small - 1)).containsExactly(small);
+      raft.commit(small - 1);
+    }
+
+    nanos = BulkThrottle.PAUSE_NANOS_MAX;
+    raft.awaitSent(5);
+    assertThat(raft.numbers(4)).containsExactly(1);
+  }
+
+  @Test
+  void largeAppendsGetTheirTurnHoweverManySmallOnesThereAre() {
+    EntryBatcher batcher = batcher(64 * KIB, 8, 1 << 26, 60_000);
+    for (int large = 0; large < 3; large++) {
+      propose(batcher, append(large, 70 * KIB));
+    }
+    for (int small = 10; small < 2_000; small++) {
+      propose(batcher, append(OTHER, small, KIB));
+    }
+
+    for (int answered = 0; answered < 10; answered++) {
+      raft.awaitSent(answered + 2);
+      raft.commit(answered);
+    }
+
+    assertThat(IntStream.range(0, raft.sent.size()).mapToObj(raft::numbers).flatMap(List::stream))
+        .contains(0, 1, 2);
+  }
+
+  @Test
+  void aSingleLargeBatchGoesAlone() {
+    EntryBatcher batcher = batcher(8 * KIB, 1, 1 << 26, 60_000);
+    propose(batcher, append(0, 10));
+    raft.awaitSent(1);
+    propose(batcher, append(1, 10));
+    propose(batcher, append(2, 20 * KIB));
+    propose(batcher, append(3, 10));
+
+    for (int i = 0; i < 3; i++) {
+      raft.commit(i);
+      raft.awaitSent(i + 2);
+    }
+
+    assertThat(raft.numbers(1)).containsExactly(1);
+    assertThat(raft.numbers(2)).containsExactly(2);
+    assertThat(raft.numbers(3)).containsExactly(3);
+  }
+
+  @Test
+  void itIsBusyPastItsBytesAndTakesMoreWhenTheyAreAnswered() {
+    EntryBatcher batcher = batcher(1 << 20, 1, 10 * KIB, 60_000);
+    CompletableFuture<Outcome> first = batcher.propose(append(0, 6 * KIB));
+    raft.awaitSent(1);
+
+    CompletableFuture<Outcome> second = batcher.propose(append(1, 6 * KIB));
+    assertThat(second.join()).isEqualTo(new Busy(EntryBatcher.BUSY_RETRY_MILLIS));
+    raft.commit(0);
+    first.join();
+
+    assertThat(batcher.pendingBytes()).isZero();
+    assertThat(batcher.propose(append(2, 6 * KIB))).isNotDone();
+  }
+
+  @Test
+  void aCommandThatNoEntryCanHoldIsRefusedForGood() {
+    EntryBatcher batcher = batcher(1 << 20, 1, 1 << 26, 60_000);
+
+    assertThat(batcher.propose(append(0, EntryBatcher.COMMAND_BYTES_MAX)).join())
+        .isInstanceOf(Outcome.Invalid.class);
+    assertThat(batcher.propose(append(1, EntryBatcher.COMMAND_BYTES_MAX - 100))).isNotDone();
+  }
+
+  @Test
+  void whatIsNotAnsweredInTimeHasAnUnknownOutcome() {
+    EntryBatcher batcher = batcher(1 << 20, 1, 1 << 26, 20);
+
+    CompletableFuture<Outcome> sent = batcher.propose(append(0, 10));
+    raft.awaitSent(1);
+    CompletableFuture<Outcome> queued = batcher.propose(append(1, 10));
+
+    assertThat(sent.orTimeout(30, SECONDS).join()).isInstanceOf(UnknownOutcome.class);
+    assertThat(queued.orTimeout(30, SECONDS).join()).isInstanceOf(UnknownOutcome.class);
+    raft.commit(0);
+    await().until(() -> batcher.pendingBytes() == 0);
+    assertThat(raft.sent).as("what timed out in the queue is never sent").hasSize(1);
+  }
+
+  @Test
+  void answersOfTheRaftGroupReachEveryCommandOfTheEntry() {
+    NodeId leader = new NodeId(2);
+    assertThat(answered(new SubmissionOutcome.NotLeader(leader, true)))
+        .isEqualTo(new NotLeader(leader, true));
+    assertThat(answered(new SubmissionOutcome.NotLeader(null, false)))
+        .isEqualTo(new NotLeader(null, false));
+    assertThat(answered(new SubmissionOutcome.Rejected("full")))
+        .isEqualTo(new Busy(EntryBatcher.BUSY_RETRY_MILLIS));
+    assertThat(answered(new SubmissionOutcome.Unknown("closing")))
+        .isEqualTo(new UnknownOutcome("closing"));
+    assertThat(answered(new SubmissionOutcome.Committed(ByteBuffer.wrap(new byte[] {9}))))
+        .isInstanceOf(UnknownOutcome.class);
+    assertThat(answered(new SubmissionOutcome.Committed(new EntryReply(List.of()).encode())))
+        .isInstanceOf(UnknownOutcome.class);
+  }
+
+  @Test
+  void aRaftGroupThatThrowsLeavesTheBatcherAlive() {
+    EntryBatcher batcher = batcher(1 << 20, 1, 1 << 26, 60_000);
+    raft.failNext = new IllegalStateException("broken");
+
+    assertThat(batcher.propose(append(0, 10)).orTimeout(30, SECONDS).join())
+        .isEqualTo(new UnknownOutcome("java.lang.IllegalStateException: broken"));
+    CompletableFuture<Outcome> next = batcher.propose(append(1, 10));
+    raft.awaitSent(1);
+    raft.commit(0);
+    assertThat(next.join()).isEqualTo(new Appended(1, false));
+  }
+
+  @Test
+  void whatWasNotSentIsSurelyNotWritten() {
+    EntryBatcher batcher = batcher(1 << 20, 1, 1 << 26, 60_000);
+    CompletableFuture<Outcome> sent = batcher.propose(append(0, 10));
+    raft.awaitSent(1);
+    CompletableFuture<Outcome> queued = batcher.propose(append(1, 10));
+
+    batcher.refuseQueued(new NotLeader(null, false));
+
+    assertThat(queued.join()).isEqualTo(new NotLeader(null, false));
+    assertThat(sent).isNotDone();
+    batcher.close();
+    assertThat(batcher.propose(append(2, 10)).join()).isEqualTo(new NotLeader(null, false));
+  }
+
+  @Test
+  void theLeadersTimeIsStampedWhenTheEntryIsMade() {
+    EntryBatcher batcher = batcher(1 << 20, 1, 1 << 26, 60_000);
+    propose(batcher, append(0, 10));
+    raft.awaitSent(1);
+
+    assertThat(raft.sent.getFirst().entry.timeMillis()).isEqualTo(1234);
+  }
+
+  private Outcome answered(SubmissionOutcome submission) {
+    raft.sent.clear();
+    EntryBatcher batcher = batcher(1 << 20, 1, 1 << 26, 60_000);
+    CompletableFuture<Outcome> outcome = batcher.propose(append(0, 10));
+    raft.awaitSent(1);
+    raft.sent.getFirst().answer.complete(submission);
+    return outcome.join();
+  }
+
+  private static void propose(EntryBatcher batcher, Command command) {
+    var _ = batcher.propose(command);
+  }
+
+  private EntryBatcher batcher(int entryBytes, int inFlight, long pendingBytes, long millis) {
+    InstantSource clock = InstantSource.fixed(Instant.ofEpochMilli(1234));
+    ReplicaLimits limits =
+        ReplicaLimits.DEFAULTS.withProposals(pendingBytes, entryBytes, inFlight, millis);
+    BulkThrottle bulkThrottle = new BulkThrottle(() -> others, () -> nanos);
+    EntryBatcher batcher =
+        new EntryBatcher("test", raft, clock, limits, bulkThrottle, new StageTimes(), refill);
+    batchers.add(batcher);
+    return batcher;
+  }
+
+  /** The batcher reads the producer's id only; the first four bytes are a number. */
+  private static Command append(int number, int bytes) {
+    return append(PARTITION, number, bytes);
+  }
+
+  private static Command append(PartitionId partition, int number, int bytes) {
+    return new Command.Append(
+        partition,
+        ByteBuffer.allocate(Math.max(bytes, RecordBatch.HEADER_BYTES)).putInt(0, number));
+  }
+
+  /** Remembers entries and answers them when it is told to. */
+  private static final class RecordingProposals implements ProposalSink {
+
+    private record Sent(DataEntry entry, int bytes, CompletableFuture<SubmissionOutcome> answer) {}
+
+    private final List<Sent> sent = new CopyOnWriteArrayList<>();
+    private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private volatile @Nullable RuntimeException failNext;
+    private volatile boolean answersAtOnce;
+
+    @Override
+    public CompletableFuture<SubmissionOutcome> submit(DataEntry entry) {
+      RuntimeException failure = failNext;
+      if (failure != null) {
+        failNext = null;
+        throw failure;
+      }
+      ByteBuffer encoded = entry.encode();
+      int bytes = encoded.remaining();
+      Sent each = new Sent(DataEntry.decode(encoded), bytes, new CompletableFuture<>());
+      threads.add(Thread.currentThread());
+      sent.add(each);
+      if (answersAtOnce) {
+        commit(sent.indexOf(each));
+      }
+      return each.answer;
+    }
+
+    void awaitSent(int count) {
+      await().until(() -> sent.size() >= count);
+    }
+
+    List<Integer> numbers(int at) {
+      return sent.get(at).entry.commands().stream()
+          .map(command -> ((Command.Append) command).batch().getInt(0))
+          .toList();
+    }
+
+    void commit(int at) {
+      List<Applied> outcomes =
+          numbers(at).stream().<Applied>map(number -> new Appended(number, false)).toList();
+      sent.get(at)
+          .answer
+          .complete(new SubmissionOutcome.Committed(new EntryReply(outcomes).encode()));
+    }
+  }
+}

@@ -1,0 +1,95 @@
+package dev.funes.server.grpc.transport;
+
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.Placement;
+import dev.funes.proto.RotatingChannel;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Channels to the other nodes, opened on first use. Thread-safe. */
+public final class PeerChannels implements AutoCloseable {
+
+  private static final int RESPONSE_BYTES_MAX = 128 << 20;
+
+  private final Supplier<Placement> placements;
+  private final PeerDialer dialer;
+  private final Map<NodeId, PeerChannel> channels = new HashMap<>();
+  private boolean closed;
+
+  private record PeerChannel(NodeEndpoint endpoint, ManagedChannel channel) {}
+
+  public PeerChannels(Supplier<Placement> placements, PeerDialer dialer) {
+    this.dialer = dialer;
+    this.placements = placements;
+  }
+
+  public synchronized ManagedChannel channel(NodeId id) {
+    if (closed) {
+      throw new BrokerException(BrokerErrors.unavailable("the connection is closed"));
+    }
+    NodeEndpoint node = placements.get().node(id);
+    if (node == null) {
+      throw new BrokerException(
+          BrokerErrors.unavailable("node " + id + " is not in the cluster now"));
+    }
+    PeerChannel known = channels.get(id);
+    if (known == null || !known.endpoint.equals(node)) {
+      if (known != null) {
+        known.channel.shutdown(); // it has moved
+      }
+      known = new PeerChannel(node, new RotatingChannel(() -> open(node)));
+      channels.put(id, known);
+    }
+    ManagedChannel channel = known.channel;
+    if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+      // gRPC would wait up to two minutes before it tries again a node that was away.
+      channel.resetConnectBackoff();
+    }
+    return channel;
+  }
+
+  /**
+   * To another node when this one is not known: who joins may know only one of the cluster, and the
+   * metadata is the same on all. Not always the same one: it may be down.
+   *
+   * @param self is not asked
+   */
+  public ManagedChannel channelOrOther(NodeId id, NodeId self) {
+    Placement known = placements.get();
+    List<NodeId> others =
+        known.nodes().stream().map(NodeEndpoint::id).filter(node -> !node.equals(self)).toList();
+    return channel(
+        known.node(id) != null || others.isEmpty()
+            ? id
+            : others.get(ThreadLocalRandom.current().nextInt(others.size())));
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    channels.values().forEach(known -> known.channel.shutdownNow());
+  }
+
+  public PeerDialer dialer() {
+    return dialer;
+  }
+
+  private ManagedChannel open(NodeEndpoint node) {
+    return dialer
+        .channelTo(node)
+        .disableRetry() // a request that is sent twice would be two requests
+        .maxInboundMessageSize(RESPONSE_BYTES_MAX)
+        .keepAliveTime(10, TimeUnit.SECONDS)
+        .keepAliveTimeout(5, TimeUnit.SECONDS)
+        .build();
+  }
+}

@@ -1,0 +1,68 @@
+package dev.funes.server.grpc.transport;
+
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.RequestContext;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Responds to calls that have one request and one response, on the executor. */
+public final class UnaryResponder {
+  private final Executor executor;
+
+  public UnaryResponder(Executor executor) {
+    this.executor = executor;
+  }
+
+  /** Runs a broker operation in the context of the current caller. */
+  public <T> void call(
+      StreamObserver<T> responses,
+      boolean forwarded,
+      Function<RequestContext, CompletableFuture<T>> operation) {
+    respond(responses, () -> operation.apply(GrpcCaller.current().context(forwarded)));
+  }
+
+  /** Like {@link #respond}, but cancels the operation's future if the client cancels the call. */
+  public <T> void respondOrCancel(
+      StreamObserver<T> responses, Supplier<CompletableFuture<T>> call) {
+    CompletableFuture<T> result = start(call);
+    ((ServerCallStreamObserver<T>) responses).setOnCancelHandler(() -> result.cancel(false));
+    finish(responses, result);
+  }
+
+  /** An exception or a failed future becomes the status of the call. */
+  public <T> void respond(StreamObserver<T> responses, Supplier<CompletableFuture<T>> call) {
+    if (responses instanceof ServerCallStreamObserver<T> server) {
+      server.setOnCancelHandler(() -> {}); // else an answer to a client that left would throw
+    }
+    finish(responses, start(call));
+  }
+
+  private static <T> CompletableFuture<T> start(Supplier<CompletableFuture<T>> call) {
+    try {
+      return call.get();
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private <T> void finish(StreamObserver<T> responses, CompletableFuture<T> result) {
+    var _ =
+        result.whenCompleteAsync(
+            (response, failure) -> {
+              if (result.isCancelled()) {
+                responses.onError(
+                    ErrorMapping.status(BrokerErrors.unavailable("the call was cancelled")));
+              } else if (failure != null) {
+                responses.onError(ErrorMapping.status(BrokerErrors.from(failure)));
+              } else {
+                responses.onNext(response);
+                responses.onCompleted();
+              }
+            },
+            executor);
+  }
+}

@@ -1,0 +1,249 @@
+package dev.funes.chaos.check;
+
+import dev.funes.chaos.history.CheckLimits;
+import dev.funes.chaos.history.FaultImpact;
+import dev.funes.chaos.history.History;
+import dev.funes.chaos.history.KafkaPlan;
+import dev.funes.chaos.history.Op;
+import dev.funes.chaos.history.OpOutcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * C12: while writes are wanted, some are acknowledged: the longest time in which none was, in each
+ * partition, without a fault, with one, and after one. And a producer that sends again until it
+ * knows hides all of it. Native and Kafka producers are measured separately, so that neither hides
+ * a stall of the other. So is each writer of an extra workload.
+ */
+final class AvailabilityCheck implements Check {
+  /** An acknowledgement this soon after the loss of a majority may have been sent before it. */
+  private static final long NOTICED_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  /** What is promised of kills of one node, in 99 of 100 cases: told when there are so many. */
+  private static final long KILL_GAP_MILLIS = 3_000;
+
+  private static final int MANY_FAULTS = 100;
+
+  /**
+   * A time in which a partition or a writer waited for an acknowledgement.
+   *
+   * @param acknowledgedNanos the last acknowledgement before it
+   */
+  private record Gap(String subject, long acknowledgedNanos, long fromNanos, long toNanos) {
+    long millis() {
+      return TimeUnit.NANOSECONDS.toMillis(toNanos - fromNanos);
+    }
+  }
+
+  @Override
+  public String name() {
+    return "C12";
+  }
+
+  @Override
+  public String title() {
+    return "writes continue";
+  }
+
+  @Override
+  public Verdict run(History history) {
+    Verdict.Builder verdict = new Verdict.Builder(this);
+    List<Op.Fault> faults = history.all(Op.Fault.class);
+    KafkaPlan kafka = history.info().kafka();
+    List<Gap> gaps = gaps(history, write -> !kafka.performed(write));
+    for (Gap gap : gaps) {
+      judge(gap, "", faults, history, verdict);
+    }
+    for (Gap gap : gaps(history, kafka::performed)) {
+      judge(gap, "Kafka: ", faults, history, verdict);
+    }
+    verdict.count("waits", gaps.size());
+    ExtraWriters.progress(history)
+        .forEach(
+            (writer, times) -> {
+              for (int i = 1; i < times.size(); i++) {
+                long before = times.get(i - 1);
+                judge(
+                    new Gap(writer, before, before, times.get(i)),
+                    "extra workloads: ",
+                    faults,
+                    history,
+                    verdict);
+              }
+            });
+    takeovers("fault", _ -> true, gaps, faults, verdict);
+    long afterKills =
+        takeovers("kill", fault -> fault.name().startsWith("kill"), gaps, faults, verdict);
+    if (afterKills > KILL_GAP_MILLIS) {
+      verdict.red(
+          "the p99 write stall after a kill was %d ms; the limit is %d ms"
+              .formatted(afterKills, KILL_GAP_MILLIS));
+    }
+    failed(history, verdict);
+    return verdict.done("waits");
+  }
+
+  private static void failed(History history, Verdict.Builder verdict) {
+    for (Op.Write write : history.all(Op.Write.class)) {
+      if (write.outcome() != OpOutcome.OK
+          && history.info().idempotent().contains(write.producer())) {
+        verdict.count("failed sends of idempotent producers", write.count());
+        verdict.red(
+            write.invokedNanos(),
+            "%s gave up on a send to %s: %s"
+                .formatted(
+                    write.process(), history.info().partitionName(write.part()), write.error()));
+      }
+    }
+  }
+
+  /** The acknowledgements in order, and how long each was waited for since the one before. */
+  private static List<Gap> gaps(History history, Predicate<Op.Write> wanted) {
+    long stop = Op.NEVER;
+    Map<Integer, List<Op.Write>> parts = new HashMap<>();
+    for (Op op : history.ops()) {
+      if (op instanceof Op.Write write && wanted.test(write)) {
+        parts.computeIfAbsent(write.part(), _ -> new ArrayList<>()).add(write);
+      } else if (op instanceof Op.Mark mark && mark.name().equals("unload")) {
+        stop = mark.invokedNanos();
+      }
+    }
+    List<Gap> gaps = new ArrayList<>();
+    for (Map.Entry<Integer, List<Op.Write>> part : parts.entrySet()) {
+      List<Op.Write> done =
+          part.getValue().stream()
+              .filter(write -> write.outcome() == OpOutcome.OK)
+              .sorted(Comparator.comparingLong(Op.Write::endedNanos))
+              .toList();
+      String name = history.info().partitionName(part.getKey());
+      long[] waitingSince = waitingSince(done);
+      long before = Long.MIN_VALUE;
+      for (int i = 0; i < done.size(); i++) {
+        long ended = done.get(i).endedNanos();
+        gaps.add(new Gap(name, before, Math.max(before, waitingSince[i]), ended));
+        before = ended;
+      }
+      unanswered(name, part.getValue(), before, stop, gaps);
+    }
+    return gaps;
+  }
+
+  /** For each, when the oldest that was not acknowledged before it was sent. */
+  private static long[] waitingSince(List<Op.Write> done) {
+    long[] since = new long[done.size()];
+    long oldest = Long.MAX_VALUE;
+    for (int i = done.size() - 1; i >= 0; i--) {
+      oldest = Math.min(oldest, done.get(i).invokedNanos());
+      since[i] = oldest;
+    }
+    return since;
+  }
+
+  /** What came after the last acknowledgement, and waited until the end. */
+  private static void unanswered(
+      String part, List<Op.Write> writes, long lastNanos, long stop, List<Gap> gaps) {
+    if (stop == Op.NEVER) {
+      return;
+    }
+    for (Op.Write write : writes) {
+      if (write.invokedNanos() > lastNanos && write.invokedNanos() < stop) {
+        gaps.add(new Gap(part, lastNanos, write.invokedNanos(), stop));
+        return;
+      }
+    }
+  }
+
+  private static void judge(
+      Gap gap, String prefix, List<Op.Fault> faults, History history, Verdict.Builder verdict) {
+    CheckLimits limits = history.info().limits();
+    long recoveryNanos = TimeUnit.MILLISECONDS.toNanos(limits.recoveryMillis());
+    FaultImpact impact = FaultImpact.NONE;
+    long majorityEnd = Long.MIN_VALUE;
+    for (Op.Fault fault : faults) {
+      long until = fault.endedNanos() == Op.NEVER ? Op.NEVER : fault.endedNanos() + recoveryNanos;
+      if (fault.invokedNanos() < gap.toNanos() && until > gap.fromNanos()) {
+        // Only an acknowledgement shows that the majority is back. The next write may come late.
+        boolean waitsForMajority =
+            fault.impact() == FaultImpact.MAJORITY
+                && (until == Op.NEVER
+                    || gap.acknowledgedNanos() < fault.endedNanos() + NOTICED_NANOS);
+        FaultImpact felt =
+            fault.impact() == FaultImpact.MAJORITY && !waitsForMajority
+                ? FaultImpact.MINORITY
+                : fault.impact();
+        impact = impact.compareTo(felt) >= 0 ? impact : felt;
+        if (waitsForMajority) {
+          majorityEnd = Math.max(majorityEnd, until);
+        }
+      }
+    }
+    long allowedMillis =
+        switch (impact) {
+          case NONE -> limits.quietGapMillis();
+          case MINORITY -> limits.faultGapMillis();
+          case MAJORITY -> gap.toNanos() <= majorityEnd ? Long.MAX_VALUE : limits.faultGapMillis();
+        };
+    verdict.most(
+        prefix
+            + switch (impact) {
+              case NONE -> "longest gap without a fault, ms";
+              case MINORITY -> "longest gap with a majority, ms";
+              case MAJORITY -> "longest gap around the loss of a majority, ms";
+            },
+        gap.millis());
+    if (gap.millis() > allowedMillis) {
+      verdict.red(
+          gap.fromNanos(),
+          prefix
+              + "%s had no acknowledgement for %d ms %s; the limit is %d ms"
+                  .formatted(
+                      gap.subject(),
+                      gap.millis(),
+                      switch (impact) {
+                        case NONE -> "without a fault";
+                        case MINORITY -> "while a majority was available";
+                        case MAJORITY -> "and did not recover in time after a majority was back";
+                      },
+                      allowedMillis));
+    }
+  }
+
+  /**
+   * For each fault that leaves a majority, the longest wait that it can have caused.
+   *
+   * @return what 99 of 100 of these faults kept to, in milliseconds; 0 when they were too few
+   */
+  private static long takeovers(
+      String name,
+      Predicate<Op.Fault> wanted,
+      List<Gap> gaps,
+      List<Op.Fault> faults,
+      Verdict.Builder verdict) {
+    List<Long> waits = new ArrayList<>();
+    for (Op.Fault fault : faults) {
+      if (fault.impact() != FaultImpact.MINORITY || !wanted.test(fault)) {
+        continue;
+      }
+      long longest = 0;
+      for (Gap gap : gaps) {
+        if (gap.fromNanos() < fault.endedNanos() && gap.toNanos() > fault.invokedNanos()) {
+          longest = Math.max(longest, gap.millis());
+        }
+      }
+      waits.add(longest);
+    }
+    if (waits.isEmpty()) {
+      return 0;
+    }
+    waits.sort(null);
+    long p99 = waits.get((int) Math.ceil(waits.size() * 0.99) - 1);
+    verdict.count("wait after a %s, median ms".formatted(name), waits.get(waits.size() / 2));
+    verdict.count("wait after a %s, p99 ms".formatted(name), p99);
+    return waits.size() < MANY_FAULTS ? 0 : p99;
+  }
+}

@@ -1,0 +1,68 @@
+package dev.funes.chaos.fault;
+
+import dev.funes.chaos.cluster.ChaosCluster;
+import dev.funes.chaos.cluster.ChaosNode;
+import dev.funes.chaos.cluster.MembershipChanges;
+import dev.funes.chaos.history.FaultImpact;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Two nodes join and get their share; then two nodes, any of them, are drained and removed.
+ *
+ * @param kills whether one node is killed in the middle of each change
+ */
+public record ResizeFault(String name, boolean kills) implements Fault {
+  private static final Duration MOVED = Duration.ofMinutes(6);
+  private static final int NODES = 2;
+
+  @Override
+  public Optional<String> whyNot(ChaosCluster cluster) {
+    return FaultPrerequisites.nothing();
+  }
+
+  @Override
+  public FaultEvidence inflict(FaultContext stage) throws IOException {
+    ChaosCluster cluster = stage.cluster();
+    MembershipChanges membership = new MembershipChanges(cluster);
+    List<ChaosNode> before = stage.shuffled();
+    stage.begin(name, before, FaultImpact.MINORITY);
+    List<Integer> joined = new ArrayList<>();
+    for (int i = 0; i < NODES; i++) {
+      joined.add(stage.join().id());
+    }
+    stage.say("  nodes " + joined + " have joined");
+    membership.balance();
+    killOne(stage);
+    membership.awaitMoved(MOVED);
+    stage.say("  the raft groups are balanced over nodes " + cluster.nodeIds());
+
+    List<Integer> leaving = new ArrayList<>();
+    for (ChaosNode node : stage.shuffled().subList(0, NODES)) {
+      node.disturb();
+      leaving.add(node.id());
+      membership.drain(node.id());
+    }
+    killOne(stage);
+    membership.awaitMoved(MOVED);
+    for (int id : leaving) {
+      stage.remove(id);
+    }
+    cluster.writeConfig();
+    return new FaultEvidence(
+        "nodes %s joined, nodes %s left; the members are %s"
+            .formatted(joined, leaving, cluster.nodeIds()));
+  }
+
+  private void killOne(FaultContext stage) throws IOException {
+    if (kills) {
+      ChaosNode victim = stage.shuffled().getFirst();
+      victim.disturb();
+      stage.say("  killing node " + victim.id() + " during the change");
+      victim.signal("KILL");
+    }
+  }
+}

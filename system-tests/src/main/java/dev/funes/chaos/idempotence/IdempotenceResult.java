@@ -1,0 +1,76 @@
+package dev.funes.chaos.idempotence;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What came of all sends.
+ *
+ * @param acknowledged records
+ * @param unknown records that their producers gave up, or heard a failure of
+ * @param replicas of partitions that were read
+ * @param duplicates and the following: in all replicas together
+ */
+record IdempotenceResult(
+    long acknowledged,
+    long unknown,
+    long replicas,
+    long records,
+    long duplicates,
+    long lost,
+    long outOfOrder,
+    long moved,
+    long damaged,
+    List<String> findings) {
+  private static final int FINDINGS_MAX = 10;
+
+  static IdempotenceResult of(long acknowledged, long unknown, List<ReplicaTally> tallies) {
+    List<String> findings = new ArrayList<>();
+    tallies.forEach(tally -> findings.addAll(tally.findings()));
+    return new IdempotenceResult(
+        acknowledged,
+        unknown,
+        tallies.size(),
+        tallies.stream().mapToLong(ReplicaTally::records).sum(),
+        tallies.stream().mapToLong(ReplicaTally::duplicates).sum(),
+        tallies.stream().mapToLong(ReplicaTally::lost).sum(),
+        tallies.stream().mapToLong(ReplicaTally::outOfOrder).sum(),
+        tallies.stream().mapToLong(ReplicaTally::moved).sum(),
+        tallies.stream().mapToLong(ReplicaTally::damaged).sum(),
+        findings.subList(0, Math.min(FINDINGS_MAX, findings.size())));
+  }
+
+  boolean isGreen() {
+    return acknowledged > 0
+        && unknown == 0 // the client sends again until it knows
+        && replicas > 0
+        && duplicates + lost + outOfOrder + moved + damaged == 0;
+  }
+
+  String text() {
+    StringBuilder text = new StringBuilder();
+    text.append(
+        """
+        acknowledged  %,d
+        unknown       %,d
+        replicas read %,d, with %,d records
+        duplicates    %,d
+        lost          %,d
+        out of order  %,d
+        wrong offset  %,d
+        corrupt       %,d
+        """
+            .formatted(
+                acknowledged,
+                unknown,
+                replicas,
+                records,
+                duplicates,
+                lost,
+                outOfOrder,
+                moved,
+                damaged));
+    findings.forEach(finding -> text.append("  ").append(finding).append(System.lineSeparator()));
+    return text.toString();
+  }
+}

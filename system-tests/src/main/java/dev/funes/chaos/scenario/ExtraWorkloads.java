@@ -1,0 +1,89 @@
+package dev.funes.chaos.scenario;
+
+import dev.funes.chaos.cluster.ChaosCluster;
+import dev.funes.chaos.cluster.ClusterOptions;
+import dev.funes.chaos.cluster.NodeNetwork;
+import dev.funes.chaos.cluster.StoreDirectory;
+import dev.funes.chaos.workload.ExtraWorkload;
+import dev.funes.chaos.workload.KeyedLoad;
+import dev.funes.chaos.workload.KeyedWorkload;
+import dev.funes.chaos.workload.MessageWorkload;
+import dev.funes.chaos.workload.OptionalWorkload;
+import dev.funes.chaos.workload.QueueWorkload;
+import dev.funes.chaos.workload.StoreWorkload;
+import dev.funes.chaos.workload.Workload;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Configures and starts the extra workloads of a run. For one thread. */
+final class ExtraWorkloads implements AutoCloseable {
+  private final Set<OptionalWorkload> chosen;
+  private final List<ExtraWorkload> started = new ArrayList<>();
+  private @Nullable StoreDirectory store;
+
+  ExtraWorkloads(Set<OptionalWorkload> chosen) {
+    this.chosen = chosen;
+  }
+
+  /** Adds the listeners and the object store that the workloads need. */
+  ClusterOptions configure(ClusterOptions base, Path directory) throws IOException {
+    ClusterOptions options = base;
+    for (OptionalWorkload extra : chosen) {
+      options =
+          switch (extra) {
+            case COMPACTION, TRANSACTIONS -> options;
+            case QUEUES -> options.with(ClusterOptions.Feature.AMQP);
+            case MQTT -> options.with(ClusterOptions.Feature.MQTT);
+            case SQS -> options.with(ClusterOptions.Feature.AWS);
+            case TIERING, BACKUPS, FAILING_STORE -> {
+              store = store == null ? StoreDirectory.create(directory) : store;
+              // With the default delay, no run would see the deletion of unused objects.
+              yield options.withStore(store).withSetting("tier-delete-delay-millis", "20000");
+            }
+          };
+    }
+    return options;
+  }
+
+  void start(Workload load, ChaosCluster cluster) {
+    double share = ScenarioLoads.rateShare(chosen);
+    KeyedLoad keyed =
+        new KeyedLoad(
+            chosen.contains(OptionalWorkload.COMPACTION),
+            chosen.contains(OptionalWorkload.TRANSACTIONS),
+            share);
+    if (keyed.isEnabled()) {
+      started.add(KeyedWorkload.start(load, keyed));
+    }
+    if (chosen.contains(OptionalWorkload.QUEUES)) {
+      started.add(
+          QueueWorkload.start(
+              load, () -> cluster.addresses(NodeNetwork.NodeAddress::amqpPort), share));
+    }
+    if (chosen.contains(OptionalWorkload.MQTT) || chosen.contains(OptionalWorkload.SQS)) {
+      started.add(MessageWorkload.start(load, cluster, chosen, share));
+    }
+    if (store != null) {
+      started.add(StoreWorkload.start(load, cluster, store, chosen));
+    }
+  }
+
+  void forEach(Consumer<ExtraWorkload> action) {
+    started.forEach(action);
+  }
+
+  Set<String> topics() {
+    return started.stream().flatMap(each -> each.topics().stream()).collect(Collectors.toSet());
+  }
+
+  @Override
+  public void close() {
+    forEach(ExtraWorkload::close);
+  }
+}

@@ -1,0 +1,97 @@
+package dev.funes.chaos.scenario;
+
+import dev.funes.chaos.cluster.ChaosCluster;
+import dev.funes.chaos.cluster.ChaosNode;
+import dev.funes.chaos.cluster.Shell;
+import dev.funes.chaos.history.NemesisLog;
+import dev.funes.chaos.workload.ProcessSampler;
+import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Notes every ten seconds what each node uses, and on demand what it uses at rest. */
+final class ResourceSampling implements AutoCloseable {
+  private static final long EVERY_MILLIS = 10_000;
+  private static final long AT_REST_NANOS_MIN = TimeUnit.SECONDS.toNanos(60);
+
+  /** A JVM that has only begun may take a question for an order to end. */
+  private static final long YOUNG_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+  private static final int STEADY_SAMPLES = 7;
+  private static final long STEADY_PAUSE_MILLIS = 20_000;
+
+  private final ChaosCluster cluster;
+  private final NemesisLog log;
+  private final Thread thread = new Thread(this::run, "sampling");
+  private Set<String> extraTopics = Set.of();
+  private long atRestNanos;
+
+  ResourceSampling(ChaosCluster cluster, NemesisLog log) {
+    this.cluster = cluster;
+    this.log = log;
+  }
+
+  /** Takes the first sample at rest, and starts the periodic ones. */
+  void start(Set<String> extraTopics) {
+    this.extraTopics = extraTopics;
+    atRestNow();
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        Thread.sleep(EVERY_MILLIS);
+        sample(false);
+      }
+    } catch (InterruptedException e) {
+      // It is over.
+    }
+  }
+
+  /**
+   * The cluster is whole: what nodes use is what they need. Heaps are collected for it, so not more
+   * than once a minute.
+   */
+  void atRest() {
+    long now = System.nanoTime();
+    if (atRestNanos == 0 || now - atRestNanos >= AT_REST_NANOS_MIN) {
+      atRestNow();
+    }
+  }
+
+  /** The same in any case. */
+  void atRestNow() {
+    sample(true);
+    atRestNanos = System.nanoTime() | 1;
+  }
+
+  /** Samples a cluster under load and without faults, for long enough to compare. */
+  void steadyPhase() throws IOException {
+    for (int i = 0; i < STEADY_SAMPLES; i++) {
+      Shell.pause(STEADY_PAUSE_MILLIS);
+      atRestNow();
+    }
+  }
+
+  private void sample(boolean settled) {
+    for (ChaosNode node : cluster.nodes()) {
+      Process process = node.process();
+      if (process != null && (settled || System.nanoTime() - node.startedAtNanos() > YOUNG_NANOS)) {
+        ProcessSampler.sample(
+            log, node.id(), process.pid(), node.disk().data(), extraTopics, settled);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+    try {
+      thread.join();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,34 @@
+package dev.funes.chaos.scenario;
+
+import dev.funes.chaos.cluster.ChaosCluster;
+import dev.funes.chaos.cluster.ClusterJournal;
+import dev.funes.chaos.cluster.NodeExit;
+import dev.funes.chaos.history.NemesisLog;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Marks in the history every end of a node that nothing was done to. For one thread. */
+final class UnexpectedExits {
+  private final ChaosCluster cluster;
+  private final ClusterJournal journal;
+  private final NemesisLog history;
+  private final Set<NodeExit> seen = new HashSet<>();
+
+  UnexpectedExits(ChaosCluster cluster, ClusterJournal journal, NemesisLog history) {
+    this.cluster = cluster;
+    this.journal = journal;
+    this.history = history;
+  }
+
+  /** Marks what is new since the last look. */
+  void look() {
+    for (NodeExit exit : cluster.exits()) {
+      if (seen.add(exit) && !exit.expected()) {
+        String what =
+            "node %d exited unexpectedly with code %d".formatted(exit.nodeId(), exit.code());
+        journal.say("RED " + what);
+        history.mark("red", what);
+      }
+    }
+  }
+}

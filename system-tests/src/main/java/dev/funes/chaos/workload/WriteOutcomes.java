@@ -1,0 +1,69 @@
+package dev.funes.chaos.workload;
+
+import dev.funes.chaos.history.OpOutcome;
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a failure says about a write. The list of those that say "surely not done" is closed, and
+ * short: a node that does not lead, has no room or does not answer may have passed the write on, or
+ * an earlier try may have got through. To note a failure where the truth is unknown is the usual
+ * mistake of checkers. No error of a Kafka client counts as certain, because it retries internally.
+ */
+final class WriteOutcomes {
+  private WriteOutcomes() {}
+
+  static OpOutcome of(@Nullable Throwable failure) {
+    if (failure == null) {
+      return OpOutcome.OK;
+    }
+    return unwrapped(failure) instanceof FunesException e && isRefusal(e.code())
+        ? OpOutcome.FAIL
+        : OpOutcome.UNKNOWN;
+  }
+
+  private static boolean isRefusal(ErrorCode code) {
+    return switch (code) {
+      case INVALID_ARGUMENT, RECORD_TOO_LARGE, BATCH_TOO_LARGE, CORRUPT_BATCH -> true;
+      default -> false;
+    };
+  }
+
+  /** The same for who speaks the API by hand, and sends once. */
+  static OpOutcome of(dev.funes.proto.v1.ErrorCode code) {
+    return switch (code) {
+      case INVALID_ARGUMENT, RECORD_TOO_LARGE, BATCH_TOO_LARGE, CORRUPT_BATCH -> OpOutcome.FAIL;
+      default -> OpOutcome.UNKNOWN;
+    };
+  }
+
+  /**
+   * Whether an application would have to treat this error as permanent. The workload's credentials
+   * and rights never change, so no fault may cause a security error.
+   */
+  static boolean isFatal(Throwable failure) {
+    return switch (failure) {
+      case FunesException e ->
+          e.code() == ErrorCode.UNAUTHENTICATED || e.code() == ErrorCode.PERMISSION_DENIED;
+      case StatusRuntimeException e ->
+          e.getStatus().getCode() == Status.Code.UNAUTHENTICATED
+              || e.getStatus().getCode() == Status.Code.PERMISSION_DENIED;
+      default -> !KafkaClients.isTransient(failure);
+    };
+  }
+
+  /** The code, or the kind, of a failure. */
+  static String text(Throwable failure) {
+    Throwable cause = unwrapped(failure);
+    return cause instanceof FunesException e ? e.code().name() : cause.toString();
+  }
+
+  private static Throwable unwrapped(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return failure instanceof CompletionException && cause != null ? cause : failure;
+  }
+}
