@@ -1,8 +1,8 @@
 package dev.funes.broker;
 
-import dev.funes.broker.coordinator.GroupSnapshot;
-import dev.funes.broker.coordinator.HeartbeatResult;
-import dev.funes.broker.coordinator.PollingHeartbeat;
+import dev.funes.broker.group.coordinator.GroupSnapshot;
+import dev.funes.broker.group.coordinator.HeartbeatResult;
+import dev.funes.broker.group.coordinator.PollingHeartbeat;
 import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.DeleteGroupRequest;
 import dev.funes.proto.v1.DeleteGroupResponse;

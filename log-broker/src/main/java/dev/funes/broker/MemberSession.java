@@ -1,6 +1,6 @@
 package dev.funes.broker;
 
-import dev.funes.broker.coordinator.FullAssignment;
+import dev.funes.broker.group.coordinator.FullAssignment;
 import dev.funes.proto.v1.JoinGroup;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.funes.cli;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.CommandFailures;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Terminal;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.CommandFailures;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.Terminal;
 import java.io.PrintWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

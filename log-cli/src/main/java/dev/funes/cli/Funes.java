@@ -1,8 +1,8 @@
 package dev.funes.cli;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.StandardStreams;
 import dev.funes.cli.format.TypedBytes;
 import java.io.IOException;
 import java.io.PrintWriter;

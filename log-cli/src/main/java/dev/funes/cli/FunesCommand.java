@@ -1,8 +1,8 @@
 package dev.funes.cli;
 
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Invocation;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.Invocation;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.concurrent.Callable;

@@ -1,7 +1,7 @@
 package dev.funes.cli;
 
 import dev.funes.broker.Listener;
-import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.common.StandardStreams;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Consumer;

@@ -1,7 +1,7 @@
 package dev.funes.cli;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.format.TypedBytes;
 import java.io.IOException;
 import java.nio.charset.Charset;

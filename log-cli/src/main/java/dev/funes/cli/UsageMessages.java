@@ -1,7 +1,7 @@
 package dev.funes.cli;
 
-import dev.funes.cli.console.CommandGroup;
-import dev.funes.cli.console.Suggestions;
+import dev.funes.cli.common.CommandGroup;
+import dev.funes.cli.common.Suggestions;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.funes.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.common.StandardStreams;
 import dev.funes.testing.FreePorts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

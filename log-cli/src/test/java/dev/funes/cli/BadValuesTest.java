@@ -2,8 +2,8 @@ package dev.funes.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.StandardStreams;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

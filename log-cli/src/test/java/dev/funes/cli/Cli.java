@@ -3,7 +3,7 @@ package dev.funes.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.common.StandardStreams;
 import dev.funes.testing.TestJvm;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -3,7 +3,7 @@ package dev.funes.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.log.LogSettings;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.StagedSegment;

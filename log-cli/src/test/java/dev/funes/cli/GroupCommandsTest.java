@@ -3,7 +3,7 @@ package dev.funes.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Consumer;
 import dev.funes.client.GroupOptions;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.common.StandardStreams;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package dev.funes.cli;
 
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;

@@ -3,8 +3,8 @@ package dev.funes.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.StandardStreams;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.TopicSettings;

@@ -2,7 +2,7 @@ package dev.funes.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.common.StandardStreams;
 import dev.funes.server.testing.FunesCluster;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static dev.funes.cli.TieredTopic.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.cluster.ClusterMembers;
 import dev.funes.server.FunesNode;
 import dev.funes.server.NodeConfig;

@@ -3,7 +3,7 @@ package dev.funes.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.ClusterDescription;

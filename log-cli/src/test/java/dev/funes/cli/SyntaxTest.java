@@ -2,7 +2,7 @@ package dev.funes.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeAll;

@@ -3,7 +3,7 @@ package dev.funes.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.StandardStreams;
 import dev.funes.server.testing.FunesCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.funes.broker.access;
 
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.classic.ConsumerProtocol;
+import dev.funes.broker.group.classic.ConsumerProtocol;
 import dev.funes.group.ClassicMember;
 import dev.funes.group.ClassicMember.Protocol;
 import dev.funes.group.ClassicRecord;

@@ -6,7 +6,7 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.MemberSession;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.coordinator.FullAssignment;
+import dev.funes.broker.group.coordinator.FullAssignment;
 import dev.funes.proto.v1.JoinGroup;
 import dev.funes.security.Operation;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.funes.broker.access;
 
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.coordinator.TopicVisibility;
+import dev.funes.broker.group.coordinator.TopicVisibility;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.List;

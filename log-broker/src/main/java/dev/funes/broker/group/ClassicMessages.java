@@ -1,6 +1,6 @@
 package dev.funes.broker.group;
 
-import dev.funes.broker.classic.ConsumerProtocol;
+import dev.funes.broker.group.classic.ConsumerProtocol;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;

@@ -1,6 +1,6 @@
 package dev.funes.broker.group;
 
-import dev.funes.broker.coordinator.GroupCoordinator;
+import dev.funes.broker.group.coordinator.GroupCoordinator;
 import dev.funes.cluster.Placement;
 import dev.funes.replication.command.OffsetUpdate;
 import java.util.concurrent.CompletableFuture;

@@ -4,7 +4,7 @@ import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.coordinator.GroupCoordinator;
+import dev.funes.broker.group.coordinator.GroupCoordinator;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.NodeAddresses;
 import dev.funes.broker.routing.OffsetLookup;

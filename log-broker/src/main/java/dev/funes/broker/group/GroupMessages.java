@@ -1,6 +1,6 @@
 package dev.funes.broker.group;
 
-import dev.funes.broker.coordinator.GroupSnapshot;
+import dev.funes.broker.group.coordinator.GroupSnapshot;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;

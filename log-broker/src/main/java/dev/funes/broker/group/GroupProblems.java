@@ -4,8 +4,8 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.coordinator.GroupProblem;
-import dev.funes.broker.coordinator.GroupProblem.Kind;
+import dev.funes.broker.group.coordinator.GroupProblem;
+import dev.funes.broker.group.coordinator.GroupProblem.Kind;
 import dev.funes.cluster.Placement;
 import java.util.concurrent.CompletableFuture;
 

@@ -2,9 +2,9 @@ package dev.funes.broker.group;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.coordinator.GroupCoordinator;
-import dev.funes.broker.coordinator.PollingHeartbeat;
-import dev.funes.broker.coordinator.ValidatedJoin;
+import dev.funes.broker.group.coordinator.GroupCoordinator;
+import dev.funes.broker.group.coordinator.PollingHeartbeat;
+import dev.funes.broker.group.coordinator.ValidatedJoin;
 import dev.funes.cluster.TopicName;
 import dev.funes.group.Assignor;
 import dev.funes.proto.v1.JoinGroup;

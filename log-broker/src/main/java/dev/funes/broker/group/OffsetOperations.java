@@ -8,7 +8,7 @@ import dev.funes.broker.OffsetCommitter;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.TransactionalProducer;
-import dev.funes.broker.coordinator.GroupCoordinator;
+import dev.funes.broker.group.coordinator.GroupCoordinator;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.Routing;
 import dev.funes.proto.v1.DeleteBookmarkRequest;

@@ -4,7 +4,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.coordinator.GroupProblem;
+import dev.funes.broker.group.coordinator.GroupProblem;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Placement;
 import dev.funes.record.BatchValidator;

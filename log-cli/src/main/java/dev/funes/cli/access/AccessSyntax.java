@@ -1,8 +1,8 @@
 package dev.funes.cli.access;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.EnumChoices;
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.EnumChoices;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.client.AccessRule.Operation;
 import java.util.Arrays;
 import picocli.CommandLine.ITypeConverter;

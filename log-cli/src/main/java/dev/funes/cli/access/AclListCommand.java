@@ -1,8 +1,8 @@
 package dev.funes.cli.access;
 
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
 import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRuleFilter;
 import dev.funes.client.Admin;

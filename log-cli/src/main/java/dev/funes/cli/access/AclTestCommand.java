@@ -1,12 +1,12 @@
 package dev.funes.cli.access;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.OutputFormat;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.OutputFormat;
 import dev.funes.client.AccessDecision;
 import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.Operation;

@@ -1,11 +1,11 @@
 package dev.funes.cli.access;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.SecretReader;
-import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.OutputFormat;
+import dev.funes.cli.common.SecretReader;
+import dev.funes.cli.common.StandardStreams;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.funes.cli.access;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.TextTable;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.OutputFormat;
+import dev.funes.cli.common.TextTable;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.client.QuotaLimits;
 import java.io.IOException;

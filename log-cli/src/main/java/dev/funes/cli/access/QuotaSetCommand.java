@@ -1,10 +1,10 @@
 package dev.funes.cli.access;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.SizeConverter;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.SizeConverter;
 import dev.funes.client.Admin;
 import dev.funes.client.QuotaLimits;
 import java.util.Map;

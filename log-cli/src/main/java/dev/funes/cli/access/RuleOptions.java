@@ -1,7 +1,7 @@
 package dev.funes.cli.access;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.Effect;
 import dev.funes.client.AccessRule.Operation;

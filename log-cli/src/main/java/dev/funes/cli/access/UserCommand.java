@@ -1,7 +1,7 @@
 package dev.funes.cli.access;
 
-import dev.funes.cli.console.CommandGroup;
-import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.common.CommandGroup;
+import dev.funes.cli.common.StandardStreams;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 

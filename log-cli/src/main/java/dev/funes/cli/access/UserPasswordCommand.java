@@ -1,9 +1,9 @@
 package dev.funes.cli.access;
 
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.StandardStreams;
 import dev.funes.client.Admin;
 import java.io.IOException;
 import java.util.concurrent.Callable;

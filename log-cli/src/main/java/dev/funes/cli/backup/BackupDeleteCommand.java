@@ -1,8 +1,8 @@
 package dev.funes.cli.backup;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ConfirmationPrompt;
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ConfirmationPrompt;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.replication.backup.StoreOwners;
 import dev.funes.store.backup.BackupManifest;

@@ -1,10 +1,10 @@
 package dev.funes.cli.backup;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.TextTable;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.TextTable;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.cli.format.TimeFormat;
 import dev.funes.replication.backup.StoreOwners;

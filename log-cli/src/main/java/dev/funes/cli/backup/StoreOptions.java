@@ -1,7 +1,7 @@
 package dev.funes.cli.backup;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.replication.backup.StoreOwners;
 import dev.funes.server.NodeConfig;
 import dev.funes.server.NodeRestore;

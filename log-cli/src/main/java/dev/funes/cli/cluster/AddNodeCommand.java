@@ -1,8 +1,8 @@
 package dev.funes.cli.cluster;
 
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.Hints;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.Hints;
 import dev.funes.client.Admin;
 import dev.funes.client.ClusterNode;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.funes.cli.cluster;
 
-import dev.funes.cli.console.CommandGroup;
+import dev.funes.cli.common.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code funes cluster}. */

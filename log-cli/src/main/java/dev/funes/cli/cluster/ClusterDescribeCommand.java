@@ -1,9 +1,9 @@
 package dev.funes.cli.cluster;
 
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.ListenerColumns;
-import dev.funes.cli.console.TextTable;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.ListenerColumns;
+import dev.funes.cli.common.TextTable;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.ClusterDescription;

@@ -1,7 +1,7 @@
 package dev.funes.cli.cluster;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.common.JsonOut;
 import dev.funes.client.ClusterDescription;
 import dev.funes.client.ClusterDetails;
 import dev.funes.client.ClusterMember;

@@ -1,8 +1,8 @@
 package dev.funes.cli.cluster;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
 import dev.funes.client.Admin;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,7 +1,7 @@
 package dev.funes.cli.cluster;
 
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
 import dev.funes.client.Admin;
 import dev.funes.client.ClusterNode;
 import dev.funes.client.RaftGroupMove;

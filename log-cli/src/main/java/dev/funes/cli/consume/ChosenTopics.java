@@ -1,8 +1,8 @@
 package dev.funes.cli.consume;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.TopicFinder;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.TopicFinder;
 import dev.funes.client.Admin;
 import dev.funes.client.Subscription;
 import dev.funes.client.TopicInfo;

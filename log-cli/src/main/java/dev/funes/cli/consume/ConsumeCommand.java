@@ -1,16 +1,16 @@
 package dev.funes.cli.consume;
 
-import dev.funes.cli.console.ArgumentRules;
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.DecodeOption;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FilterOptions;
-import dev.funes.cli.console.Hints;
-import dev.funes.cli.console.InterruptHandler;
-import dev.funes.cli.console.IsolationOption;
-import dev.funes.cli.console.OptionValues;
-import dev.funes.cli.console.ProgressLine;
-import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.common.ArgumentRules;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DecodeOption;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FilterOptions;
+import dev.funes.cli.common.Hints;
+import dev.funes.cli.common.InterruptHandler;
+import dev.funes.cli.common.IsolationOption;
+import dev.funes.cli.common.OptionValues;
+import dev.funes.cli.common.ProgressLine;
+import dev.funes.cli.common.StandardStreams;
 import dev.funes.cli.format.ByteSink;
 import dev.funes.cli.format.PositionArgument;
 import dev.funes.cli.format.RecordFormat;

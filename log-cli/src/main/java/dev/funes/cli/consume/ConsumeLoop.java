@@ -1,8 +1,8 @@
 package dev.funes.cli.consume;
 
-import dev.funes.cli.console.CheckedOutput;
-import dev.funes.cli.console.InterruptHandler;
-import dev.funes.cli.console.ProgressLine;
+import dev.funes.cli.common.CheckedOutput;
+import dev.funes.cli.common.InterruptHandler;
+import dev.funes.cli.common.ProgressLine;
 import dev.funes.cli.format.ByteSink;
 import dev.funes.cli.format.RecordFormat;
 import dev.funes.client.ConsumedRecord;

@@ -1,7 +1,7 @@
 package dev.funes.cli.consume;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.format.PositionArgument;
 import dev.funes.client.Admin;
 import dev.funes.client.Consumer;

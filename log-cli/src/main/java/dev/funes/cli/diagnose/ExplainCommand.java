@@ -1,12 +1,12 @@
 package dev.funes.cli.diagnose;
 
-import dev.funes.cli.console.CommandGroup;
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.GroupFinder;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.QueueSuggestions;
-import dev.funes.cli.console.TopicFinder;
+import dev.funes.cli.common.CommandGroup;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.GroupFinder;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.QueueSuggestions;
+import dev.funes.cli.common.TopicFinder;
 import dev.funes.client.Admin;
 import dev.funes.client.Explanation;
 import dev.funes.client.FunesException;

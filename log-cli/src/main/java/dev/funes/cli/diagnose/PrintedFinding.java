@@ -1,7 +1,7 @@
 package dev.funes.cli.diagnose;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.client.Figure;
 import dev.funes.client.Finding;
 import dev.funes.client.Severity;

@@ -1,8 +1,8 @@
 package dev.funes.cli.group;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.LagFormat;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.LagFormat;
 import dev.funes.client.ClassicProtocol;
 import dev.funes.client.GroupDescription;
 import dev.funes.client.GroupDetails;

@@ -1,7 +1,7 @@
 package dev.funes.cli.group;
 
-import dev.funes.cli.console.LagFormat;
-import dev.funes.cli.console.TextTable;
+import dev.funes.cli.common.LagFormat;
+import dev.funes.cli.common.TextTable;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.ClassicProtocol;

@@ -1,9 +1,9 @@
 package dev.funes.cli.group;
 
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.GroupFinder;
-import dev.funes.cli.console.Hints;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.GroupFinder;
+import dev.funes.cli.common.Hints;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;
 import java.io.PrintWriter;

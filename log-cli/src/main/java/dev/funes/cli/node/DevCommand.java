@@ -1,11 +1,11 @@
 package dev.funes.cli.node;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.InterruptHandler;
-import dev.funes.cli.console.Invocation;
-import dev.funes.cli.console.WaitMessages;
-import dev.funes.cli.console.WaitReason;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.InterruptHandler;
+import dev.funes.cli.common.Invocation;
+import dev.funes.cli.common.WaitMessages;
+import dev.funes.cli.common.WaitReason;
 import dev.funes.security.tls.TlsMode;
 import dev.funes.server.DevCluster;
 import dev.funes.server.DevSecurity;

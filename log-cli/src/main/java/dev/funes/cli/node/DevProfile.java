@@ -1,10 +1,10 @@
 package dev.funes.cli.node;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ConnectionSetting;
-import dev.funes.cli.console.ConnectionTarget;
-import dev.funes.cli.console.Hints;
-import dev.funes.cli.console.ProfileFile;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ConnectionSetting;
+import dev.funes.cli.common.ConnectionTarget;
+import dev.funes.cli.common.Hints;
+import dev.funes.cli.common.ProfileFile;
 import dev.funes.cli.security.UserFiles;
 import dev.funes.server.DevSecurity;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.funes.cli.node;
 
-import dev.funes.cli.console.Invocation;
+import dev.funes.cli.common.Invocation;
 import dev.funes.server.JsonLogEncoder;
 import java.util.Arrays;
 import java.util.Locale;

@@ -1,11 +1,11 @@
 package dev.funes.cli.node;
 
 import dev.funes.broker.ListenerAddress;
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.InterruptHandler;
-import dev.funes.cli.console.ListenerColumns;
-import dev.funes.cli.console.TextTable;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.InterruptHandler;
+import dev.funes.cli.common.ListenerColumns;
+import dev.funes.cli.common.TextTable;
 import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.raft.FatalErrors;

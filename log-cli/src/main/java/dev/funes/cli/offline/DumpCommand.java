@@ -1,10 +1,10 @@
 package dev.funes.cli.offline;
 
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.OutputFormat;
+import dev.funes.cli.common.StandardStreams;
 import dev.funes.cli.format.ByteSink;
 import dev.funes.cli.format.RecordFormat;
 import dev.funes.cli.format.TimeFormat;

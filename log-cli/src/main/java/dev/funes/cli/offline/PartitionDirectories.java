@@ -1,7 +1,7 @@
 package dev.funes.cli.offline;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.log.SegmentDump;
 import java.io.IOException;
 import java.nio.file.Files;

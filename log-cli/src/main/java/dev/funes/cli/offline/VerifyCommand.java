@@ -1,9 +1,9 @@
 package dev.funes.cli.offline;
 
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.OutputFormat;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.OutputFormat;
 import dev.funes.cli.format.SizeFormat;
 import java.io.IOException;
 import java.io.PrintWriter;

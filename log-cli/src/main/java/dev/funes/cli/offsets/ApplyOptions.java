@@ -1,8 +1,8 @@
 package dev.funes.cli.offsets;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Terminal;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.Terminal;
 import picocli.CommandLine.Option;
 
 /** Whether a command that moves stored offsets does it, or only shows what it would do. */

@@ -1,7 +1,7 @@
 package dev.funes.cli.offsets;
 
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.client.Admin;
 import dev.funes.client.CommittedOffset;
 import java.io.PrintWriter;

@@ -1,11 +1,11 @@
 package dev.funes.cli.offsets;
 
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.TextTable;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.OutputFormat;
+import dev.funes.cli.common.TextTable;
 import dev.funes.client.Admin;
 import dev.funes.client.CommittedOffset;
 import dev.funes.client.TopicPartition;

@@ -1,10 +1,10 @@
 package dev.funes.cli.offsets;
 
-import dev.funes.cli.console.CheckedOutput;
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Hints;
+import dev.funes.cli.common.CheckedOutput;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.Hints;
 import dev.funes.client.Admin;
 import dev.funes.client.CommittedOffset;
 import java.io.IOException;

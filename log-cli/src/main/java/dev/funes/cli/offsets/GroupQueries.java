@@ -1,10 +1,10 @@
 package dev.funes.cli.offsets;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Hints;
-import dev.funes.cli.console.Suggestions;
-import dev.funes.cli.console.TopicFinder;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.Hints;
+import dev.funes.cli.common.Suggestions;
+import dev.funes.cli.common.TopicFinder;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;
 import dev.funes.client.GroupInfo;

@@ -1,13 +1,13 @@
 package dev.funes.cli.offsets;
 
-import dev.funes.cli.console.ArgumentRules;
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.InputFiles;
-import dev.funes.cli.console.StandardStreams;
-import dev.funes.cli.console.Terminal;
+import dev.funes.cli.common.ArgumentRules;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.InputFiles;
+import dev.funes.cli.common.StandardStreams;
+import dev.funes.cli.common.Terminal;
 import dev.funes.cli.format.BadInputException;
 import dev.funes.cli.format.TypedBytes;
 import dev.funes.client.Admin;

@@ -1,9 +1,9 @@
 package dev.funes.cli.offsets;
 
-import dev.funes.cli.console.Hints;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.TextTable;
+import dev.funes.cli.common.Hints;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.OutputFormat;
+import dev.funes.cli.common.TextTable;
 import dev.funes.client.ResetOffset;
 import dev.funes.client.ResetResult;
 import java.io.PrintWriter;

@@ -3,7 +3,7 @@ package dev.funes.cli.offsets;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.common.JsonOut;
 import dev.funes.cli.format.BadInputException;
 import dev.funes.cli.format.UserJson;
 import dev.funes.client.OffsetTarget;

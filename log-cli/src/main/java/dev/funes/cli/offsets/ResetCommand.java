@@ -1,11 +1,11 @@
 package dev.funes.cli.offsets;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.DurationConverter;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.OptionValues;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DurationConverter;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.OptionValues;
 import dev.funes.cli.format.PositionArgument;
 import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.Admin;

@@ -1,6 +1,6 @@
 package dev.funes.cli.offsets;
 
-import dev.funes.cli.console.Hints;
+import dev.funes.cli.common.Hints;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

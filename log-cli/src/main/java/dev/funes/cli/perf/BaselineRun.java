@@ -2,10 +2,10 @@ package dev.funes.cli.perf;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.InputFiles;
-import dev.funes.cli.console.TextTable;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.InputFiles;
+import dev.funes.cli.common.TextTable;
 import dev.funes.cli.format.BadInputException;
 import java.io.IOException;
 import java.io.InputStream;

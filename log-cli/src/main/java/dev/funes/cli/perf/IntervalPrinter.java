@@ -1,6 +1,6 @@
 package dev.funes.cli.perf;
 
-import dev.funes.cli.console.Terminal;
+import dev.funes.cli.common.Terminal;
 import dev.funes.cli.format.SizeFormat;
 import java.io.PrintWriter;
 import java.util.Locale;

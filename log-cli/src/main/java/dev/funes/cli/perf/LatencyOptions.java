@@ -1,8 +1,8 @@
 package dev.funes.cli.perf;
 
-import dev.funes.cli.console.ArgumentRules;
-import dev.funes.cli.console.CheckedOutput;
-import dev.funes.cli.console.OutputFormat;
+import dev.funes.cli.common.ArgumentRules;
+import dev.funes.cli.common.CheckedOutput;
+import dev.funes.cli.common.OutputFormat;
 import dev.funes.cli.format.TypedBytes;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package dev.funes.cli.perf;
 
-import dev.funes.cli.console.DurationConverter;
+import dev.funes.cli.common.DurationConverter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.funes.cli.perf;
 
-import dev.funes.cli.console.OutputFormat;
+import dev.funes.cli.common.OutputFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

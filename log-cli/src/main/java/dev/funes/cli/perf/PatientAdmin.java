@@ -1,6 +1,6 @@
 package dev.funes.cli.perf;
 
-import dev.funes.cli.console.ConnectionOptions;
+import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.client.Admin;
 import java.time.Duration;
 

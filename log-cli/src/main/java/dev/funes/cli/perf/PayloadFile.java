@@ -1,9 +1,9 @@
 package dev.funes.cli.perf;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.InputFiles;
-import dev.funes.cli.console.TextOptions;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.InputFiles;
+import dev.funes.cli.common.TextOptions;
 import dev.funes.cli.format.BadInputException;
 import dev.funes.cli.format.InputRecord;
 import dev.funes.cli.format.RecordSource;

@@ -1,7 +1,7 @@
 package dev.funes.cli.perf;
 
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.OptionValues;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.OptionValues;
 import dev.funes.cli.format.PositionArgument;
 import dev.funes.client.ClientConfig;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.funes.cli.perf;
 
-import dev.funes.cli.console.DurationConverter;
-import dev.funes.cli.console.SizeConverter;
-import dev.funes.cli.console.TextOptions;
+import dev.funes.cli.common.DurationConverter;
+import dev.funes.cli.common.SizeConverter;
+import dev.funes.cli.common.TextOptions;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
 import dev.funes.client.WaitListener;

@@ -1,7 +1,7 @@
 package dev.funes.cli.perf;
 
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.OutputFormat;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.OutputFormat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

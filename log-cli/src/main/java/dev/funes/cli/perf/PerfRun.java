@@ -1,10 +1,10 @@
 package dev.funes.cli.perf;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.CommandFailures;
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.InterruptHandler;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.CommandFailures;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.InterruptHandler;
 import dev.funes.client.Admin;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package dev.funes.cli.perf;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.Consumer;
 import dev.funes.client.TopicPartition;

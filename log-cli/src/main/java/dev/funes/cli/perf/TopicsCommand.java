@@ -1,9 +1,9 @@
 package dev.funes.cli.perf;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.InterruptHandler;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.InterruptHandler;
 import dev.funes.client.Admin;
 import dev.funes.client.TopicSettings;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.funes.cli.produce;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.CommandFailures;
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.CommandFailures;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.format.BadInputException;
 import dev.funes.cli.format.InputRecord;
 import dev.funes.cli.format.RecordSource;

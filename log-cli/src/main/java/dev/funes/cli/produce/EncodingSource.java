@@ -2,7 +2,7 @@ package dev.funes.cli.produce;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.funes.cli.console.Terminal;
+import dev.funes.cli.common.Terminal;
 import dev.funes.cli.format.BadInputException;
 import dev.funes.cli.format.InputRecord;
 import dev.funes.cli.format.RecordSource;

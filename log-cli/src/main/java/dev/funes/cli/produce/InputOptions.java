@@ -1,9 +1,9 @@
 package dev.funes.cli.produce;
 
-import dev.funes.cli.console.ArgumentRules;
-import dev.funes.cli.console.InputFiles;
-import dev.funes.cli.console.Terminal;
-import dev.funes.cli.console.TextOptions;
+import dev.funes.cli.common.ArgumentRules;
+import dev.funes.cli.common.InputFiles;
+import dev.funes.cli.common.Terminal;
+import dev.funes.cli.common.TextOptions;
 import dev.funes.cli.format.ByteEscapes;
 import dev.funes.cli.format.InputRecord;
 import dev.funes.cli.format.JsonSource;

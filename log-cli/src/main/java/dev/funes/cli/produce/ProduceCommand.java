@@ -1,15 +1,15 @@
 package dev.funes.cli.produce;
 
-import dev.funes.cli.console.ArgumentRules;
-import dev.funes.cli.console.CheckedOutput;
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.HeaderOptions;
-import dev.funes.cli.console.InterruptHandler;
-import dev.funes.cli.console.StandardStreams;
-import dev.funes.cli.console.Terminal;
-import dev.funes.cli.console.TopicFinder;
+import dev.funes.cli.common.ArgumentRules;
+import dev.funes.cli.common.CheckedOutput;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.HeaderOptions;
+import dev.funes.cli.common.InterruptHandler;
+import dev.funes.cli.common.StandardStreams;
+import dev.funes.cli.common.Terminal;
+import dev.funes.cli.common.TopicFinder;
 import dev.funes.cli.format.RecordSource;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;

@@ -1,8 +1,8 @@
 package dev.funes.cli.produce;
 
-import dev.funes.cli.console.Hints;
-import dev.funes.cli.console.ProgressLine;
-import dev.funes.cli.console.Terminal;
+import dev.funes.cli.common.Hints;
+import dev.funes.cli.common.ProgressLine;
+import dev.funes.cli.common.Terminal;
 import java.io.PrintWriter;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

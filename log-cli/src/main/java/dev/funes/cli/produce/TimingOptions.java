@@ -1,6 +1,6 @@
 package dev.funes.cli.produce;
 
-import dev.funes.cli.console.DurationConverter;
+import dev.funes.cli.common.DurationConverter;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.QueueRecord;
 import java.time.Duration;

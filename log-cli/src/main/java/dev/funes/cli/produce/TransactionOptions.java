@@ -1,8 +1,8 @@
 package dev.funes.cli.produce;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.DurationConverter;
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.DurationConverter;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.client.TransactionalProducer;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package dev.funes.cli.profile;
 
-import dev.funes.cli.console.CommandGroup;
-import dev.funes.cli.console.Invocation;
-import dev.funes.cli.console.ProfileFile;
+import dev.funes.cli.common.CommandGroup;
+import dev.funes.cli.common.Invocation;
+import dev.funes.cli.common.ProfileFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 

@@ -1,14 +1,14 @@
 package dev.funes.cli.profile;
 
-import dev.funes.cli.console.ConnectionSetting;
-import dev.funes.cli.console.ConnectionSettings;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.Hints;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.Profiles;
-import dev.funes.cli.console.TextTable;
+import dev.funes.cli.common.ConnectionSetting;
+import dev.funes.cli.common.ConnectionSettings;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.Hints;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.OutputFormat;
+import dev.funes.cli.common.Profiles;
+import dev.funes.cli.common.TextTable;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;

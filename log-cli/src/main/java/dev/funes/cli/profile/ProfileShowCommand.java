@@ -1,12 +1,12 @@
 package dev.funes.cli.profile;
 
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ConnectionTarget;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.TextTable;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ConnectionTarget;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.OutputFormat;
+import dev.funes.cli.common.TextTable;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

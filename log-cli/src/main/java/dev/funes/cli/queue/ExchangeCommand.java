@@ -1,9 +1,9 @@
 package dev.funes.cli.queue;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.CommandGroup;
-import dev.funes.cli.console.Terminal;
-import dev.funes.cli.console.TextTable;
+import dev.funes.cli.common.CommandGroup;
+import dev.funes.cli.common.Terminal;
+import dev.funes.cli.common.TextTable;
 import dev.funes.client.ExchangeInfo;
 import java.io.IOException;
 import java.io.PrintWriter;

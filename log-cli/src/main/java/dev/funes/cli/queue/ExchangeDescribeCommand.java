@@ -1,14 +1,14 @@
 package dev.funes.cli.queue;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.Suggestions;
-import dev.funes.cli.console.Terminal;
-import dev.funes.cli.console.TextTable;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.Suggestions;
+import dev.funes.cli.common.Terminal;
+import dev.funes.cli.common.TextTable;
 import dev.funes.client.Admin;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.ExchangeBinding;

@@ -1,7 +1,7 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.ArgumentRules;
-import dev.funes.cli.console.DurationConverter;
+import dev.funes.cli.common.ArgumentRules;
+import dev.funes.cli.common.DurationConverter;
 import dev.funes.client.QueueRecord;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.ShellCommand;
+import dev.funes.cli.common.ShellCommand;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.QueueRecord;
 import dev.funes.client.SettleOutcome;

@@ -1,13 +1,13 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ConfirmationPrompt;
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.QueueSuggestions;
-import dev.funes.cli.console.Terminal;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ConfirmationPrompt;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.QueueSuggestions;
+import dev.funes.cli.common.Terminal;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;

@@ -1,8 +1,8 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
 import dev.funes.client.QueueInfo;
 import dev.funes.client.QueueSettings;
 import java.util.concurrent.Callable;

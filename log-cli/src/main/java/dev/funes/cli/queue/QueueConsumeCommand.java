@@ -1,15 +1,15 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.ArgumentRules;
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.CommandFailures;
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.DecodeOption;
-import dev.funes.cli.console.DurationConverter;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.InterruptHandler;
-import dev.funes.cli.console.QueueSuggestions;
-import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.common.ArgumentRules;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.CommandFailures;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DecodeOption;
+import dev.funes.cli.common.DurationConverter;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.InterruptHandler;
+import dev.funes.cli.common.QueueSuggestions;
+import dev.funes.cli.common.StandardStreams;
 import dev.funes.cli.format.ByteSink;
 import dev.funes.cli.format.JsonRecordFormat;
 import dev.funes.cli.format.RecordFormat;

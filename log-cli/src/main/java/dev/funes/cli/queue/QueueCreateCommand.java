@@ -1,9 +1,9 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.Hints;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.Hints;
 import dev.funes.client.Admin;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;

@@ -1,9 +1,9 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.DeletionPrompt;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DeletionPrompt;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,10 +1,10 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.QueueSuggestions;
-import dev.funes.cli.console.WatchOptions;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.QueueSuggestions;
+import dev.funes.cli.common.WatchOptions;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;
 import dev.funes.client.QueueDescription;

@@ -1,7 +1,7 @@
 package dev.funes.cli.queue;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.common.JsonOut;
 import dev.funes.cli.format.JsonRecordFormat;
 import dev.funes.client.DeadLetter;
 import dev.funes.client.DeadLetterPolicy;

@@ -1,8 +1,8 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.DurationConverter;
-import dev.funes.cli.console.Hints;
-import dev.funes.cli.console.OptionValues;
+import dev.funes.cli.common.DurationConverter;
+import dev.funes.cli.common.Hints;
+import dev.funes.cli.common.OptionValues;
 import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.DeadLetterPolicy;
 import dev.funes.client.QueueSettings;

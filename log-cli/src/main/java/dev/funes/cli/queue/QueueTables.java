@@ -1,7 +1,7 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.Terminal;
-import dev.funes.cli.console.TextTable;
+import dev.funes.cli.common.Terminal;
+import dev.funes.cli.common.TextTable;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.cli.format.TimeFormat;
 import dev.funes.cli.format.Utf8Detector;

@@ -1,9 +1,9 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
 import dev.funes.client.QueueAdmin;
 import dev.funes.client.QueuePosition;
 import java.io.IOException;

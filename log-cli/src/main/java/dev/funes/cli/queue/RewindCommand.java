@@ -1,9 +1,9 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.OptionValues;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.OptionValues;
 import dev.funes.cli.format.PositionArgument;
 import dev.funes.client.QueueAdmin;
 import dev.funes.client.QueuePosition;

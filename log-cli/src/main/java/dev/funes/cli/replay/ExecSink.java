@@ -1,8 +1,8 @@
 package dev.funes.cli.replay;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.ShellCommand;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.ShellCommand;
 import dev.funes.client.ConsumedRecord;
 import java.io.IOException;
 import java.io.OutputStream;

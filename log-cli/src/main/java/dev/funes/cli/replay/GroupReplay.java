@@ -1,13 +1,13 @@
 package dev.funes.cli.replay;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Hints;
-import dev.funes.cli.console.InterruptHandler;
-import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.Terminal;
-import dev.funes.cli.console.WaitMessages;
-import dev.funes.cli.console.WaitReason;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.Hints;
+import dev.funes.cli.common.InterruptHandler;
+import dev.funes.cli.common.OutputFormat;
+import dev.funes.cli.common.Terminal;
+import dev.funes.cli.common.WaitMessages;
+import dev.funes.cli.common.WaitReason;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.cli.offsets.OffsetChangePrinter;
 import dev.funes.client.Admin;

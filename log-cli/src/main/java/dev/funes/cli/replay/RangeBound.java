@@ -1,7 +1,7 @@
 package dev.funes.cli.replay;
 
-import dev.funes.cli.console.OptionValues;
-import dev.funes.cli.console.TopicFinder;
+import dev.funes.cli.common.OptionValues;
+import dev.funes.cli.common.TopicFinder;
 import dev.funes.cli.format.PositionArgument;
 import dev.funes.cli.format.TimeFormat;
 import dev.funes.cli.offsets.PartitionName;

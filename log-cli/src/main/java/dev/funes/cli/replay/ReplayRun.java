@@ -2,11 +2,11 @@ package dev.funes.cli.replay;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.funes.cli.console.InterruptHandler;
-import dev.funes.cli.console.ProgressLine;
-import dev.funes.cli.console.Terminal;
-import dev.funes.cli.console.WaitMessages;
-import dev.funes.cli.console.WaitReason;
+import dev.funes.cli.common.InterruptHandler;
+import dev.funes.cli.common.ProgressLine;
+import dev.funes.cli.common.Terminal;
+import dev.funes.cli.common.WaitMessages;
+import dev.funes.cli.common.WaitReason;
 import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.Cut;

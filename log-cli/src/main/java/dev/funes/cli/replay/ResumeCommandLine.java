@@ -1,6 +1,6 @@
 package dev.funes.cli.replay;
 
-import dev.funes.cli.console.Hints;
+import dev.funes.cli.common.Hints;
 import dev.funes.client.Cut;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -1,6 +1,6 @@
 package dev.funes.cli.request;
 
-import dev.funes.cli.console.ConnectionOptions;
+import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.client.Admin;
 import dev.funes.client.CommittedOffset;
 import dev.funes.client.FunesException;

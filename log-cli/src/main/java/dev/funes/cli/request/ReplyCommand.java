@@ -1,12 +1,12 @@
 package dev.funes.cli.request;
 
-import dev.funes.cli.console.ArgumentRules;
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.DurationConverter;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.InterruptHandler;
-import dev.funes.cli.console.Terminal;
-import dev.funes.cli.console.TopicFinder;
+import dev.funes.cli.common.ArgumentRules;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DurationConverter;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.InterruptHandler;
+import dev.funes.cli.common.Terminal;
+import dev.funes.cli.common.TopicFinder;
 import dev.funes.client.Admin;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.GroupOptions;

@@ -1,6 +1,6 @@
 package dev.funes.cli.request;
 
-import dev.funes.cli.console.ShellCommand;
+import dev.funes.cli.common.ShellCommand;
 import dev.funes.client.Producer;
 import dev.funes.client.Request;
 import dev.funes.client.RequestHandler;

@@ -1,12 +1,12 @@
 package dev.funes.cli.schema;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.CommandGroup;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.Terminal;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.CommandGroup;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.Terminal;
 import dev.funes.client.SchemaAdmin;
 import dev.funes.client.SubjectVersion;
 import java.io.IOException;

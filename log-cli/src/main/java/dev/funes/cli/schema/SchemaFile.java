@@ -1,12 +1,12 @@
 package dev.funes.cli.schema;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.CommandFailures;
-import dev.funes.cli.console.EnumChoices;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.InputFiles;
-import dev.funes.cli.console.Invocation;
-import dev.funes.cli.console.Terminal;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.CommandFailures;
+import dev.funes.cli.common.EnumChoices;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.InputFiles;
+import dev.funes.cli.common.Invocation;
+import dev.funes.cli.common.Terminal;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import dev.funes.client.Schema;

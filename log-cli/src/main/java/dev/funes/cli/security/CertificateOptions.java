@@ -1,7 +1,7 @@
 package dev.funes.cli.security;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.cluster.HostPort;
 import dev.funes.server.NodeConfig;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.funes.cli.security;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Invocation;
-import dev.funes.cli.console.ProfileFile;
-import dev.funes.cli.console.Profiles;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.Invocation;
+import dev.funes.cli.common.ProfileFile;
+import dev.funes.cli.common.Profiles;
 import dev.funes.security.pki.CertificateAuthority;
 import dev.funes.security.tls.TlsMode;
 import dev.funes.server.ConfigAddition;

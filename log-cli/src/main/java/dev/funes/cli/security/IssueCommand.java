@@ -1,9 +1,9 @@
 package dev.funes.cli.security;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.Hints;
-import dev.funes.cli.console.PrivateFiles;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.Hints;
+import dev.funes.cli.common.PrivateFiles;
 import dev.funes.security.pki.CertificateAuthority;
 import dev.funes.security.pki.CertifiedKey;
 import dev.funes.security.tls.TlsFileException;

@@ -1,8 +1,8 @@
 package dev.funes.cli.security;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.PrivateFiles;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,8 +1,8 @@
 package dev.funes.cli.security;
 
 import dev.funes.broker.ListenerAddress;
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.security.pki.CertificateAuthority;

@@ -1,6 +1,6 @@
 package dev.funes.cli.security;
 
-import dev.funes.cli.console.CommandGroup;
+import dev.funes.cli.common.CommandGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;

@@ -1,6 +1,6 @@
 package dev.funes.cli.security;
 
-import dev.funes.cli.console.Hints;
+import dev.funes.cli.common.Hints;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;

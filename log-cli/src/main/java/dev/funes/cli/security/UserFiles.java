@@ -1,7 +1,7 @@
 package dev.funes.cli.security;
 
-import dev.funes.cli.console.ConnectionSetting;
-import dev.funes.cli.console.PrivateFiles;
+import dev.funes.cli.common.ConnectionSetting;
+import dev.funes.cli.common.PrivateFiles;
 import dev.funes.security.tls.Pem;
 import java.io.IOException;
 import java.net.URLEncoder;

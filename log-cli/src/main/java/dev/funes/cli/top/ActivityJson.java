@@ -1,7 +1,7 @@
 package dev.funes.cli.top;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.common.JsonOut;
 import dev.funes.client.Activity;
 import dev.funes.client.ActivityRates;
 import dev.funes.client.GroupActivity;

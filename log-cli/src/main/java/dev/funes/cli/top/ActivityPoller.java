@@ -1,7 +1,7 @@
 package dev.funes.cli.top;
 
-import dev.funes.cli.console.CommandFailures;
-import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.common.CommandFailures;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.client.Activity;
 import dev.funes.client.ActivityAdmin;
 import dev.funes.client.FunesException;

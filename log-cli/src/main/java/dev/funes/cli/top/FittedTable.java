@@ -1,6 +1,6 @@
 package dev.funes.cli.top;
 
-import dev.funes.cli.console.Terminal;
+import dev.funes.cli.common.Terminal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package dev.funes.cli.top;
 
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.InterruptHandler;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.InterruptHandler;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.funes.cli.top;
 
-import dev.funes.cli.console.Terminal;
+import dev.funes.cli.common.Terminal;
 import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.Activity;
 import dev.funes.client.ActivityRates;

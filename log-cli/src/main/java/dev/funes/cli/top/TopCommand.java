@@ -1,13 +1,13 @@
 package dev.funes.cli.top;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.Invocation;
-import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.OutputFormat;
-import dev.funes.cli.console.Terminal;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.Invocation;
+import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.OutputFormat;
+import dev.funes.cli.common.Terminal;
 import dev.funes.client.Activity;
 import dev.funes.client.Admin;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.funes.cli.topic;
 
-import dev.funes.cli.console.EnumChoices;
+import dev.funes.cli.common.EnumChoices;
 import dev.funes.client.SchemaMode;
 import dev.funes.client.TopicSchema;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.funes.cli.topic;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.EnumChoices;
-import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.common.EnumChoices;
+import dev.funes.cli.common.JsonOut;
 import dev.funes.client.CleanupSettings;
 import dev.funes.client.SchemaMode;
 import dev.funes.client.TopicDetails;

@@ -2,8 +2,8 @@ package dev.funes.cli.topic;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.funes.cli.console.OptionValues;
-import dev.funes.cli.console.SizeConverter;
+import dev.funes.cli.common.OptionValues;
+import dev.funes.cli.common.SizeConverter;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.TopicSettings;

@@ -1,7 +1,7 @@
 package dev.funes.cli.topic;
 
-import dev.funes.cli.console.EnumChoices;
-import dev.funes.cli.console.Terminal;
+import dev.funes.cli.common.EnumChoices;
+import dev.funes.cli.common.Terminal;
 import dev.funes.client.CleanupPolicy;
 import dev.funes.client.CleanupSettings;
 import dev.funes.client.LocalRetention;

@@ -1,9 +1,9 @@
 package dev.funes.cli.transaction;
 
-import dev.funes.cli.console.ConnectionOptions;
-import dev.funes.cli.console.ExitCode;
-import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.JsonOut;
 import dev.funes.client.Admin;
 import dev.funes.client.TransactionDetails;
 import java.io.PrintWriter;

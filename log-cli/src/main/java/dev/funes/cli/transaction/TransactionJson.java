@@ -1,7 +1,7 @@
 package dev.funes.cli.transaction;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.common.JsonOut;
 import dev.funes.client.TopicPartition;
 import dev.funes.client.TransactionDetails;
 import dev.funes.client.TransactionInfo;

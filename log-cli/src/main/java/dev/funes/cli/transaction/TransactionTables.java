@@ -4,9 +4,9 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 
-import dev.funes.cli.console.LagFormat;
-import dev.funes.cli.console.Terminal;
-import dev.funes.cli.console.TextTable;
+import dev.funes.cli.common.LagFormat;
+import dev.funes.cli.common.Terminal;
+import dev.funes.cli.common.TextTable;
 import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.TopicPartition;
 import dev.funes.client.TransactionDetails;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.common.JsonOut;
 import dev.funes.client.ClusterDescription;
 import dev.funes.client.ClusterDetails;
 import dev.funes.client.ClusterMember;

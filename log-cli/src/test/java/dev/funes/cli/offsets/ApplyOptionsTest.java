@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.cli.FunesCommandLine;
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.StandardStreams;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Map;

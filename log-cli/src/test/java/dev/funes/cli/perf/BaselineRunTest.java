@@ -3,7 +3,7 @@ package dev.funes.cli.perf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.common.CommandFailure;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

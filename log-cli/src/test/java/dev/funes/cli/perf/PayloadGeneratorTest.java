@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.funes.cli.console.CommandFailure;
-import dev.funes.cli.console.TextOptions;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.TextOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

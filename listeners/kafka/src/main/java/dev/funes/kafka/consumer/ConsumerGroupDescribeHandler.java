@@ -1,7 +1,7 @@
 package dev.funes.kafka.consumer;
 
 import dev.funes.broker.Broker;
-import dev.funes.broker.coordinator.GroupSnapshot;
+import dev.funes.broker.group.coordinator.GroupSnapshot;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;

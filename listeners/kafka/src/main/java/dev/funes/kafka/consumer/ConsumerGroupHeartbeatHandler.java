@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerError;
-import dev.funes.broker.coordinator.HeartbeatResult;
-import dev.funes.broker.coordinator.PollingHeartbeat;
+import dev.funes.broker.group.coordinator.HeartbeatResult;
+import dev.funes.broker.group.coordinator.PollingHeartbeat;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.Assignor;
 import dev.funes.kafka.api.KafkaErrors;

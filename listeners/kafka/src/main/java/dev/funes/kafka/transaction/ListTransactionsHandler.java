@@ -2,7 +2,7 @@ package dev.funes.kafka.transaction;
 
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.TransactionApi;
-import dev.funes.broker.coordinator.TopicPattern;
+import dev.funes.broker.group.coordinator.TopicPattern;
 import dev.funes.kafka.api.KafkaErrors;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.group.CoordinatorCalls;

@@ -7,7 +7,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.QueueLookup;
 import dev.funes.broker.QueuePeerApi;
-import dev.funes.broker.coordinator.ElapsedClock;
+import dev.funes.broker.group.coordinator.ElapsedClock;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.PartitionId;
 import dev.funes.filter.ValueDecoder;

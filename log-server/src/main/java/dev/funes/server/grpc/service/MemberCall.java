@@ -6,7 +6,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.MemberSession;
 import dev.funes.broker.OffsetCommit;
-import dev.funes.broker.coordinator.FullAssignment;
+import dev.funes.broker.group.coordinator.FullAssignment;
 import dev.funes.proto.v1.AssignedPartition;
 import dev.funes.proto.v1.Assignment;
 import dev.funes.proto.v1.HeartbeatAnswer;

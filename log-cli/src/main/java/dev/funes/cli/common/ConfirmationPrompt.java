@@ -1,0 +1,33 @@
+package dev.funes.cli.common;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Asks the user to type a name before an irreversible change. */
+public final class ConfirmationPrompt {
+  private ConfirmationPrompt() {}
+
+  /**
+   * Returns whether the user typed the name.
+   *
+   * @param action such as "deleting a topic"
+   * @param consequence a sentence that says what cannot be undone
+   * @throws CommandFailure if standard input is not a terminal
+   */
+  public static boolean ask(CommandSpec spec, String action, String name, String consequence)
+      throws IOException {
+    if (!Terminal.onStandardInput()) {
+      throw new CommandFailure(
+          ExitCode.USAGE, action + " requires --yes when standard input is not a terminal");
+    }
+    PrintWriter err = spec.commandLine().getErr();
+    err.print(consequence + " Type the name to confirm: ");
+    err.flush();
+    return name.equals(new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine());
+  }
+}

@@ -1,0 +1,59 @@
+package dev.funes.cli.common;
+
+import dev.funes.client.Admin;
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
+import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicInfo;
+import java.util.List;
+
+/** Finds topics for commands, and helps those who mistyped one. */
+public final class TopicFinder {
+  private TopicFinder() {}
+
+  /** A topic and its settings; a {@link CommandFailure} with a suggestion when there is none. */
+  public static TopicInfo find(Admin admin, String topic) {
+    return findDetails(admin, topic).info();
+  }
+
+  /** Like {@link #find}, and also returns the configs and the schema. */
+  public static TopicDetails findDetails(Admin admin, String topic) {
+    try {
+      return admin.topicWithDetails(topic);
+    } catch (FunesException e) {
+      throw explain(admin, topic, e);
+    }
+  }
+
+  /** The failure to throw in place of the given one, which a request for the topic ended with. */
+  public static RuntimeException explain(Admin admin, String topic, FunesException failure) {
+    if (failure.code() != ErrorCode.UNKNOWN_TOPIC) {
+      return failure;
+    }
+    List<String> names = admin.listTopics().stream().map(TopicInfo::name).toList();
+    String closest = Suggestions.closest(topic, names);
+    return new CommandFailure(
+        ExitCode.NOT_FOUND,
+        "topic '"
+            + topic
+            + "' does not exist"
+            + (closest == null || closest.equals(topic) ? "" : "; did you mean '" + closest + "'?"),
+        names.isEmpty()
+            ? "the cluster has no topics; create one with: funes topic create " + topic
+            : "funes topic list",
+        failure);
+  }
+
+  /** Checks that a topic has a partition, when one was asked for. */
+  public static void requirePartition(String topic, int partitionCount, int partition) {
+    if (partition < 0 || partition >= partitionCount) {
+      throw new CommandFailure(
+          ExitCode.NOT_FOUND,
+          partitionCount == 1
+              ? "partition %d does not exist: topic '%s' has only partition 0"
+                  .formatted(partition, topic)
+              : "partition %d does not exist: topic '%s' has partitions 0 to %d"
+                  .formatted(partition, topic, partitionCount - 1));
+    }
+  }
+}
