@@ -13,13 +13,12 @@ public final class BufferChain {
   private ByteBuffer current = ByteBuffer.allocate(0);
 
   /**
-   * @param buffers each from its position to its limit, which do not move
+   * @param buffers each is read from position to limit, and is not modified
    */
   public BufferChain(List<ByteBuffer> buffers) {
     this.rest = buffers.iterator();
   }
 
-  /** How many bytes the buffers have together. */
   public static int sizeBytes(List<ByteBuffer> buffers) {
     int bytes = 0;
     for (ByteBuffer each : buffers) {
@@ -29,9 +28,9 @@ public final class BufferChain {
   }
 
   /**
-   * The next bytes, as views that are not empty.
+   * Consumes the next bytes, and returns them as non-empty slices.
    *
-   * @throws java.util.NoSuchElementException when fewer are left
+   * @throws java.util.NoSuchElementException if fewer remain
    */
   public List<ByteBuffer> take(int bytes) {
     List<ByteBuffer> taken = new ArrayList<>();

@@ -18,12 +18,12 @@ public final class DirectIo {
   private static final int BLOCK_BYTES_MIN = 512;
   private static final int BLOCK_BYTES_MAX = 64 << 10;
 
-  /** Null where the JDK has no such thing. */
+  /** Null if the JDK does not support direct I/O. */
   private static final @Nullable OpenOption DIRECT = direct();
 
   private DirectIo() {}
 
-  /** The size of a block where a file lies; {@link #NO_BLOCKS} when it has none that will do. */
+  /** Returns the block size of a file's file system, or {@link #NO_BLOCKS} if it is unusable. */
   public static int blockBytes(Path file) {
     try {
       long bytes = Files.getFileStore(file).getBlockSize();
@@ -35,9 +35,7 @@ public final class DirectIo {
     }
   }
 
-  /**
-   * Null when the file cannot be opened so. Whatever else is wrong shows when it is used as usual.
-   */
+  /** Returns null on any failure. The caller's buffered fallback then reports real errors. */
   public static @Nullable FileChannel open(Path file, StandardOpenOption access) {
     try {
       return DIRECT == null ? null : FileChannel.open(file, access, DIRECT);
@@ -46,7 +44,7 @@ public final class DirectIo {
     }
   }
 
-  /** By name: the option is the JDK's own, not the platform's, and the compiler warns of it. */
+  /** Uses reflection, because the option is a JDK-specific API that causes a compiler warning. */
   private static @Nullable OpenOption direct() {
     try {
       for (Object each : Class.forName("com.sun.nio.file.ExtendedOpenOption").getEnumConstants()) {

@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 public final class Directories {
   private Directories() {}
 
-  /** Makes the names in a directory durable. */
+  /** Fsyncs a directory, which makes its entries durable. */
   public static void sync(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
     }
   }
 
-  /** Removes a directory and all in it; one that is not there is fine. */
+  /** Deletes a directory recursively, if it exists. */
   public static void deleteTree(Path directory) throws IOException {
     try (Stream<Path> tree = Files.walk(directory)) {
       for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {

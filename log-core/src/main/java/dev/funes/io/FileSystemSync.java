@@ -7,11 +7,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes everything durable that was written to the file system of a directory, with Linux' {@code
- * syncfs}: one flush of the disk for thousands of files.
+ * Syncs an entire file system with Linux's {@code syncfs}, which needs one disk flush for thousands
+ * of files.
  *
- * <p>The call tells of pages that could not be written, of any file, since the directory was
- * opened; kernels before 5.8 do not tell, and are taken for not having it. Not thread-safe.
+ * <p>The call reports write errors of any file since the directory was opened. Kernels before 5.8
+ * do not report them, so they count as unsupported. Not thread-safe.
  */
 public final class FileSystemSync implements AutoCloseable {
   private static final int KERNEL_MAJOR = 5;
@@ -29,7 +29,7 @@ public final class FileSystemSync implements AutoCloseable {
     this.descriptor = descriptor;
   }
 
-  /** Of the file system that this directory is in; it must exist. */
+  /** Opens the file system that holds this directory, which must exist. */
   public static FileSystemSync of(Path directory) {
     SystemCalls calls = CALLS;
     return new FileSystemSync(directory, calls == null ? SystemCalls.NONE : calls.open(directory));
@@ -41,9 +41,9 @@ public final class FileSystemSync implements AutoCloseable {
   }
 
   /**
-   * Returns when all that was written before the call is durable.
+   * Blocks until all earlier writes are durable.
    *
-   * @throws IOException when some of it could not be written, and at every call after that
+   * @throws IOException if a write has failed, and on every later call
    */
   public void sync() throws IOException {
     SystemCalls calls = CALLS;

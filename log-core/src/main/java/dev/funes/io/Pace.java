@@ -1,11 +1,10 @@
 package dev.funes.io;
 
-/** Slows work down that must not get in the way of other work. */
+/** Throttles background I/O. */
 @FunctionalInterface
 public interface Pace {
-  /** As fast as it goes. */
   Pace UNLIMITED = bytes -> {};
 
-  /** So much was read or written; returns when it is time to go on. */
+  /** Accounts for bytes that were read or written, and blocks until the caller may continue. */
   void spent(long bytes) throws InterruptedException;
 }

@@ -10,12 +10,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends this process at once, with the C library's {@code _exit}. {@link Runtime#halt} waits for
- * threads that are in a call into the kernel, which is always 0.3 s in a node, and up to ten
- * seconds for a method that is being compiled; meanwhile other threads go on.
+ * Terminates the process immediately with the C library's {@code _exit}. {@link Runtime#halt} waits
+ * for threads in native calls, which always takes 0.3 s in a node, and up to ten seconds for the
+ * JIT compiler. Other threads keep running meanwhile.
  *
- * <p>Everything that it takes is made before it is needed: there may be no memory, thread or
- * descriptor left then. Thread-safe.
+ * <p>All resources are allocated in advance, because memory, threads or file descriptors may be
+ * exhausted when the exit is needed. Thread-safe.
  */
 public final class ProcessEnd {
   private final int status;
@@ -28,9 +28,10 @@ public final class ProcessEnd {
   }
 
   /**
-   * Makes an end ready, with one thread that waits for it.
+   * Links the native call and starts a watchdog thread.
    *
-   * @param lastWordsMillisMax how long after {@link #begin} the process ends, whatever else happens
+   * @param lastWordsMillisMax the time after {@link #begin} at which the process exits
+   *     unconditionally
    */
   public static ProcessEnd prepare(int status, long lastWordsMillisMax) {
     ProcessEnd end = new ProcessEnd(status, link());
@@ -43,26 +44,26 @@ public final class ProcessEnd {
                 end.near.await();
                 TimeUnit.MILLISECONDS.sleep(lastWordsMillisMax);
               } catch (InterruptedException e) {
-                return; // nobody does
+                return; // Nothing interrupts this thread.
               }
               end.now();
             });
     return end;
   }
 
-  /** The process has some time left, to say why it ends. */
+  /** Starts the grace period in which the process can log why it exits. */
   public void begin() {
     near.countDown();
   }
 
-  /** Does not return. */
+  /** Exits the process, and does not return. */
   public void now() {
     MethodHandle call = exit;
     if (call != null) {
       try {
         call.invokeExact(status);
       } catch (Throwable e) {
-        // There is another way.
+        // Fall back to Runtime.halt.
       }
     }
     Runtime.getRuntime().halt(status);

@@ -19,19 +19,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Calls of Linux that Java has no method for. Any thread. */
+/** Linux system calls that have no Java API. Thread-safe. */
 public final class SystemCalls {
   static final int NONE = -1;
 
   private static final int OPEN_READ_CLOSE_ON_EXEC = 0x80000; // Linux, every architecture
   private static final int WRITE_AND_WAIT_AFTER = 2 | 4;
-  private static final int DONT_NEED = 4; // Not on s390, where it means nothing.
+  private static final int DONT_NEED = 4; // Has no effect on s390.
   private static final int COLLAPSE = 25; // Since Linux 6.1.
 
-  /**
-   * What the kernel says of pages that it gives up: an I/O error, no space, a file system that can
-   * only be read, one that is damaged, no quota.
-   */
+  /** The errors that mean dirty pages were lost: EIO, ENOSPC, EROFS, EUCLEAN and EDQUOT. */
   private static final Set<Integer> LOST = Set.of(5, 28, 30, 117, 122);
 
   private static final StructLayout CALL_STATE = Linker.Option.captureStateLayout();
@@ -63,12 +60,12 @@ public final class SystemCalls {
     this.adviseMemory = adviseMemory;
   }
 
-  /** Null where they are not. */
+  /** Returns null if the platform lacks these calls. */
   public static @Nullable SystemCalls linked() {
     return LINKED;
   }
 
-  /** A descriptor to read a file or directory by; {@link #NONE} when it cannot be opened. */
+  /** Opens a file or directory for reading. Returns its descriptor, or {@link #NONE} on failure. */
   int open(Path path) {
     try (Arena arena = Arena.ofConfined()) {
       int descriptor =
@@ -98,11 +95,11 @@ public final class SystemCalls {
   }
 
   /**
-   * Writes the changed pages of a part of a file and waits for the disk, but has it promise
-   * nothing: see sync_file_range(2).
+   * Writes the dirty pages of a range and waits for them, without making them durable. See
+   * sync_file_range(2).
    *
-   * @return false when the disk has failed. To tell it once is all that the kernel does: a force of
-   *     the file by another descriptor hears nothing of it
+   * @return false if the disk failed. The kernel reports the error only once, so a later fsync
+   *     through another descriptor can succeed
    */
   boolean writeBack(int descriptor, long position, long bytes) {
     try (Arena arena = Arena.ofConfined()) {
@@ -120,8 +117,8 @@ public final class SystemCalls {
   }
 
   /**
-   * Takes the pages that lie wholly in a part of a file out of the page cache: see
-   * posix_fadvise(2). A hint; those that are not on the disk stay.
+   * Evicts the pages that are entirely within a range from the page cache. This is a hint, and
+   * dirty pages stay. See posix_fadvise(2).
    */
   public void evict(Path file, long position, long bytes) {
     int descriptor = open(file);
@@ -145,10 +142,10 @@ public final class SystemCalls {
   }
 
   /**
-   * Has memory consist of huge pages: see madvise(2).
+   * Backs memory with huge pages. See madvise(2).
    *
-   * @param memory begins and ends where such pages do
-   * @return false when the kernel has none, or none free
+   * @param memory must be aligned to huge pages at both ends
+   * @return false if huge pages are unsupported or unavailable
    */
   boolean makeHugePages(MemorySegment memory) {
     try {

@@ -10,17 +10,17 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings appended batches to the disk soon after they are in the page cache, a little at a time and
- * in order. Left to itself the kernel writes them half a minute later, hundreds of megabytes at
- * once, and as long as that takes no force of a Raft log comes through. PostgreSQL and RocksDB do
- * the same for the same reason ({@code checkpoint_flush_after}, {@code bytes_per_sync}).
+ * Writes appended batches from the page cache to disk early, in order and in small chunks. The
+ * kernel would otherwise write hundreds of megabytes at once after half a minute, which stalls the
+ * fsyncs of the Raft logs. PostgreSQL's {@code checkpoint_flush_after} and RocksDB's {@code
+ * bytes_per_sync} serve the same purpose.
  *
- * <p>Nothing is durable by it: that takes {@link dev.funes.log.PartitionLog#force}, which has less
- * to write then, and asks here what could not be written. One thread of the process does it; when
- * it does not keep up, what it cannot take is left to the kernel.
+ * <p>Write-back is not durable. {@link dev.funes.log.PartitionLog#force} is still needed, but has
+ * less to write, and checks here for errors. One thread serves the whole process; if its queue is
+ * full, requests are left to the kernel.
  */
 public final class WriteBack {
-  /** Smaller pieces wait, so that thousands of partitions do not make thousands of small writes. */
+  /** The minimum chunk size, so that thousands of partitions do not cause many small writes. */
   public static final int CHUNK_BYTES = 512 << 10;
 
   private static final int CHUNKS_MAX = 1_024;
@@ -32,7 +32,7 @@ public final class WriteBack {
   private final SystemCalls calls;
   private final BlockingQueue<Chunk> chunks = new ArrayBlockingQueue<>(CHUNKS_MAX);
 
-  /** Files that the disk did not take; the node stops soon after the first. */
+  /** The files whose write-back failed. The node stops soon after the first failure. */
   private static final Set<Path> FAILED = ConcurrentHashMap.newKeySet();
 
   private static final long WAIT_NANOS = 100_000;
@@ -53,7 +53,7 @@ public final class WriteBack {
     return started;
   }
 
-  /** Has a part of a file written; does not wait. Any thread. */
+  /** Requests write-back of a range. Thread-safe; does not block. */
   public static void ask(Path file, int from, int to) {
     WriteBack running = RUNNING;
     if (running != null) {
@@ -62,8 +62,8 @@ public final class WriteBack {
   }
 
   /**
-   * To be called after a file was forced: the kernel may have told us, and not who forced it, that
-   * the disk has failed. Waits for the piece of it that is under way.
+   * Throws if write-back of the file has failed, after waiting for its chunk in flight. Must be
+   * called after each fsync, because the kernel may have reported the error here instead.
    */
   public static void requireWritten(Path file) throws IOException {
     Chunk now = inFlight;

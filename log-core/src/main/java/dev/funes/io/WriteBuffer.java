@@ -7,11 +7,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
 /**
- * Memory outside the heap through which batches go to their files. Where Linux allows, it is one
- * huge page, from which a disk takes them in one piece. One thread.
+ * An off-heap buffer for writing batches. Where Linux allows, it is one huge page, which the disk
+ * can transfer as a contiguous range. Not thread-safe.
  */
 public final class WriteBuffer {
-  /** A huge page of the usual kind, and an entry of the usual size. */
+  /** The size of a standard huge page, and of a typical full Raft entry. */
   static final int BYTES = 2 << 20;
 
   private final ByteBuffer buffer;
@@ -28,7 +28,10 @@ public final class WriteBuffer {
     return hugePage;
   }
 
-  /** Writes the next bytes to a position of a file, each time from the start of the buffer. */
+  /**
+   * Writes the source's next bytes at a file position. Each write starts at the aligned buffer
+   * start.
+   */
   public void write(BufferChain source, int bytes, FileChannel file, long position)
       throws IOException {
     for (int done = 0; done < bytes; done += buffer.limit()) {

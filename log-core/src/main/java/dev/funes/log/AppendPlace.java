@@ -1,10 +1,10 @@
 package dev.funes.log;
 
 /**
- * A place where batches go in a partition's log.
+ * A write position in a partition's log.
  *
- * @param segment base offset of the segment
- * @param position byte in its file, from 0
+ * @param segment the segment's base offset
+ * @param position the byte position in its file
  */
 public record AppendPlace(long segment, int position) {
   public AppendPlace {
@@ -14,7 +14,6 @@ public record AppendPlace(long segment, int position) {
     }
   }
 
-  /** The place behind so many bytes. */
   public AppendPlace plus(int bytes) {
     return new AppendPlace(segment, Math.addExact(position, bytes));
   }

@@ -6,9 +6,9 @@ import java.nio.file.Path;
  * Describes a batch in a segment whose bytes differ from what was written.
  *
  * @param file the segment's file
- * @param position where the damaged batch begins in it
- * @param offset the base offset that the batch has to have
- * @param problem what is wrong with it
+ * @param position the byte position of the corrupt batch
+ * @param offset the batch's expected base offset
+ * @param problem describes the corruption
  */
 public record BatchCorruption(Path file, long position, long offset, String problem) {
   @Override

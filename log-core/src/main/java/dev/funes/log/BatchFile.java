@@ -13,12 +13,12 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads batches of a segment's file to check them: by calls and not through a mapping, so that a
- * file that is short, or that the disk cannot read, is an answer and no fault in memory, which
- * would end the process. One thread.
+ * Reads and validates the batches of a segment file. It uses read calls, so a truncated or
+ * unreadable file is reported as a problem. With a mapping, it would cause a memory fault that
+ * stops the process. Not thread-safe.
  */
 final class BatchFile implements AutoCloseable {
-  /** No node takes larger ones; a length beyond it is damage and not a reason to fill the heap. */
+  /** No node accepts a larger batch, so a greater length is corrupt and must not be allocated. */
   static final int BATCH_BYTES_MAX = 16 << 20;
 
   private static final int WINDOW_BYTES = 256 << 10;
@@ -27,7 +27,7 @@ final class BatchFile implements AutoCloseable {
   private static final int MAGIC = 2;
 
   private final Path file;
-  private final @Nullable FileChannel channel; // null: there is no such file
+  private final @Nullable FileChannel channel; // null if the file is missing
   private final int blockBytes;
   private ByteBuffer window = ByteBuffer.allocate(0);
   private long windowStart;
@@ -39,7 +39,7 @@ final class BatchFile implements AutoCloseable {
     this.blockBytes = blockBytes;
   }
 
-  /** Reads what a reader would get. A file that is not there is a problem of each batch. */
+  /** Opens the file through the page cache. If it is missing, every batch reports that problem. */
   static BatchFile open(Path file) throws IOException {
     try {
       return new BatchFile(file, FileChannel.open(file, StandardOpenOption.READ), AT_ANY_BYTE);
@@ -49,8 +49,8 @@ final class BatchFile implements AutoCloseable {
   }
 
   /**
-   * Reads what is on the disk, where the file system lets us: the page cache may have known better
-   * for weeks, and what was read for this does not drive out what others need.
+   * Opens the file with direct I/O if the file system supports it. The page cache can hide
+   * corruption on disk for weeks, and a scan should not evict pages that readers need.
    */
   static BatchFile openDirect(Path file) throws IOException {
     int blockBytes = DirectIo.blockBytes(file);
@@ -60,9 +60,9 @@ final class BatchFile implements AutoCloseable {
   }
 
   /**
-   * How much of the file there is, in bytes, up to a limit.
+   * Returns the file's size in bytes, capped at {@code max}.
    *
-   * @throws NoSuchFileException when there is none
+   * @throws NoSuchFileException if the file is missing
    */
   int size(int max) throws IOException {
     if (channel == null) {
@@ -72,11 +72,11 @@ final class BatchFile implements AutoCloseable {
   }
 
   /**
-   * What is wrong with the batch at a position; null when nothing is, and then it is {@link
-   * #batch}.
+   * Validates the batch at a position. Returns the problem, or null if the batch is valid and
+   * available from {@link #batch}.
    *
-   * @param limit where the batches end
-   * @throws ClosedChannelException when the thread was interrupted
+   * @param limit the position at which the batches end
+   * @throws ClosedChannelException if the thread was interrupted
    */
   @Nullable String problem(int position, int limit, long expectedOffset, LeaderEpochs epochs)
       throws ClosedChannelException {
@@ -85,10 +85,9 @@ final class BatchFile implements AutoCloseable {
   }
 
   /**
-   * The same without the leader epoch.
+   * Validates the batch at a position, except for its leader epoch.
    *
-   * @param whole whether to read every byte of the batch and not its header alone, which then is
-   *     all that {@link #batch} has
+   * @param whole false to read only the header, which is then all that {@link #batch} holds
    */
   @Nullable String problem(int position, int limit, long expectedOffset, boolean whole)
       throws ClosedChannelException {
@@ -124,7 +123,7 @@ final class BatchFile implements AutoCloseable {
     return problem;
   }
 
-  /** What is wrong with a batch that is wholly there; null when nothing is. */
+  /** Validates a fully loaded batch. Returns the problem, or null if it is valid. */
   static @Nullable String problem(RecordBatch found, long expectedOffset, LeaderEpochs epochs) {
     String problem = problem(found, expectedOffset, true);
     return problem != null ? problem : epochProblem(found, expectedOffset, epochs);
@@ -171,7 +170,7 @@ final class BatchFile implements AutoCloseable {
     return true;
   }
 
-  /** The batch that had no problem; its bytes are good until the next one is looked at. */
+  /** Returns the batch that was just validated. Its bytes are valid until the next read. */
   RecordBatch batch() {
     if (batch == null) {
       throw new IllegalStateException("expected a batch without a problem");
@@ -201,7 +200,7 @@ final class BatchFile implements AutoCloseable {
     if (failure != null && least < most) {
       failure = null;
       try {
-        read(channel, start, least); // What cannot be read may lie behind the batch.
+        read(channel, start, least); // The unreadable range may be after the batch.
       } catch (ClosedChannelException e) {
         throw e;
       } catch (IOException e) {

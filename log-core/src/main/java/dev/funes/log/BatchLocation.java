@@ -18,7 +18,9 @@ public final class BatchLocation {
     this.position = position;
   }
 
-  /** Of batches from the object store, which were read when the log started at this offset. */
+  /**
+   * Returns the location of batches that were read from the object store at this log start offset.
+   */
   public static BatchLocation remote(long logStartOffset) {
     return new BatchLocation(null, 0, logStartOffset);
   }

@@ -3,15 +3,18 @@ package dev.funes.log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** The batches of one partition as another replica has them: byte for byte what is here. */
+/**
+ * Fetches a partition's batches from another replica, whose bytes are identical to the local ones.
+ */
 @FunctionalInterface
 public interface BatchSource {
   /**
-   * Whole batches, back to back, the first one with this base offset; at least one. May take as
-   * long as asking other nodes takes.
+   * Returns one or more complete, consecutive batches, starting at this base offset. Blocks on
+   * requests to other nodes.
    *
-   * @param generation of the segment; another generation has other bytes at the same offsets
-   * @throws IOException says why there is nobody who has them
+   * @param generation the segment's generation; other generations have different bytes at the same
+   *     offsets
+   * @throws IOException if no replica can supply the batches
    */
   ByteBuffer batchesFrom(long baseOffset, long generation) throws IOException, InterruptedException;
 }

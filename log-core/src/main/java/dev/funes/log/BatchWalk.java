@@ -6,13 +6,11 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the batches of a segment from its start and checks that each goes on where the one before
- * ended; on the way it collects what a {@link Segment} has to know of its batches. Not thread-safe.
+ * Scans a segment's batches from the start and checks that their offsets are contiguous. It also
+ * builds the index and the other metadata of a {@link Segment}. Not thread-safe.
  */
 final class BatchWalk {
-  /**
-   * Fields that the checksum of a batch does not cover, and that checksum itself, come first in it.
-   */
+  /** The leading bytes of a batch: the fields that its CRC does not cover, and the CRC itself. */
   static final int PREFIX_BYTES = 21;
 
   private final @Nullable BatchFile file; // null: there are no batches
@@ -28,10 +26,10 @@ final class BatchWalk {
   private long maxTimestampMillis = Long.MIN_VALUE;
 
   /**
-   * A walk that has seen nothing yet.
+   * Creates a walk at position 0.
    *
-   * @param limit where the walk ends; a batch that crosses it is damage
-   * @param checksums whether to read every byte and not the headers alone
+   * @param limit the end position; a batch that crosses it is corrupt
+   * @param checksums true to verify every byte, false to read only the headers
    */
   BatchWalk(@Nullable BatchFile file, int limit, long baseOffset, boolean checksums) {
     this.file = file;
@@ -42,7 +40,6 @@ final class BatchWalk {
     this.gaps = new OffsetGaps(baseOffset);
   }
 
-  /** The walk through a segment that holds nothing yet. */
   static BatchWalk ofNothing(long baseOffset) {
     return new BatchWalk(null, 0, baseOffset, false);
   }
@@ -52,9 +49,9 @@ final class BatchWalk {
   }
 
   /**
-   * Says what is wrong with the batch at the walk's position; null when nothing is.
+   * Validates the batch at the current position. Returns the problem, or null if it is valid.
    *
-   * @throws ClosedChannelException when the thread was interrupted
+   * @throws ClosedChannelException if the thread was interrupted
    */
   @Nullable String problem() throws ClosedChannelException {
     return file().problem(position, limit, nextOffset, checksums);
@@ -68,9 +65,8 @@ final class BatchWalk {
   }
 
   /**
-   * Goes past the batch at the walk's position, in which {@link #problem} has just found none. Its
-   * bytes are good until the next one is looked at, and without checksums its header is all there
-   * is.
+   * Advances past the batch that {@link #problem} has just validated, and returns it. Its bytes are
+   * valid until the next read. Without checksums, only its header is loaded.
    */
   RecordBatch advance() {
     RecordBatch batch = file().batch();
@@ -78,7 +74,7 @@ final class BatchWalk {
     return batch;
   }
 
-  /** Goes past a batch that the caller has read and checked. Its header is enough. */
+  /** Advances past a batch that the caller has read and validated. Only its header is needed. */
   void add(RecordBatch batch) {
     index.add((int) (batch.baseOffset() - baseOffset), position, maxTimestampMillis);
     epochs.add(batch.baseOffset(), batch.leaderEpoch());
@@ -89,7 +85,9 @@ final class BatchWalk {
     nextOffset = batch.nextOffset();
   }
 
-  /** Goes on to the limit, or to the first batch with a problem; says what that is. */
+  /**
+   * Advances to the limit and returns null, or to the first invalid batch and returns its problem.
+   */
   @Nullable String finish() throws ClosedChannelException {
     while (!atLimit()) {
       String problem = problem();
@@ -109,7 +107,7 @@ final class BatchWalk {
     return nextOffset;
   }
 
-  /** Greatest timestamp of the batches passed, Long.MIN_VALUE before the first. */
+  /** Returns the largest timestamp so far, or Long.MIN_VALUE before the first batch. */
   long maxTimestampMillis() {
     return maxTimestampMillis;
   }
@@ -122,14 +120,13 @@ final class BatchWalk {
     return index;
   }
 
-  /** The leader epochs of the batches passed; goes on from here when batches are appended. */
+  /** Returns the leader epochs so far. The segment keeps updating this object on appends. */
   LeaderEpochs epochs() {
     return epochs;
   }
 
   /**
-   * The checksum that {@link SegmentPosition#headersCrc} is about; goes on from here when batches
-   * are appended.
+   * Returns the running {@link SegmentPosition#headersCrc}, which the segment updates on appends.
    */
   CRC32C headersCrc() {
     return headersCrc;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
-/** Writes a batch at the position of a segment's file. */
+/** Writes a batch at the current position of a segment file. */
 @FunctionalInterface
 interface BatchWriter {
   BatchWriter TO_CHANNEL =
@@ -15,9 +15,9 @@ interface BatchWriter {
       };
 
   /**
-   * Writes all parts, one after the other.
+   * Writes all parts in order.
    *
-   * @throws IOException when the disk is full or fails; some of it may be written then
+   * @throws IOException if the disk is full or fails, which may leave a partial write
    */
   void write(FileChannel channel, ByteBuffer[] parts) throws IOException;
 }

@@ -4,20 +4,20 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When each unit of a segment, the span from one entry of its {@link OffsetIndex} to the next, was
- * written or last checked. What was so a moment ago lies in the page cache as it was then, and is
- * served without another look; what was not may have come from a disk that has changed it.
+ * Records when each unit of a segment was last written or verified. A unit is the span between two
+ * entries of the {@link OffsetIndex}. A recently marked unit is assumed to be in the page cache,
+ * and is served unverified. Any other may have been corrupted on disk.
  *
- * <p>The appending thread calls {@link #written}, any thread the rest. A mark may get lost when two
- * set marks at once; then a unit is checked once more.
+ * <p>Only the appending thread calls {@link #written} and {@link #doubted}. Concurrent updates can
+ * lose a mark, which only causes an extra verification.
  */
 final class CheckMarks {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** More ticks than any age that counts, so that 0 is too long ago from the very start. */
+  /** At least the maximum age, so that a mark of 0 is expired from the start. */
   private static final int FIRST_TICK = 1 << 24;
 
-  /** The longest time that a mark may be good for: FIRST_TICK in milliseconds. */
+  /** The longest validity of a mark: FIRST_TICK in milliseconds. */
   static final long AGE_MILLIS_MAX = 100L * FIRST_TICK;
 
   private static final long STARTED_NANOS = System.nanoTime();
@@ -27,18 +27,18 @@ final class CheckMarks {
   private int writtenUnit; // Appending thread only.
 
   /**
-   * @param begunUnit the unit that appends go on with; it counts as old
+   * @param begunUnit the partly filled unit in which appends continue; it counts as expired
    */
   CheckMarks(int begunUnit) {
     this.writtenUnit = begunUnit;
   }
 
-  /** Now, in ticks. */
+  /** Returns the current time in ticks. */
   static int now() {
     return FIRST_TICK + (int) ((System.nanoTime() - STARTED_NANOS) / TICK_NANOS);
   }
 
-  /** A batch was written to this unit. The age of a unit is that of its first batch. */
+  /** Records a write to a unit. A unit has the age of its first batch. */
   void written(int unit) {
     if (unit != writtenUnit) {
       writtenUnit = unit;
@@ -46,13 +46,13 @@ final class CheckMarks {
     }
   }
 
-  /** A batch that may not be whole was added to this unit, whatever was known of it before. */
+  /** Expires a unit's mark, because an unverified batch was added to it. */
   void doubted(int unit) {
     writtenUnit = unit;
     checked(unit, 0);
   }
 
-  /** A unit was found whole. */
+  /** Records that a unit was verified. */
   void checked(int unit, int tick) {
     int[] current = ticks;
     if (unit >= current.length) {
@@ -64,7 +64,7 @@ final class CheckMarks {
     }
   }
 
-  /** The first unit from {@code first} to {@code last} without a young mark; else one beyond. */
+  /** Returns the first expired unit from {@code first} to {@code last}, or {@code last + 1}. */
   int firstOld(int first, int last, int now, long ageMillis) {
     int[] current = ticks;
     long oldest = now - TimeUnit.MILLISECONDS.toNanos(ageMillis) / TICK_NANOS;
@@ -76,7 +76,6 @@ final class CheckMarks {
     return unit;
   }
 
-  /** Nothing is known any more. */
   void clear() {
     ticks = NOTHING;
   }

@@ -4,12 +4,11 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /**
- * A SHA-256 over content, to compare replicas.
+ * A SHA-256 digest of stored content, used to compare replicas.
  *
  * @param hex 64 lower-case hexadecimal digits
  */
 public record ContentDigest(String hex) {
-  /** Takes what the digest has collected so far. */
   public static ContentDigest of(MessageDigest collected) {
     return new ContentDigest(HexFormat.of().formatHex(collected.digest()));
   }

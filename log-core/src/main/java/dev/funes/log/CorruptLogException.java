@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Corruption below what a checkpoint recorded: these bytes were once durable, so this is no torn
- * tail and nothing may be cut. The node must not serve the file; the cure is a copy from another
+ * Data that a checkpoint covers is corrupt. These bytes were durable, so they are not a torn tail
+ * and must not be truncated. The node must not serve the file until it is repaired from another
  * replica.
  */
 public final class CorruptLogException extends IOException {
@@ -20,15 +20,12 @@ public final class CorruptLogException extends IOException {
     this.position = position;
   }
 
-  /** The damaged or missing file. */
+  /** Returns the corrupt or missing file. */
   public Path file() {
     return file;
   }
 
-  /**
-   * Where in the file the damage was noticed: the start of the batch or field that is not what it
-   * should be.
-   */
+  /** Returns the byte position of the invalid batch or field. */
   public long position() {
     return position;
   }

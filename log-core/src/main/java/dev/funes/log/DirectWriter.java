@@ -21,23 +21,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes batches into the segments of partitions before it is known whether they are committed, and
- * makes them durable there. Nobody sees them before {@link PartitionLog#appendWritten}. What is
- * written twice to a place is what was written last.
+ * Writes and fsyncs batches in their segments before they are committed. They stay invisible until
+ * {@link PartitionLog#appendWritten}. A later write to the same position overwrites them.
  *
- * <p>The files may be ahead of their {@link PartitionLog}: it may not have come to the segment yet,
- * or to the partition. One thread.
+ * <p>The files may be ahead of apply, which may not have created the segment or even the partition
+ * yet. Not thread-safe.
  */
 public final class DirectWriter implements AutoCloseable {
   private static final int NOT_KNOWN = -1;
 
-  /** Opened for each write, for a repair may put another file in the place of a segment's. */
+  /** The files to fsync. Each write reopens its file, because a repair may have replaced it. */
   private final Map<Path, FileChannel> unforced = new LinkedHashMap<>();
 
   private final SegmentNames names = new SegmentNames(Directories::sync);
   private final List<Range> toEvict = new ArrayList<>();
-  private @Nullable WriteBuffer buffer; // made when it is first needed
-  private int blockBytes = NOT_KNOWN; // of the file system of the partitions
+  private @Nullable WriteBuffer buffer; // allocated lazily
+  private int blockBytes = NOT_KNOWN; // the file system's block size
 
   private record Range(Path file, int position, int bytes) {}
 
@@ -50,11 +49,11 @@ public final class DirectWriter implements AutoCloseable {
   }
 
   /**
-   * Writes batches that lie back to back.
+   * Writes consecutive batches.
    *
-   * @param partition the partition's directory; made when it is not there
-   * @param batches in any pieces, each from position to limit; not changed
-   * @throws IOException when the disk is full or fails
+   * @param partition the partition's directory, which is created if necessary
+   * @param batches the bytes in arbitrary chunks, each from position to limit; not modified
+   * @throws IOException if the disk is full or fails
    */
   public void write(Path partition, AppendPlace place, List<ByteBuffer> batches)
       throws IOException {
@@ -68,8 +67,9 @@ public final class DirectWriter implements AutoCloseable {
   }
 
   /**
-   * As {@link #write}, for batches that nobody is likely to read here. On Linux they go past the
-   * page cache, or leave it once they are forced. So they have to be checked before they are read.
+   * Like {@link #write}, for batches that are unlikely to be read on this node. On Linux they are
+   * written with direct I/O, or evicted from the page cache after the fsync. They must therefore be
+   * verified before they are served.
    */
   public void writeUncached(Path partition, AppendPlace place, List<ByteBuffer> batches)
       throws IOException {
@@ -100,7 +100,8 @@ public final class DirectWriter implements AutoCloseable {
   }
 
   /**
-   * Null where it cannot be had, or does not pay: from small pages a disk may take half as much.
+   * Returns null if direct I/O is unsupported or the buffer is not a huge page. Direct I/O from
+   * small pages can halve a disk's throughput.
    */
   private @Nullable FileChannel openDirect(Path file) {
     if (blockBytes == NOT_KNOWN) {
@@ -116,7 +117,7 @@ public final class DirectWriter implements AutoCloseable {
     return buffer;
   }
 
-  /** Opens a segment's file, which is forced later with its name. */
+  /** Opens a segment file, and registers it and its directory entry for the next fsync. */
   private FileChannel begin(Path partition, AppendPlace place, Path file) throws IOException {
     FileChannel channel = open(partition, file);
     FileChannel before = unforced.put(file, channel);
@@ -137,10 +138,9 @@ public final class DirectWriter implements AutoCloseable {
   }
 
   /**
-   * Makes durable what was written.
+   * Fsyncs all writes.
    *
-   * @throws IOException when the disk fails; the node has to stop, for the kernel may call the next
-   *     try a success
+   * @throws IOException if the disk fails. The node must stop, because a retry may falsely succeed
    */
   public void force() throws IOException {
     for (Map.Entry<Path, FileChannel> each : unforced.entrySet()) {
@@ -159,12 +159,12 @@ public final class DirectWriter implements AutoCloseable {
   }
 
   /**
-   * Reads a batch back. Any thread.
+   * Reads a batch back. Thread-safe.
    *
-   * @param header of the batch, as it was written
-   * @param into gets it, from its position on
-   * @return false when something else lies there, or nothing
-   * @throws IOException when the disk fails
+   * @param header the batch's header as it was written
+   * @param into receives the batch at its current position
+   * @return false if the batch is missing, overwritten or corrupt
+   * @throws IOException if the disk fails
    */
   public static boolean read(Path partition, AppendPlace place, RecordBatch header, ByteBuffer into)
       throws IOException {
@@ -190,7 +190,7 @@ public final class DirectWriter implements AutoCloseable {
     return true;
   }
 
-  /** Closes files; what was not forced may be lost. */
+  /** Closes the files without an fsync. */
   @Override
   public void close() throws IOException {
     for (FileChannel channel : unforced.values()) {

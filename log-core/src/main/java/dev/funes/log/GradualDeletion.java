@@ -15,28 +15,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes segments without keeping the disk from everybody else. Where it is told of each range
- * that becomes free (mount option {@code discard}), it does hardly anything beside that: while a
- * topic of 5 GiB was deleted at once, records took up to 0.4 s.
+ * Deletes segments gradually, so that other I/O is not stalled. On a file system mounted with
+ * {@code discard}, freeing space occupies the disk: deleting 5 GiB at once can delay writes by 0.4
+ * s.
  *
- * <p>The names go at once. The content is cut off from its end, some megabytes at a time, by one
- * thread of the process; the kernel deletes what is left of it when the process ends. Who still
- * reads such a file by calls finds it shorter.
+ * <p>A file is unlinked immediately but kept open, and one background thread truncates it a few
+ * megabytes at a time. If the process exits, the kernel frees the rest. A reader that still has the
+ * file open sees it shrink.
  */
 final class GradualDeletion {
 
-  /** Smaller files go at once. */
+  /** Files up to this size are deleted immediately. */
   static final int STEP_BYTES = 8 << 20;
 
   private static final long STEP_MILLIS = 50;
 
-  /** Whatever there is to delete, after about so many steps it is gone: half a minute. */
+  /** Each step frees at least the backlog divided by this, a rate that would clear it in 30 s. */
   private static final int STEPS = 600;
 
-  /** With less room on the disk everything goes at once. */
+  /** With less free disk space, files are deleted immediately. */
   private static final long FREE_BYTES_MIN = 4L << 30;
 
-  /** Each is open until it is gone; more go at once. */
+  /** Limits the open descriptors. Further files are deleted immediately. */
   private static final int FILES_MAX = 1_024;
 
   private static final Logger LOG = LoggerFactory.getLogger(GradualDeletion.class);
@@ -51,12 +51,12 @@ final class GradualDeletion {
   private GradualDeletion() {}
 
   /**
-   * Deletes a segment and its index; one that is not there is fine. Any thread.
+   * Deletes a segment and its index, if they exist. Thread-safe.
    *
-   * @param log its log file, which is not mapped any more
+   * @param log the segment file, which must no longer be mapped
    */
   static void delete(Path log) throws IOException {
-    // So that nobody gives it another name now; a start deletes an index without a segment.
+    // Rename first, so that no new hard link can be made. Recovery deletes an orphaned index.
     Path last = SegmentFiles.indexOf(log);
     try {
       Files.move(log, last, StandardCopyOption.REPLACE_EXISTING);
@@ -75,7 +75,7 @@ final class GradualDeletion {
     }
   }
 
-  /** A file with another name, such as one in a copy of a checkpoint, keeps its content. */
+  /** A file with another hard link, such as from a checkpoint copy, must not be truncated. */
   private static boolean isWorthIt(Path file) throws IOException {
     return Files.size(file) > STEP_BYTES
         && file.toFile().getUsableSpace() >= FREE_BYTES_MIN
@@ -83,7 +83,7 @@ final class GradualDeletion {
         && Files.getAttribute(file, "unix:nlink").equals(1);
   }
 
-  /** What is still to be deleted of files that have no name any more. Any thread. */
+  /** Returns the bytes of unlinked files that are not freed yet. Thread-safe. */
   static long leftBytes() {
     return LEFT_BYTES.get();
   }

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The leader epochs of a segment's batches: where each begins. The checksum of a batch does not
- * cover its epoch, so whoever checks a batch asks here what it has to be. Epochs change with
- * leaders, so there are few. One thread adds, any thread asks.
+ * The start offset of each leader epoch in a segment. A batch's CRC does not cover its epoch, so
+ * validation compares the epoch with this list. The list is short, because epochs change only with
+ * the leader. One thread adds; any thread may read.
  */
 final class LeaderEpochs {
   private static final int NONE = -1;
@@ -15,7 +15,7 @@ final class LeaderEpochs {
 
   private volatile List<Start> starts = List.of();
 
-  /** Notes the epoch of the batch with this base offset, which is above those noted before. */
+  /** Records a batch's epoch. Base offsets must increase. */
   void add(long baseOffset, int epoch) {
     List<Start> now = starts;
     if (!now.isEmpty() && now.getLast().epoch == epoch) {

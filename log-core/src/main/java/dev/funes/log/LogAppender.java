@@ -38,7 +38,7 @@ final class LogAppender {
       return false;
     }
     if (active == null || active.baseOffset() < place.segment()) {
-      return (long) place.position() + bytes <= settings.segmentBytes(); // Not there yet.
+      return (long) place.position() + bytes <= settings.segmentBytes(); // A future segment.
     }
     return active.baseOffset() == place.segment()
         && !active.isFull(settings, place.position(), bytes, lastOffset, nowMillis);
@@ -60,7 +60,7 @@ final class LogAppender {
     Segment next = begin(settings, offset, batch.remaining(), nowMillis);
     try {
       next.append(batch, header, offset, leaderEpoch, nowMillis, files, writer);
-      seal(active); // Only now: after a failed write, the log stays as it was.
+      seal(active); // Last, so that a failed write leaves the log unchanged.
     } catch (IOException e) {
       files.close(next);
       next.close();

@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds batches in one view of a log. */
 final class LogReader {
-  /** How often a mapping may go in the middle of one read before that is no chance any more. */
+  /** The most attempts on one view. More failures are not explained by a race with unmapping. */
   private static final int TRIES_MAX = 3;
 
   private final LogView view;
   private final long checkAgeMillis;
 
   /**
-   * @param checkAgeMillis batches that were neither written nor checked for so long are checked
-   *     before anything in them is believed
+   * @param checkAgeMillis batches that were not written or verified within this time are verified
+   *     before use
    */
   LogReader(LogView view, long checkAgeMillis) {
     this.view = view;
@@ -30,14 +30,14 @@ final class LogReader {
   }
 
   /**
-   * The one place where a reader learns that a segment was closed or unmapped under it. Closed it
-   * is only after a newer view without it was published, and the newer view has the answer, such as
-   * {@link Fetch.BelowStart}; unmapped it is when nobody had read it for long, and comes back.
+   * Runs a read, and retries it if a segment is closed or unmapped concurrently. A segment is
+   * closed only after a view without it was published, so the retry gets a result such as {@link
+   * Fetch.BelowStart}. An idle segment that was unmapped is mapped again.
    *
-   * <p>And where it learns that what it took for whole is not, which is looked at again: a batch
-   * without sense, or a fault in memory because the file has become shorter.
+   * <p>An invalid batch, or a memory fault from a truncated file, means that trusted data is
+   * corrupt. The retry then verifies the batches first.
    */
-  @SuppressWarnings("ReferenceEquality") // Whether it is that very view, not one that is the same.
+  @SuppressWarnings("ReferenceEquality") // Detects whether a new view was published.
   static <T extends @Nullable Object> T ask(PartitionLog log, Function<LogReader, T> question) {
     int triesOfOneView = 0;
     while (true) {
@@ -125,7 +125,9 @@ final class LogReader {
     return new Fetch.Corrupt(corruption);
   }
 
-  /** Where the batch starts that holds an offset, from a batch before it on. */
+  /**
+   * Returns the position of the batch that holds an offset, scanning forward from {@code start}.
+   */
   private static int positionOf(ByteBuffer bytes, int start, long offset) {
     int position = start;
     while (true) {
@@ -137,7 +139,7 @@ final class LogReader {
     }
   }
 
-  /** Where the last whole batch ends that is within the limit, after the first one in any case. */
+  /** Returns the end of the last complete batch within the limit. The first batch always counts. */
   private static int endWithin(OffsetIndex index, ByteBuffer bytes, int from, int bytesMax) {
     long limit = Math.min((long) from + bytesMax, bytes.limit());
     if (limit == bytes.limit()) {

@@ -9,12 +9,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Brings a partition's directory back to what a checkpoint recorded.
+ * Restores a partition's directory to a checkpoint.
  *
- * <p>First everything below the recorded positions is checked, and only then is anything deleted: a
- * log that is refused is left as it was found. What lies behind the last recorded batch stays: the
- * Raft log may hold entries whose batches a {@link DirectWriter} has put there. It is written over
- * by whatever else is appended.
+ * <p>It verifies the checkpointed data before it deletes anything, so a rejected log is left
+ * unchanged. Bytes after the last checkpointed batch are kept, because the Raft log may refer to
+ * batches that a {@link DirectWriter} wrote there. Other appends overwrite them.
  */
 final class LogRecovery {
   private LogRecovery() {}

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the segments of one log again, to find what the disk has changed, and writes a damaged one
- * anew with the help of another replica. On any one thread, while the log is appended to and read.
+ * Rereads a log's segments to detect corruption, and repairs them from another replica. One thread
+ * may use it, concurrently with appends and reads.
  */
 public final class LogScrub {
   private static final int CATCH_UPS_MAX = 20;
@@ -19,15 +19,14 @@ public final class LogScrub {
 
   private final PartitionLog log;
 
-  /** Of a log that was not opened to be read only. */
   public LogScrub(PartitionLog log) {
     this.log = log;
   }
 
-  /** A segment as far as it was published when somebody looked. */
+  /** The published extent of a segment at one moment. */
   private record SegmentSnapshot(Segment segment, int end, long nextOffset, boolean active) {}
 
-  /** Base offsets of the segments there are. */
+  /** Returns the base offsets of all segments. */
   public List<Long> segments() {
     return log.view().segments().stream().map(Segment::baseOffset).toList();
   }
@@ -45,7 +44,7 @@ public final class LogScrub {
         : view.segments().get(view.segmentOf(offset)).baseOffset();
   }
 
-  /** Nothing that was read or written a moment ago is taken for whole any more. */
+  /** Expires all check marks, so that even recent batches are verified before the next read. */
   public void distrust() {
     log.view().segments().forEach(segment -> segment.marks().clear());
   }
@@ -63,10 +62,10 @@ public final class LogScrub {
   }
 
   /**
-   * Reads all of a segment.
+   * Verifies an entire segment.
    *
-   * @param fromDisk whether to read past the page cache, where that can be
-   * @throws IOException when files cannot be opened or an index cannot be written
+   * @param fromDisk true to use direct I/O where it is supported
+   * @throws IOException if a file cannot be opened or an index cannot be written
    */
   public SegmentFinding check(long baseOffset, boolean fromDisk, Pace pace)
       throws IOException, InterruptedException {
@@ -132,11 +131,11 @@ public final class LogScrub {
   }
 
   /**
-   * Writes a segment anew: what is whole of it, and the rest from another replica. Readers and
-   * appends go on meanwhile.
+   * Rewrites a segment from its intact batches, and fetches the others from another replica. Reads
+   * and appends continue meanwhile.
    *
-   * @param work a file to be made on the same file system; it is gone afterwards
-   * @throws java.io.UncheckedIOException when a file could not be forced: the node has to stop
+   * @param work the path for a temporary file on the same file system
+   * @throws java.io.UncheckedIOException if an fsync fails, after which the node must stop
    */
   public SegmentRepair repair(long baseOffset, BatchSource source, Path work, Pace pace)
       throws InterruptedException {
@@ -160,7 +159,7 @@ public final class LogScrub {
       rewrite.fill(old, source);
       SegmentSnapshot now = snapshot;
       for (int i = 0; now.active && i < CATCH_UPS_MAX; i++) {
-        // Appends wait for what is copied and forced last, so it should be little.
+        // Catch up first, because the final copy and fsync block appends.
         rewrite.force();
         SegmentSnapshot grown = snapshot(snapshot.segment.baseOffset());
         if (grown == null || grown.end - now.end < TAIL_BYTES_MAX) {

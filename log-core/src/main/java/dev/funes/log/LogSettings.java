@@ -1,16 +1,15 @@
 package dev.funes.log;
 
 /**
- * How a partition is cut into segments and how long its records are kept.
+ * The segment and retention settings of a partition.
  *
- * @param segmentBytes size at which a segment is rolled, {@value #SEGMENT_BYTES_MIN} to {@value
+ * @param segmentBytes the size at which a segment is rolled, {@value #SEGMENT_BYTES_MIN} to {@value
  *     #SEGMENT_BYTES_MAX}
- * @param segmentMillis age at which a segment is rolled even when it is not full, at least {@value
- *     #SEGMENT_MILLIS_MIN}
- * @param retentionMillis age past which whole segments are dropped; {@value #UNLIMITED} keeps them
- *     for ever
- * @param retentionBytes size of the partition past which its oldest records are dropped; {@value
- *     #UNLIMITED} keeps them for ever
+ * @param segmentMillis the age at which a segment is rolled even if it is not full, at least
+ *     {@value #SEGMENT_MILLIS_MIN}
+ * @param retentionMillis the age after which a segment is deleted; {@value #UNLIMITED} for no limit
+ * @param retentionBytes the partition size above which the oldest records are deleted; {@value
+ *     #UNLIMITED} for no limit
  */
 public record LogSettings(
     int segmentBytes, long segmentMillis, long retentionMillis, long retentionBytes) {
@@ -25,7 +24,7 @@ public record LogSettings(
   private static final int SEGMENTS_PER_RETENTION_TIME = 10;
   private static final int SEGMENTS_PER_RETENTION_SIZE = 4;
 
-  /** Segments of 256 MiB or seven days, and nothing is ever forgotten. */
+  /** Segments of 256 MiB or seven days, and unlimited retention. */
   public static final LogSettings DEFAULTS =
       new LogSettings(SEGMENT_BYTES_DEFAULT, SEGMENT_MILLIS_DEFAULT, UNLIMITED, UNLIMITED);
 

@@ -5,13 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a partition's log is at one moment. The writer publishes a new one with one volatile write;
- * a reader takes one and works on nothing else, so whatever it sees fits together.
+ * A snapshot of a partition's log. The writer publishes each view with one volatile write. A read
+ * uses a single view, so it sees a consistent state.
  *
- * @param startOffset first offset that may be read
+ * @param startOffset the first readable offset
  * @param endOffset the next offset to be written
- * @param segments in offset order; the last one may still be written to
- * @param lastPosition where the batches of the last segment end; 0 without segments
+ * @param segments in offset order; the last one may still be appended to
+ * @param lastPosition the end position of the last segment's batches; 0 without segments
  */
 record LogView(long startOffset, long endOffset, List<Segment> segments, int lastPosition) {
   static LogView empty(long offset) {
@@ -32,7 +32,7 @@ record LogView(long startOffset, long endOffset, List<Segment> segments, int las
     return segment == segments.size() - 1 ? endOffset : segments.get(segment + 1).baseOffset();
   }
 
-  /** The number of the segment that holds an offset from start to before the end. */
+  /** Returns the list index of the segment that holds a readable offset. */
   int segmentOf(long offset) {
     int low = 0;
     int high = segments.size() - 1;

@@ -14,23 +14,24 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds positions in a segment by offset, by position and by time: one entry for about every 4 KiB
- * of log, and fewer where the segment is large.
+ * A sparse index of a segment, for lookups by offset, position and timestamp. It has an entry about
+ * every 4 KiB, and fewer in large segments.
  *
- * <p>An entry stands for one batch and holds its base offset (relative to the segment's), its
- * position, and the greatest timestamp of all batches before it; all three never fall. The index of
- * the active segment is in memory; that of a sealed segment is a file with a checksum and the
- * checksum of the log it belongs to. The file is a cache: it is never synced, and whoever finds it
- * missing, damaged or of another log builds it again. One thread adds, any thread reads; a reader
- * that misses the newest entry only walks a little further.
+ * <p>An entry holds a batch's relative base offset, its position, and the largest timestamp of all
+ * earlier batches. None of the three decreases. The active segment's index is in memory. A sealed
+ * segment's index is a file, with its own checksum and that of the segment's headers. The file is a
+ * cache: it is never fsynced, and is rebuilt if it is missing, corrupt or stale.
+ *
+ * <p>One thread adds; any thread may read. A reader that misses the newest entry only scans
+ * further.
  */
 final class OffsetIndex {
   static final int ENTRY_BYTES = 16;
   static final int INTERVAL_BYTES = 4 << 10;
 
   /**
-   * Past 1 MiB the entries of a segment thin out, so that thousands of open segments have room on
-   * the heap: 256 MiB take 27 KiB, and a reader walks past at most 1 MiB of headers.
+   * After 1 MiB the interval grows with the position, so that thousands of active segments fit on
+   * the heap. The index of 256 MiB takes 27 KiB, and a lookup scans the headers of at most 1 MiB.
    */
   private static final int INTERVAL_PARTS = 256;
 
@@ -41,8 +42,7 @@ final class OffsetIndex {
   private static final Entries NONE = new Entries(ByteBuffer.allocate(0), 0);
 
   private volatile Entries entries;
-  private int
-      nextPosition; // Writer only: the first position that is far enough from the last entry.
+  private int nextPosition; // The lowest position for the next entry. Writer only.
 
   OffsetIndex() {
     this(NONE);
@@ -68,7 +68,7 @@ final class OffsetIndex {
     }
   }
 
-  /** Notes a batch, if it is far enough from the last one that was noted. */
+  /** Indexes a batch if it is far enough from the previous entry. */
   void add(int relativeOffset, int position, long greatestTimestampBefore) {
     if (position < nextPosition) {
       return;
@@ -95,7 +95,7 @@ final class OffsetIndex {
     return entries.count;
   }
 
-  /** Notes the batches of a file up to an end; false when it came to damage before that. */
+  /** Indexes a file's batches up to {@code end}. Returns false if it stops at a corrupt batch. */
   boolean addAll(BatchFile file, int end, long baseOffset, LeaderEpochs epochs) throws IOException {
     int position = 0;
     long offset = baseOffset;
@@ -110,7 +110,7 @@ final class OffsetIndex {
     return position == end;
   }
 
-  /** Position of the last noted batch that starts at or before the position; else 0. */
+  /** Returns the position of the last indexed batch at or before the given position, or 0. */
   int atPosition(long position) {
     return start(unitAtPosition(position));
   }
@@ -138,12 +138,12 @@ final class OffsetIndex {
     return unit == 0 ? 0 : entries.position(unit - 1);
   }
 
-  /** Base offset of the first batch of a unit, from the segment's own. */
+  /** Returns the base offset of a unit's first batch, relative to the segment. */
   int relativeOffset(int unit) {
     return unit == 0 ? 0 : entries.relativeOffset(unit - 1);
   }
 
-  /** How many entries the condition holds for; it must hold for a prefix. */
+  /** Counts the matching entries by binary search. They must form a prefix. */
   private static int countWhere(Entries all, IntPredicate holds) {
     int low = 0;
     int high = all.count;
@@ -158,12 +158,10 @@ final class OffsetIndex {
     return low;
   }
 
-  /**
-   * What the index file of a sealed segment must belong to, and what it knows beside the entries.
-   */
+  /** Identifies the segment that an index file belongs to, and holds its largest timestamp. */
   record Footer(int logBytes, int headersCrc, long maxTimestampMillis) {}
 
-  /** Writes the file anew. */
+  /** Writes the index file, replacing any existing one. */
   void save(Path file, Footer footer) throws IOException {
     Entries all = entries;
     int bytes = all.count * ENTRY_BYTES;
@@ -185,9 +183,9 @@ final class OffsetIndex {
   }
 
   /**
-   * Reads the file into memory outside the heap, where what happens to the file later does not
-   * reach it; null when it is not there, not readable, not whole, or not of the log with these
-   * bytes and checksum.
+   * Copies an index file into off-heap memory, so later changes of the file have no effect. Returns
+   * null if it is missing, unreadable or corrupt, or does not match the segment's size and
+   * checksum.
    */
   static @Nullable OffsetIndex load(Path file, Footer expected) throws IOException {
     ByteBuffer buffer = read(file);
@@ -220,7 +218,7 @@ final class OffsetIndex {
       }
       return buffer.hasRemaining() ? null : buffer.flip();
     } catch (ClosedChannelException e) {
-      throw e; // The thread was interrupted; that says nothing of the file.
+      throw e; // An interrupt does not mean that the file is corrupt.
     } catch (IOException e) {
       return null;
     }

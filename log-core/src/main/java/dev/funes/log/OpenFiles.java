@@ -11,43 +11,39 @@ import java.util.Map;
 import java.util.function.IntSupplier;
 
 /**
- * The files that active segments have open for appends: of many partitions those that were written
- * to last, within a bound. One more is opened by closing another, which costs a few microseconds.
+ * An LRU cache of the file channels through which active segments are appended to. A miss closes
+ * one file and opens another, which takes a few microseconds.
  *
- * <p>Thread-safe. The apply thread that shares it appends alone, and a repair opens one file beside
- * it: with two or more, no file is closed under an append.
+ * <p>Thread-safe. One apply thread appends, and a repair may use one more file. With a capacity of
+ * at least two, no file is therefore closed during an append.
  */
 public final class OpenFiles {
-  /** Reads follow appends within seconds, or are far behind and read all they come to. */
+  /** Tail reads follow an append within seconds. Lagging readers have to load the data anyway. */
   public static final long CHECK_AGE_MILLIS_DEFAULT = 10_000;
 
-  /** That which is appended to, and that which is repaired meanwhile. */
+  /** One file for an append, and one for a concurrent repair. */
   static final int FILES_MIN = 2;
 
   private final IntSupplier filesMax;
   private final long checkAgeMillis;
   private final Map<Segment, FileChannel> open = new LinkedHashMap<>(16, 0.75f, true);
 
-  /**
-   * With the default age.
-   *
-   * @param filesMax from 2
-   */
+  /** Creates a cache with a fixed capacity of at least 2, and the default check age. */
   public OpenFiles(int filesMax) {
     this(filesMax, CHECK_AGE_MILLIS_DEFAULT);
   }
 
-  /** With a fixed bound. */
+  /** Creates a cache with a fixed capacity. */
   public OpenFiles(int filesMax, long checkAgeMillis) {
     this(() -> filesMax, checkAgeMillis);
   }
 
   /**
-   * For the logs of one apply thread.
+   * Creates a cache for the logs of one apply thread.
    *
-   * @param filesMax from 2; a lower value takes effect when the next file is opened
-   * @param checkAgeMillis batches that were neither written nor checked for so long are checked
-   *     before they are read; 0: always
+   * @param filesMax at least 2; a decrease takes effect when the next file is opened
+   * @param checkAgeMillis batches that were not written or verified within this time are verified
+   *     before they are read; 0 verifies every read
    */
   public OpenFiles(IntSupplier filesMax, long checkAgeMillis) {
     if (filesMax.getAsInt() < FILES_MIN) {
@@ -77,7 +73,7 @@ public final class OpenFiles {
     }
     while (open.size() >= filesMax.getAsInt()) {
       Iterator<FileChannel> eldest = open.values().iterator();
-      eldest.next().close(); // All is in the page cache by then: closing writes nothing.
+      eldest.next().close(); // Does not block: the data is in the page cache.
       eldest.remove();
     }
     FileChannel channel = openOrMake(segment);
@@ -87,8 +83,8 @@ public final class OpenFiles {
   }
 
   /**
-   * A file that somebody has deleted is made again, with a hole where batches were: that is damage
-   * that can be repaired, while a node that cannot append has to stop.
+   * Recreates a file that was deleted externally, leaving a hole where its batches were. That
+   * corruption can be repaired, whereas a failed append would stop the node.
    */
   private static FileChannel openOrMake(Segment segment) throws IOException {
     try {
@@ -103,7 +99,7 @@ public final class OpenFiles {
     }
   }
 
-  /** Nothing more is appended to a segment, for now or for good. */
+  /** Closes a segment's channel, if it is open. */
   synchronized void close(Segment segment) {
     FileChannel channel = open.remove(segment);
     if (channel == null) {
@@ -116,7 +112,6 @@ public final class OpenFiles {
     }
   }
 
-  /** How many are open. */
   public synchronized int count() {
     return open.size();
   }

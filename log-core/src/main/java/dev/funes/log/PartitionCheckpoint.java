@@ -3,18 +3,18 @@ package dev.funes.log;
 import java.util.List;
 
 /**
- * What a partition's log held at one moment: enough to cut its files back to just that.
+ * The extent of a partition's log at a checkpoint, to which recovery restores it.
  *
- * @param logStartOffset first offset that may still be read
+ * @param logStartOffset the first readable offset
  * @param endOffset the next offset to be written
  * @param segments the segments in offset order; empty for a partition without records
  */
 public record PartitionCheckpoint(
     long logStartOffset, long endOffset, List<SegmentPosition> segments) {
-  /** Of a partition that was never written to. */
+  /** The checkpoint of a partition that was never written to. */
   public static final PartitionCheckpoint EMPTY = new PartitionCheckpoint(0, 0, List.of());
 
-  /** Copies the list. Throws IllegalArgumentException when the offsets contradict each other. */
+  /** Throws IllegalArgumentException if the offsets are inconsistent. */
   public PartitionCheckpoint {
     segments = List.copyOf(segments);
     if (logStartOffset < 0 || logStartOffset > endOffset) {

@@ -16,13 +16,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partition's committed records on this node: segments in offset order, the last one open for
- * appends.
+ * A partition's committed records on this node: segments in offset order, of which the last is open
+ * for appends. A log without records has no files.
  *
- * <p>One thread writes, the apply thread of the raft group: it appends, trims, alters, takes
- * checkpoints. Any thread reads, without a lock; what it sees was published with one volatile
- * write. {@link #force} and {@link #deleteRetired} belong to whoever makes checkpoints durable, on
- * any thread. A log without records has no file.
+ * <p>Only the Raft group's apply thread appends, trims, alters and takes checkpoints. It publishes
+ * each change with one volatile write, so any thread can read without a lock. The thread that makes
+ * checkpoints durable calls {@link #force} and {@link #deleteRetired}.
  */
 public final class PartitionLog implements AutoCloseable {
   /** The argument of {@link #holdStableOffset} that lets the stable offset follow the end. */
@@ -52,21 +51,21 @@ public final class PartitionLog implements AutoCloseable {
     this.foundEndOffset = view.endOffset();
   }
 
-  /** What a fetch found. */
+  /** The result of a fetch. */
   public sealed interface Fetch {
     /**
-     * Whole batches of one segment, unchanged.
+     * Complete batches of one segment, as stored.
      *
-     * @param firstOffset base offset of the first batch; above the offset asked for only if fillers
-     *     were skipped
-     * @param bytes read-only view of the mapped segment, from position 0; reading it after the
+     * @param firstOffset the base offset of the first batch; above the requested offset only if
+     *     fillers were skipped
+     * @param bytes a read-only view of the mapped segment, from position 0. Reading it after the
      *     segment was deleted throws IllegalStateException; see {@link UnmappedRead}
-     * @param nextOffset where to go on
+     * @param nextOffset the offset to fetch next
      */
     record Batches(long firstOffset, ByteBuffer bytes, long nextOffset, BatchLocation location)
         implements Fetch {}
 
-    /** Nothing there yet: the offset is the next one to be written. */
+    /** The offset is the end offset, so there are no records yet. */
     record AtEnd(long endOffset) implements Fetch {}
 
     /**
@@ -75,30 +74,29 @@ public final class PartitionLog implements AutoCloseable {
      */
     record BelowStart(long startOffset) implements Fetch {}
 
-    /** The offset is above the next one to be written. */
+    /** The offset is above the end offset. */
     record BeyondEnd(long endOffset) implements Fetch {}
 
-    /** The batch that holds the offset is not what was written: only another replica has it. */
+    /** The batch that holds the offset is corrupt, and must be read from another replica. */
     record Corrupt(BatchCorruption corruption) implements Fetch {}
   }
 
-  /** A record and its time. */
+  /** The offset and timestamp of the record that a search found. */
   public record TimestampHit(long offset, long timestampMillis) {}
 
   /**
-   * An empty log from offset 0. The directory is created when it is not there; a file that lies in
-   * it already is written over when the log comes to that segment.
+   * Creates an empty log at offset 0, and its directory if necessary. An existing segment file is
+   * overwritten when the log reaches it.
    */
   public static PartitionLog create(Path directory, LogSettings settings) throws IOException {
     return restore(directory, settings, PartitionCheckpoint.EMPTY);
   }
 
   /**
-   * Goes back to what a checkpoint recorded. What was trimmed before it is deleted; what lies
-   * beyond it stays, for {@link #appendWritten}, and is written over by {@link #append}.
+   * Opens a log at a checkpoint. Deletes the segments that were trimmed before it. Later data is
+   * kept for {@link #appendWritten}, and is overwritten by {@link #append}.
    *
-   * @throws CorruptLogException when what the checkpoint recorded is not whole; nothing was changed
-   *     then
+   * @throws CorruptLogException if checkpointed data is corrupt, in which case no file is changed
    */
   public static PartitionLog restore(
       Path directory, LogSettings settings, PartitionCheckpoint checkpoint) throws IOException {
@@ -134,13 +132,13 @@ public final class PartitionLog implements AutoCloseable {
   }
 
   /**
-   * Appends a copy of a committed batch and stamps base offset and leader epoch into it. Apply
+   * Appends a copy of a committed batch, and sets the copy's base offset and leader epoch. Apply
    * thread only.
    *
-   * @param batch from position to limit one valid batch; not changed
+   * @param batch one valid batch, from position to limit; not modified
    * @param nowMillis the leader's time of the append
-   * @return the base offset it got
-   * @throws IOException when the disk is full or fails; nothing was published then
+   * @return the assigned base offset
+   * @throws IOException if the disk is full or fails, in which case nothing is published
    */
   public long append(ByteBuffer batch, int leaderEpoch, long nowMillis) throws IOException {
     LogView now = view;
@@ -148,7 +146,7 @@ public final class PartitionLog implements AutoCloseable {
     return now.endOffset();
   }
 
-  /** Where the log ends in its last segment; null when it has none. Any thread. */
+  /** Returns the end position in the last segment, or null if there is no segment. Thread-safe. */
   public @Nullable AppendPlace endPlace() {
     LogView now = view;
     Segment active = now.last();
@@ -156,31 +154,30 @@ public final class PartitionLog implements AutoCloseable {
   }
 
   /**
-   * Whether batches go into the segment of this place, which is the last one or will be. Any
-   * thread.
+   * Returns true if batches fit at a position in the active segment or a future one. Thread-safe.
    *
-   * @param bytes of all of them
-   * @param lastOffset of the last record in them
+   * @param bytes their total size
+   * @param lastOffset the offset of their last record
    */
   public boolean fits(AppendPlace place, int bytes, long lastOffset, long nowMillis) {
     return LogAppender.fits(view, settings, place, bytes, lastOffset, nowMillis);
   }
 
-  /** Whether batches of this log lie in this place, or did before a swap. Any thread. */
+  /** Returns true if this position holds appended batches, or did before a swap. Thread-safe. */
   public boolean isTaken(AppendPlace place) {
     return view.isTaken(place);
   }
 
   /**
-   * Appends a committed batch that a {@link DirectWriter} has put in its place, header and all.
-   * Begins a segment when the place does. Apply thread only.
+   * Publishes a committed batch that a {@link DirectWriter} has already written, including its
+   * header. Rolls the log if the batch starts a new segment. Apply thread only.
    *
-   * @param header of the batch, as it lies there; its offset is where the log ends
-   * @param isWhole whether it was written or checked a moment ago: else it is checked before it is
-   *     read
-   * @return false when the log goes on in another place: the batch has to be copied there, by
+   * @param header the header as written; its base offset must be the log's end offset
+   * @param isWhole true if the batch was just written or verified; otherwise it is verified before
+   *     it is served
+   * @return false if the log ends at another position, so the caller must copy the batch with
    *     {@link #append}
-   * @throws IOException when the disk is full or fails; nothing was published then
+   * @throws IOException if the disk is full or fails, in which case nothing is published
    */
   public boolean appendWritten(
       AppendPlace place, RecordBatch header, long nowMillis, boolean isWhole) throws IOException {
@@ -199,11 +196,10 @@ public final class PartitionLog implements AutoCloseable {
   }
 
   /**
-   * Reads whole batches, starting with the one that holds the offset. Leading fillers are skipped,
-   * across segments, unless nothing follows them. Any thread.
+   * Reads complete batches, starting with the one that holds the offset. Leading fillers are
+   * skipped, across segments, unless nothing follows them. Thread-safe.
    *
-   * @param bytesMax how much to answer with at most; one batch is answered with even if it is
-   *     larger
+   * @param bytesMax the size limit, which the first batch may exceed
    */
   public Fetch fetch(long offset, int bytesMax) {
     return read(reader -> reader.fetch(offset, bytesMax));
@@ -211,20 +207,20 @@ public final class PartitionLog implements AutoCloseable {
 
   /**
    * Like {@link #fetch}, but skips no filler, and reads below the log start as far as segments
-   * exist. Any thread.
+   * exist. Thread-safe.
    */
   public Fetch stored(long offset, int bytesMax) {
     return read(reader -> reader.stored(offset, bytesMax));
   }
 
-  /** False if a swap or a trim has since removed any offset that was read. Any thread. */
+  /** False if a swap or a trim has since removed any offset that was read. Thread-safe. */
   public boolean stillHolds(Fetch.Batches read) {
     return read.location().isIn(this, read.firstOffset());
   }
 
   /**
    * Counts the readable records from one offset up to, but not including, another. Fillers and
-   * markers do not count; aborted records do. A log without gaps is not read. Any thread.
+   * markers do not count; aborted records do. A log without gaps is not read. Thread-safe.
    *
    * @return empty if a batch at either end is corrupt
    */
@@ -232,13 +228,13 @@ public final class PartitionLog implements AutoCloseable {
     return read(reader -> reader.recordsBetween(fromOffset, toOffset, tier));
   }
 
-  /** The segments in offset order. The first may start below the log start. Any thread. */
+  /** The segments in offset order. The first may start below the log start. Thread-safe. */
   public List<SegmentInfo> segments() {
     LogView now = view;
     return IntStream.range(0, now.segments().size()).mapToObj(now::info).toList();
   }
 
-  /** The greatest generation of the segments, which is equal on all replicas. Any thread. */
+  /** The greatest generation of the segments, which is equal on all replicas. Thread-safe. */
   public long lastGeneration() {
     return view.segments().stream().mapToLong(Segment::generation).max().orElse(0);
   }
@@ -282,16 +278,16 @@ public final class PartitionLog implements AutoCloseable {
   }
 
   /**
-   * The first record at or after a time, in offset order; null when there is none. Any thread.
+   * Returns the first record in offset order with at least this timestamp, or null. Thread-safe.
    *
-   * @throws CorruptSegmentException when it may be in a batch that is damaged
+   * @throws CorruptSegmentException if it may be in a corrupt batch
    */
   public @Nullable TimestampHit findByTimestamp(long timestampMillis) {
     return this.<@Nullable TimestampHit>read(reader -> reader.find(timestampMillis));
   }
 
   /**
-   * The first record with the largest timestamp; null if no record has one. Any thread.
+   * The first record with the largest timestamp; null if no record has one. Thread-safe.
    *
    * @throws CorruptSegmentException if it may be in a corrupt batch
    */
@@ -315,7 +311,7 @@ public final class PartitionLog implements AutoCloseable {
     return view;
   }
 
-  /** Where it ended when it was opened. */
+  /** Returns the end offset at the time the log was opened. */
   long foundEndOffset() {
     return foundEndOffset;
   }
@@ -338,7 +334,7 @@ public final class PartitionLog implements AutoCloseable {
     return view.startOffset();
   }
 
-  /** The segments in the object store. Any thread. */
+  /** The segments in the object store. Thread-safe. */
   public PartitionTier tier() {
     return tier;
   }
@@ -360,7 +356,7 @@ public final class PartitionLog implements AutoCloseable {
 
   /**
    * The offset below which every transaction has ended. It lies between the log start offset and
-   * the end offset, and never decreases. Any thread.
+   * the end offset, and never decreases. Thread-safe.
    */
   public long stableOffset() {
     LogView now = view; // Read first: a hold is set before its batch is published.
@@ -384,7 +380,6 @@ public final class PartitionLog implements AutoCloseable {
     return view.sizeBytes();
   }
 
-  /** Segments that may be read. */
   public int segmentCount() {
     return view.segments().size();
   }
@@ -392,16 +387,16 @@ public final class PartitionLog implements AutoCloseable {
   /**
    * The offset that retention would move the log start to; the log start offset when nothing is
    * due. It is a segment boundary, unless the oldest segment is larger than the segment size or the
-   * retention size. Any thread.
+   * retention size. Thread-safe.
    */
   public long retentionStart(long nowMillis) {
     return Retention.startOffset(view, tier, settings, nowMillis);
   }
 
   /**
-   * Moves the local start to an offset, at most to the end; back it never goes. Apply thread only.
-   * Segments wholly below it are out of sight at once; their files go when a checkpoint without
-   * them is durable.
+   * Advances the local start offset, at most to the end offset and never backwards. Segments
+   * entirely below it become invisible immediately. Their files are deleted once a checkpoint
+   * without them is durable. Apply thread only.
    */
   public void trimBefore(long startOffset) throws IOException {
     LogView now = view;
@@ -413,13 +408,13 @@ public final class PartitionLog implements AutoCloseable {
     while (gone < now.segments().size() && now.nextOffset(gone) <= start) {
       gone++;
     }
-    // Before they are out of sight: force() looks at the view first and would miss them else.
+    // Retire before publishing the view. force() reads the view first, and would miss them.
     sync.retire(now.segments().subList(0, gone));
     List<Segment> left = List.copyOf(now.segments().subList(gone, now.segments().size()));
     view = new LogView(start, now.endOffset(), left, left.isEmpty() ? 0 : now.lastPosition());
   }
 
-  /** Other limits from now on. Apply thread only. */
+  /** Changes the settings. Apply thread only. */
   public void alter(LogSettings changed) {
     Segment active = view.last();
     if (active != null) {
@@ -428,24 +423,23 @@ public final class PartitionLog implements AutoCloseable {
     settings = changed;
   }
 
-  /** The limits in force. */
   public LogSettings settings() {
     return settings;
   }
 
   /**
-   * Calls back on the apply thread when the end offset or the stable offset moves; must be quick.
+   * Adds a listener that runs on the apply thread when the end offset or the stable offset moves.
+   * It must be fast.
    */
   public void addListener(Runnable onEndOffsetMoved) {
     listeners.add(onEndOffsetMoved);
   }
 
-  /** Ends what {@link #addListener} began. */
   public void removeListener(Runnable onEndOffsetMoved) {
     listeners.remove(onEndOffsetMoved);
   }
 
-  /** What the log holds now. Apply thread only. */
+  /** Returns the log's current extent, for a checkpoint. Apply thread only. */
   public PartitionCheckpoint checkpoint() {
     LogView now = view;
     return new PartitionCheckpoint(
@@ -455,20 +449,18 @@ public final class PartitionLog implements AutoCloseable {
   }
 
   /**
-   * Makes durable what every {@link #checkpoint} taken so far has listed. Any thread.
+   * Fsyncs everything that a {@link #checkpoint} has listed so far. Thread-safe.
    *
-   * @throws IOException when the disk fails. The kernel may have dropped what it could not write
-   *     and would call the next try a success, so the node has to stop; this log throws at every
-   *     later call, too
+   * @throws IOException if the disk fails, and on every later call. The node must stop, because the
+   *     kernel may have dropped the dirty pages and would report a retry as successful
    */
   public void force() throws IOException {
     sync.force();
   }
 
   /**
-   * Does what {@link #force} does for many logs at once. When more than a few files have something
-   * to write, the whole file system is asked, once: a force of each would cost a flush of the disk
-   * each. Any thread.
+   * Fsyncs many logs, like {@link #force}. If more than a few are dirty, it syncs the whole file
+   * system once, which avoids a disk flush per file. Thread-safe.
    */
   public static void forceAll(Collection<PartitionLog> logs, FileSystemSync fileSystem)
       throws IOException {
@@ -476,28 +468,26 @@ public final class PartitionLog implements AutoCloseable {
   }
 
   /**
-   * Gives back what this log can do without just now: the pages that were appended or read, which
-   * the kernel goes on to cache, and the mappings of sealed segments that nobody reads. To be
-   * called every few seconds, on any one thread.
+   * Releases memory. Removes recently read pages from the process, though they stay in the page
+   * cache, and unmaps idle segments. One thread should call it every few seconds.
    *
-   * @param releasesMax how many mappings may go: each stops all threads of the JVM for a moment
-   * @return how many went
+   * @param releasesMax the most segments to unmap, because each briefly pauses all JVM threads
+   * @return the number of unmapped segments
    */
   public int unload(int releasesMax) {
     return sync.unload(releasesMax);
   }
 
   /**
-   * Deletes the files of trimmed or replaced segments that a durable checkpoint does not list. Any
-   * one thread.
+   * Deletes the files of trimmed or replaced segments that a durable checkpoint does not list. Only
+   * one thread may call it.
    */
   public void deleteRetired(PartitionCheckpoint durable) throws IOException {
     sync.deleteRetired(durable);
   }
 
   /**
-   * Closes the log and removes its directory. Only when no durable checkpoint lists the partition
-   * any more.
+   * Closes the log and deletes its directory. No durable checkpoint may still list the partition.
    */
   public void delete() throws IOException {
     close();
@@ -510,8 +500,8 @@ public final class PartitionLog implements AutoCloseable {
   }
 
   /**
-   * Unmaps everything. Readers get an IllegalStateException, never an empty log, and the offsets
-   * stay what they were. Apply thread, or whoever follows it.
+   * Unmaps all segments. Readers then get an IllegalStateException, never an empty log, and the
+   * offsets keep their values. Call it on the apply thread, or after that has stopped.
    */
   @Override
   public void close() {
@@ -519,7 +509,7 @@ public final class PartitionLog implements AutoCloseable {
     sync.closeAll(view.segments());
   }
 
-  /** Whether the log was closed: it was dropped, left this node, or another one took its place. */
+  /** Returns true once the log is closed, as when it was deleted, moved away or replaced. */
   public boolean isClosed() {
     return closed;
   }

@@ -5,8 +5,8 @@ import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks batches of one segment before somebody reads them, unless they were written or checked a
- * moment ago. One thread, one read.
+ * Verifies a segment's batches before they are served, unless they were recently written or
+ * verified. Each read has its own instance.
  */
 final class ReadCheck {
   private final Segment segment;
@@ -18,7 +18,7 @@ final class ReadCheck {
   private long readableOffset;
 
   /**
-   * @param ageMillis how long a mark is good for
+   * @param ageMillis how long a check mark is valid
    */
   ReadCheck(LogView view, int segment, long ageMillis) {
     this.segment = view.segments().get(segment);
@@ -32,21 +32,21 @@ final class ReadCheck {
     return index;
   }
 
-  /** What the last check came upon; null when nothing. */
+  /** Returns the corruption that the last check found, or null. */
   @Nullable BatchCorruption corruption() {
     return corruption;
   }
 
-  /** The offset of what begins at the last {@link #readableEnd}. */
+  /** Returns the offset that corresponds to the last result of {@link #readableEnd}. */
   long readableOffset() {
     return readableOffset;
   }
 
   /**
-   * Up to where batches may be read: the end of the unit that holds the position, or the first
-   * damage before it.
+   * Verifies batches and returns the end of the readable range: the end of the unit that holds the
+   * position, or the first corrupt batch before that.
    *
-   * @param first the unit to begin with
+   * @param first the unit to start at
    */
   int readableEnd(int first, long position) {
     int last = Math.max(first, index.unitAtPosition(Math.min(position, end - 1L)));
@@ -100,7 +100,7 @@ final class ReadCheck {
             "expected batches up to offset " + endOffset(unit) + ", they end at " + offset);
   }
 
-  /** A batch that is not published yet may have an entry already: it begins at the end. */
+  /** The index may already have an entry for an unpublished batch, which starts at {@code end}. */
   private boolean hasNext(int unit) {
     return unit < index.count() && index.start(unit + 1) <= end;
   }

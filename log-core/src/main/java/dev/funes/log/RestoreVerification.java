@@ -3,9 +3,8 @@ package dev.funes.log;
 /** How much of a log is read when it is restored. The active segment is always read in full. */
 public enum RestoreVerification {
   /**
-   * Of sealed segments every batch header, against the checksum over them in the checkpoint:
-   * lengths, offsets and order are right, and no file is short; the payload is checked by whoever
-   * reads it.
+   * Verifies the batch headers of sealed segments against the checksum in the checkpoint. This
+   * covers lengths, offsets, order and truncation. Payloads are verified when they are read.
    */
   HEADERS,
   /** Every byte of every segment. */

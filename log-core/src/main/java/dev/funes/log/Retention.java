@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Computes the log start offset that retention asks for. The age of a segment counts from the
  * leader's time of its last append, not from record timestamps, so a client with a wrong clock
- * neither deletes records early nor keeps them for ever.
+ * neither deletes records early nor keeps them forever.
  */
 final class Retention {
   private static final Logger LOG = LoggerFactory.getLogger(Retention.class);

@@ -19,19 +19,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One memory-mapped file of record batches, back to back from its start.
+ * One memory-mapped file of consecutive record batches.
  *
- * <p>Batches are written with the file's channel and read through the mapping, which is the same
- * page cache: a store to a page that is not there yet costs a page fault that first reads it, and
- * on a full disk it is a bus error, while a write is one call for a whole batch, and an
- * IOException. One thread appends and seals. Any thread reads below a position that the {@link
- * PartitionLog} has published; bytes below it never change. Closing the segment makes every reader
- * that still holds a view of it fail with an IllegalStateException, never with a crash.
+ * <p>Batches are written through a file channel and read through the mapping; both use the same
+ * page cache. Writing through the mapping would fault in each page first, and a full disk would
+ * cause a bus error. A channel writes a batch in one call, and fails with an IOException.
+ *
+ * <p>One thread appends and seals. Any thread may read below the position that {@link PartitionLog}
+ * has published, where bytes never change. After the segment is closed, readers fail with an
+ * IllegalStateException and never crash the JVM.
  */
 final class Segment {
   private static final Logger LOG = LoggerFactory.getLogger(Segment.class);
 
-  /** Rounds without a reader after which the mapping goes: longer than any reader holds a slice. */
+  /** Idle rounds before the file is unmapped. This is longer than any reader holds a slice. */
   private static final int UNREAD_ROUNDS_MIN = 30;
 
   private final Path file;
@@ -43,19 +44,19 @@ final class Segment {
   private final OffsetGaps gaps;
   private final CheckMarks marks;
 
-  /** In memory while it grows; null when it is sealed, and the index is a file. */
+  /** The index of an active segment. Null once it is sealed and the index is in a file. */
   private volatile @Nullable OffsetIndex index;
 
-  /** What was read from that file; null when nobody needs it. */
+  /** The index loaded from the file. Null until it is needed, and while the segment is idle. */
   private volatile @Nullable OffsetIndex loadedIndex;
 
-  // With the checksum of the headers, under the lock of the mapping.
-  private int position; // Invariant: bytes below it are whole batches.
+  // Updated together with headersCrc, under the mapping's lock.
+  private int position; // Invariant: the bytes below it are complete batches.
   private long maxTimestampMillis;
   private long firstAppendMillis;
-  private long lastAppendMillis; // A reader may see an older one, which only ever postpones.
+  private long lastAppendMillis; // Other threads may read a stale value.
   private volatile int forcedBytes;
-  private int askedBytes; // Bytes below it are written back already, or were asked to be.
+  private int askedBytes; // Write-back was requested or done up to here.
   private int unreadRounds; // Under the lock of SegmentSync.
 
   private Segment(Path file, int capacityBytes, boolean growing, BatchWalk found) {
@@ -75,8 +76,8 @@ final class Segment {
   }
 
   /**
-   * A new segment for at least one batch of {@code bytesNeeded}. Its file may be there, with
-   * batches that a {@link DirectWriter} has written behind the first one.
+   * Creates a segment with capacity for at least {@code bytesNeeded}. The file may already exist
+   * and hold batches from a {@link DirectWriter}.
    */
   static Segment create(Path file, int segmentBytes, int bytesNeeded, long nowMillis)
       throws IOException {
@@ -104,13 +105,13 @@ final class Segment {
     return segment;
   }
 
-  /** The last segment of a restored log; appends go on behind what the walk found in it. */
+  /** Opens the last segment of a restored log. Appends continue where the walk ended. */
   static Segment reopen(Path file, int segmentBytes, SegmentPosition recorded, BatchWalk found) {
     return new Segment(file, Math.max(segmentBytes, found.position()), true, found)
         .restored(recorded);
   }
 
-  /** A sealed segment of a restored log. */
+  /** Opens a sealed segment of a restored log. */
   static Segment openSealed(Path file, SegmentPosition recorded, BatchWalk found)
       throws IOException {
     Segment segment = new Segment(file, found.position(), false, found).restored(recorded);
@@ -128,8 +129,8 @@ final class Segment {
   }
 
   /**
-   * Whether one more batch has no place. Says the same on every replica and after every start: a
-   * {@link DirectWriter} writes where the leader's log ends.
+   * Returns true if the batch must go to a new segment. The result must be the same on every
+   * replica and after a restart, because a {@link DirectWriter} writes at the leader's positions.
    */
   boolean isFull(LogSettings limits, int at, int batchBytes, long lastOffset, long nowMillis) {
     long end = (long) at + batchBytes;
@@ -139,7 +140,7 @@ final class Segment {
         || isOlderThan(limits.segmentMillis(), nowMillis);
   }
 
-  /** It may become so large from now on. */
+  /** Raises the segment's maximum size. */
   void grow(int segmentBytes) {
     mapping.grow(segmentBytes);
   }
@@ -149,9 +150,9 @@ final class Segment {
   }
 
   /**
-   * Writes a batch that there is room for, with the two fields of it that are the node's.
+   * Writes a batch with the given base offset and leader epoch. The batch must fit.
    *
-   * @throws IOException when the disk is full or fails; the segment is as it was then
+   * @throws IOException if the disk is full or fails, which leaves the segment unchanged
    */
   void append(
       ByteBuffer batch,
@@ -176,7 +177,7 @@ final class Segment {
         out.position(at);
         throw e;
       }
-      epochs.add(offset, leaderEpoch); // First: whoever finds the batch asks for it.
+      epochs.add(offset, leaderEpoch); // First, because validating the batch needs it.
       growing.add((int) (offset - baseOffset), at, maxTimestampMillis);
       gaps.add(header, offset);
       headersCrc.update(stamped.rewind().limit(BatchWalk.PREFIX_BYTES));
@@ -192,14 +193,14 @@ final class Segment {
   void appendWritten(RecordBatch header, long nowMillis, boolean isWhole) {
     OffsetIndex growing = Objects.requireNonNull(index, "expected a segment that is not sealed");
     synchronized (mapping) {
-      writeBack(1); // What is before it; the batch itself is on the disk.
+      writeBack(1); // For earlier appends; this batch is already on disk.
       epochs.add(header.baseOffset(), header.leaderEpoch());
       growing.add((int) (header.baseOffset() - baseOffset), position, maxTimestampMillis);
       gaps.add(header, header.baseOffset());
       headersCrc.update(header.bytes().limit(BatchWalk.PREFIX_BYTES));
       position += header.sizeBytes();
       askedBytes = position;
-      mapping.cover(position); // The place is committed, whatever the limits say.
+      mapping.cover(position); // The position is committed, even beyond the size limit.
     }
     if (isWhole) {
       marks.written(growing.count());
@@ -210,7 +211,7 @@ final class Segment {
     lastAppendMillis = Math.max(lastAppendMillis, nowMillis);
   }
 
-  /** Has what was appended brought to the disk, when it is as much as that. Apply thread only. */
+  /** Requests write-back once at least {@code bytesMin} are pending. Apply thread only. */
   private void writeBack(int bytesMin) {
     if (position - askedBytes >= bytesMin) {
       WriteBack.ask(file, askedBytes, position);
@@ -219,8 +220,9 @@ final class Segment {
   }
 
   /**
-   * Nothing more is appended: moves the index from memory to its file. What lies behind the last
-   * batch stays: a {@link DirectWriter} may have put batches there that go on in the next segment.
+   * Ends appends and moves the index from memory to its file. Does not truncate the segment: a
+   * {@link DirectWriter} may have written batches after its end that must be copied to the next
+   * one.
    */
   void seal() throws IOException {
     OffsetIndex grown = index;
@@ -236,7 +238,7 @@ final class Segment {
     return new OffsetIndex.Footer(position, (int) headersCrc.getValue(), maxTimestampMillis);
   }
 
-  /** Makes the bytes below a published position durable, unless the segment is closed. */
+  /** Fsyncs the bytes below a published position, unless the segment is closed. */
   void force(int end) throws IOException {
     if (unforcedBytes(end) == 0 || mapping.isClosed()) {
       return;
@@ -258,19 +260,18 @@ final class Segment {
     }
   }
 
-  /** How much {@link #force} would have to write. */
   int unforcedBytes(int end) {
     return Math.max(0, end - forcedBytes);
   }
 
-  /** The bytes below a published position have become durable. */
+  /** Records that the bytes below a published position are durable. */
   void forced(int end) {
     forcedBytes = Math.max(forcedBytes, end);
   }
 
   /**
-   * Takes the pages out of this process' memory when they were read since the last call; one such
-   * call every few seconds is a round.
+   * Removes the pages from the process if they were read since the last call. Each call, made every
+   * few seconds, counts as one round.
    */
   void unload(int end) {
     unreadRounds = mapping.unloadWhenRead(end) ? 0 : unreadRounds + 1;
@@ -280,7 +281,7 @@ final class Segment {
     }
   }
 
-  /** Unmaps the file when nobody has read it for many rounds; false when there is nothing to do. */
+  /** Unmaps the file if it has been idle for enough rounds. Returns true if it did. */
   boolean releaseWhenIdle() {
     return mapping.isReleasable() && unreadRounds >= UNREAD_ROUNDS_MIN && mapping.release();
   }
@@ -289,7 +290,7 @@ final class Segment {
     return mapping.isMapped();
   }
 
-  /** False when a reader is in the middle of an I/O call on it: try again later. */
+  /** Returns false if a reader is using the mapping in an I/O call; the caller must retry. */
   boolean close() {
     return mapping.close();
   }
@@ -338,7 +339,6 @@ final class Segment {
     return position;
   }
 
-  /** Greatest timestamp of all batches in it. */
   long maxTimestampMillis() {
     return maxTimestampMillis;
   }
@@ -347,17 +347,15 @@ final class Segment {
     return lastAppendMillis;
   }
 
-  /** The leader epochs of its batches. */
   LeaderEpochs epochs() {
     return epochs;
   }
 
-  /** What of it was written or checked a moment ago. */
   CheckMarks marks() {
     return marks;
   }
 
-  /** Opens the file to look at it; throws IllegalStateException when the segment is closed. */
+  /** Opens the file for verification. Throws IllegalStateException if the segment is closed. */
   BatchFile openToCheck() throws IOException {
     BatchFile opened = BatchFile.open(file);
     if (mapping.isClosed()) {
@@ -372,8 +370,9 @@ final class Segment {
   }
 
   /**
-   * Finds batches in it; of a damaged segment whose index is lost as well, those before the damage.
-   * Throws UncheckedIOException when the files cannot be read.
+   * Returns the index, loading or rebuilding it if necessary. An index that is rebuilt from a
+   * corrupt segment ends at the corruption. Throws UncheckedIOException if the files cannot be
+   * read.
    */
   OffsetIndex index() {
     OffsetIndex growing = index;
@@ -395,7 +394,7 @@ final class Segment {
     }
   }
 
-  /** Puts the file of the index right, if it is not; false when it was. For sealed segments. */
+  /** Rebuilds a sealed segment's index file if it is missing or corrupt. Returns true if it did. */
   boolean repairIndex() throws IOException {
     synchronized (mapping) {
       if (index != null
@@ -420,11 +419,11 @@ final class Segment {
   }
 
   /**
-   * Puts a file with the same batches in place of this segment's, durably. What was appended
-   * meanwhile is copied behind them; appends wait for that.
+   * Durably replaces the segment's file with a repaired copy. First copies the batches that were
+   * appended during the repair, which blocks further appends.
    *
-   * @return false when the segment was closed meanwhile, or the batches are others
-   * @throws UncheckedIOException when a file could not be forced: the node has to stop
+   * @return false if the segment was closed or the copy has different batches
+   * @throws UncheckedIOException if an fsync fails, after which the node must stop
    */
   boolean replaceFile(SegmentRewrite whole, OpenFiles files) throws IOException {
     synchronized (mapping) {
@@ -459,8 +458,8 @@ final class Segment {
   }
 
   /**
-   * The mapping; read below a published position only. Throws UncheckedIOException when the file
-   * cannot be mapped.
+   * Returns the mapping, which may be read only below a published position. Throws
+   * UncheckedIOException if the file cannot be mapped.
    */
   ByteBuffer bytes() {
     try {

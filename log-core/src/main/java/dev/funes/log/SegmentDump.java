@@ -15,9 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Walks segment files offline, for people who want to see what is in them and whether it is whole.
- */
+/** Lists and verifies the batches of segment files offline, for inspection by an operator. */
 public final class SegmentDump {
   private static final long NONE = -1;
 
@@ -30,20 +28,19 @@ public final class SegmentDump {
     this.visitor = visitor;
   }
 
-  /** What was found at one position of a segment file. */
+  /** The result at one position of a segment file. */
   public sealed interface Finding {
-    /** The segment file. */
     Path file();
 
-    /** Where in it, in bytes. */
+    /** Returns the byte position in the file. */
     long position();
 
     /**
-     * A whole batch with a right checksum that goes on where the one before ended.
+     * A complete batch with a valid checksum and the expected base offset.
      *
-     * @param batch its bytes, from position 0; readable during the visit only
-     * @param inCheckpoint false for one behind the checkpoint: the node knows more of it than its
-     *     segments do, and it may never have been committed
+     * @param batch its bytes, from position 0; valid only during the visit
+     * @param inCheckpoint false for a batch after the checkpoint. The segments alone do not show
+     *     whether it was committed
      */
     record Intact(Path file, long position, ByteBuffer batch, boolean inCheckpoint)
         implements Finding {
@@ -53,25 +50,20 @@ public final class SegmentDump {
       }
     }
 
-    /**
-     * Bytes that are no such batch, or a gap before the file; nothing behind them in the file is
-     * looked at.
-     */
+    /** An invalid batch, which ends the scan of its file, or an offset gap before the file. */
     record Corrupt(Path file, long position, String problem) implements Finding {}
 
-    /** The rest of the file is no part of the log. */
+    /** The rest of the file is not part of the log. */
     record Unused(Path file, long position, long bytes) implements Finding {}
   }
 
   /**
-   * Shows every batch of a segment file, or of all segments of a partition's directory in order, to
-   * the visitor.
+   * Visits every batch of a segment file, or of all segments in a partition's directory, in order.
    *
-   * @param checkpoint the newest one of the node whose files they are: what it lists has to be
-   *     there. What lies behind that is shown as far as it goes on, and the rest is unused, for
-   *     batches are written before they are committed. Null when there is none to ask, as for a
-   *     copy of a file: then all of it has to be whole, and the newest generation of each offset
-   *     counts
+   * @param checkpoint the node's newest checkpoint, whose data must be present. Later batches are
+   *     visited while they are contiguous; the rest is unused, because batches can be written
+   *     before they are committed. If null, as for a copied file, all data must be intact and the
+   *     newest generation of each offset is used
    */
   public static void walk(
       Path fileOrDirectory, @Nullable PartitionCheckpoint checkpoint, Consumer<Finding> visitor)

@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 
 /**
- * Reads a local segment for an upload, without its mapping. Any thread. Its methods throw
+ * Reads a local segment for an upload, without its mapping. Thread-safe. Its methods throw
  * IllegalStateException once the segment has been deleted.
  */
 public final class SegmentExport {
-  /** What a check of every batch found. */
+  /** The result of verifying every batch. */
   public record Contents(ChunkIndex index, long recordCount) {}
 
   private final Segment segment;

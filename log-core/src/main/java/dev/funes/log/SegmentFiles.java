@@ -33,8 +33,8 @@ final class SegmentFiles {
   private SegmentFiles() {}
 
   /**
-   * Held by whoever writes to a file ahead of its {@link Segment}, and by whoever makes it shorter
-   * or puts another one in its place.
+   * Returns the lock that must be held to write beyond the end of a {@link Segment}, or to truncate
+   * or replace its file.
    */
   static Object lengthLock(Path log) {
     return LENGTH_LOCKS[Math.floorMod(log.hashCode(), LENGTH_LOCKS.length)];

@@ -11,15 +11,14 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A segment's file in memory, for reading: mapped when somebody first reads it, so that a partition
- * that is only written to, or not touched at all, takes no mapping.
+ * The read-only memory mapping of a segment file. It is created on the first read, so partitions
+ * without readers use no mapping.
  *
- * <p>The mapping has the size that the segment may reach, while the file ends where its batches do:
- * a touch of a page reads no empty pages behind it. A mapping that is let go comes back by itself;
- * a reader that still holds it fails with an IllegalStateException, never with a crash.
+ * <p>The mapping has the segment's maximum size, but the file ends with its batches, so read-ahead
+ * loads no empty pages. A released mapping is recreated on demand. A reader that still holds the
+ * old one fails with an IllegalStateException and never crashes the JVM.
  *
- * <p>Thread-safe. Who makes the file longer holds this object's lock, for mapping does so, too, for
- * a moment.
+ * <p>Thread-safe. Appends must hold this object's lock, because mapping briefly extends the file.
  */
 final class SegmentMapping {
   /** One mapping of the file. */
@@ -27,7 +26,7 @@ final class SegmentMapping {
     private final Arena arena;
     private final MemorySegment memory;
     private final ByteBuffer bytes;
-    private volatile boolean read; // since somebody last asked
+    private volatile boolean read; // since the last unload
 
     private Mapped(Arena arena, MemorySegment memory) {
       this.arena = arena;
@@ -35,10 +34,10 @@ final class SegmentMapping {
       this.bytes = memory.asByteBuffer();
     }
 
-    /** All of it, from position 0, read-only; only what was published may be read. */
+    /** Returns the whole mapping, read-only. Only published bytes may be read. */
     ByteBuffer bytes() {
       if (!read) {
-        read = true; // Not every time: many readers would fight for the cache line.
+        read = true; // Conditional, to avoid cache line contention among readers.
       }
       return bytes;
     }
@@ -48,7 +47,7 @@ final class SegmentMapping {
   private volatile int capacityBytes;
   private final boolean growing;
   private volatile @Nullable Mapped mapped;
-  private volatile @Nullable Mapped former; // Of a file that is not there any more.
+  private volatile @Nullable Mapped former; // The mapping before fileChanged().
   private volatile boolean closed;
 
   /**
@@ -104,8 +103,8 @@ final class SegmentMapping {
   }
 
   /**
-   * Whether it was read since the last call. If so, the pages up to an end go out of this process'
-   * memory; the kernel keeps them as long as it likes, and brings them back when they are touched.
+   * Returns true if the mapping was read since the last call, and then removes its pages up to
+   * {@code end} from the process. They may stay in the page cache, and are faulted in on access.
    */
   boolean unloadWhenRead(int end) {
     Mapped now = mapped;
@@ -126,19 +125,19 @@ final class SegmentMapping {
   }
 
   /**
-   * Another file has the name now, or a longer one: who comes next maps that one. Who reads the old
-   * one may go on; it is let go with the next {@link #release} or {@link #close}.
+   * Makes the next reader map the file again, because it was replaced or its capacity grew. The old
+   * mapping stays readable until the next {@link #release} or {@link #close}.
    */
   synchronized void fileChanged() {
     Mapped now = mapped;
     if (now != null) {
-      closeFormer(); // Seldom does a file change twice; whoever reads that one has to come again.
+      closeFormer(); // Rare. Readers of that older mapping must retry.
       former = now;
       mapped = null;
     }
   }
 
-  /** The file may become so long from now on; it never may less than before. */
+  /** Raises the capacity. It never decreases. */
   synchronized void grow(int bytes) {
     if (growing && bytes > capacityBytes) {
       capacityBytes = bytes;
@@ -146,14 +145,15 @@ final class SegmentMapping {
     }
   }
 
-  /** Makes room for what lies beyond the capacity; by doubling, for each time disturbs readers. */
+  /**
+   * Ensures capacity up to {@code end}. It at least doubles, because remapping disturbs readers.
+   */
   synchronized void cover(int end) {
     if (end > capacityBytes) {
       grow(Math.clamp(2L * capacityBytes, end, Integer.MAX_VALUE));
     }
   }
 
-  /** Whether {@link #release} has something to do. */
   boolean isReleasable() {
     return mapped != null || former != null;
   }
@@ -162,14 +162,14 @@ final class SegmentMapping {
     return closed;
   }
 
-  /** Unmaps the file until somebody needs it again. False when that is not so. */
+  /** Unmaps the file until the next read. Returns false if it is not mapped, or is in use. */
   synchronized boolean release() {
     boolean releasedFormer = closeFormer();
     Mapped now = mapped;
     if (now == null) {
       return releasedFormer;
     }
-    mapped = null; // First: who comes now waits, and maps anew.
+    mapped = null; // First, so that new readers wait for the lock and map again.
     if (close(now.arena)) {
       return true;
     }
@@ -177,7 +177,9 @@ final class SegmentMapping {
     return false;
   }
 
-  /** For good. False when a reader is in the middle of an I/O call on it: try again later. */
+  /**
+   * Unmaps permanently. Returns false if an I/O call is using the mapping; the caller must retry.
+   */
   synchronized boolean close() {
     Mapped now = mapped;
     if (now != null && !close(now.arena)) {

@@ -11,17 +11,16 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 
 /**
- * Makes the names of new segments durable while their batches are written and forced. That takes
- * two directories to force, and with many partitions many a batch is the first of its segment.
- *
- * <p>One thread calls it.
+ * Fsyncs the directory entries of new segments in the background, while their batches are written
+ * and fsynced. Each new segment needs two directory fsyncs, and with many partitions new segments
+ * are frequent. Not thread-safe.
  */
 final class SegmentNames {
 
-  /** Then all is forgotten, and with it the partitions that are gone. */
+  /** At this size the map is cleared, which also drops deleted partitions. */
   private static final int NAMED_MAX = 16_384;
 
-  /** Each instance keeps one of them busy at most. */
+  /** Each instance uses at most one thread at a time. */
   private static final Executor THREADS =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("funes-names").factory());
 
@@ -33,7 +32,7 @@ final class SegmentNames {
 
   private final DirectorySync directories;
 
-  /** By the partition's directory, the last of its segments that was added. */
+  /** The most recently added segment of each partition directory. */
   private final Map<Path, Long> named = new HashMap<>();
 
   private CompletableFuture<Void> durable = CompletableFuture.completedFuture(null);
@@ -42,13 +41,13 @@ final class SegmentNames {
     this.directories = directories;
   }
 
-  /** Begins with the segment of this place, whose file is there by now. Does not wait. */
+  /** Starts the fsync for a segment if it is new. Its file must exist. Does not block. */
   void add(Path partition, AppendPlace place) {
     if (named.size() >= NAMED_MAX) {
       named.clear();
     }
     Long before = named.put(partition, place.segment());
-    // At its start it may be a new file under a known name.
+    // A write at position 0 may have recreated a known file.
     if (before == null || before != place.segment() || place.position() == 0) {
       durable = durable.thenRunAsync(() -> sync(partition.toAbsolutePath()), THREADS);
     }
@@ -67,9 +66,9 @@ final class SegmentNames {
   }
 
   /**
-   * Waits until all that were added are durable.
+   * Waits until all added directory entries are durable.
    *
-   * @throws IOException when the disk has failed, and from then on
+   * @throws IOException if an fsync has failed, and on every later call
    */
   void await() throws IOException {
     try {

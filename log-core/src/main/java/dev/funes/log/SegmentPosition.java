@@ -1,16 +1,15 @@
 package dev.funes.log;
 
 /**
- * How far one segment was written when a checkpoint was taken.
+ * The extent of one segment at a checkpoint.
  *
- * @param baseOffset offset of the segment's first record; its file is named by it
- * @param positionBytes bytes of whole batches in it, above 0
- * @param headersCrc CRC-32C over the headers of those batches up to and with their own checksums.
- *     With the checksum inside each batch it covers every byte, the ones that the server writes
- *     (offset, leader epoch) too
- * @param firstAppendMillis the leader's time of the first batch in it
- * @param lastAppendMillis the leader's time of the last batch in it
- * @param generation the Raft index of the swap that installed it; 0 if it is as it was appended
+ * @param baseOffset the offset of its first record, which also names its file
+ * @param positionBytes the total size of its complete batches; above 0
+ * @param headersCrc a CRC-32C over each batch header up to and including the batch's own CRC.
+ *     Together they cover every byte, including the base offset and leader epoch
+ * @param firstAppendMillis the leader's time of its first append
+ * @param lastAppendMillis the leader's time of its last append
+ * @param generation the Raft index of the swap that installed it; 0 if it was never rewritten
  */
 public record SegmentPosition(
     long baseOffset,

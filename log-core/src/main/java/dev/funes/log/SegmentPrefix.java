@@ -3,50 +3,50 @@ package dev.funes.log;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Looks at a file that is to become a segment, or is one, without opening it as one. */
+/** Inspects a segment file, or a partial copy of one, without opening a {@link Segment}. */
 public final class SegmentPrefix {
   private SegmentPrefix() {}
 
   /**
-   * What is whole from the start of a file.
+   * The intact prefix of a file.
    *
-   * @param positionBytes where the last whole batch ends
+   * @param positionBytes the end of the last intact batch
    * @param headersCrc as in {@link SegmentPosition}
-   * @param nextOffset after the last whole batch
+   * @param nextOffset the offset after the last intact batch
    */
   public record Found(int positionBytes, int headersCrc, long nextOffset) {
-    /** Whether it is just what a checkpoint recorded. */
+    /** Returns true if the prefix is exactly what a checkpoint recorded. */
     public boolean is(SegmentPosition recorded) {
       return positionBytes == recorded.positionBytes() && headersCrc == recorded.headersCrc();
     }
   }
 
-  /** Where the segment of generation 0 with this base offset lies in a partition's directory. */
+  /** Returns the path of the generation 0 segment with this base offset. */
   public static Path file(Path partition, long baseOffset) {
     return SegmentFiles.log(partition, baseOffset);
   }
 
-  /** Where a segment of a checkpoint lies in a partition's directory. */
+  /** Returns the path of a checkpointed segment. */
   public static Path file(Path partition, SegmentPosition segment) {
     return SegmentFiles.log(partition, segment);
   }
 
-  /** The index file of a segment; there when nothing is appended to the segment any more. */
+  /** Returns the path of a segment's index file, which exists once the segment is sealed. */
   public static Path indexFile(Path segment) {
     return SegmentFiles.indexOf(segment);
   }
 
   /**
-   * Walks the batches of a file up to the first that is not whole or that reaches beyond a
-   * position. A file that grows meanwhile is fine.
+   * Scans a file up to the first batch that is invalid or extends beyond {@code positionMax}. The
+   * file may grow concurrently.
    *
-   * @param checksums whether to read every byte and not the headers alone
+   * @param checksums true to verify every byte, false to read only the headers
    */
   public static Found wholeBatches(Path file, long baseOffset, int positionMax, boolean checksums)
       throws IOException {
     try (BatchFile batches = BatchFile.open(file)) {
       BatchWalk walk = new BatchWalk(batches, batches.size(positionMax), baseOffset, checksums);
-      walk.finish(); // What comes after it is not whole.
+      walk.finish(); // A problem only ends the prefix.
       return new Found(walk.position(), (int) walk.headersCrc().getValue(), walk.nextOffset());
     }
   }

@@ -1,18 +1,17 @@
 package dev.funes.log;
 
-/** What became of the repair of a segment. */
+/** The result of repairing a segment. */
 public sealed interface SegmentRepair {
-  /** It is not there any more. */
+  /** The segment no longer exists. */
   record Gone() implements SegmentRepair {}
 
   /**
-   * The file was written anew, is durable, and is the one that readers get.
+   * The repaired file is durable and serves reads.
    *
-   * @param batches how many came from another replica; 0 when what could not be read before could
-   *     be read now
+   * @param batches the number fetched from another replica; 0 if the read error was transient
    */
   record Done(int batches, long bytes) implements SegmentRepair {}
 
-  /** Nothing was changed; it may be tried again. */
+  /** Nothing was changed, and the repair may be retried. */
   record Failed(String why) implements SegmentRepair {}
 }

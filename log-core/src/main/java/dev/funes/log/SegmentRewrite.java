@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * A file that is put together to replace that of a damaged segment: what is whole of the old one,
- * and the rest from another replica. One thread.
+ * Builds the replacement for a corrupt segment file from its intact batches and those of another
+ * replica. Not thread-safe.
  */
 final class SegmentRewrite implements AutoCloseable {
   private final Path path;
@@ -26,7 +26,7 @@ final class SegmentRewrite implements AutoCloseable {
   private final Pace pace;
   private final CRC32C headers = new CRC32C();
 
-  /** What another replica has sent and was not needed so far: the next damage may be near. */
+  /** Fetched batches that are not used yet. They are kept because more corruption may follow. */
   private final Deque<RecordBatch> others = new ArrayDeque<>();
 
   private int position;
@@ -34,8 +34,8 @@ final class SegmentRewrite implements AutoCloseable {
   private int fetched;
 
   /**
-   * @param path of the new file
-   * @param end how long it will be
+   * @param path the new file
+   * @param end its final length
    */
   SegmentRewrite(Path path, Segment segment, int end, Pace pace) throws IOException {
     this.path = path;
@@ -72,14 +72,14 @@ final class SegmentRewrite implements AutoCloseable {
     return (int) headers.getValue();
   }
 
-  /** As {@link #fill}, as the segment has grown. */
+  /** Continues {@link #fill} after the segment has grown. */
   void fillTo(int newEnd, BatchFile old, BatchSource source)
       throws IOException, InterruptedException {
     end = newEnd;
     fill(old, source);
   }
 
-  /** Goes on to the end. */
+  /** Copies or fetches batches up to the end position. */
   void fill(BatchFile old, BatchSource source) throws IOException, InterruptedException {
     while (position < end) {
       if (isWhole(old)) {
@@ -104,7 +104,7 @@ final class SegmentRewrite implements AutoCloseable {
     pace.spent(batch.sizeBytes());
   }
 
-  /** The batch at the offset, as another replica has it. */
+  /** Returns another replica's batch at the current offset. */
   private RecordBatch fetch(BatchSource source) throws IOException, InterruptedException {
     while (!others.isEmpty() && others.getFirst().baseOffset() < offset) {
       others.removeFirst();
@@ -140,7 +140,7 @@ final class SegmentRewrite implements AutoCloseable {
     throw new IOException("another replica returned no valid batches: " + problem);
   }
 
-  /** Copies what was appended behind the end meanwhile; false when that is damaged as well. */
+  /** Copies the batches that were appended during the repair. Returns false if one is corrupt. */
   boolean addTail(FileChannel in, int newEnd) throws IOException {
     ByteBuffer tail = ByteBuffer.allocate(newEnd - position);
     while (tail.hasRemaining()) {
@@ -164,7 +164,7 @@ final class SegmentRewrite implements AutoCloseable {
     return true;
   }
 
-  /** Copies what a {@link DirectWriter} has written behind the last batch. */
+  /** Copies the bytes that a {@link DirectWriter} has written after the last batch. */
   void addUncommitted(FileChannel in) throws IOException {
     long at = position;
     while (at < in.size()) {

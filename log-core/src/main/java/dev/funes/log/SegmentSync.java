@@ -20,12 +20,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is done to the segments of one partition beside appending and reading: makes them durable,
- * lets go of memory that is not needed, deletes those that are not needed; and keeps that apart
- * from closing them. Thread-safe.
+ * Fsyncs, unloads and deletes the segments of one partition, and keeps these operations from racing
+ * with closing a segment. Thread-safe.
  */
 final class SegmentSync {
-  /** Files that are forced one by one; for more, the whole file system is. */
+  /** With more dirty logs than this, the whole file system is synced instead of each file. */
   private static final int FORCED_SINGLY_MAX = 16;
 
   private static final int CLOSE_TRIES_MAX = 100;
@@ -35,7 +34,7 @@ final class SegmentSync {
   private final Supplier<LogView> views;
   private final OpenFiles files;
 
-  /** Segments that readers can not find any more, whose files a checkpoint may still need. */
+  /** Segments that are no longer readable, but whose files a checkpoint may still need. */
   private final Queue<Segment> retired = new ConcurrentLinkedQueue<>();
 
   private volatile boolean directoryChanged = true;
@@ -47,17 +46,17 @@ final class SegmentSync {
     this.files = files;
   }
 
-  /** To be called before a file is created. */
+  /** Must be called before a file is created. */
   void directoryChanges() {
     directoryChanged = true;
   }
 
-  /** To be called before a view without these segments is published: {@link #force} misses none. */
+  /** Must precede publishing a view without these segments, so that {@link #force} misses none. */
   void retire(List<Segment> segments) {
     retired.addAll(segments);
   }
 
-  /** Forces the view's segments as far as the view reaches, and all of the retired ones. */
+  /** Fsyncs the published part of each segment, and all retired segments. */
   synchronized void force() throws IOException {
     requireNoFailure();
     LogView view = views.get();
@@ -106,7 +105,7 @@ final class SegmentSync {
     }
   }
 
-  /** The names of the segments, and the name of the directory itself. */
+  /** Fsyncs the partition's directory and its parent. */
   private void syncDirectory() throws IOException {
     if (!directoryChanged) {
       return;
@@ -132,10 +131,10 @@ final class SegmentSync {
     return retired.stream().anyMatch(each -> each.unforcedBytes(each.position()) > 0);
   }
 
-  /** A segment and how far it was written when the sync of the whole file system began. */
+  /** A segment and its end position when the file system sync began. */
   private record Reached(Segment segment, int end) {}
 
-  /** What is durable when a sync of the whole file system that begins now has ended. */
+  /** Captures the data that a file system sync will make durable if it starts now. */
   private Promise promise() throws IOException {
     requireNoFailure();
     directoryChanged = false; // First: a file that is created meanwhile sets it again.
@@ -150,7 +149,6 @@ final class SegmentSync {
     return new Promise(reached);
   }
 
-  /** See {@link #promise}. */
   private final class Promise {
     private final List<Reached> reached;
 
@@ -158,7 +156,7 @@ final class SegmentSync {
       this.reached = reached;
     }
 
-    /** What the kernel has told somebody else than the sync. */
+    /** Throws if the kernel reported a write error to the write-back thread instead of the sync. */
     void requireWritten() throws IOException {
       for (Reached each : reached) {
         if (each.segment.unforcedBytes(each.end) > 0) {
@@ -167,14 +165,12 @@ final class SegmentSync {
       }
     }
 
-    /** The sync has ended well. */
     void keep() {
       synchronized (SegmentSync.this) {
         reached.forEach(each -> each.segment.forced(each.end));
       }
     }
 
-    /** It has failed. */
     void giveUp(IOException cause) {
       synchronized (SegmentSync.this) {
         failure = cause;
@@ -257,14 +253,14 @@ final class SegmentSync {
     retired.clear();
   }
 
-  /** Nobody comes back to it, so it waits for a reader that is in the middle of a call. */
+  /** Waits briefly for a reader's I/O call to finish, because there will be no later retry. */
   private void closeForGood(Segment segment) {
     for (int tries = 0; !close(segment) && tries < CLOSE_TRIES_MAX; tries++) {
       LockSupport.parkNanos(CLOSE_PAUSE_NANOS);
     }
   }
 
-  /** Not while it is being forced. False when a reader is in the middle of an I/O call. */
+  /** Waits for a running fsync. Returns false if a reader is using the segment in an I/O call. */
   private boolean close(Segment segment) {
     files.close(segment);
     synchronized (this) {

@@ -12,7 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A rewritten segment that arrives in pieces. It is invisible until {@link PartitionLog#swap}, and
+ * A rewritten segment that arrives in chunks. It is invisible until {@link PartitionLog#swap}, and
  * recovery deletes its file. It keeps no file open between calls. Apply thread only.
  *
  * <p>The batch headers are indexed as they arrive, so the swap does not read the file. Record bytes
@@ -34,11 +34,11 @@ public final class StagedSegment {
   }
 
   /**
-   * Appends the next bytes of the file. A piece may start and end anywhere in a batch. Bytes that
+   * Appends the next bytes of the file. A chunk may start and end anywhere in a batch. Bytes that
    * are not a chain of batches are accepted, but the segment is then never {@link #isComplete
    * complete}.
    *
-   * @param piece from position to limit; not changed
+   * @param piece from position to limit; not modified
    */
   public void append(ByteBuffer piece) throws IOException {
     if (invalid || piece.remaining() > Integer.MAX_VALUE - sizeBytes) {

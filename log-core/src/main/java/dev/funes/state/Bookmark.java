@@ -3,13 +3,12 @@ package dev.funes.state;
 import java.util.List;
 
 /**
- * The stored offsets of a consumer group at one time, under a name.
+ * A named snapshot of a consumer group's committed offsets.
  *
- * @param timeMillis the leader's time when it was made
- * @param offsets by topic id and partition
+ * @param timeMillis the leader's time when it was created
+ * @param offsets sorted by topic id and partition
  */
 public record Bookmark(String name, long timeMillis, List<GroupOffset> offsets) {
-  /** Copies the list. */
   public Bookmark {
     offsets = List.copyOf(offsets);
   }

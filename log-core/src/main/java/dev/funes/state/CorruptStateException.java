@@ -3,7 +3,7 @@ package dev.funes.state;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The keyed state in a checkpoint is not what was written there. */
+/** The keyed state in a checkpoint is corrupt. */
 public final class CorruptStateException extends IOException {
   private static final long serialVersionUID = 1;
 

@@ -11,8 +11,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * What one Raft entry changes of consumer groups. Offsets and the bounds of the history can be read
- * back before they are written; the rest is read once it is.
+ * Collects one Raft entry's changes to consumer groups. Pending offsets and history bounds can be
+ * read back; all other changes become visible when the batch is written.
  */
 final class GroupChanges {
   private record OffsetKey(String group, long topicId, int partition) {}
@@ -22,7 +22,7 @@ final class GroupChanges {
   private final Map<OffsetKey, Optional<CommittedOffset>> offsets = new HashMap<>();
   private final Map<String, HistoryBounds> bounds = new HashMap<>();
   private final Set<String> deleted = new HashSet<>();
-  private final Set<String> collected = new HashSet<>(); // groups of which the batch has any put
+  private final Set<String> collected = new HashSet<>();
   private final Set<String> changedGroups = new HashSet<>();
   private int offsetWrites;
 
@@ -31,7 +31,7 @@ final class GroupChanges {
     this.written = written;
   }
 
-  /** The groups of which these changes put anything, or delete an offset or everything. */
+  /** Returns the groups that have a put or a deleted offset, or were deleted. */
   Set<String> changedGroups() {
     return changedGroups;
   }
@@ -125,9 +125,9 @@ final class GroupChanges {
   }
 
   /**
-   * By single deletions where it can be: RocksDB looks at all deleted ranges that it has in memory
-   * with every read after one more, and ten thousand of them would hold apply up for minutes. Only
-   * what is not written yet cannot be found.
+   * Deletes a range key by key where possible. After each range deletion, the next read reprocesses
+   * all range tombstones in memory, so ten thousand of them would stall apply for minutes. A range
+   * deletion is needed only if the batch has puts for the group, which a scan cannot see.
    */
   private void delete(String group, byte[] from, byte[] end) throws RocksDBException {
     if (collected.contains(group)) {

@@ -1,4 +1,4 @@
 package dev.funes.state;
 
-/** One partition of a topic and what a consumer group committed for it. */
+/** A consumer group's committed offset for one partition. */
 public record GroupOffset(long topicId, int partition, CommittedOffset offset) {}

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What the database has of consumer groups. Any thread. */
+/** Reads consumer groups from the database. Thread-safe. */
 final class GroupReads {
   private final GuardedDatabase database;
 
@@ -35,7 +35,7 @@ final class GroupReads {
             for (int count = 0; count < countMax && entries.isValid(); count++) {
               String group = StateKeys.groupOf(entries.key());
               found.add(StateKeys.group(StateKeys.RECORDS, group));
-              entries.seek(StateKeys.after(StateKeys.group(kind, group))); // past all of the group
+              entries.seek(StateKeys.after(StateKeys.group(kind, group))); // skip to the next group
             }
           });
     }
@@ -63,7 +63,7 @@ final class GroupReads {
     return counts;
   }
 
-  /** The keys from one on, and before another. */
+  /** Returns the keys in the range [from, end). */
   List<byte[]> keys(byte[] from, byte[] end) {
     List<byte[]> found = new ArrayList<>();
     database.within(

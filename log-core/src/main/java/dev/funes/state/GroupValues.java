@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * History and bookmarks as values of the database: a version byte, then the fields, big-endian, and
- * texts in UTF-8 behind a 16-bit length.
+ * Encodes history entries and bookmarks: a version byte, then the fields, big-endian. Strings are
+ * UTF-8 with a 16-bit length prefix.
  */
 final class GroupValues {
   private static final byte VERSION = 1;

@@ -13,16 +13,16 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 
 /**
- * A database that nobody can use after it was closed: RocksDB would crash the process if it were
- * closed under its readers. Any thread; a read that fails in the database throws
- * UncheckedIOException, and every use after {@link #close} StateClosedException.
+ * Guards a RocksDB database against use after close, which would crash the process. Thread-safe. A
+ * failed read throws UncheckedIOException, and any use after {@link #close} throws
+ * StateClosedException.
  */
 final class GuardedDatabase implements AutoCloseable {
   private final Path directory;
   private final StateDatabase.Opened opened;
   private final RocksDB database;
 
-  /** Held to read by whoever is in the database. */
+  /** Every database call holds the read lock, and close takes the write lock. */
   private final ReadWriteLock open = new ReentrantReadWriteLock();
 
   private boolean closed;
@@ -42,7 +42,7 @@ final class GuardedDatabase implements AutoCloseable {
   }
 
   interface SomeEntries {
-    /** Whether to go on. */
+    /** Returns false to end the scan. */
     boolean entry(byte[] key, byte[] value);
   }
 
@@ -50,7 +50,7 @@ final class GuardedDatabase implements AutoCloseable {
     return this.<byte @Nullable []>reading(database -> database.get(key));
   }
 
-  /** Shows everything that starts with the prefix, in order. */
+  /** Visits the keys that start with the prefix, in order. */
   void scan(byte[] prefix, Entries visitor) {
     scan(
         prefix,
@@ -61,7 +61,7 @@ final class GuardedDatabase implements AutoCloseable {
         });
   }
 
-  /** Shows what there is from a key on and before another, in order. */
+  /** Visits the range [from, end) in order. */
   void scan(byte[] from, byte[] end, SomeEntries visitor) {
     within(
         from,
@@ -74,7 +74,7 @@ final class GuardedDatabase implements AutoCloseable {
         });
   }
 
-  /** Shows what there is from a key on and before another, from the end backwards. */
+  /** Visits the range [from, end) in reverse order. */
   void scanBack(byte[] from, byte[] end, SomeEntries visitor) {
     within(
         from,
@@ -92,8 +92,8 @@ final class GuardedDatabase implements AutoCloseable {
   }
 
   /**
-   * Opens an iterator that ends where it should. Without bounds it would look behind the end for
-   * something that is not deleted, past everything that is.
+   * Opens an iterator that is bounded to [from, end). Without bounds, it would scan all tombstones
+   * after the end in search of a live key.
    */
   void within(byte[] from, byte[] end, Walk walk) {
     reading(
@@ -118,7 +118,7 @@ final class GuardedDatabase implements AutoCloseable {
     }
   }
 
-  /** The exception says that the directory {@code failure}. */
+  /** Runs a call. If it fails, the message has the directory followed by {@code failure}. */
   <T extends @Nullable Object> T using(String failure, Call<T> call) throws IOException {
     open.readLock().lock();
     try {
@@ -133,7 +133,7 @@ final class GuardedDatabase implements AutoCloseable {
     }
   }
 
-  /** Closes the database, once nobody is in it any more. */
+  /** Waits for running calls, and closes the database. */
   @Override
   public void close() {
     open.writeLock().lock();

@@ -1,13 +1,13 @@
 package dev.funes.state;
 
 /**
- * How far the history of a consumer group reaches.
+ * The range of a consumer group's offset history.
  *
- * @param newestId of the last entry that was written; 0 before the first
- * @param completeFromId commits before this entry are no longer in the history. Entries of other
- *     causes are kept longer and may be older
+ * @param newestId the id of the last entry; 0 before the first
+ * @param completeFromId commits before this id have been trimmed. Entries with other causes are
+ *     kept longer, and may be older
  */
 public record HistoryBounds(long newestId, long completeFromId) {
-  /** Of a consumer group without any history. */
+  /** The bounds of an empty history. */
   static final HistoryBounds NOTHING = new HistoryBounds(0, 1);
 }

@@ -3,13 +3,13 @@ package dev.funes.state;
 import java.util.List;
 
 /**
- * One change of the stored offsets of a consumer group.
+ * One change of a consumer group's committed offsets.
  *
- * @param id from 1, growing by one with each entry of the consumer group
+ * @param id counts the group's entries, starting at 1
  * @param timeMillis the leader's time
- * @param memberId who committed; empty for everything that no member did
- * @param undoneId of an UNDO: the entry that it undid; else 0
- * @param changes by what was asked for, each partition once
+ * @param memberId the member that committed; empty if no member made the change
+ * @param undoneId for an UNDO, the entry that it reverted; otherwise 0
+ * @param changes in request order, at most one per partition
  */
 public record HistoryEntry(
     long id,
@@ -19,7 +19,6 @@ public record HistoryEntry(
     long undoneId,
     List<OffsetChange> changes) {
 
-  /** Copies the list. */
   public HistoryEntry {
     changes = List.copyOf(changes);
   }

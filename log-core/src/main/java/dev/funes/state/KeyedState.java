@@ -18,7 +18,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteOptions;
 
 /**
- * The keyed state of a raft group on this node: consumer groups with their offsets, producers, and
+ * The keyed state of a Raft group on this node: consumer groups with their offsets, producers, and
  * the {@link StateTable tables}.
  *
  * <p>The apply thread writes, and takes checkpoints; any thread reads and sees what was written. A
@@ -26,7 +26,7 @@ import org.rocksdb.WriteOptions;
  * throws StateClosedException.
  */
 public final class KeyedState implements AutoCloseable {
-  /** Before anything was written. */
+  /** The applied index before the first write. */
   public static final long NOTHING_APPLIED = -1;
 
   private static final byte[] PARTS = {
@@ -59,7 +59,7 @@ public final class KeyedState implements AutoCloseable {
     this.appliedIndex = index == null ? NOTHING_APPLIED : StateValues.number(index);
   }
 
-  /** Opens the state in a directory, empty when there is none. */
+  /** Opens the state in a directory, or creates an empty one. */
   public static KeyedState open(Path directory) throws IOException {
     return open(directory, false);
   }
@@ -76,10 +76,11 @@ public final class KeyedState implements AutoCloseable {
   }
 
   /**
-   * Replaces the state in a directory by a copy of a checkpoint's and opens it. The checkpoint
-   * stays as it is.
+   * Replaces the state in a directory with a copy of a checkpoint's, and opens it. The checkpoint
+   * is not modified.
    *
-   * @throws CorruptStateException when the checkpoint's database is damaged; all of it is read
+   * @throws CorruptStateException if the checkpoint's database, which is verified in full, is
+   *     corrupt
    */
   public static KeyedState restore(Path checkpointStateDirectory, Path directory)
       throws IOException {
@@ -87,7 +88,7 @@ public final class KeyedState implements AutoCloseable {
     try {
       return opened(checkpointStateDirectory, directory);
     } catch (IOException e) {
-      // RocksDB says "corruption" of some files and "no such file" or "invalid" of others.
+      // Depending on the file, RocksDB reports corruption, "no such file" or "invalid".
       throw e.getCause() instanceof RocksDBException
           ? new CorruptStateException(checkpointStateDirectory, e)
           : e;
@@ -96,7 +97,7 @@ public final class KeyedState implements AutoCloseable {
 
   private static KeyedState opened(Path checkpointStateDirectory, Path directory)
       throws IOException {
-    // Never an empty database in place of one whose files are missing.
+    // Missing files must not yield an empty database.
     KeyedState restored = open(directory, true);
     try {
       restored.database.using(
@@ -120,8 +121,8 @@ public final class KeyedState implements AutoCloseable {
   }
 
   /**
-   * A manifest of RocksDB that has lost its end is one of an older state. But a checkpoint has the
-   * tables of its own state and no others. Nothing was compacted yet.
+   * Detects a truncated RocksDB manifest, which looks like a valid older state. A checkpoint has
+   * only live table files, and no compaction has run yet, so the manifest must list them all.
    */
   private void requireAllTables(Path checkpointStateDirectory) throws IOException {
     Set<String> unused = new TreeSet<>(StateFiles.tables(checkpointStateDirectory));
@@ -140,14 +141,14 @@ public final class KeyedState implements AutoCloseable {
   }
 
   /**
-   * How often a write to the disk has failed in the background since the state was opened. After
-   * the first the database may go on by itself, and whoever has it must not.
+   * Returns the number of failed background writes since the state was opened. RocksDB may resume
+   * after such a failure, but the node must not.
    */
   public long backgroundFailures() {
     return database.reading(opened -> opened.getLongProperty("rocksdb.background-errors"));
   }
 
-  /** What was written and is yet to go to the disk, and what compactions may write; about. */
+  /** Estimates the disk writes that are pending for memtables and compactions. */
   public long unwrittenBytes() {
     return database.reading(
         opened -> {
@@ -168,10 +169,7 @@ public final class KeyedState implements AutoCloseable {
     return rows;
   }
 
-  /**
-   * Writes all changes and the Raft index they belong to, at once or not at all; closes them. Apply
-   * thread only.
-   */
+  /** Atomically writes the changes with their Raft index, and closes them. Apply thread only. */
   public void write(StateChanges changes, long appliedIndex) throws IOException {
     database.using(
         "could not be written",
@@ -235,12 +233,12 @@ public final class KeyedState implements AutoCloseable {
     return groups.offsetCounts(group);
   }
 
-  /** What a consumer group committed for a partition; null when nothing. */
+  /** Returns a consumer group's committed offset for a partition, or null. */
   public @Nullable CommittedOffset offset(String group, long topicId, int partition) {
     return groups.offset(group, topicId, partition);
   }
 
-  /** All that a consumer group committed, by topic id and partition. */
+  /** Returns a consumer group's committed offsets, sorted by topic id and partition. */
   public List<GroupOffset> offsets(String group) {
     return groups.offsets(group);
   }
@@ -253,36 +251,34 @@ public final class KeyedState implements AutoCloseable {
         || bookmarkCount(group) > 0;
   }
 
-  /** The record of a consumer group, as it was put; null when there is none. */
+  /** Returns the encoded record of a consumer group, or null. */
   public byte @Nullable [] groupRecord(String group) {
     return groups.record(group);
   }
 
   /**
-   * What changed the offsets of a consumer group, newest first.
+   * Returns a consumer group's offset history, newest first.
    *
-   * @param beforeId only older ones than this; 0 for the newest
-   * @param countMax at most so many
+   * @param beforeId an exclusive upper bound on the ids; 0 starts at the newest entry
    */
   public List<HistoryEntry> history(String group, long beforeId, int countMax) {
     return groups.history(group, beforeId, countMax);
   }
 
-  /** As {@link #history}, without commits; quick however many of those there are. */
+  /** Like {@link #history}, but without commits. Its cost does not depend on their number. */
   public List<HistoryEntry> resets(String group, long beforeId, int countMax) {
     return groups.resets(group, beforeId, countMax);
   }
 
-  /** How far the history of a consumer group reaches. */
   public HistoryBounds historyBounds(String group) {
     return groups.bounds(group);
   }
 
   /**
-   * The entry of the history before which commits are too many or too old; 0 when none is.
+   * Returns the history id before which commits should be trimmed, or 0 if none should.
    *
-   * @param countMax so many entries may stay
-   * @param beforeMillis older than this is too old
+   * @param countMax the number of entries to retain
+   * @param beforeMillis commits before this time are trimmed
    */
   public long commitsToTrim(String group, int countMax, long beforeMillis) {
     return groups.commitsToTrim(group, countMax, beforeMillis);
@@ -303,26 +299,22 @@ public final class KeyedState implements AutoCloseable {
     return groups.bookmarks(group);
   }
 
-  /** How many bookmarks a consumer group has. */
   public int bookmarkCount(String group) {
     return groups.bookmarkCount(group);
   }
 
-  /**
-   * The newest time that the offsets, the history or the bookmarks of a consumer group tell; 0 when
-   * they tell none.
-   */
+  /** Returns the latest timestamp of a consumer group's offsets, history and bookmarks, or 0. */
   public long lastUsedMillis(String group) {
     return groups.lastUsedMillis(group);
   }
 
-  /** What is known of a producer in a partition; null when nothing. */
+  /** Returns a producer's state in a partition, or null. */
   public @Nullable ProducerState producer(long topicId, int partition, long producerId) {
     byte[] value = database.get(StateKeys.producer(topicId, partition, producerId));
     return value == null ? null : StateValues.producer(value);
   }
 
-  /** Apply thread only, so that nothing old can get into the cache behind a write. */
+  /** Apply thread only, so that a stale value cannot enter the cache after a write. */
   private @Nullable ProducerState cachedProducer(ProducerKey key) {
     ProducerState known = producers.get(key);
     if (known == null) {
@@ -334,7 +326,7 @@ public final class KeyedState implements AutoCloseable {
     return known;
   }
 
-  /** Shows all producers, by topic id, partition and producer id. */
+  /** Visits all producers, in order of topic id, partition and producer id. */
   public void forEachProducer(ProducerVisitor visitor) {
     database.scan(
         new byte[] {StateKeys.PRODUCERS},
@@ -366,7 +358,7 @@ public final class KeyedState implements AutoCloseable {
     return ContentDigest.of(digest);
   }
 
-  /** Closes the database, once nobody reads any more. */
+  /** Waits for running reads, and closes the database. */
   @Override
   public void close() {
     database.close();

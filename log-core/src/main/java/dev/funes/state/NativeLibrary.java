@@ -10,9 +10,9 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
 
 /**
- * The part of RocksDB that is not Java. Left in its jar, it is unpacked into the folder for
- * temporary files whenever a node starts, and stays there when the node is killed; in a folder of
- * {@code java.library.path} it is used as it lies.
+ * Extracts RocksDB's native library, so that it can be loaded from {@code java.library.path}.
+ * Otherwise every start extracts it to the temporary directory, where a killed node leaves it
+ * behind.
  */
 public final class NativeLibrary {
   private NativeLibrary() {}

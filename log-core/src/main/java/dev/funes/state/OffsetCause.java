@@ -1,18 +1,18 @@
 package dev.funes.state;
 
-/** Why stored offsets of a consumer group changed. */
+/** The reason for a change of a consumer group's committed offsets. */
 public enum OffsetCause {
-  /** A member, or a reader without a group, stored how far it is. */
+  /** A member or a standalone consumer committed its position. */
   COMMIT(1),
-  /** Somebody moved them. */
+  /** The offsets were reset on request. */
   RESET(2),
-  /** They went back to what was before an earlier entry. */
+  /** The offsets were reverted to their values before an earlier history entry. */
   UNDO(3),
-  /** They were read from a file. */
+  /** The offsets were imported from a file. */
   IMPORT(4),
-  /** They were taken over from another consumer group. */
+  /** The offsets were copied from another consumer group. */
   COPY(5),
-  /** They were forgotten: by request, or because the topic is gone. */
+  /** The offsets were deleted, on request or with their topic. */
   DELETE(6);
 
   private final byte number;
@@ -21,12 +21,12 @@ public enum OffsetCause {
     this.number = (byte) number;
   }
 
-  /** Its number in bytes that are kept; never used again for another. */
+  /** Returns the stored number, which is never reused. */
   public byte number() {
     return number;
   }
 
-  /** The one of this number; IllegalArgumentException when there is none. */
+  /** Returns the cause with this number, or throws IllegalArgumentException. */
   public static OffsetCause of(long number) {
     for (OffsetCause each : values()) {
       if (each.number == number) {

@@ -3,14 +3,14 @@ package dev.funes.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened to the stored offset of one partition.
+ * A change of one partition's committed offset.
  *
- * @param from what was stored before; null when nothing was
- * @param to what is stored since; null when it was forgotten
+ * @param from the previous offset; null if there was none
+ * @param to the new offset; null if it was deleted
  */
 public record OffsetChange(long topicId, int partition, @Nullable Long from, @Nullable Long to) {
 
-  // Written out, so that callers in other modules see what may be null.
+  // Explicit, so that other modules see the nullability annotations.
   public OffsetChange(long topicId, int partition, @Nullable Long from, @Nullable Long to) {
     this.topicId = topicId;
     this.partition = partition;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The producers that wrote last, decoded. Apply thread only. */
+/** An LRU cache of decoded producer states. Apply thread only. */
 final class ProducerCache {
   private static final int ENTRIES_MAX = 4096;
 
@@ -22,7 +22,7 @@ final class ProducerCache {
     }
   }
 
-  /** Takes over what was written to the database. */
+  /** Updates the cache after the changes were written to the database. */
   void wrote(StateChanges changes) {
     if (changes.dropsAny()) {
       recent.keySet().removeIf(changes::drops);

@@ -5,24 +5,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one producer wrote to one partition last: enough to drop what it sends twice and to refuse
- * what comes out of order.
+ * A producer's latest batches in one partition, used to drop duplicates and to reject batches that
+ * are out of order.
  *
- * <p>Sequences count the records of one producer epoch and partition from 0 and wrap to 0 after
- * 2^31 - 1.
+ * <p>Sequence numbers count the records of one producer epoch and partition from 0, and wrap to 0
+ * after 2^31 - 1.
  *
  * @param epoch the newest epoch seen
- * @param batches the last batches of that epoch, oldest first, one to {@value #BATCHES_MAX}
- * @param lastTimestampMillis the leader's time of the last batch, for forgetting idle producers
+ * @param batches the last 1 to {@value #BATCHES_MAX} batches of that epoch, oldest first
+ * @param lastTimestampMillis the leader's time of the last batch, used to expire idle producers
  */
 public record ProducerState(short epoch, List<ProducerBatch> batches, long lastTimestampMillis) {
   /**
-   * How many batches a producer may have in flight and still be understood when it sends one of
-   * them again.
+   * The most batches that a producer can have in flight while its retries are still deduplicated.
    */
   public static final int BATCHES_MAX = 5;
 
-  /** Copies the list. */
   public ProducerState {
     batches = List.copyOf(batches);
     if (batches.isEmpty() || batches.size() > BATCHES_MAX) {
@@ -40,25 +38,25 @@ public record ProducerState(short epoch, List<ProducerBatch> batches, long lastT
    */
   public record ProducerBatch(int baseSequence, int lastSequence, long baseOffset) {}
 
-  /** What to do with a batch that a producer sent. */
+  /** The result of validating a batch's epoch and sequence numbers. */
   public sealed interface Check {
-    /** Append it. */
+    /** The batch is in sequence and can be appended. */
     record Next() implements Check {}
 
-    /** It is there already, from this offset on. */
+    /** The batch was already appended at this offset. */
     record Duplicate(long baseOffset) implements Check {}
 
-    /** A batch before it is missing, or it is too old to tell. */
+    /** An earlier batch is missing, or this one is too old to be recognized as a duplicate. */
     record OutOfOrder(int expectedSequence) implements Check {}
 
     /** A newer epoch of this producer has written. */
     record Fenced(short epoch) implements Check {}
 
-    /** Nothing is known of the producer here, and the batch is not its first. */
+    /** The producer has no state in this partition, and the batch does not start at sequence 0. */
     record UnknownProducer() implements Check {}
   }
 
-  /** Judges a batch against what is known of its producer; null when nothing is. */
+  /** Validates a batch against its producer's state, which is null for an unknown producer. */
   public static Check judge(
       @Nullable ProducerState known, short epoch, int baseSequence, int lastSequence) {
     if (known == null) {
@@ -74,7 +72,7 @@ public record ProducerState(short epoch, List<ProducerBatch> batches, long lastT
         epoch, List.of(new ProducerBatch(baseSequence, lastSequence, baseOffset)), timestampMillis);
   }
 
-  /** Judges a batch of this producer. */
+  /** Validates a batch of this producer. */
   public Check check(short epoch, int baseSequence, int lastSequence) {
     if (epoch < this.epoch) {
       return new Check.Fenced(this.epoch);
@@ -92,7 +90,7 @@ public record ProducerState(short epoch, List<ProducerBatch> batches, long lastT
   }
 
   /**
-   * The state after one more batch, which {@link #check(short, int, int)} must have called {@link
+   * Returns the state after a batch for which {@link #check(short, int, int)} returned {@link
    * Check.Next}.
    */
   public ProducerState appended(

@@ -1,8 +1,8 @@
 package dev.funes.state;
 
-/** Is shown the producers of a raft group one by one. */
+/** Visits the producers of a Raft group. */
 @FunctionalInterface
 public interface ProducerVisitor {
-  /** Sees one producer of one partition. Must not write to the state it comes from. */
+  /** Visits one producer of one partition. Must not write to the state that is being scanned. */
   void visit(long topicId, int partition, long producerId, ProducerState state);
 }

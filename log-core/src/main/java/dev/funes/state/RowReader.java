@@ -3,7 +3,7 @@ package dev.funes.state;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the rows that have been written to the {@link StateTable tables}. Any thread. */
+/** Reads the rows that have been written to the {@link StateTable tables}. Thread-safe. */
 public final class RowReader {
   private final GuardedDatabase database;
 

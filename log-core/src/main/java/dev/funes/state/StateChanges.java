@@ -12,8 +12,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * What one Raft entry changes; collected, then written at once with {@link KeyedState#write}. Apply
- * thread only, and for one entry only: written or {@link #close closed}, it is used up.
+ * Collects the changes of one Raft entry, which {@link KeyedState#write} writes atomically. It
+ * cannot be reused after it is written or {@link #close closed}. Apply thread only.
  */
 public final class StateChanges implements AutoCloseable {
   private final WriteBatch batch = new WriteBatch();
@@ -36,27 +36,25 @@ public final class StateChanges implements AutoCloseable {
     return rows;
   }
 
-  /** Sets what a consumer group committed for a partition. */
   public void putOffset(String group, long topicId, int partition, CommittedOffset offset) {
     collect(() -> groups.putOffset(group, topicId, partition, offset));
   }
 
-  /** Forgets what a consumer group committed for a partition. */
   public void deleteOffset(String group, long topicId, int partition) {
     collect(() -> groups.deleteOffset(group, topicId, partition));
   }
 
-  /** What a consumer group committed for a partition, these changes included; null when nothing. */
+  /** Returns a committed offset with these changes applied, or null. */
   public @Nullable CommittedOffset offset(String group, long topicId, int partition) {
     return groups.offset(group, topicId, partition);
   }
 
-  /** Sets the record of a consumer group, whatever it means. */
+  /** Stores a consumer group's record, which is opaque to this package. */
   public void putGroupRecord(String group, byte[] record) {
     collect(() -> groups.putRecord(group, record));
   }
 
-  /** Forgets everything of a consumer group, its history and bookmarks too. */
+  /** Deletes all state of a consumer group, including its history and bookmarks. */
   public void deleteGroup(String group) {
     collect(() -> groups.deleteGroup(group));
   }
@@ -74,27 +72,24 @@ public final class StateChanges implements AutoCloseable {
     return id[0];
   }
 
-  /** Forgets the commits before an entry of the history; what has other causes stays. */
+  /** Deletes the commits before this history id. Entries with other causes are kept. */
   public void trimHistory(String group, long beforeId) {
     collect(() -> groups.trimCommits(group, beforeId));
   }
 
-  /** Forgets what is not a commit before an entry of the history. */
+  /** Deletes the entries other than commits before this history id. */
   public void trimResets(String group, long beforeId) {
     collect(() -> groups.trimResets(group, beforeId));
   }
 
-  /** Sets a bookmark of a consumer group. */
   public void putBookmark(String group, Bookmark bookmark) {
     collect(() -> groups.putBookmark(group, bookmark));
   }
 
-  /** Forgets a bookmark of a consumer group. */
   public void deleteBookmark(String group, String name) {
     collect(() -> groups.deleteBookmark(group, name));
   }
 
-  /** Sets what is known of a producer in a partition. */
   public void putProducer(long topicId, int partition, long producerId, ProducerState state) {
     collect(
         () ->
@@ -103,15 +98,14 @@ public final class StateChanges implements AutoCloseable {
     producers.put(new ProducerKey(topicId, partition, producerId), Optional.of(state));
   }
 
-  /** Forgets a producer in a partition. */
   public void deleteProducer(long topicId, int partition, long producerId) {
     collect(() -> batch.delete(StateKeys.producer(topicId, partition, producerId)));
     producers.put(new ProducerKey(topicId, partition, producerId), Optional.empty());
   }
 
   /**
-   * Forgets all producers of a partition. Offsets of consumer groups stay: they belong to the raft
-   * group of the consumer group, which need not be this one, and topic ids are never used again.
+   * Deletes all producers of a partition. Committed offsets are kept: they belong to the consumer
+   * group's Raft group, which may be another one, and topic ids are never reused.
    */
   public void deletePartition(long topicId, int partition) {
     byte[] prefix = StateKeys.producers(topicId, partition);
@@ -120,7 +114,7 @@ public final class StateChanges implements AutoCloseable {
     droppedPartitions.add(partitionKey(topicId, partition));
   }
 
-  /** What is known of a producer, these changes included; null when nothing is. */
+  /** Returns a producer's state with these changes applied, or null. */
   public @Nullable ProducerState producer(long topicId, int partition, long producerId) {
     ProducerKey key = new ProducerKey(topicId, partition, producerId);
     Optional<ProducerState> changed = producers.get(key);
@@ -130,12 +124,11 @@ public final class StateChanges implements AutoCloseable {
     return droppedPartitions.contains(partitionKey(topicId, partition)) ? null : written.apply(key);
   }
 
-  /** Whether there is nothing to write. */
   public boolean isEmpty() {
     return batch.count() == 0;
   }
 
-  /** Gives the memory back that RocksDB holds for it. */
+  /** Frees the native memory of the write batch. */
   @Override
   public void close() {
     batch.close();
@@ -158,7 +151,7 @@ public final class StateChanges implements AutoCloseable {
     return !droppedPartitions.isEmpty();
   }
 
-  /** Whether all that was known of the key's partition before these changes is gone. */
+  /** Returns true if these changes delete the earlier state of the key's partition. */
   boolean drops(ProducerKey key) {
     return droppedPartitions.contains(partitionKey(key.topicId(), key.partition()));
   }

@@ -1,6 +1,6 @@
 package dev.funes.state;
 
-/** The state was closed, because the node stops or because a newer copy takes its place. */
+/** The state was closed, because the node is stopping or a newer checkpoint replaces it. */
 public final class StateClosedException extends IllegalStateException {
   private static final long serialVersionUID = 1;
 

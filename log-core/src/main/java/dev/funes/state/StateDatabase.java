@@ -14,7 +14,10 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBufferManager;
 
-/** Opens RocksDB for what the keyed state is: small values, few at a time, no log of its own. */
+/**
+ * Opens RocksDB with options for the keyed state: small values, small writes and no write-ahead
+ * log.
+ */
 final class StateDatabase {
   private static final long CACHE_BYTES = 32L << 20;
 
@@ -28,7 +31,7 @@ final class StateDatabase {
   private static final double FILTER_BITS_A_KEY = 10;
 
   /**
-   * One budget for all raft groups of the node, however many there are; the buffers count against
+   * One budget for all Raft groups of the node, however many there are; the buffers count against
    * the cache.
    */
   private static final Cache CACHE;
@@ -43,12 +46,12 @@ final class StateDatabase {
 
   private StateDatabase() {}
 
-  /** What has to be closed after the database, too. */
+  /** A database and its options, which must be closed after it. */
   record Opened(RocksDB database, Options options) {}
 
   /**
-   * @param isCopy true for a copy of a checkpoint: to fail when there is none, and to leave its
-   *     tables as they are until {@link #compact}
+   * @param isCopy true for a copy of a checkpoint: the database must exist, and compaction is off
+   *     until {@link #compact}
    */
   static Opened open(Path directory, boolean isCopy) throws IOException {
     Files.createDirectories(directory);

@@ -13,8 +13,8 @@ final class StateFiles {
   private StateFiles() {}
 
   /**
-   * Replaces a directory by a copy of another. Table files never change and are linked where the
-   * file system can; the rest is small, is appended to, and is copied.
+   * Replaces a directory with a copy of another. Table files are immutable, so they are hard-linked
+   * where possible. The other files are small and get appended to, so they are copied.
    */
   static void replace(Path directory, Path by) throws IOException {
     delete(directory);
@@ -41,8 +41,7 @@ final class StateFiles {
       return true;
     } catch (UnsupportedOperationException | IOException e) {
       Files.deleteIfExists(copy);
-      return false; // Another file system, or one without links: a copy says what is wrong, if it
-      // fails too.
+      return false; // Hard links are not possible here. The fallback copy reports any other error.
     }
   }
 

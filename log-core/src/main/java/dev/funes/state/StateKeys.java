@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The keys of the database. Big-endian, so that their byte order is the order of what they say: all
- * offsets of a consumer group lie together, and all producers of a partition.
+ * The keys of the database. Big-endian, so that they sort by their fields: all offsets of a
+ * consumer group are adjacent, as are all producers of a partition.
  *
  * <pre>
  * 'm'                                                 the Raft index that was applied last
@@ -33,7 +33,7 @@ final class StateKeys {
   static final byte PRODUCERS = 'p';
   static final byte[] APPLIED_INDEX = {'m'};
 
-  /** What a consumer group may have. */
+  /** The key prefixes that hold consumer group state. */
   static final List<Byte> OF_GROUPS = List.of(OFFSETS, RECORDS, COMMITS, RESETS, BOUNDS, BOOKMARKS);
 
   private static final int PARTITION_BYTES = Long.BYTES + Integer.BYTES;
@@ -43,9 +43,9 @@ final class StateKeys {
   private StateKeys() {}
 
   /**
-   * The key of what a consumer group has once, and the prefix of what it has many of.
+   * Returns the key of a group's single row of this kind, or the prefix of its rows.
    *
-   * <p>Throws IllegalArgumentException for a group whose name takes more than 65,535 bytes.
+   * @throws IllegalArgumentException if the group's name exceeds 65,535 bytes
    */
   static byte[] group(byte kind, String group) {
     byte[] name = group.getBytes(UTF_8);
@@ -96,7 +96,7 @@ final class StateKeys {
         .array();
   }
 
-  /** The first key behind all that start with the prefix. */
+  /** Returns the exclusive upper bound of the keys that start with the prefix. */
   static byte[] after(byte[] prefix) {
     byte[] next = prefix.clone();
     for (int i = next.length - 1; i >= 0; i--) {
@@ -123,7 +123,7 @@ final class StateKeys {
     return ByteBuffer.wrap(historyKey).getLong(historyKey.length - Long.BYTES);
   }
 
-  /** The topic id, the partition and what follows, of an offset's key. */
+  /** Returns the topic id and partition of an offset's key. */
   static ByteBuffer partitionOfOffset(byte[] key) {
     return ByteBuffer.wrap(key, key.length - PARTITION_BYTES, PARTITION_BYTES);
   }

@@ -28,9 +28,9 @@ public final class FreePorts {
   private FreePorts() {}
 
   /**
-   * All are held until all are found, so that they differ.
+   * Returns distinct free ports. Each stays bound until all are found.
    *
-   * @throws IOException when there are not as many
+   * @throws IOException if too few are free
    */
   public static List<Integer> pick(int count) throws IOException {
     List<ServerSocket> sockets = new ArrayList<>();
@@ -55,7 +55,7 @@ public final class FreePorts {
       socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1);
       sockets.add(socket);
     } catch (IOException e) {
-      socket.close(); // somebody has it
+      socket.close(); // The port is in use.
     }
   }
 }

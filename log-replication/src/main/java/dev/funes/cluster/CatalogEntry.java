@@ -34,7 +34,7 @@ public record CatalogEntry(
     return key.name();
   }
 
-  /** What the entry counts towards the size limit of the catalog. */
+  /** Returns the size that counts towards the catalog's limit. */
   public int sizeBytes() {
     return OVERHEAD_BYTES
         + key.name().getBytes(StandardCharsets.UTF_8).length

@@ -1,6 +1,6 @@
 package dev.funes.cluster;
 
-/** What an entry of the {@link Catalog} defines. */
+/** The type of a {@link Catalog} entry. */
 public enum CatalogKind {
   QUEUE(1),
   EXCHANGE(2),

@@ -10,16 +10,16 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * What the metadata raft group knows of the nodes beside where they are.
+ * The membership state in the metadata Raft group, apart from node addresses.
  *
- * @param founded whether the placement is stored. Before, each node has it from its configuration,
- *     and it cannot change
- * @param dataIds of the nodes that have registered: which data directory is theirs. A restored node
- *     has a {@link #reservation} until then
- * @param duties of the nodes whose duty is not {@link NodeDuty.Active}
- * @param retired ids of removed nodes, which are never given again: nothing that such a node may
- *     still send must be taken for a newer one's
- * @param balancing whether raft groups are being spread evenly; ends by itself when they are
+ * @param founded true once the placement is stored. Until then each node takes it from its
+ *     configuration, and it cannot change
+ * @param dataIds the id of each registered node's data directory. A restored node has a {@link
+ *     #reservation} until it registers
+ * @param duties the duties other than {@link NodeDuty.Active}
+ * @param retired the ids of removed nodes. They are never reused, so that a removed node's messages
+ *     cannot be mistaken for a new node's
+ * @param balancing true while Raft groups are being rebalanced; cleared when they are balanced
  * @param uuid distinguishes clusters with the same name, such as a restored one and its source;
  *     empty below {@link FeatureLevel#CLUSTER_ID}
  */
@@ -33,7 +33,7 @@ public record ClusterMembers(
 
   private static final String RESERVATION_END = "-0000-000000000000";
 
-  /** Nothing is known yet. */
+  /** The state of a new cluster. */
   public static final ClusterMembers NONE =
       new ClusterMembers(false, Map.of(), Map.of(), Set.of(), false, "");
 
@@ -45,7 +45,7 @@ public record ClusterMembers(
     retired = Collections.unmodifiableSortedSet(new TreeSet<>(retired));
   }
 
-  /** Which data directory is the node's; empty when it has not registered. */
+  /** Returns the id of a node's data directory, or an empty string if it has not registered. */
   public String dataId(NodeId node) {
     return dataIds.getOrDefault(node, "");
   }
@@ -99,7 +99,7 @@ public record ClusterMembers(
     return new ClusterMembers(founded, dataIds, duties, retired, now, uuid);
   }
 
-  /** Forgets a node, but for its id. */
+  /** Removes a node's state and retires its id. */
   public ClusterMembers withRetired(NodeId node) {
     SortedMap<NodeId, String> otherIds = new TreeMap<>(dataIds);
     otherIds.remove(node);

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the metadata raft group says at one moment. Immutable: a change makes a new view. */
+/** An immutable snapshot of the cluster metadata. Each change creates a new view. */
 public final class ClusterView {
 
   private final Placement placement;
@@ -71,9 +71,9 @@ public final class ClusterView {
   }
 
   /**
-   * A view that was stored.
+   * Restores a stored view.
    *
-   * @throws IllegalArgumentException when two topics share a name or an id
+   * @throws IllegalArgumentException if two topics share a name or an id
    */
   public static ClusterView of(
       Placement placement,
@@ -99,7 +99,7 @@ public final class ClusterView {
         changed, changedMembers, byName, lastTopicId, version + 1, featureLevel, security);
   }
 
-  /** The next version, with this topic new or in place of the one with its id. */
+  /** Returns the next version, in which this topic is added or replaces the one with its id. */
   public ClusterView with(Topic topic) {
     Topic namesake = byName.get(topic.name());
     if (namesake != null && namesake.topicId() != topic.topicId()) {
@@ -168,20 +168,19 @@ public final class ClusterView {
     return security;
   }
 
-  /** Where the raft groups should be now. */
+  /** Returns the desired placement of the Raft groups. */
   public Placement placement() {
     return placement;
   }
 
-  /** What the cluster knows of its nodes beside their addresses. */
   public ClusterMembers members() {
     return members;
   }
 
   /**
-   * One line that says why a node cannot have this duty; null when it can.
+   * Returns a one-line reason why a node cannot have this duty, or null if it can.
    *
-   * @param node of the cluster or not
+   * @param node need not be a member of the cluster
    */
   public @Nullable String dutyProblem(NodeId node, NodeDuty duty) {
     if (placement.node(node) == null) {
@@ -226,14 +225,14 @@ public final class ClusterView {
     return byName.values();
   }
 
-  /** The partitions of all topics that this raft group has. */
+  /** The partitions of all topics that this Raft group has. */
   public Stream<PartitionId> partitionsOf(RaftGroupId group) {
     return byName.values().stream()
         .flatMap(Topic::partitions)
         .filter(partition -> placement.raftGroupOf(partition).equals(group));
   }
 
-  /** The greatest topic id ever given, also to a topic that is no more; 0 when there was none. */
+  /** Returns the highest topic id ever assigned, including to deleted topics, or 0. */
   public long lastTopicId() {
     return lastTopicId;
   }
@@ -243,7 +242,7 @@ public final class ClusterView {
     return version;
   }
 
-  /** Partitions of all topics together. */
+  /** Returns the total number of partitions in all topics. */
   public int partitionCount() {
     return partitionCount;
   }

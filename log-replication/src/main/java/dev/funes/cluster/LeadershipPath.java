@@ -22,8 +22,8 @@ final class LeadershipPath {
   private LeadershipPath() {}
 
   /**
-   * The step at the far end of the shortest chain, which is made first: after it the chain is one
-   * shorter, and no node led more meanwhile than at its begin. Null when there is no chain.
+   * Returns the last transfer of the shortest chain, or null if there is no chain. Making that
+   * transfer first shortens the chain, and never loads a node beyond the one at the chain's start.
    */
   static @Nullable Move firstStep(Placement placement, Map<NodeId, Integer> leads, NodeId start) {
     Map<NodeId, Step> cameBy = new HashMap<>();
@@ -56,7 +56,7 @@ final class LeadershipPath {
     return null;
   }
 
-  /** The same replicas, with this one in front. */
+  /** Returns the move that makes this replica the preferred leader. */
   static Move lead(Placement placement, RaftGroupId group, NodeId leader) {
     List<NodeId> before = placement.replicas(group);
     List<NodeId> after = new ArrayList<>(before);

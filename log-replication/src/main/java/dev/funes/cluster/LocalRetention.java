@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytes how many bytes stay, or {@link LogSettings#UNLIMITED}
  */
 public record LocalRetention(long millis, long bytes) {
-  /** Of a topic that uploads nothing. */
+  /** The setting of a topic that uploads nothing. */
   public static final LocalRetention OFF =
       new LocalRetention(LogSettings.UNLIMITED, LogSettings.UNLIMITED);
 

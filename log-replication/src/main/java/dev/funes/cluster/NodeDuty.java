@@ -1,20 +1,21 @@
 package dev.funes.cluster;
 
-/** What the cluster asks of a node. */
+/** The desired role of a node in the cluster. */
 public sealed interface NodeDuty {
 
-  /** It has its share of the raft groups. */
+  /** The node hosts its share of the Raft groups. */
   record Active() implements NodeDuty {}
 
-  /** It is to have no data raft group: what it has moves to other nodes. */
+  /** The node's data Raft groups move to other nodes. */
   record Drained() implements NodeDuty {}
 
   /**
-   * It is gone for good: its successor takes its place in every raft group, and then it is removed.
+   * The node is permanently lost. Its successor replaces it in every Raft group, and it is then
+   * removed.
    */
   record Replaced(NodeId successor) implements NodeDuty {}
 
-  /** False for a node that is to lose its data raft groups. */
+  /** False for a node that is to lose its data Raft groups. */
   default boolean isActive() {
     return this instanceof Active;
   }

@@ -1,21 +1,20 @@
 package dev.funes.cluster;
 
 /**
- * Where a node is reached.
+ * A node's id, address and zone.
  *
- * @param id the node
- * @param host name or address, as the other nodes resolve it; clients use it too unless the node
+ * @param host a name or address that the other nodes resolve; clients use it too unless the node
  *     advertises another
- * @param clientPort port of the gRPC API, 1 to 65535
- * @param raftPort port on which the other nodes replicate, 1 to 65535
- * @param zone where it runs, such as a rack or a site; empty: unknown
+ * @param clientPort the port of the gRPC API, 1 to 65535
+ * @param raftPort the replication port, 1 to 65535
+ * @param zone a failure domain such as a rack or a site; empty if unknown
  */
 public record NodeEndpoint(NodeId id, String host, int clientPort, int raftPort, String zone) {
 
-  /** What a host may look like: a name, or an address. */
+  /** The pattern of a host name or address. */
   public static final String HOST = "[a-zA-Z0-9._:-]{1,253}";
 
-  /** What a zone may look like. */
+  /** The pattern of a zone name. */
   public static final String ZONE = "[a-zA-Z0-9._-]{1,249}";
 
   /** The greatest node id that a configuration may have. */

@@ -1,10 +1,10 @@
 package dev.funes.cluster;
 
 /**
- * Names a partition for ever: a topic that is created again under an old name has another id.
+ * Identifies a partition permanently. A topic that is recreated with the same name gets a new id.
  *
- * @param topicId from 1, as given by the metadata raft group
- * @param partition from 0
+ * @param topicId assigned by the metadata Raft group, starting at 1
+ * @param partition starts at 0
  */
 public record PartitionId(long topicId, int partition) implements Comparable<PartitionId> {
 

@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which data Raft group stores a partition or a name. The answer never changes while the partition
- * exists. Immutable.
+ * Maps partitions and names to data Raft groups. A partition never changes its Raft group.
+ * Immutable.
  *
  * <p>A topic that was created or given more partitions at {@link FeatureLevel#GROWTH} has a stored
- * Raft group for each partition. Everything else is hashed over the Raft groups with which the
- * cluster was founded.
+ * Raft group for each partition. Everything else is hashed over the cluster's initial Raft groups.
  */
 public final class PartitionPlacement {
   private final int hashedCount;

@@ -11,17 +11,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is where: which nodes should replicate a raft group, which of them should lead it, and which
- * raft group carries a partition or a consumer group. Which raft group carries what never changes;
- * where the raft groups are does, by commands of the metadata raft group. Each change makes a new
- * value; {@link ClusterView#placement} is the one of now.
+ * The desired replicas and leader of each Raft group, and the Raft group of each partition and
+ * consumer group. Metadata commands move replicas, but a partition or consumer group never changes
+ * its Raft group. Immutable; {@link ClusterView#placement} returns the current value.
  *
- * @param clusterId name of the cluster; must not change while its data is kept
- * @param nodes all nodes, in the order of their ids, at most {@value #NODES_MAX}
- * @param replicationFactor nodes that hold each data raft group, 1 to the number of nodes
+ * @param clusterId the cluster's name, which must not change while its data is kept
+ * @param nodes all nodes, sorted by id; at most {@value #NODES_MAX}
+ * @param replicationFactor the replicas per data Raft group, from 1 to the number of nodes
  * @param dataRaftGroupCount 1 or more; never decreases
- * @param dataReplicas the nodes of each data raft group, the preferred leader first; as many
- *     different ones as the replication factor says
+ * @param dataReplicas the {@code replicationFactor} distinct nodes of each data Raft group, the
+ *     preferred leader first
  * @param partitions the Raft group of each partition
  * @param growth the Raft groups that are being added
  */
@@ -85,7 +84,7 @@ public record Placement(
         RaftGroupGrowth.NONE);
   }
 
-  /** The placement of a new cluster: replicas and leaders go round the nodes. */
+  /** Creates the placement of a new cluster, with replicas and leaders assigned round-robin. */
   public Placement(
       String clusterId, List<NodeEndpoint> nodes, int replicationFactor, int dataRaftGroupCount) {
     this(
@@ -141,17 +140,17 @@ public record Placement(
     return growth.founding() && group.value() == dataRaftGroupCount;
   }
 
-  /** Raft groups that this node replicates, the metadata raft group first. */
+  /** Raft groups that this node replicates, the metadata Raft group first. */
   public List<RaftGroupId> raftGroupsOf(NodeId node) {
     return raftGroups().stream().filter(group -> replicas(group).contains(node)).toList();
   }
 
-  /** Data raft groups that are placed on this node. */
+  /** Data Raft groups that are placed on this node. */
   public List<RaftGroupId> dataRaftGroupsOf(NodeId node) {
     return dataRaftGroups().stream().filter(group -> replicas(group).contains(node)).toList();
   }
 
-  /** Nodes that replicate this raft group, the preferred leader first. */
+  /** Nodes that replicate this Raft group, the preferred leader first. */
   public List<NodeId> replicas(RaftGroupId group) {
     require(group);
     if (group.isMetadata()) {
@@ -177,7 +176,7 @@ public record Placement(
     return new RaftGroupId(partitions.raftGroupOf(partition.topicId(), partition.partition()));
   }
 
-  /** Where the offsets of a consumer group live. */
+  /** Returns the Raft group that stores a consumer group and its offsets. */
   public RaftGroupId raftGroupOfConsumerGroup(String group) {
     return new RaftGroupId(partitions.raftGroupOf(group));
   }
@@ -196,7 +195,7 @@ public record Placement(
     return null;
   }
 
-  /** With this node new, or in place of the one with its id. */
+  /** Adds a node, or replaces the one with its id. */
   public Placement with(NodeEndpoint node) {
     List<NodeEndpoint> changed = new ArrayList<>(nodes);
     changed.removeIf(other -> other.id().equals(node.id()));
@@ -205,9 +204,9 @@ public record Placement(
   }
 
   /**
-   * Without this node.
+   * Removes a node.
    *
-   * @throws IllegalArgumentException when a data raft group is placed on it
+   * @throws IllegalArgumentException if a data Raft group is placed on it
    */
   public Placement without(NodeId node) {
     return withNodes(nodes.stream().filter(other -> !other.id().equals(node)).toList());
@@ -229,17 +228,17 @@ public record Placement(
         clusterId, nodes, replicationFactor, dataRaftGroupCount, dataReplicas, changed, growth);
   }
 
-  /** With these data Raft groups, which may be more than before. */
+  /** Replaces the data Raft groups, whose number may increase. */
   public Placement withGrowth(Map<RaftGroupId, List<NodeId>> replicas, RaftGroupGrowth changed) {
     return new Placement(
         clusterId, nodes, replicationFactor, replicas.size(), replicas, partitions, changed);
   }
 
   /**
-   * With a data raft group on these nodes, the preferred leader first.
+   * Places a data Raft group on these nodes, the preferred leader first.
    *
-   * @throws IllegalArgumentException unless they are as many different nodes of the cluster as the
-   *     replication factor says
+   * @throws IllegalArgumentException unless they are {@code replicationFactor} distinct nodes of
+   *     the cluster
    */
   public Placement withReplicas(RaftGroupId group, List<NodeId> replicas) {
     require(group);
@@ -255,7 +254,7 @@ public record Placement(
       List<NodeEndpoint> nodes, int replicationFactor, int dataRaftGroupCount) {
     List<NodeId> ids = nodes.stream().map(NodeEndpoint::id).sorted().toList();
     Map<RaftGroupId, List<NodeId>> initial = new TreeMap<>();
-    // What does not fit is left out here, and named by the checks that follow.
+    // Tolerate invalid arguments here; the canonical constructor reports them.
     int replicas = Math.min(replicationFactor, ids.size());
     for (int value = 1; value <= dataRaftGroupCount && replicas > 0; value++) {
       List<NodeId> of = new ArrayList<>();

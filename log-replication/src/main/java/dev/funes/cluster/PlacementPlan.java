@@ -12,26 +12,32 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which raft group goes where next: a pure function of the placement and of what is asked of the
- * nodes. Whoever carries it out makes one move, lets Raft finish it, and asks again; so nothing has
- * to be remembered between two moves, and a plan adapts when something changes meanwhile.
+ * Computes the next replica move, as a pure function of the placement and the nodes' duties. The
+ * caller makes one move, waits for Raft to complete it, and plans again. So no state is kept
+ * between moves, and the plan adapts to concurrent changes.
  *
- * <p>Nodes that are to be emptied come first. When balancing is asked for, the replicas of each
- * raft group are then spread over zones, after that over nodes, and at last the leads, which moves
- * no data. Raft groups are added before the leads are spread, and after the replicas, so that new
- * nodes take their share of the existing data. Each step, or pair of steps, makes things strictly
- * better, so it ends.
+ * <p>The steps are, in order:
+ *
+ * <ol>
+ *   <li>Move replicas off drained and replaced nodes.
+ *   <li>If balancing, spread replicas over zones and then over nodes.
+ *   <li>Add Raft groups. This comes after step 2, so that new nodes get their share of existing
+ *       data.
+ *   <li>If balancing, spread leadership, which moves no data.
+ * </ol>
+ *
+ * <p>Each move or pair of moves is a strict improvement, so the plan terminates.
  */
 public final class PlacementPlan {
 
-  /** More steps than any cluster needs; a plan that does not end is a bug, and must not loop. */
+  /** More moves than any cluster needs. Guards against an endless loop caused by a bug. */
   private static final int MOVES_MAX = 100_000;
 
   /**
-   * A data raft group is added, or changes its nodes or only their order.
+   * Adds a data Raft group, or changes its replicas or their order.
    *
-   * @param from as it is placed now, the preferred leader first; empty if it is added
-   * @param to as it is to be
+   * @param from the current replicas, the preferred leader first; empty if the group is added
+   * @param to the desired replicas
    */
   public record Move(RaftGroupId group, List<NodeId> from, List<NodeId> to) {
     public Move {
@@ -50,7 +56,7 @@ public final class PlacementPlan {
           : placement.withReplicas(group, to);
     }
 
-    /** False when only the lead changes. */
+    /** Returns false if only the preferred leader changes. */
     public boolean movesData() {
       return !Set.copyOf(from).equals(Set.copyOf(to));
     }
@@ -63,10 +69,10 @@ public final class PlacementPlan {
   private final Map<NodeId, List<RaftGroupId>> groupsOf = new HashMap<>();
   private final Map<NodeId, String> zoneOf = new HashMap<>();
 
-  /** Replicas that each active node has. */
+  /** The number of replicas on each active node. */
   private final Map<NodeId, Integer> loads = new TreeMap<>();
 
-  /** Raft groups of which each active node is the preferred leader. */
+  /** The number of Raft groups that prefer each active node as their leader. */
   private final Map<NodeId, Integer> leads = new TreeMap<>();
 
   private PlacementPlan(Placement placement, ClusterMembers members) {
@@ -91,7 +97,7 @@ public final class PlacementPlan {
     }
   }
 
-  /** All moves that are to be made as things are; none when everything is where it should be. */
+  /** Returns all remaining moves, in order. */
   public static List<Move> of(Placement placement, ClusterMembers members) {
     List<Move> moves = new ArrayList<>();
     Placement now = placement;
@@ -105,7 +111,7 @@ public final class PlacementPlan {
     return List.copyOf(moves);
   }
 
-  /** The move to make now; null when everything is where it should be, or cannot be. */
+  /** Returns the next move, or null if none is needed or possible. */
   public static @Nullable Move next(Placement placement, ClusterMembers members) {
     PlacementPlan plan = new PlacementPlan(placement, members);
     Move move = plan.emptying();
@@ -167,7 +173,7 @@ public final class PlacementPlan {
     return loads.containsKey(node) && !placement.replicas(group).contains(node);
   }
 
-  /** The active node that should have a replica in place of another one; null when none can. */
+  /** Returns the best active node to replace a replica, or null if there is none. */
   private @Nullable NodeId best(RaftGroupId group, NodeId inPlaceOf) {
     return active.stream()
         .map(NodeEndpoint::id)
@@ -184,7 +190,7 @@ public final class PlacementPlan {
     List<NodeId> after = new ArrayList<>(before);
     after.set(after.indexOf(from), to);
     if (!keepsLead && before.getFirst().equals(from)) {
-      // The lead should not go to the busiest, nor to a newcomer only because it comes.
+      // Prefer the replica with the fewest leaderships, which need not be the new one.
       NodeId leader =
           after.stream()
               .min(
@@ -210,7 +216,7 @@ public final class PlacementPlan {
       int bestLoad = Integer.MIN_VALUE;
       for (NodeId from : placement.replicas(group)) {
         NodeId to = best(group, from);
-        // Of the replicas that share a zone, one of the busiest node goes.
+        // Of the replicas that share a zone, move the one on the most loaded node.
         if (to != null && zonesWith(group, from, to) > now && load(from) > bestLoad) {
           best = replacing(group, from, to, true);
           bestLoad = load(from);
@@ -259,7 +265,7 @@ public final class PlacementPlan {
     return null;
   }
 
-  /** A raft group that may go from one node to the other, if possible one that it does not lead. */
+  /** Finds a replica to move between two nodes, if possible not a preferred leader. */
   private @Nullable Move shift(NodeId from, NodeId to) {
     Move found = null;
     for (RaftGroupId group : groupsOf.getOrDefault(from, List.of())) {

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.UUID;
 
 /**
- * Names a raft group of the cluster.
+ * Names a Raft group of the cluster.
  *
- * @param value 0 is the metadata raft group, which every node has; data raft groups count from 1
+ * @param value 0 is the metadata Raft group, which every node has; data Raft groups count from 1
  */
 public record RaftGroupId(int value) implements Comparable<RaftGroupId> {
 
@@ -24,8 +24,8 @@ public record RaftGroupId(int value) implements Comparable<RaftGroupId> {
   }
 
   /**
-   * The same on every node, and different for every cluster: nodes of two clusters that meet by a
-   * wrong address never take each other's entries.
+   * Returns an id that is the same on every node and depends on the cluster's name. Nodes of
+   * different clusters therefore reject each other's entries if an address is misconfigured.
    */
   public UUID uuid(String clusterId) {
     return UUID.nameUUIDFromBytes(("funes/" + clusterId + "/" + value).getBytes(UTF_8));

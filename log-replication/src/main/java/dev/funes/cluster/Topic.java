@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topic as the metadata raft group knows it.
+ * The metadata of a topic.
  *
  * @param name see {@link TopicName}
- * @param topicId from 1; never given twice
+ * @param topicId starts at 1, and is never reused
  * @param partitionCount 1 or more; partitions count from 0
- * @param settings of each of its partitions
+ * @param settings apply to each partition
  * @param configs the stored {@link TopicConfig} values; see {@link #explicitConfigs}
  */
 public record Topic(

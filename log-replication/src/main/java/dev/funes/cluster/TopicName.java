@@ -3,8 +3,8 @@ package dev.funes.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What may name a topic: 1 to {@value #LENGTH_MAX} of {@code a-z A-Z 0-9 . _ -}, but not {@code .}
- * or {@code ..}; so a name is safe as part of a file name, too.
+ * Validates topic names: 1 to {@value #LENGTH_MAX} characters from {@code a-z A-Z 0-9 . _ -},
+ * except {@code .} and {@code ..}. A valid name is also safe in a file name.
  */
 public final class TopicName {
 
@@ -14,7 +14,7 @@ public final class TopicName {
 
   private TopicName() {}
 
-  /** One line that says why this cannot be the name of a topic; null when it can. */
+  /** Returns a one-line reason why the name is invalid, or null if it is valid. */
   public static @Nullable String problem(String name) {
     if (name.isEmpty()) {
       return "topic name must not be empty";
@@ -38,7 +38,7 @@ public final class TopicName {
   }
 
   /**
-   * The name itself.
+   * Returns the name if it is valid.
    *
    * @throws IllegalArgumentException with {@link #problem} as its message
    */

@@ -1,12 +1,12 @@
 package dev.funes.group;
 
-/** How partitions are spread over members. */
+/** The strategy that assigns partitions to the members of a group. */
 public enum Assignor {
-  /** As even as can be, moving as little as can be. */
+  /** Balances partitions evenly, and moves as few as possible. */
   BALANCED(0),
-  /** Neighbouring partitions of each topic to the same member. */
+  /** Gives each member a contiguous range of each topic's partitions. */
   RANGE(1),
-  /** As BALANCED, and where it stays even, to members in the zone of a replica. */
+  /** Like BALANCED, but prefers members in a replica's zone as long as the balance is kept. */
   RACK(2);
 
   private final byte number;
@@ -15,12 +15,12 @@ public enum Assignor {
     this.number = (byte) number;
   }
 
-  /** Its number in bytes that are kept; never used again for another. */
+  /** Returns the stored number, which is never reused. */
   public byte number() {
     return number;
   }
 
-  /** The one of this number; IllegalArgumentException when there is none. */
+  /** Returns the assignor with this number, or throws IllegalArgumentException. */
   public static Assignor of(long number) {
     for (Assignor each : values()) {
       if (each.number == number) {

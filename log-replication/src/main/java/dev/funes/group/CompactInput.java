@@ -31,7 +31,7 @@ final class CompactInput {
     throw new IllegalArgumentException("varint exceeds 64 bits at position " + in.position());
   }
 
-  /** A number from 0 to the greatest. */
+  /** Reads a number from 0 to {@code greatest}. */
   int range(int greatest) {
     long number = number();
     if (number < 0 || number > greatest) {
@@ -40,7 +40,10 @@ final class CompactInput {
     return (int) number;
   }
 
-  /** A count of things that take at least {@code bytesEach}; so a wild count allocates nothing. */
+  /**
+   * Reads a count of items of at least {@code bytesEach} bytes. It is checked against the remaining
+   * input, so a corrupt count cannot cause a large allocation.
+   */
   int count(int bytesEach) {
     return range(in.remaining() / bytesEach);
   }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Grows as it is written to. Numbers take one byte for each 7 bits, texts come whole once. */
+/** A growable output buffer that writes numbers as varints, and repeated strings as references. */
 final class CompactOutput {
   private static final int NUMBER_BYTES_MAX = 10;
 

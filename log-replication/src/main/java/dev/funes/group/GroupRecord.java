@@ -7,16 +7,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything of a consumer group that must survive its coordinator, stored offsets excepted. One
- * replaces the other by its version: what was computed from an older one changes nothing.
+ * The state of a consumer group that must survive a coordinator change, except for its committed
+ * offsets. Updates compare and set the version, so one that was computed from a stale record has no
+ * effect.
  *
- * @param version grows by one with each change; 0: there is no record yet
- * @param generation grows with each change of who holds what, pause, resume and polling member's
- *     join
- * @param paused members read nothing for now
- * @param emptySinceMillis the coordinator's time when the last member went; 0 while there are any
- * @param members each id once, and each partition in the hands of one at most
- * @param reset what waits for its partitions to be let go; null when nothing does
+ * @param version increases by one with each change; 0 if nothing is stored yet
+ * @param generation increases with each assignment change, pause, resume and join of a polling
+ *     member
+ * @param paused true while the members must not consume
+ * @param emptySinceMillis the coordinator's time when the last member left; 0 while there are
+ *     members
+ * @param members their ids are unique, and each partition has at most one owner
+ * @param reset the offset reset that waits for its partitions to be released, or null
  */
 public record GroupRecord(
     long version,
@@ -27,7 +29,7 @@ public record GroupRecord(
     @Nullable PendingReset reset)
     implements StoredGroup {
 
-  // Written out, so that callers in other modules see what may be null.
+  // Explicit, so that other modules see the nullability annotations.
   public GroupRecord(
       long version,
       long generation,
@@ -49,7 +51,7 @@ public record GroupRecord(
     requireOneHolder(this.members);
   }
 
-  /** What a consumer group is before anything was stored of it. */
+  /** Returns the record of a group that has not been stored yet. */
   public static GroupRecord empty(long nowMillis) {
     return new GroupRecord(0, 0, false, nowMillis, List.of(), null);
   }
@@ -64,22 +66,22 @@ public record GroupRecord(
     return new GroupRecord(version + 1, generation, paused, emptySinceMillis, members, reset);
   }
 
-  /** The same with the next version. */
+  /** Returns a copy with the next version. */
   public GroupRecord next() {
     return next(generation, paused, emptySinceMillis, members, reset);
   }
 
-  /** The layout is that of the newest version. */
+  /** Encodes the record in the newest layout. */
   @Override
   public byte[] encode() {
     return GroupRecordCodec.encode(this);
   }
 
   /**
-   * Reads what {@link #encode} wrote; IllegalArgumentException when these are not the bytes of a
-   * record.
+   * Reads what {@link #encode} wrote.
    *
-   * @throws UnknownLayoutException when a newer version wrote them
+   * @throws UnknownLayoutException if a newer version wrote the bytes
+   * @throws IllegalArgumentException if the bytes are not a record
    */
   public static GroupRecord decode(byte[] bytes) {
     return GroupRecordCodec.decode(bytes);

@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record as bytes: a version byte, then the fields, numbers by variable length. Texts that are
- * the same for many members (topics, zones) are written once: the first time a text comes as {@code
- * 0, length, UTF-8}, and later as the number of its first coming, from 1.
+ * Encodes a {@link GroupRecord}: a version byte, then the fields, with numbers as varints. Members
+ * share many strings, such as topics and zones. So a string is written as {@code 0, length, UTF-8}
+ * the first time, and later as its 1-based index among the distinct strings.
  *
  * <p>Equal records have equal bytes, so that replicas can be compared.
  */
@@ -64,7 +64,7 @@ final class GroupRecordCodec {
             (partition, held) -> {
               out.number(partition.topicId());
               out.number(partition.partition());
-              // Below the generation and mostly close to it; any long comes back by wrapping.
+              // The delta is usually small. Overflow wraps, so any value round-trips.
               out.number(generation - held.grantedGeneration());
               out.number(held.revoking() ? 1 : 0);
             });

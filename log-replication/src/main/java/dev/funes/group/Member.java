@@ -10,17 +10,17 @@ import java.util.TreeSet;
 /**
  * A member of a consumer group.
  *
- * @param id given by the coordinator, never empty
- * @param instanceId a name that outlives the process; empty: none
- * @param clientId for people; may be empty
- * @param host where its connection comes from
- * @param zone where it runs; empty: unknown
- * @param topics names it subscribes to
- * @param topicPattern an RE2 expression for more names; empty: none
- * @param sessionTimeoutMillis without a word for so long it is gone
- * @param rebalanceTimeoutMillis so long it may take to let go of what was revoked
- * @param joinedMillis the coordinator's time when it came first
- * @param held what it may read and commit
+ * @param id assigned by the coordinator, never empty
+ * @param instanceId the name of a static member, which survives restarts; otherwise empty
+ * @param clientId for display only; may be empty
+ * @param host the address that it connects from
+ * @param zone empty if unknown
+ * @param topics the names that it subscribes to
+ * @param topicPattern an RE2 expression for further topics; empty if there is none
+ * @param sessionTimeoutMillis the member is removed after this long without a heartbeat
+ * @param rebalanceTimeoutMillis how long it may take to release revoked partitions
+ * @param joinedMillis the coordinator's time when it first joined
+ * @param held the partitions that it may consume and commit
  */
 public record Member(
     String id,
@@ -36,7 +36,6 @@ public record Member(
     long joinedMillis,
     SortedMap<PartitionId, OwnedPartition> held) {
 
-  /** Copies the collections. */
   public Member {
     if (id.isEmpty()) {
       throw new IllegalArgumentException("expected a member id, was empty");
@@ -45,7 +44,6 @@ public record Member(
     held = Collections.unmodifiableSortedMap(new TreeMap<>(held));
   }
 
-  /** This member with other partitions in its hands. */
   public Member withHeld(SortedMap<PartitionId, OwnedPartition> held) {
     return new Member(
         id,

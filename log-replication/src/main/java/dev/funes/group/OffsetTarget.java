@@ -3,13 +3,13 @@ package dev.funes.group;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the stored offset of a partition is to be.
+ * The desired committed offset of a partition.
  *
- * @param offset null: nowhere, it is forgotten
+ * @param offset null to delete the committed offset
  */
 public record OffsetTarget(long topicId, int partition, @Nullable Long offset) {
 
-  // Written out, so that callers in other modules see what may be null.
+  // Explicit, so that other modules see the nullability annotations.
   public OffsetTarget(long topicId, int partition, @Nullable Long offset) {
     if (topicId < 1 || partition < 0 || (offset != null && offset < 0)) {
       throw new IllegalArgumentException(

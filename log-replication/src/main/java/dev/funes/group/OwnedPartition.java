@@ -1,9 +1,9 @@
 package dev.funes.group;
 
 /**
- * A partition in the hands of a member.
+ * A member's ownership of a partition.
  *
- * @param grantedGeneration generation of the consumer group in which the member was given it
- * @param revoking the member has been told to let go of it
+ * @param grantedGeneration the group's generation when the partition was assigned to the member
+ * @param revoking true once the member has been asked to release it
  */
 public record OwnedPartition(long grantedGeneration, boolean revoking) {}

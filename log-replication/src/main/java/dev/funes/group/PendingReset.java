@@ -4,11 +4,11 @@ import dev.funes.state.OffsetCause;
 import java.util.List;
 
 /**
- * A change of stored offsets that waits until nobody holds the partitions.
+ * A change of committed offsets that waits until no member owns the partitions.
  *
- * @param cause what the history will say
- * @param undoneId of an UNDO: the entry of the history that it undoes; else 0
- * @param startedMillis the coordinator's time when it was asked for
+ * @param cause the cause to record in the history
+ * @param undoneId for an UNDO, the history entry that it reverts; otherwise 0
+ * @param startedMillis the coordinator's time of the request
  */
 public record PendingReset(
     OffsetCause cause, long undoneId, long startedMillis, List<OffsetTarget> targets) {

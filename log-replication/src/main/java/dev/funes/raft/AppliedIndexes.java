@@ -4,13 +4,13 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import java.util.concurrent.CompletableFuture;
 
-/** Asks other nodes how far their replicas have come. Any thread. */
+/** Queries the applied index of replicas on other nodes. Thread-safe. */
 @FunctionalInterface
 public interface AppliedIndexes {
 
   /**
-   * Raft index of the last entry of the raft group that the node has applied. Bounded in time;
-   * fails when the node does not answer, and with {@link NodeStoppingException} while it stops.
+   * Returns the last Raft index that the node has applied. Fails if the node does not respond in
+   * time, and with {@link NodeStoppingException} if it is shutting down.
    */
   CompletableFuture<Long> ask(NodeId node, RaftGroupId id);
 }

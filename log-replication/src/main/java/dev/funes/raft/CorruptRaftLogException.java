@@ -3,7 +3,7 @@ package dev.funes.raft;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A Raft log is damaged where entries may have been acknowledged. */
+/** A Raft log is corrupt in a range that may hold acknowledged entries. */
 public final class CorruptRaftLogException extends IOException {
 
   private static final long serialVersionUID = 1;

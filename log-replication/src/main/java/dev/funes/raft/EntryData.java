@@ -5,14 +5,16 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Data of commands that is not kept in the Raft log, but by the state in files of its own: so it is
- * written once. It goes to all replicas with its command, and is durable on each before the command
- * is in the Raft log there; nobody knows by then whether it will be committed. What was written for
- * a command that comes to nothing may be written over, or left.
+ * Stores command data in the state machine's own files instead of the Raft log, so that it is
+ * written only once.
+ *
+ * <p>The data is replicated with its command, and each replica makes it durable before it writes
+ * the command to its Raft log. The command may never be committed; its data is then overwritten or
+ * left unused.
  */
 public interface EntryData {
 
-  /** For a state whose commands are in the Raft log with all they have. */
+  /** For a state machine that keeps all command data in the Raft log. */
   EntryData NONE =
       new EntryData() {
         @Override
@@ -32,43 +34,43 @@ public interface EntryData {
       };
 
   /**
-   * Writes the data of a command that will be written to the Raft log. On one thread, in the order
-   * of the Raft log; it may be far ahead of what is applied.
+   * Writes a command's data before the command is written to the Raft log. One thread calls it, in
+   * log order, possibly far ahead of apply.
    *
-   * @param data in the pieces in which it was submitted, or in fewer; must not be changed
-   * @throws IOException when this node cannot; it then stops
+   * @param data the submitted chunks, some of which may have been merged; must not be modified
+   * @throws IOException if the write fails, which stops the node
    */
   void write(long term, long index, ByteBuffer command, List<ByteBuffer> data) throws IOException;
 
   /**
-   * Makes durable what was written, on the same thread. Before that none of the commands is written
-   * to the Raft log.
+   * Fsyncs the written data, on the thread that wrote it. The commands are written to the Raft log
+   * only afterwards.
    *
-   * @throws IOException when this node cannot; it then stops
+   * @throws IOException if the fsync fails, which stops the node
    */
   void force() throws IOException;
 
-  /** Reads back the data of an entry of this term, for another replica. Any thread. */
+  /** Reads back the data of an entry of the given term, to replicate it. Thread-safe. */
   Found read(long term, ByteBuffer command);
 
   /**
-   * Reports the commit index of a leader, before the entries that came with it are written. Any
-   * thread; must not block.
+   * Reports a leader's commit index, before the entries of the same request are written.
+   * Thread-safe; must not block.
    */
   default void leaderCommitted(long index) {}
 
   /**
-   * A committed Raft index that survives a power loss; -1 if there is none. It covers every entry
-   * whose data was discarded on purpose. Any thread.
+   * Returns a committed Raft index that survives a power loss, or -1 if there is none. It covers
+   * every entry whose data was discarded on purpose. Thread-safe.
    */
   default long committedIndex() {
     return -1;
   }
 
   /**
-   * What is left of the data of a command.
+   * The data of a command, as read back.
    *
-   * @param bytes as many as were written
+   * @param bytes has the length of the original data
    * @param whole false if data that apply may need was deleted, overwritten or corrupted. The bytes
    *     then hold placeholders, which {@link #write} recognizes
    */

@@ -6,23 +6,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends the node when the JVM itself failed under one of its threads: a mapped page that could not
- * be read or written ({@link InternalError}), above all. The thread would be gone, or its request
- * answered with an error, and the node would go on with what it cannot trust.
+ * Stops the node when a thread gets a {@link VirtualMachineError}, most importantly the {@link
+ * InternalError} that reports an I/O error on a memory-mapped page. Otherwise only that thread or
+ * request would fail, and the node would keep running with state that it cannot trust.
  */
 public final class FatalErrors implements UncaughtExceptionHandler {
   private static final Logger LOG = LoggerFactory.getLogger(FatalErrors.class);
 
   private final FatalHandler fatal;
 
-  /** To be set as the default of all threads of a process that is one node. */
+  /** Creates the default uncaught exception handler for a process that runs one node. */
   public FatalErrors(FatalHandler fatal) {
     this.fatal = fatal;
   }
 
   /**
-   * Hands a failure that was caught on this thread to whoever would have had it if it had not been
-   * caught, when it is one that ends nodes.
+   * If a caught exception or one of its causes is fatal, passes that error to the current thread's
+   * uncaught exception handler.
    */
   public static void raise(@Nullable Throwable caught) {
     for (Throwable cause = caught; cause != null; cause = cause.getCause()) {
@@ -34,7 +34,7 @@ public final class FatalErrors implements UncaughtExceptionHandler {
     }
   }
 
-  /** Too deep a recursion is a failure of one request. */
+  /** A stack overflow affects only one request, so it is not fatal. */
   private static boolean isFatal(Throwable failure) {
     return failure instanceof VirtualMachineError && !(failure instanceof StackOverflowError);
   }

@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends the node when it can no longer be a correct replica. Going on after a failed write or force
- * would be worse than stopping: the page cache may show what the disk does not have.
+ * Stops the node when it can no longer be a correct replica. It is unsafe to continue after a
+ * failed write or fsync, because the page cache may hold data that never reached the disk.
  */
 @FunctionalInterface
 public interface FatalHandler {
@@ -16,28 +16,24 @@ public interface FatalHandler {
   int EXIT_STATUS = 70;
 
   /**
-   * Called on any thread, maybe more than once.
+   * Stops the node. Any thread may call it, possibly more than once.
    *
-   * @param message one line that says what failed and, where there is one, names the file
+   * @param message one line that says what failed, and names the file if there is one
    */
   void fatal(String message, @Nullable Throwable cause);
 
-  /** How long the message may take, when the log is slow or takes nothing any more. */
+  /** Time limit for logging the final message, in case logging is slow or blocked. */
   long LAST_WORDS_MILLIS_MAX = 300;
 
   /**
-   * Logs and ends the process, within milliseconds: no shutdown hook may write what could not be
-   * written before, and no other thread may go on for long. To be made when the node starts.
+   * Returns a handler that logs the message and halts the process within milliseconds. Shutdown
+   * hooks and other threads must not get to write after the failure. Create it at startup.
    */
   static FatalHandler halt() {
     return halt(LAST_WORDS_MILLIS_MAX);
   }
 
-  /**
-   * As {@link #halt()}.
-   *
-   * @param lastWordsMillisMax how long the message may take
-   */
+  /** Like {@link #halt()}, with the given time limit for logging the message. */
   static FatalHandler halt(long lastWordsMillisMax) {
     Logger log = LoggerFactory.getLogger(FatalHandler.class);
     ProcessEnd end = ProcessEnd.prepare(EXIT_STATUS, lastWordsMillisMax);

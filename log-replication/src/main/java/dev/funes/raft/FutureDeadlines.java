@@ -9,14 +9,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives futures an answer when nobody else has in time. All have the same time, so they are in the
- * order in which it is up, and one timer for the first is enough; {@link
- * CompletableFuture#completeOnTimeout} has one for each, and wakes a thread to set it and again to
- * take it back. Any thread.
+ * Completes futures with a fallback value when they time out. All have the same timeout, so they
+ * expire in insertion order and only the oldest needs a timer. {@link
+ * CompletableFuture#completeOnTimeout} would wake a thread twice per future, to set and to cancel
+ * its timer. Thread-safe.
  */
 public final class FutureDeadlines<T> {
 
-  /** Looked at with each new future, so that those that are done do not pile up. */
+  /** The most completed futures that each insertion removes, so that they do not accumulate. */
   private static final int DROPPED_AT_ONCE = 4;
 
   private record Waiting<T>(CompletableFuture<T> future, long untilNanos) {}
@@ -27,15 +27,15 @@ public final class FutureDeadlines<T> {
   private boolean timed;
 
   /**
-   * @param late makes the answer; on a thread that other tasks share, so it must be quick, like
-   *     whatever hangs on the futures
+   * @param late supplies the fallback value. It runs on a shared thread, as do the futures'
+   *     callbacks, so both must be fast
    */
   public FutureDeadlines(long millis, Supplier<T> late) {
     this.nanos = TimeUnit.MILLISECONDS.toNanos(millis);
     this.late = late;
   }
 
-  /** From now on the future has its time. Returns it. */
+  /** Starts the future's timeout, and returns the same future. */
   public CompletableFuture<T> watch(CompletableFuture<T> future) {
     if (future.isDone()) {
       return future;

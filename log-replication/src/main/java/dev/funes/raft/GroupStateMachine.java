@@ -9,76 +9,81 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state machine to which a Raft group applies its committed entries.
  *
- * <p>{@link #apply}, {@link #advance}, {@link #takeCheckpoint}, {@link #reopen} and {@link #close}
- * are called on one thread, the apply thread of the raft group, one after the other. {@link
- * #latestCheckpoint}, {@link #purgeBound} and {@link #leadershipChanged} are called on any thread.
+ * <p>Only the group's apply thread calls {@link #apply}, {@link #advance}, {@link #takeCheckpoint},
+ * {@link #reopen} and {@link #close}. Any thread may call {@link #latestCheckpoint}, {@link
+ * #purgeBound} and {@link #leadershipChanged}.
  *
- * <p>After a start, apply begins at the entry after {@link #latestCheckpoint}, so the state must
- * then be exactly what it was at that checkpoint.
+ * <p>At startup, apply resumes at the entry after {@link #latestCheckpoint}, so the state must
+ * match that checkpoint exactly.
  */
 public interface GroupStateMachine extends AutoCloseable {
 
   /**
-   * Applies a committed command and returns the answer for the one who submitted it. Total and
-   * deterministic: a command that makes no sense is an answer, never an exception.
+   * Applies a committed command and returns the response for its submitter. Must be deterministic
+   * and accept any input: an invalid command yields a response, never an exception.
    *
-   * @param command read-only; only valid during the call
-   * @throws IOException when this node cannot write; it then stops, as it would else differ from
-   *     its peers
+   * @param command read-only, and valid only during the call
+   * @throws IOException if a write fails. The node then stops, because it would diverge from the
+   *     other replicas
    */
   ByteBuffer apply(long term, long index, ByteBuffer command) throws IOException;
 
-  /** Where data of commands is that the Raft log does not have. Asked once. */
+  /** Returns the store for command data that is kept outside the Raft log. Called once. */
   default EntryData data() {
     return EntryData.NONE;
   }
 
   /**
-   * Called once, before the first {@link #apply}: whatever was written before this start is gone
-   * through once this Raft index is applied.
+   * Reports the last index in the Raft log at startup. Replay is complete when that index has been
+   * applied. Called once, before the first {@link #apply}.
    */
   default void foundUpTo(long lastIndex) {}
 
-  /** Steps over an entry without a command, such as a change of the Raft configuration. */
+  /** Skips an entry that has no command, such as a Raft configuration change. */
   void advance(long term, long index);
 
   /**
-   * Where apply begins after a restart: the newest durable checkpoint, {@link TermIndexed#NONE}
-   * when there is none. Asked with every message of the leader, so it must be one volatile read.
+   * Returns the newest durable checkpoint, after which apply resumes on a restart, or {@link
+   * TermIndexed#NONE}. Called for every request from the leader, so it must be one volatile read.
    */
   TermIndexed latestCheckpoint();
 
   /**
-   * Called from time to time and after {@link dev.funes.raft.node.RaftNode#triggerCheckpoint},
-   * unless {@link #latestCheckpoint} has all that was applied: begins or takes a checkpoint when
-   * one is due, without holding up the apply thread for long.
+   * Starts or takes a checkpoint if one is due, without blocking the apply thread for long. Called
+   * periodically and after {@link dev.funes.raft.node.RaftNode#triggerCheckpoint}, unless {@link
+   * #latestCheckpoint} already covers all applied entries.
    *
-   * @throws IOException when this node cannot write; it then stops
+   * @throws IOException if a write fails, which stops the node
    */
   void takeCheckpoint() throws IOException;
 
   /**
-   * Up to where the Raft log may be purged: at or before {@link #latestCheckpoint}, often well
-   * before it, so that a node that was away catches up from the Raft log; {@link TermIndexed#NONE}
-   * to purge nothing. Asked from time to time, also of a raft group that is idle: what must be kept
-   * depends on the time and on the room on the disk. Called on any thread, must be quick.
+   * Returns the last entry that may be purged from the Raft log, or {@link TermIndexed#NONE}. It
+   * never exceeds {@link #latestCheckpoint} and often trails it, so that a node that was down can
+   * catch up from the log.
+   *
+   * <p>Polled even for an idle group, because retention depends on time and free disk space. Must
+   * be thread-safe and fast.
    */
   TermIndexed purgeBound();
 
   /**
-   * True: this node leads and has applied everything of the terms before, so it may take commands.
-   * False: not any more. Calls alternate, but come on any thread, so the method must be quick.
+   * Reports a leadership change. Calls alternate between true and false. They come from any thread,
+   * so the method must be fast.
+   *
+   * @param leader true if this node leads and has applied all entries of earlier terms, so that it
+   *     can accept commands
    */
   void leadershipChanged(boolean leader);
 
   /**
-   * Called when this replica lacks entries that no Raft log of the leader has any more: begins to
-   * bring the leader's checkpoint here. Called on any thread, must be quick; nothing of it shows
-   * before {@link #reopen}. A call while one is under way takes its place.
+   * Starts copying the leader's checkpoint, because this replica needs entries that the leader has
+   * purged. The copy has no effect until {@link #reopen}. A new call replaces a copy in progress.
+   * Must be thread-safe and fast.
    *
-   * @param firstIndex where the leader's Raft log begins
-   * @return what {@link #reopen} will then find; null when the leader has none that helps. When it
-   *     fails, Ratis asks again.
+   * @param firstIndex the first index in the leader's Raft log
+   * @return the checkpoint that {@link #reopen} will open, or null if the leader has no usable one.
+   *     If the future fails, Ratis retries.
    */
   default CompletableFuture<@Nullable TermIndexed> fetchCheckpoint(NodeId leader, long firstIndex) {
     return CompletableFuture.failedFuture(
@@ -87,20 +92,23 @@ public interface GroupStateMachine extends AutoCloseable {
   }
 
   /**
-   * Another node leads. A fetch from any other is to fail soon: Ratis takes no answer to what a
-   * former leader asked for. Called on any thread, must be quick.
+   * Reports a new leader. A checkpoint fetch from any other node should then fail promptly, because
+   * Ratis ignores the result of a former leader's request. Must be thread-safe and fast.
    */
   default void leaderChanged(NodeId leader) {}
 
   /**
-   * Called on the apply thread after {@link #fetchCheckpoint}: makes the state exactly what it was
-   * at the checkpoint that was fetched, or at the newest that is here.
+   * Resets the state to the fetched checkpoint, or to the newest local one. The apply thread calls
+   * it after {@link #fetchCheckpoint}.
    *
-   * @throws IOException when this node cannot; it then stops
+   * @throws IOException if that fails, which stops the node
    */
   default void reopen() throws IOException {}
 
-  /** Whether the newest checkpoint was fetched, so that the Raft log here may end before it. */
+  /**
+   * Returns true if the newest checkpoint came from another node, in which case the local Raft log
+   * may end before it.
+   */
   default boolean isCheckpointCopied() {
     return false;
   }

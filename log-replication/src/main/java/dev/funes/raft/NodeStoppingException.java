@@ -1,6 +1,6 @@
 package dev.funes.raft;
 
-/** A node is shutting down, so it takes no leadership and will be part of no quorum. */
+/** A node is shutting down, so it will neither accept leadership nor count towards a quorum. */
 public final class NodeStoppingException extends RaftUnavailableException {
 
   private static final long serialVersionUID = 1;

@@ -6,15 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A raft group as this node sees it at one moment.
+ * A snapshot of a Raft group's state, as this node sees it.
  *
- * @param term Raft term, from 0
- * @param lastIndex Raft index of the last entry in this node's log; -1 when there is none
- * @param committedIndex Raft index up to which this node knows entries to be committed
- * @param appliedIndex Raft index of the last entry that this node applied
- * @param leader as far as this node knows
- * @param leaderReady this node leads and takes commands
- * @param followers the others, when this node leads; else empty
+ * @param term the Raft term, starting at 0
+ * @param lastIndex the last index in this node's log; -1 if there is none
+ * @param committedIndex the last index that this node knows to be committed
+ * @param appliedIndex the last index that this node has applied
+ * @param leader null if this node knows of no leader
+ * @param leaderReady true if this node leads and accepts commands
+ * @param followers the other replicas if this node leads, otherwise empty
  */
 public record RaftGroupStatus(
     RaftGroupId group,
@@ -29,8 +29,8 @@ public record RaftGroupStatus(
   /**
    * A follower as its leader sees it.
    *
-   * @param matchIndex Raft index up to which its log is known to be the leader's
-   * @param silentMillis time since its last answer
+   * @param matchIndex the index up to which its log is known to match the leader's
+   * @param silentMillis the time since its last response
    * @param listener true if it does not vote, and therefore cannot lead
    */
   public record Follower(NodeId node, long matchIndex, long silentMillis, boolean listener) {
@@ -39,7 +39,7 @@ public record RaftGroupStatus(
     }
   }
 
-  /** Entries that a follower may be behind while it counts as keeping up. */
+  /** The largest lag at which a follower still counts as caught up. */
   private static final long LAG_ENTRIES_MAX = 256;
 
   public RaftGroupStatus {
@@ -47,9 +47,9 @@ public record RaftGroupStatus(
   }
 
   /**
-   * True when the node is a follower that is a few entries behind at most and could lead at once.
+   * Returns true if the node is a voting follower that is caught up, so it could lead immediately.
    *
-   * @param silentMillisMax one that has not answered for this long does not count
+   * @param silentMillisMax a follower that has not responded for this long does not qualify
    */
   public boolean keepsUp(NodeId node, long silentMillisMax) {
     return isCaughtUp(node, silentMillisMax) && !isListener(node);

@@ -6,23 +6,23 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings of the raft groups of one node. The same on every node but for the directory.
+ * The settings of a node's Raft groups. Timeouts and sizes are the same on every node.
  *
- * @param directory Raft logs, votes and terms of all raft groups of this node
- * @param electionMillisMin a follower that hears nothing for this long to {@code electionMillisMax}
- *     asks to be elected; a leader sends a heartbeat every half of it
- * @param electionMillisMax above {@code electionMillisMin}
- * @param proposalMillisMax a command that is not committed by then is answered with {@link
+ * @param directory holds the Raft logs, terms and votes of all groups on this node
+ * @param electionMillisMin the lower bound of the random election timeout. The heartbeat interval
+ *     is half of it
+ * @param electionMillisMax the upper bound; greater than {@code electionMillisMin}
+ * @param proposalMillisMax a command that is not committed within this time completes with {@link
  *     SubmissionOutcome.Unknown}
- * @param segmentBytes size of a file of the Raft log. About two of them are on the heap for each
- *     raft group while it is busy; a greater one means fewer files and coarser purging
- * @param checkpointMillis time between two calls of {@link GroupStateMachine#takeCheckpoint}
- * @param balanceMillis how long a preferred leader must have kept up before it is given the lead; 0
- *     leaves leaders where they are
- * @param freeBytesMin a node does not start with less free space than this
- * @param entriesPort where leaders connect to send entries, 0 to 65535; 0: any that is free, which
- *     they are told
- * @param bindHost the local address of the Raft port and the entries port; null: the node's host
+ * @param segmentBytes the size of a Raft log file. A busy group keeps about two files on the heap.
+ *     A larger size means fewer files and coarser purging
+ * @param checkpointMillis the interval between calls of {@link GroupStateMachine#takeCheckpoint}
+ * @param balanceMillis how long a preferred leader must stay caught up before leadership moves to
+ *     it; 0 disables balancing
+ * @param freeBytesMin the free disk space that a node needs to start
+ * @param entriesPort the port on which leaders send entries, 0 to 65535; 0 picks a free port, which
+ *     leaders learn in the handshake
+ * @param bindHost the local address of the Raft port and the entries port; null for the node's host
  * @param tls secures both ports; null if security is off
  */
 public record RaftSettings(
@@ -38,7 +38,7 @@ public record RaftSettings(
     @Nullable String bindHost,
     @Nullable NodeTls tls) {
 
-  /** A command with what Ratis adds must fit into one entry of the Raft log. */
+  /** A command and the fields that Ratis adds must fit into one Raft entry. */
   public static final int COMMAND_BYTES_MAX = (5 << 20) - (64 << 10);
 
   public static final int SEGMENT_BYTES_MIN = 8 << 20;
@@ -61,7 +61,7 @@ public record RaftSettings(
     require(freeBytesMin >= 0, "free-bytes-min must not be negative", freeBytesMin);
   }
 
-  /** The defaults, with everything under this directory. */
+  /** Returns the default settings for the given directory. */
   public static RaftSettings in(Path directory) {
     return new RaftSettings(
         directory, 1_500, 3_000, 10_000, SEGMENT_BYTES_MIN, 30_000, 5_000, 8L << 20, 0, null, null);

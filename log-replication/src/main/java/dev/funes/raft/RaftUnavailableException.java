@@ -2,7 +2,7 @@ package dev.funes.raft;
 
 import java.io.IOException;
 
-/** The raft group could not do it now: no leader, no quorum, or not in time. */
+/** An operation on a Raft group failed for lack of a leader or quorum, or timed out. */
 public class RaftUnavailableException extends IOException {
 
   private static final long serialVersionUID = 1;

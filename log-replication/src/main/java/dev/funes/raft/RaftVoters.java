@@ -6,15 +6,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Who votes in a raft group, as the log of one of its replicas says.
+ * The members of a Raft group, according to one replica's log.
  *
- * @param nodes the voters; while they change, those of before and those to come
+ * @param nodes the voters; during a configuration change, both the old and the new ones
  * @param listeners the replicas that receive the log but do not vote
- * @param settled committed, and not about to change
+ * @param settled true if the configuration is committed and no change is in progress
  */
 public record RaftVoters(List<NodeId> nodes, List<NodeId> listeners, boolean settled) {
 
-  /** Nothing is known: the replica waits to be added, or there is none. */
+  /** Unknown membership: the replica does not exist, or is waiting to be added. */
   public static final RaftVoters NONE = new RaftVoters(List.of(), List.of(), false);
 
   public RaftVoters {
@@ -31,7 +31,7 @@ public record RaftVoters(List<NodeId> nodes, List<NodeId> listeners, boolean set
     return contains(node) || listeners.contains(node);
   }
 
-  /** These nodes in any order, and settled. */
+  /** Returns true if the configuration is settled and has exactly these voters, in any order. */
   public boolean are(List<NodeId> wished) {
     return settled && Set.copyOf(wished).equals(Set.copyOf(nodes));
   }

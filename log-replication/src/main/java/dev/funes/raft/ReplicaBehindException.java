@@ -1,6 +1,6 @@
 package dev.funes.raft;
 
-/** A replica has yet to apply what it has received; in a while it will have. */
+/** A replica has a backlog of entries to apply. The condition is temporary. */
 public final class ReplicaBehindException extends RaftUnavailableException {
 
   private static final long serialVersionUID = 1;

@@ -5,14 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far each stage of a replica has come, as Raft indexes.
+ * The progress of each stage of a replica, as Raft indexes.
  *
  * @param lastIndex the last entry that the Raft log has accepted
  * @param flushedIndex the last entry that is on disk
  * @param committedIndex the last entry that this replica has and knows to be committed
  * @param installing the replica is switching to a checkpoint that it has copied
- * @param leader null when this replica has not heard from a leader of its term
- * @param followers the other voters when this replica leads, otherwise empty
+ * @param leader null if this replica has not heard from a leader of its term
+ * @param followers the other replicas if this one leads, otherwise empty
  */
 public record ReplicaProgress(
     long lastIndex,
@@ -24,10 +24,10 @@ public record ReplicaProgress(
     List<Follower> followers) {
 
   /**
-   * What the leader has told this replica.
+   * The progress that the leader has reported to this replica.
    *
    * @param sentIndex the highest entry that it has sent
-   * @param failure why this replica's Raft log rejected the last entries; null when it did not
+   * @param failure why this replica's Raft log rejected the last entries; null if it did not
    */
   public record Leader(long committedIndex, long sentIndex, @Nullable String failure) {}
 

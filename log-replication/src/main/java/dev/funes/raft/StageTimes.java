@@ -4,7 +4,7 @@ import java.util.function.ObjLongConsumer;
 
 /**
  * Reports how long Raft entries spend in each stage of the write path. The Raft groups of a node
- * share one instance. Any thread.
+ * share one instance. Thread-safe.
  */
 public final class StageTimes {
 

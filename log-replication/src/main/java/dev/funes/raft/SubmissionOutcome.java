@@ -4,29 +4,28 @@ import dev.funes.cluster.NodeId;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a command that was submitted to a raft group. */
+/** The result of submitting a command to a Raft group. */
 public sealed interface SubmissionOutcome {
 
   /**
-   * Committed and applied on this node.
+   * The command was committed, and applied on this node.
    *
-   * @param reply what {@link GroupStateMachine#apply} returned, read-only
+   * @param reply the result of {@link GroupStateMachine#apply}, read-only
    */
   record Committed(ByteBuffer reply) implements SubmissionOutcome {}
 
   /**
-   * This node does not lead the raft group, or not any more.
+   * This node does not lead the Raft group, or has lost leadership.
    *
-   * @param leader who leads, as far as this node knows; may be this node itself when it was elected
-   *     anew
-   * @param outcomeUnknown true when the command entered the log here before leadership was lost, so
-   *     that it may still be committed; false when it was surely not written
+   * @param leader the leader, if known; may be this node if it was re-elected
+   * @param outcomeUnknown true if the command entered the local log before leadership was lost, and
+   *     so may still be committed; false if it was definitely not written
    */
   record NotLeader(@Nullable NodeId leader, boolean outcomeUnknown) implements SubmissionOutcome {}
 
-  /** Surely not written; the same command may be submitted again. */
+  /** The command was definitely not written, so it is safe to retry. */
   record Rejected(String why) implements SubmissionOutcome {}
 
-  /** May have been written or not, and may still be: a timeout, or the node closes. */
+  /** The command timed out or the node is closing. It may have been committed, or may be later. */
   record Unknown(String why) implements SubmissionOutcome {}
 }

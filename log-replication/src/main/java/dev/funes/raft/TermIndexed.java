@@ -1,10 +1,10 @@
 package dev.funes.raft;
 
 /**
- * A place in the log of a raft group.
+ * A position in a Raft log.
  *
- * @param term Raft term of the entry
- * @param index Raft index of the entry, from 0; -1 stands for the place before the first
+ * @param term the entry's term
+ * @param index the entry's index, starting at 0; -1 is the position before the first entry
  */
 public record TermIndexed(long term, long index) {
 

@@ -1,6 +1,6 @@
 package dev.funes.transaction;
 
-/** What a partition knows of the latest transaction of one producer id. */
+/** A partition's state for the latest transaction of one producer id. */
 public sealed interface PartitionSlot {
 
   long producerId();

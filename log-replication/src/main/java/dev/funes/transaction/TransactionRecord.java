@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the coordinator stores about a transactional id, apart from the participants.
+ * The coordinator's state for a transactional id, apart from the participants.
  *
  * @param previous null once the producer has used its current epoch, or another instance has taken
  *     the id over

@@ -13,7 +13,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the transactional ids that a Raft group has applied. Any thread. */
+/** Reads the transactional ids that a Raft group has applied. Thread-safe. */
 public final class TransactionRows {
   private final RowReader rows;
 

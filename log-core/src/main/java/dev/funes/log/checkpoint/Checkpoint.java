@@ -3,9 +3,8 @@ package dev.funes.log.checkpoint;
 import java.nio.file.Path;
 
 /**
- * A whole, durable checkpoint.
+ * A complete, durable checkpoint.
  *
- * @param manifest what it holds
- * @param directory where it lies; whatever the caller put in beside the manifest is there too
+ * @param directory holds the manifest, and any other files that the caller added
  */
 public record Checkpoint(CheckpointManifest manifest, Path directory) {}

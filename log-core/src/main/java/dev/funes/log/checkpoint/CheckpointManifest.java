@@ -3,16 +3,15 @@ package dev.funes.log.checkpoint;
 import java.util.List;
 
 /**
- * What one checkpoint of a raft group holds.
+ * Describes the content of a Raft group's checkpoint.
  *
- * @param term Raft term of the last entry applied
- * @param index Raft index of the last entry applied
+ * @param term the term of the last applied entry
+ * @param index the index of the last applied entry
  * @param timeMillis when the checkpoint was taken, by the clock of the node that took it
- * @param partitions every partition of the raft group
+ * @param partitions every partition of the Raft group
  */
 public record CheckpointManifest(
     long term, long index, long timeMillis, List<ManifestPartition> partitions) {
-  /** Copies the list. */
   public CheckpointManifest {
     partitions = List.copyOf(partitions);
   }

@@ -14,16 +14,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checkpoints of one raft group on disk, one directory for each, named by its Raft index.
+ * Stores a Raft group's checkpoints, each in a directory that is named by its Raft index.
  *
- * <p>A checkpoint is put together in a directory that ends in {@code .tmp} and gets its name by one
- * rename, after everything in it was synced: a crash at any step leaves the checkpoint before it or
- * this one, each whole. A named checkpoint that is damaged is therefore no torn write but
- * corruption, and is refused; there may be no other way forward from an older one, because the Raft
- * log was purged up to it. One thread at a time.
+ * <p>A checkpoint is built in a {@code .tmp} directory, fsynced, and then renamed atomically. A
+ * crash at any step leaves either the previous checkpoint or the new one intact. An invalid
+ * checkpoint under its final name is therefore corrupt, not torn, and is rejected. Falling back to
+ * an older one is not safe, because the Raft log after it may be purged. Not thread-safe.
  */
 public final class CheckpointStore {
-  /** The file in a checkpoint's directory that says what it holds. */
+  /** The name of the manifest file in a checkpoint's directory. */
   public static final String MANIFEST = "manifest";
 
   private static final String TEMPORARY = ".tmp";
@@ -31,13 +30,13 @@ public final class CheckpointStore {
   private final Path checkpoints;
   private final Steps steps;
 
-  /** Is told of every step before it is taken; a test makes the node crash there. */
+  /** Called before each step, so that tests can simulate a crash there. */
   @FunctionalInterface
   interface Steps {
     void before(String step) throws IOException;
   }
 
-  /** The store in a directory, which is created when the first checkpoint is. */
+  /** The directory is created with the first checkpoint. */
   public CheckpointStore(Path checkpointsDirectory) {
     this(checkpointsDirectory, step -> {});
   }
@@ -48,8 +47,8 @@ public final class CheckpointStore {
   }
 
   /**
-   * An empty directory for the next checkpoint. What the caller puts in becomes part of it; the
-   * name {@code manifest} is taken.
+   * Creates an empty directory for the next checkpoint. The caller may add files with any name
+   * except {@code manifest}.
    */
   public Path prepare(long index) throws IOException {
     Path temporary = temporary(index);
@@ -60,10 +59,7 @@ public final class CheckpointStore {
     return temporary;
   }
 
-  /**
-   * Makes the checkpoint that was prepared durable, together with everything that lies in its
-   * directory.
-   */
+  /** Makes the prepared checkpoint durable, including all files in its directory. */
   public void commit(long index, CheckpointManifest manifest) throws IOException {
     if (manifest.index() != index) {
       throw new IllegalArgumentException(
@@ -71,7 +67,7 @@ public final class CheckpointStore {
     }
     Path temporary = temporary(index);
     if (Files.exists(directory(index))) {
-      // What is applied up to an index never differs, so the one that is there already will do.
+      // Apply is deterministic, so the existing checkpoint of this index is equivalent.
       steps.before("drop the second checkpoint of an index");
       Directories.deleteTree(temporary);
       return;
@@ -96,9 +92,9 @@ public final class CheckpointStore {
   }
 
   /**
-   * The checkpoint with the highest index; null when there is none.
+   * Returns the checkpoint with the highest index, or null if there is none.
    *
-   * @throws dev.funes.log.CorruptLogException when its manifest is damaged or missing
+   * @throws dev.funes.log.CorruptLogException if its manifest is corrupt or missing
    */
   public @Nullable Checkpoint newest() throws IOException {
     List<Long> indexes = indexes();
@@ -110,9 +106,9 @@ public final class CheckpointStore {
   }
 
   /**
-   * Reads a manifest that lies anywhere.
+   * Reads a manifest file.
    *
-   * @throws dev.funes.log.CorruptLogException when it is damaged or missing
+   * @throws dev.funes.log.CorruptLogException if it is corrupt or missing
    */
   public static CheckpointManifest manifest(Path file) throws IOException {
     return ManifestFile.read(file);
@@ -123,16 +119,16 @@ public final class CheckpointStore {
     return ManifestFile.decode(content, Path.of(MANIFEST));
   }
 
-  /** Where a checkpoint of this index lies, or would. */
+  /** Returns the directory for a checkpoint of this index, whether or not it exists. */
   public Path directoryOf(long index) {
     return directory(index);
   }
 
-  /** Deletes the checkpoints below an index, and what a crash left unfinished below it. */
+  /** Deletes the checkpoints below an index, including those that a crash left unfinished. */
   public void deleteOlderThan(long index) throws IOException {
     for (long older : indexes()) {
       if (older < index) {
-        // Renamed first: half a checkpoint must not have the name of a whole one.
+        // Rename first, so that a partly deleted checkpoint never looks complete.
         steps.before("unname checkpoint " + older);
         Directories.deleteTree(temporary(older));
         Files.move(directory(older), temporary(older), StandardCopyOption.ATOMIC_MOVE);
@@ -146,7 +142,7 @@ public final class CheckpointStore {
     }
   }
 
-  /** Of the checkpoints that have their name, in order. */
+  /** Returns the indexes of the committed checkpoints, in ascending order. */
   private List<Long> indexes() throws IOException {
     return list("").stream().map(CheckpointStore::indexOf).sorted().toList();
   }
@@ -183,7 +179,7 @@ public final class CheckpointStore {
     }
   }
 
-  /** Files first, then the directories that name them. */
+  /** Fsyncs files before the directories that contain them. */
   private static void syncTree(Path directory) throws IOException {
     try (Stream<Path> tree = Files.walk(directory)) {
       for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * The bytes of a manifest: magic, version, content, and a CRC-32C over all before it; big-endian.
+ * Encodes a manifest, big-endian: magic, version, content, and a CRC-32C of all preceding bytes.
  */
 final class ManifestFile {
   private static final int MAGIC = 0x46554e4d; // "FUNM"
@@ -83,7 +83,7 @@ final class ManifestFile {
     }
   }
 
-  /** Throws CorruptLogException when the file is not there or not as it was written. */
+  /** Throws CorruptLogException if the file is missing or corrupt. */
   static CheckpointManifest read(Path file) throws IOException {
     try {
       return decode(Files.readAllBytes(file), file);
@@ -92,7 +92,7 @@ final class ManifestFile {
     }
   }
 
-  /** The file is for the messages. */
+  /** The path is used only in error messages. */
   static CheckpointManifest decode(byte[] bytes, Path file) throws IOException {
     if (bytes.length < BYTES_MIN) {
       throw new CorruptLogException(file, bytes.length, "the file is truncated");

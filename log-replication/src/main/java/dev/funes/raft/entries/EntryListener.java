@@ -25,14 +25,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The follower's side of all streams of entries: a port, and an interceptor that must be the
- * outermost of the Raft port's, so that the others see what comes in here. Thread-safe.
+ * The follower's side of all replication streams: a listening port and a gRPC interceptor. The
+ * interceptor must be the outermost on the Raft port, so that the other interceptors see the
+ * streams' messages. Thread-safe.
  */
 public final class EntryListener implements ServerInterceptor, Closeable {
 
   private static final Logger LOG = LoggerFactory.getLogger(EntryListener.class);
 
-  /** Beyond this many connections without a ticket, the oldest is closed. A leader is quick. */
+  /**
+   * Above this many connections without a ticket, the oldest is closed. A real leader sends its
+   * ticket immediately.
+   */
   static final int UNIDENTIFIED_MAX = 128;
 
   private final ServerSocketChannel listener;
@@ -51,12 +55,12 @@ public final class EntryListener implements ServerInterceptor, Closeable {
   }
 
   /**
-   * Listens where the Raft port does.
+   * Starts listening. The host must be that of the Raft port.
    *
-   * @param port 0 for any that is free: leaders are told
-   * @param messageBytesMax a longer message ends its stream
+   * @param port 0 picks a free port, which leaders learn in the handshake
+   * @param messageBytesMax a larger message closes its stream
    * @param tls null if security is off
-   * @throws IOException when the port cannot be listened on
+   * @throws IOException if the port cannot be bound
    */
   public static EntryListener start(
       String host, int port, int messageBytesMax, @Nullable NodeTls tls) throws IOException {
@@ -95,7 +99,7 @@ public final class EntryListener implements ServerInterceptor, Closeable {
           new Metadata());
       return new ServerCall.Listener<>() {};
     }
-    @SuppressWarnings("unchecked") // as the method's name says
+    @SuppressWarnings("unchecked") // The method name was checked above.
     ServerCall.Listener<Q> followed =
         (ServerCall.Listener<Q>)
             follow(
@@ -136,7 +140,7 @@ public final class EntryListener implements ServerInterceptor, Closeable {
     }
   }
 
-  /** No descriptors, most likely. */
+  /** Backs off after a failed accept, which usually means that file descriptors have run out. */
   private static void pause() {
     try {
       Thread.sleep(100);
@@ -178,12 +182,11 @@ public final class EntryListener implements ServerInterceptor, Closeable {
     }
   }
 
-  /** Where it listens. */
   public int port() {
     return port;
   }
 
-  /** Stops listening; streams end with their calls. */
+  /** Stops listening. Each open stream closes when its gRPC call does. */
   @Override
   public void close() throws IOException {
     listener.close();

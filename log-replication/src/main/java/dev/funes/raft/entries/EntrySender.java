@@ -15,22 +15,21 @@ import org.apache.ratis.thirdparty.io.grpc.ManagedChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 
 /**
- * The leader's side of all streams of entries, and how long a candidate waits. Ratis makes its
- * channels itself and lets nobody at them, so this is told to the gRPC that comes with Ratis, which
- * nothing else in the process uses.
+ * The leader's side of all replication streams. It also sets the deadline of vote requests. Ratis
+ * does not expose its channels, so this interceptor is registered globally in Ratis' shaded copy of
+ * gRPC, which nothing else in the process uses.
  */
 public final class EntrySender implements ClientInterceptor {
 
   /**
-   * For an answer to a request for a vote. A node that asks for votes takes no part in the election
-   * of another one before it has all answers, and one that is gone gives none. To store a vote
-   * takes some milliseconds.
+   * The deadline of a vote request. A candidate takes no part in another node's election until it
+   * has all responses, and a dead node never responds. Persisting a vote takes a few milliseconds.
    */
   private static final int VOTE_MILLIS_MAX = 1_000;
 
   private EntrySender() {}
 
-  /** Call it before Ratis makes its first channel. */
+  /** Must be called before Ratis creates its first channel. */
   public static synchronized void install() {
     if (InternalConfiguratorRegistry.wasSetConfiguratorsCalled()) {
       return;
@@ -56,7 +55,7 @@ public final class EntrySender implements ClientInterceptor {
     if (!is(method, RaftServerProtocolServiceGrpc.getAppendEntriesMethod())) {
       return call;
     }
-    @SuppressWarnings("unchecked") // as the method's name says
+    @SuppressWarnings("unchecked") // The method name was checked above.
     ClientCall<Q, A> led =
         (ClientCall<Q, A>)
             new LeaderCall(

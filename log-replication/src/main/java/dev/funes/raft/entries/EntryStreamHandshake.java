@@ -17,18 +17,27 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the two ends of a stream of entries find each other. The leader opens an {@code
- * appendEntries} call of Ratis over gRPC and says in its headers which version it speaks; the
- * follower answers with headers that have a port and a ticket; the leader connects there and shows
- * the ticket: 4 bytes of magic and version, 16 of the ticket. From then on all messages of the call
- * go this way. If the call uses TLS, so does the connection.
+ * The handshake that sets up a replication stream.
  *
- * @param port where the follower listens
- * @param ticket names the call
+ * <ol>
+ *   <li>The leader opens a Ratis {@code appendEntries} call over gRPC, with its protocol version in
+ *       the headers.
+ *   <li>The follower responds with headers that hold a port and a ticket.
+ *   <li>The leader connects to that port and sends 4 bytes of magic and version, then the 16-byte
+ *       ticket.
+ * </ol>
+ *
+ * <p>All messages of the call then use that connection. If the call uses TLS, so does the
+ * connection.
+ *
+ * @param port the port on which the follower listens
+ * @param ticket identifies the call
  */
 record EntryStreamHandshake(int port, UUID ticket) {
 
-  /** Of the headers, the greeting and the messages. A node that speaks another one is refused. */
+  /**
+   * The version of the headers, handshake and messages. Peers with another version are rejected.
+   */
   static final int VERSION = 1;
 
   static final Metadata.Key<String> VERSION_KEY = key("funes-entries-version");
@@ -52,8 +61,10 @@ record EntryStreamHandshake(int port, UUID ticket) {
   }
 
   /**
-   * @throws IOException when there is none in the headers: the follower is of a version that sends
-   *     entries in another way
+   * Parses the follower's response headers.
+   *
+   * @throws IOException if they have no valid port and ticket, as when the follower's version uses
+   *     another transport
    */
   static EntryStreamHandshake of(Metadata headers) throws IOException {
     String port = headers.get(PORT_KEY);

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** Mutual TLS on the entry connections of one node. */
 public final class EntryTls {
   /**
-   * Tells {@link EntrySender}, which all nodes of a process share, which node starts a call. Set it
-   * on the thread that does.
+   * Passes a node's TLS settings to {@link EntrySender}, which all nodes of a process share. Set it
+   * on the thread that starts the call.
    */
   public static final Context.Key<@Nullable EntryTls> CURRENT = Context.key("funes-entry-tls");
 

@@ -14,8 +14,8 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of gRPC at a follower, the messages of which come and go by a connection of their own. The
- * call itself stays open beside it: it says how it all ends.
+ * The follower's end of a gRPC call whose messages travel over a dedicated TCP connection. The gRPC
+ * call stays open to carry the final status.
  */
 final class FollowerCall
     extends SimpleForwardingServerCall<AppendEntriesRequestProto, AppendEntriesReplyProto> {
@@ -23,15 +23,15 @@ final class FollowerCall
   private final Runnable onEnd;
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  /** Ratis is told of one thing at a time; gRPC's threads and ours both tell it. */
+  /** Serializes the callbacks into Ratis, which come from gRPC's threads and the reader thread. */
   private final ReentrantLock telling = new ReentrantLock();
 
   private ServerCall.@Nullable Listener<AppendEntriesRequestProto> listener;
-  private boolean ended; // Guarded by telling.
+  private boolean ended; // Guarded by listenerLock.
   private volatile @Nullable MessageConnection connection;
 
   /**
-   * @param onEnd called once or more when nobody needs to connect any more
+   * @param onEnd called at least once when the call no longer expects a connection
    */
   FollowerCall(
       ServerCall<AppendEntriesRequestProto, AppendEntriesReplyProto> call, Runnable onEnd) {
@@ -39,7 +39,7 @@ final class FollowerCall
     this.onEnd = onEnd;
   }
 
-  /** Begins the call; what is returned is for gRPC. */
+  /** Starts the call and returns the listener to give to gRPC. */
   ServerCall.Listener<AppendEntriesRequestProto> start(
       ServerCallHandler<AppendEntriesRequestProto, AppendEntriesReplyProto> next,
       Metadata headers) {
@@ -64,7 +64,7 @@ final class FollowerCall
     };
   }
 
-  /** Takes messages until the connection ends, on this thread. */
+  /** Reads and delivers messages on the calling thread until the connection closes. */
   void run(MessageConnection incoming) {
     connection = incoming;
     Status status = Status.UNAVAILABLE.withDescription("the replication stream has ended");
@@ -128,11 +128,11 @@ final class FollowerCall
     }
   }
 
-  /** None will come by way of gRPC. */
+  /** Does nothing, because no messages arrive through gRPC. */
   @Override
   public void request(int messages) {}
 
-  /** The headers have gone already: they say where to connect. */
+  /** Does nothing, because the handshake has already sent the headers. */
   @Override
   public void sendHeaders(Metadata headers) {}
 
@@ -140,7 +140,7 @@ final class FollowerCall
   public void sendMessage(AppendEntriesReplyProto reply) {
     MessageConnection open = connection;
     if (open == null || isClosed()) {
-      return; // As gRPC does when the other side is gone.
+      return; // gRPC also drops messages once the peer is gone.
     }
     try {
       open.send(reply);

@@ -21,32 +21,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A call of gRPC at a leader, the messages of which go and come by a connection of their own. The
- * call itself stays open beside it: it says where to connect, and how it all ends. Messages are
- * written on the thread that sends them, which waits until the follower's kernel has taken them.
+ * The leader's end of a gRPC call whose messages travel over a dedicated TCP connection. The gRPC
+ * call stays open to carry the handshake and the final status. The sending thread writes to the
+ * socket itself, and blocks while the follower does not read.
  */
 final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto> {
 
   private static final Logger LOG = LoggerFactory.getLogger(LeaderCall.class);
 
-  /** When a connection ends, its call says why a moment later. */
+  /** How long to wait for the gRPC status that explains why the connection closed. */
   private static final int REASON_MILLIS_MAX = 1_000;
 
   private static final int REPLY_BYTES_MAX = 1 << 20;
 
-  /** Whose stream it is: heartbeats and entries of a raft group have one each. */
+  /** Identifies a stream. A Raft group has separate streams for heartbeats and entries. */
   private record Stream(ByteString leader, ByteString follower, ByteString group, boolean beats) {}
 
   /**
-   * The call of each stream that was written to last. Ratis leaves a call alone when it has had no
-   * answer for long, and makes another; the old one is ended then, so that no threads pile up.
+   * The newest call of each stream. When responses time out, Ratis abandons a call and starts
+   * another. The old call is cancelled then, so that its thread does not leak.
    */
   private static final Map<Stream, LeaderCall> CURRENT = new ConcurrentHashMap<>();
 
   private final ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto> carrier;
   private final @Nullable EntryTls tls;
 
-  /** Ratis is told of one thing at a time; gRPC's threads and ours both tell it. */
+  /** Serializes the callbacks into Ratis, which come from gRPC's threads and the reader thread. */
   private final ReentrantLock telling = new ReentrantLock();
 
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -104,7 +104,7 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
     }
   }
 
-  /** Connects, and passes replies on until the connection ends. */
+  /** Connects, and delivers responses until the connection closes. */
   private void run(Metadata headers, Listener<AppendEntriesReplyProto> told) {
     try {
       EntryStreamHandshake greeting = EntryStreamHandshake.of(headers);
@@ -156,7 +156,7 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
     }
   }
 
-  /** The connection is of no use any more. The call may say why, or ends here. */
+  /** Handles a lost connection: waits briefly for the call's status, then cancels the call. */
   private void giveUp(IOException cause) {
     try {
       if (closed.await(REASON_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
@@ -181,8 +181,8 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
   }
 
   /**
-   * Connects when it is first asked: that is before the first message. Ratis begins calls that it
-   * never writes to, and leaves them open.
+   * Connects on the first readiness check, which precedes the first message. Connecting earlier
+   * would leak connections, because Ratis starts calls that it never uses or closes.
    */
   @Override
   public boolean isReady() {
@@ -197,9 +197,9 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
   public void sendMessage(AppendEntriesRequestProto message) {
     MessageConnection open = connection;
     if (ended) {
-      return; // As gRPC does: onClose has been called, or will be.
+      return; // Dropped as in gRPC: onClose has been or will be called.
     }
-    if (open == null) { // Ratis has given it up before it was ready.
+    if (open == null) { // Ratis abandoned the call before it was ready.
       replaced = true;
       ended = true;
       carrier.cancel("the replication stream was closed before it was ready", null);
@@ -211,7 +211,8 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
     try {
       open.send(message);
     } catch (IOException e) {
-      LOG.debug("{} no longer accepts entries", open, e); // It is closed now: see run.
+      // The failed send has closed the connection, which run() handles.
+      LOG.debug("{} no longer accepts entries", open, e);
     }
   }
 
@@ -233,7 +234,7 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
     }
   }
 
-  /** None will come by way of gRPC. */
+  /** Does nothing, because no messages arrive through gRPC. */
   @Override
   public void request(int messages) {}
 

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Protobuf messages over one TCP connection, in both directions: four bytes of length (big-endian),
- * then the message. Any thread may send, one may receive; both block. A write that gets no further
- * for {@link #STUCK_MILLIS} closes the connection: the other node stands still.
+ * Exchanges protobuf messages over a TCP connection, each prefixed with its length as four
+ * big-endian bytes. Any thread may send and one thread may receive; both block. If a write blocks
+ * for {@link #STUCK_MILLIS}, the peer counts as stalled and the connection is closed.
  */
 final class MessageConnection implements Closeable {
 
@@ -44,11 +44,11 @@ final class MessageConnection implements Closeable {
   private final OutputStream encoded = new Encoded();
   private ByteBuffer out;
   private ByteBuffer in;
-  private volatile long writingSince; // System.nanoTime(), 0: nothing is being written
+  private volatile long writingSince; // System.nanoTime(), or 0 while no write is in progress
 
   /**
    * @param socket is closed with this connection
-   * @param messageBytesMax a longer message is not received
+   * @param messageBytesMax receiving a larger message fails
    */
   MessageConnection(EntrySocket socket, int messageBytesMax) {
     this.socket = socket;
@@ -73,12 +73,12 @@ final class MessageConnection implements Closeable {
     } finally {
       sending.unlock();
       if (!sent) {
-        close(); // half a message may be on its way
+        close(); // A partial message may have been sent.
       }
     }
   }
 
-  /** What the protobuf encoder gives, which is whole arrays of payload and little else. */
+  /** Buffers the protobuf encoder's output, which consists mostly of entire payload arrays. */
   private final class Encoded extends OutputStream {
 
     @Override
@@ -114,9 +114,9 @@ final class MessageConnection implements Closeable {
   }
 
   /**
-   * The next message; its byte fields are not copied again.
+   * Reads the next message. Its byte fields share one array instead of being copied.
    *
-   * @return null when the other side has ended the connection between two messages
+   * @return null if the peer closed the connection between two messages
    */
   <M> @Nullable M receive(Parser<M> parser) throws IOException {
     while (in.remaining() < Integer.BYTES) {
@@ -159,7 +159,10 @@ final class MessageConnection implements Closeable {
     }
   }
 
-  /** A buffer of twice the size or more, with the same content, when it is too small for that. */
+  /**
+   * Returns the buffer, or a larger copy if the message does not fit. The capacity at least
+   * doubles, up to {@link #BUFFER_BYTES_MAX}.
+   */
   private ByteBuffer roomFor(ByteBuffer buffer, int sizeBytes) {
     int wanted = Math.min(sizeBytes + Integer.BYTES, BUFFER_BYTES_MAX);
     if (buffer.capacity() >= wanted) {
@@ -187,7 +190,7 @@ final class MessageConnection implements Closeable {
     }
   }
 
-  /** Never fails. Who sends or receives at the moment gets an {@link IOException}. */
+  /** Never throws. A concurrent send or receive fails with an {@link IOException}. */
   @Override
   public void close() {
     OPEN.remove(this);

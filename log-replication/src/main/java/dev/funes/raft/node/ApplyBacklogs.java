@@ -11,27 +11,27 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What other replicas have in their Raft logs and have yet to apply. Raft does not tell its leader;
- * but a replica that gets the lead answers nobody before it has applied what it has, which after
- * catching up may take many seconds. Any thread.
+ * Checks how many committed entries another replica has yet to apply, which Raft does not report to
+ * the leader. A new leader serves no requests until it has applied its backlog, and that can take
+ * many seconds after catching up. Thread-safe.
  */
 final class ApplyBacklogs {
 
-  /** Applied in a fraction of a second. */
+  /** A backlog of this size is applied in a fraction of a second. */
   private static final long ENTRIES_MAX = 256;
 
   private volatile @Nullable AppliedIndexes others;
 
-  /** Until this is called nobody can be asked, and every backlog counts as short. */
+  /** Sets the source of applied indexes. Until then, every backlog counts as short. */
   void ask(AppliedIndexes reached) {
     others = reached;
   }
 
   /**
-   * Fails with {@link ReplicaBehindException} when the replica has much to apply yet, and with
-   * {@link RaftUnavailableException} when it does not answer.
+   * Fails with {@link ReplicaBehindException} if the replica's backlog is too long, and with {@link
+   * RaftUnavailableException} if it does not respond.
    *
-   * @param committedIndex of the leader
+   * @param committedIndex the leader's commit index
    */
   CompletableFuture<Void> demandShort(NodeId node, RaftGroupId id, long committedIndex) {
     AppliedIndexes reached = others;

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * link, so no election starts, but the requests of clients time out.
  *
  * <p>A slow commit starts a round of probes. The link counts as congested if the paths to all
- * followers are slow in several rounds in a row. One thread.
+ * followers are slow in several rounds in a row. Not thread-safe.
  */
 final class CongestedLeader {
 
@@ -39,7 +39,7 @@ final class CongestedLeader {
   interface Group {
     RaftGroupStatus status();
 
-    /** Does not ask for the follower's backlog first, which would have to pass the link too. */
+    /** Skips the check of the follower's backlog, which would also cross the congested link. */
     CompletableFuture<Void> transferNow(NodeId to, int millisMax);
   }
 
@@ -70,7 +70,7 @@ final class CongestedLeader {
         led.stream()
             .anyMatch(each -> each.committedIndex() < lastIndexes.getOrDefault(each.group(), -1L));
     if (!slow && !slowCommit && !led.isEmpty()) {
-      backoffNanos -= backoffNanos / 16; // Fades while this node leads without trouble.
+      backoffNanos -= backoffNanos / 16; // Decays while commits are fast.
     }
     lastIndexes.clear();
     led.forEach(each -> lastIndexes.put(each.group(), each.lastIndex()));

@@ -24,13 +24,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts an election as soon as the leader of a Raft group is known to be gone, and decides which
- * replica stands first. Any thread may call it; calls block on other nodes.
+ * Starts an election as soon as the leader of a Raft group is known to be down, and decides which
+ * replica is the first candidate. Thread-safe. Calls block on requests to other nodes.
  */
 final class FastFailover {
   private static final Logger LOG = LoggerFactory.getLogger(FastFailover.class);
 
-  /** An answer takes some milliseconds; who is slower than this is not waited for. */
+  /** A response normally takes a few milliseconds. Slower replicas are ignored. */
   private static final int ANSWER_MILLIS_MAX = 200;
 
   private final RaftGroupId id;
@@ -45,12 +45,12 @@ final class FastFailover {
   }
 
   /**
-   * Whether this replica should ask now. It should not while another one that answers has more of
-   * the Raft log, for that one would not vote for it, and after a vote that was lost nobody can be
-   * told to ask again: silence would have to decide.
+   * Returns true if this replica should start an election now. It must wait while a responding
+   * replica has a more recent log, because that replica would deny its vote. After a lost election
+   * no other can be triggered, and the group has to wait for the election timeout.
    *
-   * @param others the replicas but for the lost one and this one, in the order of their turns
-   * @param before how many of them come first when they have as much
+   * @param others the replicas other than this one and the lost leader, in order of precedence
+   * @param before how many of them take precedence over this replica if their logs are equal
    */
   boolean isOurTurn(List<NodeId> others, int before) {
     TermIndex own = lastEntry();
@@ -69,10 +69,10 @@ final class FastFailover {
     return true;
   }
 
-  /** Of another replica; null when it does not say. */
+  /** Returns the last log entry of another replica, or null if it does not report one in time. */
   private CompletableFuture<@Nullable TermIndex> lastEntry(NodeId of, TermIndex own) {
-    // Every answer to who asks for a vote names it, and this question, whether a vote could be won,
-    // changes nothing there but the moment from which silence counts.
+    // Every vote response includes the last entry. A pre-vote has no effect on the replica except
+    // that it resets the election timer.
     RequestVoteRequestProto question =
         RequestVoteRequestProto.newBuilder()
             .setServerRequest(header(server.getId(), RatisIds.peerId(of)))
@@ -99,11 +99,10 @@ final class FastFailover {
   }
 
   /**
-   * Has this replica ask for the lead without first asking whether the others miss their leader,
-   * who must surely be gone. Ratis offers this to a leader that hands over its lead, so the request
-   * is made in its name.
+   * Starts an election without a pre-vote, so the old leader must definitely be down. Ratis allows
+   * this only for a leadership transfer, so the request is made in the old leader's name.
    *
-   * @return false when this replica knows another leader, or is none that may ask
+   * @return false if this replica knows another leader or cannot be a candidate
    */
   boolean ask(NodeId gone) {
     TermIndex last = lastEntry();
@@ -113,7 +112,7 @@ final class FastFailover {
     StartLeaderElectionRequestProto request =
         StartLeaderElectionRequestProto.newBuilder()
             .setServerRequest(header(RatisIds.peerId(gone), server.getId()))
-            // The lead may be asked for by who has what its leader had, as far as can be known.
+            // Ratis requires the leader's last entry. Ours is the best known substitute.
             .setLeaderLastEntry(proto(last))
             .build();
     StateMachineAdapter adapter = (StateMachineAdapter) division.getStateMachine();
@@ -147,7 +146,7 @@ final class FastFailover {
     return TermIndexProto.newBuilder().setTerm(entry.getTerm()).setIndex(entry.getIndex()).build();
   }
 
-  /** Of the Raft log here; null when it has none, or the raft group stops just now. */
+  /** Returns the last local entry, or null if the log is empty or the group is stopping. */
   private @Nullable TermIndex lastEntry() {
     try {
       return division.getRaftLog().getLastEntryTermIndex();

@@ -11,11 +11,12 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * Has Ratis connect anew to nodes that do not answer: to all while a raft group has no leader, and
- * to the followers of one that leads here. gRPC waits longer after each try, and TCP after each
- * packet that is lost, up to two minutes. So long a node that asks for votes would not find one
- * that is back, and it may be the only one that can lead; and a follower would stay behind,
- * although the network is whole again. One thread looks.
+ * Makes Ratis reconnect to unresponsive nodes: to all peers of a Raft group without a leader, and
+ * to the followers of a group that this node leads.
+ *
+ * <p>gRPC backs off after each failed attempt and TCP after each lost packet, for up to two
+ * minutes. For that long after the network recovers, a follower would stay behind, and a candidate
+ * that may be the only possible leader could not reach its voters. Not thread-safe.
  */
 final class FreshConnections {
 
@@ -41,7 +42,7 @@ final class FreshConnections {
       }
     }
     peers.remove(server.getId());
-    // Not to those with whom all is well: what a leader is just sending them would go once more.
+    // Keep healthy connections, because a reconnect would resend the entries in flight.
     for (LocalRaftGroup group : groups) {
       peers.removeAll(group.answering(TimeUnit.NANOSECONDS.toMillis(EVERY_NANOS)));
     }
@@ -50,7 +51,7 @@ final class FreshConnections {
       sinceNanos = now;
     } else if (now - sinceNanos >= EVERY_NANOS && closing.compareAndSet(false, true)) {
       sinceNanos = now;
-      // The old connections are closed in the call, which may take seconds.
+      // Closing the old connections can block for seconds.
       Thread.ofPlatform().daemon().name("funes-fresh-connections").start(() -> renew(peers));
     }
   }

@@ -3,21 +3,20 @@ package dev.funes.raft.node;
 import java.util.Collection;
 
 /**
- * Deletes what nobody needs of the Raft logs of a node, file by file. A checkpoint lets go of
- * hundreds of megabytes at once; deleted at once, they would keep the thread that writes the Raft
- * log from it for as long, and the disk, too, where it is told of each block that becomes free
- * (mount option {@code discard}): at 1,000 records a second everybody waited for a second.
+ * Deletes a node's obsolete Raft log files a few at a time. One checkpoint can release hundreds of
+ * megabytes. Deleting them at once would block the Raft log writer, and on a file system mounted
+ * with {@code discard} also the disk: writes can stall for a second even at 1,000 records a second.
  */
 final class GradualPurge {
 
   static final long STEP_MILLIS = 100;
 
-  /** Of what there is to delete, however much, nothing is left after about so many steps. */
+  /** Each step deletes the number of purgeable files divided by this, rounded up. */
   private static final int STEPS = 100;
 
   private GradualPurge() {}
 
-  /** To be called every {@link #STEP_MILLIS}, on one thread. */
+  /** One thread must call this every {@link #STEP_MILLIS}. */
   static void step(Collection<LocalRaftGroup> groups) {
     int all = 0;
     for (LocalRaftGroup group : groups) {

@@ -16,20 +16,20 @@ final class HeapExhaustionDetector {
 
   static final long WINDOW_MILLIS = 20_000;
 
-  /** Of a heap that is large enough G1 makes none; one may be asked for by a person. */
+  /** G1 runs no full collection on a sufficient heap, but an operator may trigger a few. */
   static final int FULL_COLLECTIONS_MIN = 10;
 
-  /** Of the time, spent in collections. */
+  /** The minimum fraction of the window that is spent in collections. */
   static final double SHARE_MIN = 1.0 / 3;
 
   private static final Set<String> FULL =
       Set.of("G1 Old Generation", "MarkSweepCompact", "PS MarkSweep");
 
   /**
-   * What a JVM tells of its collectors since it was started.
+   * Garbage collection totals since the JVM started.
    *
-   * @param fullCount collections of the whole heap
-   * @param millis in all collections
+   * @param fullCount the number of full collections
+   * @param millis the time spent in all collections
    */
   record Collections(long fullCount, long millis) {
     static Collections ofThisProcess() {
@@ -53,7 +53,7 @@ final class HeapExhaustionDetector {
     this.before = now;
   }
 
-  /** Whether in the last window, which has just ended, it was so. */
+  /** Returns true if a window has just ended, and the heap was exhausted during it. */
   boolean look(Collections now) {
     long nanos = nanoTime.getAsLong();
     long millis = TimeUnit.NANOSECONDS.toMillis(nanos - sinceNanos);

@@ -13,12 +13,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands the lead of a raft group to its preferred leader, from the node that has it.
+ * Transfers the leadership of Raft groups from this node to their preferred leaders.
  *
- * <p>Raft priorities would do so too, but at once, again and again when the preferred node is weak,
- * and they make everyone else wait in an election when it is gone. Here the preferred leader must
- * have kept up for a while, and each attempt doubles the wait for the next one, until one has
- * lasted. One thread.
+ * <p>Raft priorities are not used, because they transfer immediately, do so repeatedly if the
+ * preferred node is unstable, and delay elections while it is down. Here the preferred leader must
+ * stay caught up for a while first. Each attempt doubles that wait, until the preferred node keeps
+ * its leadership. Not thread-safe.
  */
 final class LeaderBalancer {
 
@@ -35,7 +35,7 @@ final class LeaderBalancer {
   private final Map<RaftGroupId, Wait> waits = new HashMap<>();
   private CompletableFuture<Void> moving = CompletableFuture.completedFuture(null);
 
-  /** A raft group of this node. */
+  /** A Raft group of this node. */
   interface Movable {
     RaftGroupStatus status();
 
@@ -61,7 +61,9 @@ final class LeaderBalancer {
     this.nanoTime = nanoTime;
   }
 
-  /** One at a time: nobody can write to a raft group while its lead moves. */
+  /**
+   * Starts the transfers that are due, one at a time: a group accepts no writes during a transfer.
+   */
   void look(Iterable<? extends Movable> groups) {
     for (Movable group : groups) {
       if (!moving.isDone()) {
@@ -99,7 +101,9 @@ final class LeaderBalancer {
     }
   }
 
-  /** Also notes what it saw, so it must be asked regularly. */
+  /**
+   * Also tracks how long the preferred leader has been caught up, so it must be called regularly.
+   */
   boolean shouldTransfer(RaftGroupStatus status) {
     Wait wait = waits.computeIfAbsent(status.group(), id -> new Wait());
     NodeId preferred = preferred(status);
@@ -109,7 +113,7 @@ final class LeaderBalancer {
         || !status.keepsUp(preferred, balanceMillis)) {
       wait.keepsUp = false;
       if (preferred.equals(status.leader()) && now - wait.sinceNanos >= 2 * balanceNanos(wait)) {
-        wait.factor = 1; // It has shown that it can hold it.
+        wait.factor = 1; // The preferred leader has proved stable.
       }
       return false;
     }

@@ -18,14 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has raft groups elect at once when the process of their leader is gone, in place of waiting until
- * it has been silent for long enough.
+ * Starts elections as soon as a leader's process has exited, without waiting for the election
+ * timeout.
  *
- * <p>A broken connection alone does not say so: the leader may have closed it, or the network may
- * have. But when nothing listens on the leader's port any more, there is no leader. Where that
- * cannot be told, because the whole machine is gone say, the election timeout decides as ever.
+ * <p>A closed connection is no proof, because the leader or the network may have closed it. A
+ * refused connection to the leader's port is. If the check is inconclusive, as when the whole
+ * machine is down, the election timeout applies as usual.
  *
- * <p>Each loss is looked into on a thread of its own.
+ * <p>Each suspected node is probed on its own thread.
  */
 final class LeaderLoss implements AutoCloseable {
 
@@ -33,14 +33,14 @@ final class LeaderLoss implements AutoCloseable {
 
   private static final int CONNECT_MILLIS_MAX = 500;
 
-  // A process that is killed loses its connections and its port within some milliseconds.
-  // One that is stopped in good order may take a second.
+  // The delays between probes. A killed process loses its connections and its port within
+  // milliseconds, but a graceful shutdown may take a second.
   private static final int[] LOOK_AFTER_MILLIS = {0, 20, 100, 300, 600, 1_000};
 
-  // Two candidates at a time would take each other's votes; the second one waits for the first.
+  // How long each candidate waits for the previous one, to avoid a split vote.
   private static final int TURN_MILLIS = 250;
 
-  /** Then the election timeout is near. */
+  /** After this many turns the election timeout is about to expire anyway. */
   private static final int TURNS_MAX = 8;
 
   private final NodeId self;
@@ -54,12 +54,12 @@ final class LeaderLoss implements AutoCloseable {
     this.placements = placements;
   }
 
-  /** Until this is called nothing is done; the raft groups come up after their connections. */
+  /** Enables the detection. The Raft groups are created after the transport that reports to it. */
   void watch(Iterable<LocalRaftGroup> localGroups) {
     groups = localGroups;
   }
 
-  /** A connection from this node has ended. Any thread; returns at once. */
+  /** Reports that a connection from the given node has closed. Thread-safe; does not block. */
   void connectionEnded(NodeId node) {
     if (!closed && !node.equals(self) && underWay.add(node)) {
       var _ =
@@ -103,7 +103,7 @@ final class LeaderLoss implements AutoCloseable {
           new InetSocketAddress(endpoint.host(), endpoint.raftPort()), CONNECT_MILLIS_MAX);
       return false;
     } catch (ConnectException e) {
-      return true; // Refused: the machine answers, and nobody listens.
+      return true; // Connection refused
     } catch (IOException e) {
       return false;
     }
@@ -124,7 +124,7 @@ final class LeaderLoss implements AutoCloseable {
   }
 
   private void elect(LocalRaftGroup group, NodeId gone) {
-    // The replica after the lost one is the first; so the raft groups of one node are spread.
+    // The replica after the lost leader goes first, which spreads that node's leaderships.
     List<NodeId> order = new ArrayList<>(placements.get().replicas(group.id()));
     List<NodeId> listeners = group.voters().listeners();
     if (listeners.contains(self)) {
@@ -133,7 +133,7 @@ final class LeaderLoss implements AutoCloseable {
     order.removeAll(listeners);
     Collections.rotate(order, -1 - order.indexOf(gone));
     order.remove(gone);
-    // One that is to leave the raft group comes last.
+    // A replica that is being removed from the group goes last.
     int before = order.contains(self) ? order.indexOf(self) : order.size();
     order.remove(self);
     try {

@@ -10,7 +10,7 @@ import java.net.SocketTimeoutException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Tests the network path to another node. Any thread. */
+/** Tests the network path to another node. Thread-safe. */
 @FunctionalInterface
 interface LinkProbe {
 

@@ -45,13 +45,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One raft group as it runs on this node. Any thread. */
+/** This node's replica of one Raft group. Thread-safe. */
 final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Group {
 
   private static final Logger LOG = LoggerFactory.getLogger(LocalRaftGroup.class);
   private static final long CHECKPOINT_MILLIS_MAX = 60_000;
 
-  /** A new voter takes over what the others have before it is one, maybe gigabytes. */
+  /** A node must catch up before it becomes a voter, which may mean copying gigabytes. */
   private static final int VOTERS_MILLIS_MAX = 30 * 60_000;
 
   private final RaftGroupId id;
@@ -81,8 +81,8 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
     this.server = server;
     this.division = division;
     this.adapter = (StateMachineAdapter) division.getStateMachine();
-    // By the server the request would be handed to another thread, and the caller would wait for
-    // it; the division itself takes it on the caller's thread.
+    // The division handles a request on the caller's thread. The server would pass it to another
+    // thread and block the caller.
     this.requests = (RaftClientAsynchronousProtocol) division;
     this.client = client;
     this.proposalMillisMax = proposalMillisMax;
@@ -106,7 +106,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
     return division;
   }
 
-  /** The leader said that this node is not a voter any more. */
+  /** Returns true once the leader has reported that this node is no longer a voter. */
   boolean hasLeft() {
     return left;
   }
@@ -142,13 +142,13 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
     } catch (IOException | RuntimeException e) {
       result.complete(SubmissionOutcomes.of(proposal, null, e, leader()));
     }
-    // Ratis has no limit of its own: without a quorum the answer may never come.
+    // Ratis has no timeout here, and may never respond without a quorum.
     return submissions.watch(result);
   }
 
   CompletableFuture<Void> readBarrier() {
-    // A leader that has not committed in its term yet does not know what is committed. With peers
-    // Ratis waits for that itself, but a raft group of one it answers at once.
+    // A leader does not know the commit index until it has committed an entry of its own term.
+    // Ratis waits for that, except in a group with one replica.
     if (info().isLeader() && !info().isLeaderReady()) {
       return CompletableFuture.failedFuture(
           new RaftUnavailableException("raft group " + id + ": the leader is not ready yet"));
@@ -161,13 +161,13 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
                 request(Message.EMPTY, RaftClientRequest.readRequestType())));
   }
 
-  /** Fails also when the other replica has much to apply yet, or does not say. */
+  /** Also fails if the target has a long apply backlog or does not report it. */
   @Override
   public CompletableFuture<Void> transferLeadership(NodeId to, int millisMax) {
     return demandShortBacklog(to).thenCompose(_ -> transferNow(to, millisMax));
   }
 
-  /** Fails when a replica has much to apply yet, and when it does not answer. */
+  /** Fails if the replica has a long apply backlog or does not respond. */
   CompletableFuture<Void> demandShortBacklog(NodeId node) {
     return backlogs.demandShort(node, id, division.getRaftLog().getLastCommittedIndex());
   }
@@ -223,11 +223,10 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
     return failover;
   }
 
-  /** Has a checkpoint begun when one is due, then looks what of the Raft log may go. */
+  /** Starts a checkpoint if one is due, then updates the purge bound of the Raft log. */
   CompletableFuture<Void> triggerCheckpoint() {
-    // The only way onto the apply thread while it has nothing to apply. A gap of one entry, so
-    // that the apply thread of an idle raft group is left alone; its Raft log may be purged even
-    // so.
+    // A snapshot request is the only way to run code on an idle apply thread. The gap of one entry
+    // skips groups that have applied nothing new; their logs may still be purged.
     return server
         .snapshotManagementAsync(
             SnapshotManagementRequest.newCreate(
@@ -255,7 +254,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
     return RatisIds.node(info().getLeaderId());
   }
 
-  /** The voters, also those that are just leaving, and on the leader the listeners too. */
+  /** Returns the voters, including outgoing ones, and on the leader also the listeners. */
   Set<RaftPeerId> peers() {
     RaftConfiguration voters = division.getRaftConf();
     Collection<RaftPeer> listeners =
@@ -265,7 +264,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
         .collect(Collectors.toSet());
   }
 
-  /** Those who have answered this leader of late; none when it leads not. */
+  /** Returns the followers that have responded recently; none if this node does not lead. */
   Set<RaftPeerId> answering(long millisMax) {
     return FollowerStates.of(division).stream()
         .filter(follower -> follower.silentMillis() <= millisMax)
@@ -282,12 +281,12 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
     return info.isLeader() && info.isLeaderReady();
   }
 
-  /** How large the entries of the Raft log are that are in memory. */
+  /** Returns the total size of the Raft entries that are cached in memory. */
   long cachedBytes() {
     return CachedEntries.bytes(division.getRaftLog());
   }
 
-  /** See {@link RaftNode#leaderTerm}. Who leads has not led in the same term before. */
+  /** See {@link RaftNode#leaderTerm}. A node becomes leader at most once per term. */
   long leaderTerm() {
     long term = info().getCurrentTerm();
     return isLeaderReady() && info().getCurrentTerm() == term ? term : -1;
@@ -322,7 +321,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
         .setClientId(client)
         .setServerId(server.getId())
         .setGroupId(division.getMemberId().getGroupId())
-        // Never the same twice: Ratis would take the second for a retry of the first.
+        // Must be unique, or Ratis treats the request as a retry.
         .setCallId(calls.incrementAndGet())
         .setMessage(message)
         .setType(type)

@@ -20,7 +20,7 @@ final class PauseDetector {
     this.lastNanos = nanoTime.getAsLong();
   }
 
-  /** How long it was since the last call, when that is too long; else 0. */
+  /** Returns the time since the last call if it exceeds {@link #MILLIS_MAX}, otherwise 0. */
   long tooLongMillis() {
     long now = nanoTime.getAsLong();
     long millis = TimeUnit.NANOSECONDS.toMillis(now - lastNanos);

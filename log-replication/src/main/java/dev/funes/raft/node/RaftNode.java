@@ -42,10 +42,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * All raft groups of this node. They come and go while the node runs. Methods may be called on any
- * thread.
- */
+/** Runs all Raft groups of this node. Groups can be added and removed at run time. Thread-safe. */
 public final class RaftNode implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
@@ -93,14 +90,14 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Listens for the other nodes, with no raft group yet.
+   * Starts listening for other nodes, initially without Raft groups.
    *
-   * @param endpoint this node, and where it is reached
-   * @param placements the placement of now; its cluster never changes
-   * @param fatal told of everything after which this node must not go on
-   * @param onLeft told of a raft group whose leader says that this node is none of its voters any
-   *     more; it has stopped here then. On any thread, must be quick
-   * @throws IOException when a directory cannot be made or the port cannot be listened on
+   * @param endpoint this node's id and address
+   * @param placements supplies the current placement, whose cluster id never changes
+   * @param fatal receives every failure after which the node must stop
+   * @param onLeft called when a group has stopped here because its leader reports that this node is
+   *     no longer a voter. Must be thread-safe and fast
+   * @throws IOException if a directory cannot be created or a port cannot be bound
    */
   public static RaftNode start(
       RaftSettings settings,
@@ -149,24 +146,25 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Starts a raft group here. What its directory has of it is used; a torn tail of its Raft log is
-   * cut. What becomes of the state is decided here from now on: it is closed when the raft group
-   * stops, and when it cannot be started.
+   * Starts a replica of a Raft group. Recovers its existing files, and truncates a torn tail of its
+   * log. Takes ownership of the state machine, and closes it when the group stops or fails to
+   * start.
    *
-   * @param state stands at its {@link GroupStateMachine#latestCheckpoint}
-   * @param founders the voters of a raft group that is new in the whole cluster, this node among
-   *     them; empty for one that has voters: it then waits until they add this node. Not looked at
-   *     when the directory knows the voters
-   * @return done when it runs; fails with an {@link IOException}
-   * @throws dev.funes.raft.CorruptRaftLogException when its directory is damaged; the state is
-   *     closed
+   * @param state must be at its {@link GroupStateMachine#latestCheckpoint}
+   * @param founders the voters of a group that is new to the cluster, including this node. Empty
+   *     for an existing group, in which case the replica waits to be added. Ignored if the
+   *     directory already has a configuration
+   * @return completes when the replica runs, or fails with an {@link IOException}
+   * @throws dev.funes.raft.CorruptRaftLogException if the group's files are corrupt
    */
   public CompletableFuture<Void> addRaftGroup(
       RaftGroupId id, GroupStateMachine state, List<NodeEndpoint> founders) throws IOException {
     return addRaftGroup(id, state, founders, List.of());
   }
 
-  /** The same for a new Raft group that has listeners from the start; this node may be one. */
+  /**
+   * Starts a replica of a new Raft group that has initial listeners. This node may be one of them.
+   */
   public CompletableFuture<Void> addRaftGroup(
       RaftGroupId id,
       GroupStateMachine state,
@@ -246,9 +244,9 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Stops a raft group here and closes its state; nothing when it is not here. Its files stay.
+   * Stops the local replica, if there is one, and closes its state machine. Keeps its files.
    *
-   * @throws IOException when it does not stop
+   * @throws IOException if the replica fails to stop
    */
   public void removeRaftGroup(RaftGroupId id) throws IOException {
     org.apache.ratis.protocol.RaftGroupId ratisId = RatisIds.groupId(clusterId, id);
@@ -285,14 +283,14 @@ public final class RaftNode implements AutoCloseable {
     return settings.directory();
   }
 
-  /** Where the files of a raft group are, whether it is here or not. */
+  /** Returns the directory of a Raft group, whether or not this node has a replica. */
   public RaftGroupDirectory directory(RaftGroupId id) {
     return RaftGroupDirectory.of(settings, clusterId, id);
   }
 
   /**
-   * The voters as the log of this node has them, maybe not committed yet; empty while a new replica
-   * waits to be added, and when the raft group is not here.
+   * Returns the voters according to the local log, which may be uncommitted. The result is empty if
+   * there is no local replica or it is waiting to be added.
    */
   public RaftVoters voters(RaftGroupId id) {
     LocalRaftGroup local = groups.get(id);
@@ -300,27 +298,29 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * How to ask the others. Before it is called, the lead may go to a replica that has much to
-   * apply.
+   * Sets the source of other replicas' applied indexes. Until then, leadership transfers do not
+   * check the target's apply backlog.
    */
   public void askAppliedIndexes(AppliedIndexes others) {
     backlogs.ask(others);
   }
 
   /**
-   * Fails with {@link dev.funes.raft.ReplicaBehindException} when a node that is a replica of a
-   * raft group, which this node leads, has much to apply yet, so that it could not lead soon, and
-   * with {@link RaftUnavailableException} when it does not answer.
+   * Checks that another replica of a group that this node leads could take over promptly. Fails
+   * with {@link dev.funes.raft.ReplicaBehindException} if it has a long apply backlog, and with
+   * {@link RaftUnavailableException} if it does not respond.
    */
   public CompletableFuture<Void> demandShortBacklog(RaftGroupId id, NodeId node) {
     return local(id).demandShortBacklog(node);
   }
 
   /**
-   * Adds a voter to a raft group that this node leads, if nobody has changed the voters meanwhile.
-   * It is first given what the others have, however long that takes; it is given up when it is
-   * silent for a while. Fails with {@link RaftUnavailableException}; what the voters are is then to
-   * be looked up. A listener is promoted at once, even if it is behind.
+   * Adds a voter to a Raft group that this node leads, unless the configuration changes
+   * concurrently. The new node catches up first, and the change is aborted if it stops responding.
+   * A listener is promoted at once, even if it is behind.
+   *
+   * <p>After a failure with {@link RaftUnavailableException} the outcome is unknown; check {@link
+   * #voters}.
    */
   public CompletableFuture<Void> addVoter(RaftGroupId id, NodeEndpoint node) {
     return local(id).addVoter(node);
@@ -337,22 +337,21 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Puts a command into the log of a raft group, on the caller's thread: commands that one thread
-   * submits are in the log in the order of its calls. The future never fails, and is completed on
-   * the apply thread, so what depends on it must be quick and must not block.
+   * Appends a command to a Raft group's log on the caller's thread, so the commands of one thread
+   * keep their order. The future never fails. It completes on the apply thread, so its callbacks
+   * must be fast and must not block.
    *
-   * @param command at most {@link RaftSettings#COMMAND_BYTES_MAX}; not copied, so it must not
-   *     change until the future is completed, and not afterwards when the outcome is unknown
+   * @param command at most {@link RaftSettings#COMMAND_BYTES_MAX} bytes. It is not copied, so it
+   *     must not change until the future completes, or ever if the outcome is unknown
    */
   public CompletableFuture<SubmissionOutcome> submit(RaftGroupId group, ByteBuffer command) {
     return submit(group, command, List.of());
   }
 
   /**
-   * The same for a command with data that is not kept in the Raft log.
+   * Submits a command with data that is stored outside the Raft log.
    *
-   * @param data see {@link dev.funes.raft.EntryData}; in pieces, which count as a part of the
-   *     command
+   * @param data chunks of {@link dev.funes.raft.EntryData}, which count as part of the command
    */
   public CompletableFuture<SubmissionOutcome> submit(
       RaftGroupId group, ByteBuffer command, List<ByteBuffer> data) {
@@ -362,30 +361,28 @@ public final class RaftNode implements AutoCloseable {
         : local.submit(command, data);
   }
 
-  /**
-   * The term in which this node leads the raft group and has applied everything of the terms
-   * before; -1 when there is none.
-   */
+  /** Returns the current term if {@link #isLeaderReady} holds, otherwise -1. */
   public long leaderTerm(RaftGroupId group) {
     LocalRaftGroup local = groups.get(group);
     return local == null ? -1 : local.leaderTerm();
   }
 
-  /** Who leads the raft group, as far as this node knows; null also when it has no replica here. */
+  /** Returns the group's leader, or null if it is unknown or this node has no replica. */
   public @Nullable NodeId leader(RaftGroupId group) {
     LocalRaftGroup local = groups.get(group);
     return local == null ? null : local.leader();
   }
 
-  /** True when this node leads the raft group and has applied everything of the terms before. */
+  /** Returns true if this node leads the group and has applied all entries of earlier terms. */
   public boolean isLeaderReady(RaftGroupId group) {
     LocalRaftGroup local = groups.get(group);
     return local != null && local.isLeaderReady();
   }
 
   /**
-   * Completed when everything that was committed before the call is applied here. A majority has
-   * then confirmed the leader; no clock is trusted. Fails with {@link RaftUnavailableException}.
+   * Completes when this replica has applied everything that was committed before the call. A
+   * majority confirms the leader, so the result does not depend on clocks. Fails with {@link
+   * RaftUnavailableException}.
    */
   public CompletableFuture<Void> readBarrier(RaftGroupId group) {
     LocalRaftGroup local = groups.get(group);
@@ -396,15 +393,15 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * The raft group as this node sees it.
+   * The Raft group as this node sees it.
    *
-   * @throws IllegalArgumentException when the raft group has no replica here
+   * @throws IllegalArgumentException when the Raft group has no replica here
    */
   public RaftGroupStatus status(RaftGroupId group) {
     return local(group).status();
   }
 
-  /** How large the entries of the Raft log are that are in memory. */
+  /** Returns the total size of the Raft entries that are cached in memory. */
   long cachedBytes(RaftGroupId group) {
     return local(group).cachedBytes();
   }
@@ -413,22 +410,23 @@ public final class RaftNode implements AutoCloseable {
     return local(group).failover();
   }
 
-  /** Raft groups with a replica on this node, the metadata raft group first. */
+  /** Raft groups with a replica on this node, the metadata Raft group first. */
   public List<RaftGroupId> raftGroups() {
     return List.copyOf(groups.keySet());
   }
 
   /**
-   * Gives the lead, which this node must have, to another replica that has kept up, also in what it
-   * has applied. Fails with {@link RaftUnavailableException}; who leads is then to be looked up.
+   * Transfers leadership from this node to a replica that is caught up in both replication and
+   * apply. After a failure with {@link RaftUnavailableException} the outcome is unknown; check
+   * {@link #leader}.
    */
   public CompletableFuture<Void> transferLeadership(RaftGroupId group, NodeId to) {
     return local(group).transferLeadership(to, TRANSFER_MILLIS_MAX);
   }
 
   /**
-   * Gives all leads of this node to replicas that have kept up, before it is closed; it goes on as
-   * their follower. Returns within eight seconds; what it could not give away it leads on.
+   * Transfers all leaderships to caught-up replicas before a shutdown; this node continues as a
+   * follower. Returns within eight seconds, and keeps any leadership that it could not transfer.
    */
   public void handOverLeads() {
     LeadershipTransfer.run(endpoint.id(), placements.get(), groups.values());
@@ -446,7 +444,7 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Stops all raft groups and closes their states. Commands that are on their way end as {@link
+   * Stops all Raft groups and closes their state machines. Commands in flight complete with {@link
    * SubmissionOutcome.NotLeader} or {@link SubmissionOutcome.Unknown}.
    */
   @Override
@@ -456,7 +454,7 @@ public final class RaftNode implements AutoCloseable {
     adapters.values().forEach(adapter -> adapter.appendGate().close());
     RatisServer.close(server);
     RatisServer.close(entries);
-    // Ratis closes a state when its raft group stops, but not one that never began.
+    // Ratis does not close the state machine of a group that never started.
     adapters.values().forEach(adapter -> close(adapter.group(), adapter));
   }
 

@@ -23,12 +23,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after the raft groups of this node, on one thread of its own: ends the node when Ratis has
- * stopped by itself, asks for checkpoints, purges the Raft logs, and moves leaders to where they
- * belong.
+ * Runs the periodic tasks of this node's Raft groups on one thread: health checks, checkpoints, log
+ * purging and leader balancing.
  *
- * <p>Ratis closes a raft group after a failure in it, and its whole server after a long pause of
- * the JVM, without a word; nothing restarts them and the process would live on without them.
+ * <p>Ratis silently closes a group after a failure, and its whole server after a long JVM pause.
+ * Nothing restarts them, so this class stops the node.
  */
 final class RaftWatch implements AutoCloseable {
 
@@ -44,9 +43,9 @@ final class RaftWatch implements AutoCloseable {
   private final HeapExhaustionDetector heap =
       new HeapExhaustionDetector(
           System::nanoTime, HeapExhaustionDetector.Collections.ofThisProcess());
-  // Closing is not a failure; nor is the second look at the same failure.
+  // Set on close and after the first failure, to suppress further reports.
   private final AtomicBoolean over = new AtomicBoolean();
-  private final Map<LocalRaftGroup, Long> stoppedAtNanos = new HashMap<>(); // its own thread only
+  private final Map<LocalRaftGroup, Long> stoppedAtNanos = new HashMap<>(); // watch thread only
   private final Runnable endWatchOfFiles;
 
   private RaftWatch(
@@ -61,7 +60,7 @@ final class RaftWatch implements AutoCloseable {
     this.thread =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("raft-watch-" + self).factory());
-    // Term, vote and configuration: Ratis goes on when it could not write them.
+    // Ratis continues after it fails to persist the term, vote or configuration.
     this.endWatchOfFiles =
         AtomicFileOutputStream.watchFailures(
             directory,
@@ -132,7 +131,7 @@ final class RaftWatch implements AutoCloseable {
     }
     stoppedAtNanos.keySet().retainAll(groups.values());
     for (LocalRaftGroup group : groups.values()) {
-      // One that is told to leave stops first, says so then, and is taken away soon.
+      // A removed replica stops before it reports the removal, hence the grace period.
       if (!hasStopped(group.lifeCycle()) || group.hasLeft()) {
         stoppedAtNanos.remove(group);
         continue;

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How a Ratis server is made and ended. */
+/** Builds and closes a Ratis server. */
 final class RatisServer {
 
   private static final Logger LOG = LoggerFactory.getLogger(RatisServer.class);
@@ -39,11 +39,11 @@ final class RatisServer {
       LeaderLoss leaderLoss,
       EntryListener entries)
       throws IOException {
-    // While it is built, Ratis adds each raft group that it finds in its directory, but without
-    // peers: one that had not yet written its configuration could then never elect a leader. So it
-    // is shown an empty place first, and given the raft groups with their peers afterwards.
+    // On construction, Ratis adds every group in its directory, but without peers. A group that has
+    // not written its configuration yet could then never elect a leader. So the server starts with
+    // an empty directory, and the groups are added later with their peers.
     RatisSettings.storageDirectory(properties, settings.directory().resolve("none"));
-    // When its port is in use Ratis would call System.exit; so it throws, and we can say why.
+    // Makes Ratis throw instead of calling System.exit if its port is in use.
     ExitUtils.disableSystemExit();
     Parameters parameters = new Parameters();
     AtomicReference<@Nullable RaftServer> built = new AtomicReference<>();
@@ -83,7 +83,7 @@ final class RatisServer {
     }
   }
 
-  /** Names the node, where it listens and where its files are, and the first cause. */
+  /** Returns a startup error that names the node, its address, its directory and the root cause. */
   static IOException cannotStart(
       RaftSettings settings, NodeEndpoint endpoint, String what, Throwable failure) {
     Throwable cause = SubmissionOutcomes.unwrapped(failure);

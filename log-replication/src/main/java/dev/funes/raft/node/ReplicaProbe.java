@@ -20,7 +20,9 @@ import org.apache.ratis.server.raftlog.segmented.CachedEntries;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
-/** Measures the progress of a replica that may be stuck, and acts on its leadership. Any thread. */
+/**
+ * Measures the progress of a replica that may be stuck, and acts on its leadership. Thread-safe.
+ */
 public final class ReplicaProbe {
 
   private final LocalRaftGroup group;
@@ -33,7 +35,7 @@ public final class ReplicaProbe {
     this.adapter = (StateMachineAdapter) division.getStateMachine();
   }
 
-  /** Null when the raft group does not run on the node. */
+  /** Null when the Raft group does not run on the node. */
   public static @Nullable ReplicaProbe of(RaftNode node, RaftGroupId id) {
     try {
       LocalRaftGroup group = node.local(id);

@@ -15,9 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The timeouts of what is sent to one follower, which are all equally long. Ratis keeps each until
- * it is over, answered or not, and wakes a thread for it (docs/adr/0011). Here those of entries go
- * once all entries are answered, and only the oldest has a timer. Thread-safe.
+ * Tracks the request timeouts for one follower, which all have the same duration. Ratis keeps each
+ * timeout until it expires, even after the response, and wakes a thread for it (docs/adr/0011).
+ * This class drops the timeouts of requests with entries once none is in flight, and sets a timer
+ * only for the oldest. Thread-safe.
  */
 final class AppendTimeouts implements TimeoutExecutor {
 
@@ -36,7 +37,7 @@ final class AppendTimeouts implements TimeoutExecutor {
     this.nanos = nanos;
   }
 
-  /** Takes over from the timer of an appender that has not been started. */
+  /** Replaces the timer of an appender that has not started yet. */
   static AppendTimeouts of(GrpcLogAppender appender) {
     AppendTimeouts timeouts = new AppendTimeouts(TimeoutExecutor.getInstance(), System::nanoTime);
     try {
@@ -50,9 +51,9 @@ final class AppendTimeouts implements TimeoutExecutor {
   }
 
   /**
-   * The next timeout is for this request.
+   * Describes the request to which the next timeout belongs.
    *
-   * @param answered whether no request with entries before it waits for its answer
+   * @param answered true if no earlier request with entries is in flight
    */
   synchronized void sending(boolean hasEntries, boolean answered) {
     nextHasEntries = hasEntries;

@@ -6,36 +6,32 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.CachedEntries;
 
 /**
- * Lets go of entries of the Raft log that are applied and that all followers have. Ratis by itself
- * keeps all of the file that is being written, and after a start all that is applied again: small
- * entries stayed for minutes, which every collection copied while the node stood still, and a node
- * with more to apply than it has heap could not start.
+ * Evicts Raft entries from the cache once they are applied and all followers have them. Ratis alone
+ * caches the whole open file, and everything that is replayed at startup. Small entries would stay
+ * for minutes and lengthen every GC pause, and a node with more to replay than fits its heap could
+ * not start.
  *
- * <p>The newest are kept, for a follower that has them not may soon ask this node as its leader.
- * Whoever asks for others has their file read, which stays in memory until it is complete. Apply
- * thread only.
+ * <p>The newest entries stay cached, because this node may become leader and have to send them.
+ * Reading an evicted entry reloads its file, which then stays in memory until it is closed. Only
+ * the apply thread uses this class.
  */
 final class AppliedEntries {
 
   /**
-   * Once so much has been applied, all that was applied before it is let go of. Twice what the last
-   * follower may be without, and no more: each collection copies it.
+   * Each time this much has been applied, the entries before it are evicted. It is twice the amount
+   * that may be held back from a follower, and no more, because every GC copies it.
    */
   static final long KEPT_BYTES = 2 * EntryCoalescer.BYTES_MAX;
 
   static final int KEPT_ENTRIES = 256;
 
-  private long next = RaftLog.INVALID_LOG_INDEX; // the first that was not let go of
+  private long next = RaftLog.INVALID_LOG_INDEX; // the first index that is not evicted
   private long keptFrom;
-  private long readAgainTo; // before it are the files that were complete at the start
+  private long readAgainTo; // the end of the files that were closed at startup
   private int newEntries;
   private long newBytes;
 
-  /**
-   * Counts one more.
-   *
-   * @return whether it is time to {@link #release}
-   */
+  /** Counts an applied entry, and returns true if it is time to call {@link #release}. */
   boolean add(int bytes) {
     newEntries++;
     newBytes += bytes;
@@ -54,7 +50,7 @@ final class AppliedEntries {
     }
     long to = Math.min(keptFrom, Math.max(readAgainTo, followersLack(raftGroup)));
     if (next < to) {
-      // What a copied checkpoint has passed over was never here.
+      // Entries that a copied checkpoint skipped were never in this log.
       CachedEntries.release(log, Math.max(next, log.getStartIndex()), to);
       next = to;
     }
@@ -63,7 +59,7 @@ final class AppliedEntries {
     newBytes = 0;
   }
 
-  /** The first entry that a follower of this node has not acknowledged. */
+  /** Returns the first index that some follower has not acknowledged. */
   private static long followersLack(RaftServer.Division raftGroup) {
     long[] have = raftGroup.getInfo().getFollowerMatchIndices(); // null on a follower
     return have == null ? Long.MAX_VALUE : 1 + Arrays.stream(have).min().orElse(Long.MAX_VALUE - 1);

@@ -14,15 +14,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How far this node has applied the Raft log of one raft group, in a file beside it. An entry is
- * applied only after it was forced here, so a Raft log that ends before has lost what this node has
- * acknowledged, however sound the rest of it looks.
+ * Records a Raft group's applied index in a file next to its log. An entry is applied only after
+ * the local fsync, so a log that ends before this index has lost acknowledged entries, even if it
+ * looks intact.
  *
- * <p>The file has 8 bytes, big-endian: the Raft index in the upper 48 bits, and below it the lower
- * 16 of the index's CRC32C. It is written with every entry and not forced, so it survives the end
- * of the process, and a loss of power may take it back, but never ahead of what was forced.
+ * <p>The file has 8 bytes, big-endian: the index in the upper 48 bits, then the lower 16 bits of
+ * its CRC32C. It is written for every entry without an fsync, so it survives a process crash. After
+ * a power loss it may be stale, but is never ahead of the fsynced log.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 public final class AppliedMark implements AutoCloseable {
 
@@ -34,12 +34,12 @@ public final class AppliedMark implements AutoCloseable {
 
   private final Path directory;
   private final Path path;
-  // Not a channel: an interrupt would close that, and Ratis interrupts the thread that applies.
+  // Not a FileChannel, which would close when Ratis interrupts the apply thread.
   private @Nullable RandomAccessFile file;
   private long known = NONE;
 
   /**
-   * @param directory of the raft group; need not be there before the first entry is applied
+   * @param directory the Raft group's directory, which need not exist until an entry is applied
    */
   public AppliedMark(Path directory) {
     this.directory = directory;
@@ -47,11 +47,10 @@ public final class AppliedMark implements AutoCloseable {
   }
 
   /**
-   * The last Raft index that was applied, as far as it is known; -1 when it is not. A mark that
-   * cannot be read is deleted: the Raft log may be as whole without it.
+   * Returns the recorded index, or -1 if there is none. Deletes a corrupt mark, because the Raft
+   * log may still be intact.
    *
-   * @param isExpected whether something was applied already, so that a mark that is missing is
-   *     worth a word
+   * @param isExpected whether to log a warning if the file is missing
    */
   public static long read(Path directory, boolean isExpected) throws IOException {
     Path path = directory.resolve(FILE);
@@ -72,12 +71,12 @@ public final class AppliedMark implements AutoCloseable {
     return index;
   }
 
-  /** The last Raft index that was applied, in this run or before; -1 when none is known. */
+  /** Returns the highest applied index, including before a restart, or -1 if it is unknown. */
   synchronized long index() throws IOException {
     return file == null ? read(directory, false) : known;
   }
 
-  /** Notes that an entry was applied. A lower index than before is known already. */
+  /** Records an applied index, unless a higher one is already recorded. */
   synchronized void advance(long index) throws IOException {
     RandomAccessFile open = file;
     if (open == null) {
@@ -100,7 +99,7 @@ public final class AppliedMark implements AutoCloseable {
       open.readFully(bytes);
       known = decode(bytes);
       if (isNew) {
-        // So that a loss of power leaves no file of no bytes, which would look like damage.
+        // Otherwise a power loss could leave an empty file, which would look corrupt.
         open.write(encode(0));
         open.getFD().sync();
         forceDirectory();

@@ -8,16 +8,19 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteOutput;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
-/** Bytes in several pieces, into Ratis' messages and out of them without a copy. */
+/** Converts between lists of buffers and Ratis' byte strings without copying. */
 final class ByteStrings {
   private ByteStrings() {}
 
-  /** One after the other. Tiny neighbours may become one piece; none is divided. */
+  /** Concatenates the chunks. Small adjacent chunks may be merged, but none is split. */
   static ByteString join(List<ByteBuffer> chunks) {
     return ByteString.copyFrom(chunks.stream().map(UnsafeByteOperations::unsafeWrap).toList());
   }
 
-  /** Not read-only, for then checksums and sockets would copy them; nobody may write to them. */
+  /**
+   * Returns the underlying buffers, which must not be modified. They are not read-only, because
+   * checksums and sockets copy read-only buffers.
+   */
   static List<ByteBuffer> chunks(ByteString bytes) {
     Chunks chunks = new Chunks();
     try {

@@ -34,7 +34,7 @@ final class CoalescingAppender extends RetryingAppender {
   private final AppendTimeouts timeouts = AppendTimeouts.of(this);
   private final Context calls;
   private final boolean data;
-  private long votersIndex = Long.MIN_VALUE; // of the entry with the voters that spare is about
+  private long votersIndex = Long.MIN_VALUE; // the configuration that spare was computed for
   private boolean spare;
   private volatile long toldCommit;
 
@@ -67,7 +67,7 @@ final class CoalescingAppender extends RetryingAppender {
     }
   }
 
-  /** When to look again at the entries that this follower lacks; 0 when they are to go now. */
+  /** Returns the delay until the unsent entries must be checked again, or 0 to send them now. */
   private long leftNanos() {
     if (!data || !isSpare() || getLeaderState().isFollowerBootstrapping(getFollower())) {
       return 0;
@@ -79,8 +79,8 @@ final class CoalescingAppender extends RetryingAppender {
   }
 
   /**
-   * Whether a majority is complete without this follower: those who come after the leader in the
-   * order of the nodes are asked first. When the leader is lost, they ask for the lead first, too
+   * Returns true if a majority does not need this follower. The majority consists of the leader and
+   * the nodes that follow it in id order. They are also the first candidates if the leader fails
    * ({@link dev.funes.raft.node.LeaderLoss}).
    */
   private synchronized boolean isSpare() {
@@ -109,25 +109,24 @@ final class CoalescingAppender extends RetryingAppender {
     long millis = super.getWaitTimeMs();
     long left = super.hasAppendEntries() ? leftNanos() : 0;
     if (left == 0 && data && getFollower().getNextIndex() - 1 > toldCommit) {
-      left = EntryCoalescer.NANOS_MAX; // By then the entries that it has should be committed.
+      left = EntryCoalescer.NANOS_MAX; // The entries already sent should be committed by then.
     }
     return left == 0 ? millis : Math.min(millis, TimeUnit.NANOSECONDS.toMillis(left) + 1);
   }
 
   /**
-   * Whether the follower is to hear now of entries that were committed since it got them. Ratis by
-   * itself says so with the next entry or heartbeat, so the last of them would be applied there
-   * most of a second later.
+   * Returns true if the commit index should be sent now. Ratis alone sends it with the next entry
+   * or heartbeat, so the follower would apply the last entries almost a second late.
    */
   private boolean isCommitDue() {
     return getRaftLog().getLastCommittedIndex() > toldCommit
-        && !hasPendingDataRequests() // else Ratis sends no entry's place, and nothing is committed
+        && !hasPendingDataRequests() // else Ratis omits the previous entry, and nothing commits
         && (!data || commits.leftNanos(false, 0) == 0);
   }
 
   /**
-   * Ratis calls this when there is an entry, and again with each answer of any follower and each
-   * commit. Only some of it is worth waking a thread for.
+   * Wakes the appender thread only if it has work. Ratis calls this for every new entry, every
+   * response from any follower, and every commit.
    */
   @Override
   public void notifyLogAppender() {
@@ -158,9 +157,10 @@ final class CoalescingAppender extends RetryingAppender {
       throws RaftLogIOException {
     if (!heartbeat
         && getHeartbeatWaitTimeMs() > 0
-        && super.hasAppendEntries() // else the time of the next entry would begin now
+        && super.hasAppendEntries() // else leftNanos would start the next entry's delay early
         && leftNanos() > 0) {
-      return null; // Ratis asks also when there is a commit to tell of, and would send entries.
+      // Ratis also calls this to send a commit index, and would include the delayed entries.
+      return null;
     }
     AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
     if (request == null && isCommitDue()) {
@@ -177,7 +177,7 @@ final class CoalescingAppender extends RetryingAppender {
       }
     }
     commits.sent(true);
-    var _ = commits.leftNanos(false, 0); // The time begins now, not with the next entry.
+    var _ = commits.leftNanos(false, 0); // Starts the delay now, not at the next entry.
     toldCommit = request.getLeaderCommit();
     return request;
   }

@@ -3,8 +3,7 @@ package dev.funes.raft.ratis;
 import java.util.function.LongSupplier;
 
 /**
- * Knows for how long a raft group has had entries to commit and has not committed any of them.
- * Thread-safe.
+ * Measures how long a Raft group has had uncommitted entries without commit progress. Thread-safe.
  */
 final class CommitWait {
 
@@ -18,11 +17,10 @@ final class CommitWait {
   }
 
   /**
-   * That long, as far as the calls have seen it: there should be one for each entry and each
-   * commit.
+   * Returns the current wait. It is accurate only if called for each entry and each commit.
    *
-   * @param committed index of the last entry that is committed
-   * @param last index of the last entry
+   * @param committed the commit index
+   * @param last the last index in the log
    */
   synchronized long nanos(long committed, long last) {
     if (last <= committed) {

@@ -22,16 +22,16 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 
-/** Ratis' way to the {@link EntryData} of one raft group. */
+/** Adapts a Raft group's {@link EntryData} to the state machine data API of Ratis. */
 final class DataBesideLog implements StateMachine.DataApi {
 
-  /** Data that is made durable together, in bytes, once there is as much of it. */
+  /** Queued writes share one fsync until they reach this size. */
   private static final int TOGETHER_BYTES = 4 << 20;
 
-  /** How long an entry without its data may keep a follower waiting; some elections fit into it. */
+  /** How long an entry with missing data may be withheld. Long enough for several elections. */
   static final long WITHHELD_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
-  /** What becomes of a failure: the node stops. */
+  /** Stops the node after a failure. */
   @FunctionalInterface
   interface Failures {
     RuntimeException stop(String what, Throwable cause);
@@ -45,15 +45,15 @@ final class DataBesideLog implements StateMachine.DataApi {
   private final int fileBytesMax;
   private final AtomicLong fileBytes = new AtomicLong();
 
-  /** Entries that are in the Raft log, so that followers may be sent them, but not written yet. */
+  /** Entries whose data is not written yet. They are in the Raft log, so they can be replicated. */
   private final Map<Long, LogEntryProto> unwritten = new ConcurrentHashMap<>();
 
-  /** The same, in the order in which the Raft log writes its entries. */
+  /** The pending writes, in the order in which the Raft log writes its entries. */
   private final Queue<Write> queue = new ConcurrentLinkedQueue<>();
 
   private volatile CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
 
-  // When an entry was withheld first and last, without a long break between. Guarded by this.
+  // The start and latest time of the current period of withholding entries. Guarded by this.
   private long withheldFirstNanos;
   private long withheldLastNanos;
 
@@ -78,9 +78,9 @@ final class DataBesideLog implements StateMachine.DataApi {
   }
 
   /**
-   * Whether it is time for another file of the Raft log: its entries have as much data beside it as
-   * a file may have bytes. Ratis does not count that, and what of the Raft log is not needed any
-   * more goes by whole files. Says so once.
+   * Returns true, once, when the Raft log should roll because the external data of its open file
+   * has reached the file size. Ratis does not count that data, and the log is purged only in whole
+   * files.
    */
   boolean isFileFull() {
     return fileBytes.get() >= fileBytesMax && fileBytes.getAndSet(0) > 0;
@@ -91,7 +91,7 @@ final class DataBesideLog implements StateMachine.DataApi {
     data.leaderCommitted(index);
   }
 
-  /** The files of the state are about to be exchanged: nothing is written until {@link #goOn}. */
+  /** Blocks writes until {@link #goOn}, while the state machine's files are replaced. */
   void pause() {
     settled = new CompletableFuture<>();
   }
@@ -101,8 +101,8 @@ final class DataBesideLog implements StateMachine.DataApi {
   }
 
   /**
-   * Called under the lock of the Raft log. The thread that writes the Raft log waits for the
-   * result, so it is that thread that writes, and at once what it will come to next.
+   * Queues the write, because the caller holds the Raft log's lock. The Raft log writer performs it
+   * when it waits for the future, together with the writes that are queued behind it.
    */
   @Override
   public CompletableFuture<?> write(LogEntryProto entry, @Nullable TransactionContext context) {
@@ -112,10 +112,10 @@ final class DataBesideLog implements StateMachine.DataApi {
     return write;
   }
 
-  /** Writes the data of an entry, and of those behind it that are there already. */
+  /** Writes the data of this entry and of those queued behind it, with one fsync. */
   private void writeFrom(Write first) {
     while (queue.peek() != first) {
-      queue.remove().done(); // The Raft log begins anew behind a checkpoint, and has let them go.
+      queue.remove().done(); // Ratis dropped these entries when it installed a checkpoint.
     }
     List<Write> together = new ArrayList<>();
     long bytes = 0;
@@ -172,7 +172,8 @@ final class DataBesideLog implements StateMachine.DataApi {
   }
 
   /**
-   * For a follower. Until the entry is written, and mostly until it is applied, it is in memory.
+   * Reads an entry's data for a follower. The data is in memory until it is written, and usually
+   * until it is applied.
    */
   @Override
   public CompletableFuture<ByteString> read(
@@ -197,9 +198,10 @@ final class DataBesideLog implements StateMachine.DataApi {
   }
 
   /**
-   * No follower may help to commit an entry of whose data it has got a stand-in: perhaps nobody has
-   * the data. Ratis gives up waiting and asks again. Either those who have it commit the entry
-   * meanwhile, or this node makes way for a leader whose Raft log is without it.
+   * Withholds an uncommitted entry whose data is missing. A follower that received a placeholder
+   * would help to commit data that perhaps no replica has. The future never completes, so Ratis
+   * times out and retries. Either the replicas with the data commit the entry meanwhile, or this
+   * node stops so that one without the entry can lead.
    */
   private synchronized CompletableFuture<ByteString> withhold(long index) {
     long now = nanos.getAsLong();

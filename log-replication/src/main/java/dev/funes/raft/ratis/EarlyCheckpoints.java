@@ -15,10 +15,10 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns a leader away that tells a raft group to take a checkpoint before its Raft log is open
- * here; the leader asks again. Ratis notes first that a checkpoint is on its way, and then fails
- * because of the log: from then on it answers that one is on its way, for ever, and the replica
- * never comes back (SnapshotInstallationHandler of 3.3.0). Called on the network's threads.
+ * Rejects a leader's request to install a checkpoint until the local Raft log is open; the leader
+ * retries. In Ratis 3.3.0, SnapshotInstallationHandler marks the install as in progress and then
+ * fails on the unopened log. It would report "in progress" forever, and the replica would never
+ * recover. Runs on network threads.
  */
 public final class EarlyCheckpoints implements ServerInterceptor {
 
@@ -57,7 +57,7 @@ public final class EarlyCheckpoints implements ServerInterceptor {
     };
   }
 
-  /** A raft group that is not here at all is Ratis' to answer for. */
+  /** Also returns true for an unknown Raft group, which Ratis rejects itself. */
   boolean isOpen(InstallSnapshotRequestProto request) {
     RaftServer built = server.get();
     if (built == null) {
@@ -71,7 +71,7 @@ public final class EarlyCheckpoints implements ServerInterceptor {
       return true;
     }
     try {
-      var _ = division.getRaftLog(); // Throws until it is open; there is no way to ask.
+      var _ = division.getRaftLog(); // Throws until the log is open; Ratis has no other check.
       return true;
     } catch (IllegalStateException e) {
       return false;

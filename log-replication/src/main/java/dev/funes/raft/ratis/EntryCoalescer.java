@@ -9,18 +9,18 @@ import java.util.function.LongSupplier;
  */
 final class EntryCoalescer {
 
-  /** That much goes at once. */
+  /** Entries are sent immediately once this much is pending. */
   static final long BYTES_MAX = 256 << 10;
 
-  /** The longest that anything waits. */
+  /** The maximum delay. */
   static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
-  /** When somebody has waited for so long, it is needed after all. */
+  /** If a commit has waited this long, it is assumed to need the delayed entries. */
   static final long AWAITED_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(4);
 
   /**
-   * For so long nothing is held back then: one pause of the other follower is soon over. It doubles
-   * each time that somebody waits again.
+   * How long coalescing is suspended after a slow commit. It starts short, because the other
+   * follower may only have paused briefly, and doubles each time a commit is slow again.
    */
   static final long HURRY_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -38,7 +38,7 @@ final class EntryCoalescer {
   private long hurryNanos = HURRY_NANOS_MIN;
 
   /**
-   * @param bytes how many there have ever been to hand on
+   * @param bytes supplies the cumulative size of all proposed entries
    */
   EntryCoalescer(LongSupplier bytes, LongSupplier nanoTime) {
     this.bytes = bytes;
@@ -47,11 +47,11 @@ final class EntryCoalescer {
   }
 
   /**
-   * When to ask again, at the latest; 0 when what there is has to go now. The time begins with the
-   * first call after something was sent.
+   * Returns the time until the next check, or 0 if the pending entries must be sent now. The delay
+   * starts with the first call after a send.
    *
-   * @param needed whether all of it may be needed, as far as is known now
-   * @param awaitedNanos for how long somebody has waited for something that some of it may bring
+   * @param needed true if none of the pending entries is known to be committed
+   * @param awaitedNanos how long a commit that may need them has been waiting
    */
   synchronized long leftNanos(boolean needed, long awaitedNanos) {
     long now = nanoTime.getAsLong();
@@ -78,7 +78,7 @@ final class EntryCoalescer {
     return Math.max(0, Math.min(NANOS_MAX - (now - sinceNanos), AWAITED_NANOS_MAX - awaitedNanos));
   }
 
-  /** True once after something has begun to wait: somebody has to look again in time. */
+  /** Returns true once per delay, when the caller must set a timer. */
   synchronized boolean beginTimer() {
     boolean first = !timed;
     timed = true;
@@ -86,9 +86,9 @@ final class EntryCoalescer {
   }
 
   /**
-   * Something was handed on.
+   * Records a send.
    *
-   * @param all whether nothing was left; until then nothing is held back
+   * @param all false if entries remain, in which case they are not delayed
    */
   synchronized void sent(boolean all) {
     sentBytes = bytes.getAsLong();

@@ -27,16 +27,16 @@ import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes entries from a leader, on the thread that has read them. Ratis 3.3.0 by itself looks at the
- * leader's term under the lock of the raft group and adds the entries to the log after it. A vote
- * for another leader may come in between, and then two things can lose what was acknowledged:
+ * Appends a leader's entries on the thread that received them, and closes two races in Ratis 3.3.0.
+ * Ratis checks the leader's term under the group's lock, but appends after releasing it. A vote for
+ * another leader in between can lose acknowledged entries in two ways:
  *
  * <ul>
- *   <li>The vote was given by a log without the entries, but the old leader counts them as held
- *       here. So the term is looked at once more before they are confirmed.
- *   <li>Entries of the new leader are added first, and the old ones then replace them. So a raft
- *       group takes one message with entries after the other, whoever sent them; and it does not
- *       begin to ask for the lead itself meanwhile, nor decide whether it needs a checkpoint.
+ *   <li>The vote is based on a log without the entries, but the old leader counts them as
+ *       replicated. So the term is checked again before the entries are acknowledged.
+ *   <li>The new leader's entries are appended first, and the old leader's overwrite them. So a
+ *       group handles one request with entries at a time, from any sender. Meanwhile it neither
+ *       starts a requested election nor decides whether it needs a checkpoint.
  * </ul>
  */
 final class EntryIntake implements InvocationHandler {
@@ -47,7 +47,9 @@ final class EntryIntake implements InvocationHandler {
     this.server = server;
   }
 
-  /** The same server, for the network: entries, and a lead that is given, take another way. */
+  /**
+   * Returns a proxy of the server for the transport, which intercepts requests from other nodes.
+   */
   static RaftServer before(RaftServer server) {
     return (RaftServer)
         Proxy.newProxyInstance(
@@ -182,7 +184,7 @@ final class EntryIntake implements InvocationHandler {
     return (StateMachineAdapter) division.getStateMachine();
   }
 
-  /** By the server they would be handed to another thread, for which this one would wait. */
+  /** Calls the division directly. The server would switch to another thread and block this one. */
   private static CompletableFuture<AppendEntriesReplyProto> append(
       RaftServer.Division division, AppendEntriesRequestProto request) throws IOException {
     var replica = (RaftServerAsynchronousProtocol) division;
@@ -222,7 +224,7 @@ final class EntryIntake implements InvocationHandler {
             .build();
   }
 
-  /** Ratis looks at the log for a vote, and takes its term, under this one lock. */
+  /** Reads the term under the lock in which a vote both compares the logs and updates the term. */
   private static long settledTerm(RaftServer.Division division) {
     synchronized (division) {
       return division.getInfo().getCurrentTerm();

@@ -5,7 +5,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.jspecify.annotations.Nullable;
 
-/** What a follower has been told by its leader, whether or not it accepted it. Thread-safe. */
+/** Tracks the indexes in a leader's requests to this follower, accepted or not. Thread-safe. */
 public final class LeaderRequests {
 
   private long term = -1;

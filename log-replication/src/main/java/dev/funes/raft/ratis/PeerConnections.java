@@ -18,8 +18,8 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells when a connection ends by which a leader has sent entries to this node. Who is at its other
- * end is taken from the first request of a stream of entries. Called on the network's threads.
+ * Reports when a connection closes on which a leader has sent entries to this node. The first
+ * AppendEntries request identifies the peer. Runs on network threads.
  */
 public final class PeerConnections implements GrpcServices.Customizer {
 
@@ -31,7 +31,7 @@ public final class PeerConnections implements GrpcServices.Customizer {
   private final EntryListener entries;
 
   /**
-   * @param onEnd must be quick
+   * @param onEnd receives the peer's id; must be fast
    */
   public PeerConnections(Consumer<NodeId> onEnd, EarlyCheckpoints early, EntryListener entries) {
     this.onEnd = onEnd;
@@ -42,7 +42,7 @@ public final class PeerConnections implements GrpcServices.Customizer {
   @Override
   public NettyServerBuilder customize(
       NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
-    // The last one is the outermost.
+    // The last interceptor is the outermost.
     return builder
         .addTransportFilter(new Ends())
         .intercept(new Names())

@@ -7,14 +7,14 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * A command on its way into the Raft log. It remembers whether it got there, because Ratis answers
- * "not leader" both before the entry is in the log and after, when it may still be committed.
+ * A command that is submitted to Ratis. It records whether it has entered the Raft log, because
+ * Ratis responds "not leader" in both cases, and a logged command may still be committed.
  */
 public final class Proposal implements Message {
 
   private final ByteString content;
   private final ByteString data;
-  // Set by the thread that submits, read by the one that answers.
+  // Written by the submitting thread, and read by the thread that handles the response.
   private volatile boolean enteredLog;
 
   /**

@@ -9,10 +9,10 @@ import org.apache.ratis.server.raftlog.segmented.CachedEntries;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The complete files of a Raft log that nobody needs any more. */
+/** Tracks and deletes the closed files of a Raft log that are no longer needed. */
 public final class PurgeableFiles {
 
-  /** Where the Raft log is; fails when it is being closed. */
+  /** Supplies the Raft log, and throws while it is closing. */
   interface Source {
     RaftLog raftLog() throws IOException;
   }
@@ -22,32 +22,28 @@ public final class PurgeableFiles {
   private final Supplier<String> where;
   private final Source source;
 
-  /** Invalid: nothing has been reached since the last look that found no file. */
+  /** The purge bound. Reset to the invalid index once no file is left below it. */
   private final AtomicLong to = new AtomicLong(RaftLog.INVALID_LOG_INDEX);
 
   /**
-   * @param where names the raft group, for messages
+   * @param where names the Raft group, for messages
    */
   PurgeableFiles(Supplier<String> where, Source source) {
     this.where = where;
     this.source = source;
   }
 
-  /**
-   * Any thread.
-   *
-   * @param index of the last entry that nobody needs
-   */
+  /** Sets the last index that may be purged. Thread-safe. */
   void reach(long index) {
     to.set(index);
   }
 
-  /** How many there are. Any thread. */
+  /** Thread-safe. */
   public int count() {
     return ends().size();
   }
 
-  /** Has the Raft log delete so many, the oldest first. Any one thread. */
+  /** Deletes up to this many files, oldest first. Only one thread may call it. */
   public void purge(int files) {
     List<Long> ends = ends();
     if (files <= 0 || ends.isEmpty()) {
@@ -60,7 +56,7 @@ public final class PurgeableFiles {
     }
   }
 
-  /** The last entry of each. */
+  /** Returns the last index of each purgeable file. */
   private List<Long> ends() {
     long last = to.get();
     if (last == RaftLog.INVALID_LOG_INDEX) {
@@ -69,7 +65,7 @@ public final class PurgeableFiles {
     try {
       List<Long> ends = CachedEntries.ends(source.raftLog(), last);
       if (ends.isEmpty()) {
-        // Asked ten times a second: no need to look again, unless more has been reached meanwhile.
+        // This is polled ten times a second, so skip the lookup until the bound is set again.
         to.compareAndSet(last, RaftLog.INVALID_LOG_INDEX);
       }
       return ends;

@@ -5,7 +5,7 @@ import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/** The timer that Ratis runs around each write and fsync of one Raft log. Any thread. */
+/** The timer that Ratis runs around each write and fsync of one Raft log. Thread-safe. */
 public final class RaftLogFsyncTimer implements Timekeeper {
 
   private volatile StageTimes times = new StageTimes();

@@ -13,8 +13,8 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.thirdparty.io.grpc.Context;
 
 /**
- * Ratis over gRPC, with {@link CoalescingAppender}s, {@link EntrySender} and {@link EntryIntake}.
- * Ratis makes it, by the name of the class.
+ * The gRPC transport of Ratis, extended with {@link CoalescingAppender}, {@link EntrySender} and
+ * {@link EntryIntake}. Ratis instantiates it by class name.
  */
 public final class RaftRpc implements RpcType {
 

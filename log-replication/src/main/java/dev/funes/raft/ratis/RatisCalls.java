@@ -10,10 +10,10 @@ import java.util.concurrent.TimeoutException;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.jspecify.annotations.Nullable;
 
-/** What Ratis is asked for a raft group and only says yes or no to. Any thread. */
+/** Runs Ratis requests whose only result is success or failure, with a timeout. Thread-safe. */
 public final class RatisCalls {
 
-  /** A request; one that cannot even be made may throw. */
+  /** Starts a request, and may throw if it cannot. */
   public interface Call {
     CompletableFuture<RaftClientReply> make() throws IOException;
   }
@@ -25,9 +25,9 @@ public final class RatisCalls {
   }
 
   /**
-   * Fails with {@link RaftUnavailableException} whatever the reason, also when the time is over.
+   * Runs the call. Every failure, including a timeout, becomes a {@link RaftUnavailableException}.
    *
-   * @param what is asked, for the message
+   * @param what names the operation in error messages
    */
   public CompletableFuture<Void> make(String what, int millisMax, Call call) {
     CompletableFuture<Void> result = new CompletableFuture<>();

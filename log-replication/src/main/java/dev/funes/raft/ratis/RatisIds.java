@@ -9,7 +9,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
-/** Our names as Ratis writes them, and back. */
+/** Converts node and group ids to and from the types of Ratis. */
 public final class RatisIds {
 
   private static final String PEER_PREFIX = "n";
@@ -40,7 +40,7 @@ public final class RatisIds {
     return division.getRaftConf().getPeer(peer, RaftPeerRole.LISTENER) != null;
   }
 
-  /** All have the same priority: who should lead is the balancer's business, not an election's. */
+  /** All peers have the same priority, because the leader balancer handles preferred leaders. */
   public static RaftPeer peer(NodeEndpoint node) {
     return RaftPeer.newBuilder().setId(peerId(node.id())).setAddress(node.raftAddress()).build();
   }

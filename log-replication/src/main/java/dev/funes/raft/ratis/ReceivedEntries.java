@@ -6,14 +6,14 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 
 /**
- * Lets the {@link dev.funes.raft.EntryData} that a follower receives leave its heap once it is
- * written. Ratis keeps entries until they are applied, which for a node that catches up is hundreds
- * of megabytes later, and each slice of a message keeps all of it.
+ * Lets a follower's {@link dev.funes.raft.EntryData} be garbage collected once it is written. Ratis
+ * retains entries until they are applied, which can be hundreds of megabytes later during catch-up,
+ * and any slice of a message keeps the whole message reachable.
  */
 final class ReceivedEntries {
   private ReceivedEntries() {}
 
-  /** An equal message, of whose entries only the data is a slice of what was received. */
+  /** Returns an equal message whose entries share only their external data with the original. */
   static AppendEntriesRequestProto detached(AppendEntriesRequestProto message) throws IOException {
     for (LogEntryProto each : message.getEntriesList()) {
       if (hasData(each)) {

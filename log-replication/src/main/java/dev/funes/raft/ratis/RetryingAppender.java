@@ -25,22 +25,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replicates entries to one follower and keeps retrying in the cases where Ratis would give up:
+ * Replicates entries to one follower, and recovers in three cases where Ratis gets stuck:
  *
  * <ul>
- *   <li>After a failure of its own. Ratis makes another sender in the place of one that failed, but
- *       not for a node that is only about to become a voter: that would never catch up, and no
- *       other change of the voters would be possible. Seen: {@code updateIncreasingly for
- *       nextIndex}, when the follower has taken a checkpoint while older entries were being read
- *       for it. What is sent next begins after the checkpoint. Also: entries that are not in memory
- *       any more ({@link AppliedEntries}), read from the file while its end was being written.
- *   <li>With a follower that has lost the end of its Raft log, which it had acknowledged. Ratis
- *       takes its word for it only in answer to entries; but after some errors it pauses for longer
- *       than a heartbeat may wait, and sends heartbeats alone.
- *   <li>With a follower whose Raft log and checkpoint end just before the first entry that is here.
- *       The leader cannot send that one, as it does not know the term of the entry before it; but
- *       when it says where its Raft log begins, Ratis answers for the follower that it lacks
- *       nothing, for ever.
+ *   <li>The appender throws. Ratis replaces a failed appender, but not for a node that is still
+ *       being added. That node would never catch up, and would block all other membership changes.
+ *       One cause is {@code updateIncreasingly for nextIndex}, when the follower installs a
+ *       checkpoint while older entries are being read for it; the retry starts after the
+ *       checkpoint. Another is reading evicted entries ({@link AppliedEntries}) from a file whose
+ *       tail is being written.
+ *   <li>The follower has lost acknowledged entries at the end of its log. Ratis accepts the lower
+ *       index only in a response to entries, but after some errors it backs off for longer than the
+ *       heartbeat interval and sends only heartbeats.
+ *   <li>The follower's log and checkpoint end just before the leader's first entry. The leader
+ *       cannot send that entry, because it does not know the previous entry's term. But when it
+ *       reports its first index, the follower always responds that it needs no checkpoint.
  * </ul>
  */
 public class RetryingAppender extends GrpcLogAppender {
@@ -48,19 +47,19 @@ public class RetryingAppender extends GrpcLogAppender {
   private static final Logger LOG = LoggerFactory.getLogger(RetryingAppender.class);
 
   /**
-   * Each failure leaves one of the requests that may be outstanding ({@link
-   * RatisSettings#OUTSTANDING_APPENDS_MAX}) behind; then it is better to let Ratis make another.
+   * Each failure leaks one of the {@link RatisSettings#OUTSTANDING_APPENDS_MAX} request slots.
+   * After this many, it is better to let Ratis replace the appender.
    */
   private static final int FAILURES_MAX = RatisSettings.OUTSTANDING_APPENDS_MAX / 2;
 
-  /** The entries that are read for the next request; Ratis keeps them to itself. */
+  /** Ratis' private buffer of the entries for the next request. */
   private static final Field READ = read();
 
   private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /**
-   * How often a follower is told to copy a checkpoint while it does. Ratis would do it more than a
-   * hundred times a second, and the follower writes and forces a file each time.
+   * The interval between notifications to a follower that is copying a checkpoint. Ratis would send
+   * over a hundred a second, and the follower writes and fsyncs a file for each.
    */
   private static final long TELL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -92,14 +91,13 @@ public class RetryingAppender extends GrpcLogAppender {
   }
 
   /**
-   * A follower that has lost nothing may seem to, for moments: a heartbeat has its own connection,
-   * so that it overtakes entries, and an answer can come late. So it has to say the same for a
-   * while.
+   * Rewinds to the follower's index if it keeps reporting the same loss of acknowledged entries.
+   * One report is not enough: heartbeats have their own connection and can overtake entries, and
+   * responses can be late.
    *
-   * @param requestFirstIndex of the entries that the follower could not add to its log; {@link
-   *     RaftLog#INVALID_LOG_INDEX} for a heartbeat, and for entries that are not waited for any
-   *     more
-   * @param replyNextIndex where its log ends, at the latest
+   * @param requestFirstIndex the first index of the rejected request; {@link
+   *     RaftLog#INVALID_LOG_INDEX} for a heartbeat or a request that is no longer pending
+   * @param replyNextIndex an upper bound on the end of the follower's log
    */
   @Override
   protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
@@ -117,7 +115,7 @@ public class RetryingAppender extends GrpcLogAppender {
 
   private record Rejection(long nextIndex, long acknowledged) {}
 
-  /** Whether the follower has said nothing else for {@link #REFUSED_NANOS}, and lacks something. */
+  /** Returns true if the follower has reported the same loss for {@link #REFUSED_NANOS}. */
   private synchronized boolean lasts(Rejection rejection) {
     long now = System.nanoTime();
     if (!rejection.equals(first)) {
@@ -128,8 +126,8 @@ public class RetryingAppender extends GrpcLogAppender {
   }
 
   /**
-   * Where the entries begin that this node can send; null when the follower needs no checkpoint.
-   * Holds up the thread that sends to this follower, which has nothing else to send it then.
+   * Returns the first entry that this node can send, or null if the follower needs no checkpoint.
+   * Throttles the notifications by blocking the appender thread, which has nothing else to send.
    */
   @Override
   public @Nullable TermIndex shouldNotifyToInstallSnapshot() {
@@ -143,9 +141,9 @@ public class RetryingAppender extends GrpcLogAppender {
   }
 
   /**
-   * As Ratis has it, but without the lock of its server: a leader that steps down holds that until
-   * this thread has ended, or for five seconds, in which the raft group has no leader. And the term
-   * is that of the leadership, whatever the server's is by now.
+   * Builds the same request as Ratis, but without the server's lock. A leader that steps down holds
+   * that lock until this thread exits or five seconds pass, and the group has no leader meanwhile.
+   * The request carries the term of this leadership, not the server's current term.
    */
   @Override
   public InstallSnapshotRequestProto newInstallSnapshotNotificationRequest(TermIndex first) {
@@ -175,7 +173,7 @@ public class RetryingAppender extends GrpcLogAppender {
         : known;
   }
 
-  /** What was read before the failure is read again: Ratis goes on with an empty buffer only. */
+  /** Discards the entries that were read before a failure. Ratis requires an empty buffer. */
   private void forgetRead() {
     try {
       ((DataQueue<?>) READ.get(this)).clear();

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SnapshotInstall {
 
-  /** A leader that has something to say says it several times within it. */
+  /** Long enough for a leader to send several notifications, if it sends any. */
   static final int WAIT_MILLIS = 2_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotInstall.class);
@@ -37,17 +37,17 @@ final class SnapshotInstall {
 
   private final RaftGroupId group;
   private final AtomicLong fetches = new AtomicLong();
-  private volatile long fetched; // the number of the one not gone over to yet; 0: none
-  private volatile @Nullable TermIndex checkpoint; // the one that was fetched last
+  private volatile long fetched; // the number of the fetch that awaits installation, or 0
+  private volatile @Nullable TermIndex checkpoint; // the most recently fetched
 
   SnapshotInstall(RaftGroupId group) {
     this.group = group;
   }
 
   /**
-   * A checkpoint is here.
+   * Reports a fetched checkpoint, and sends notifications until Ratis installs it.
    *
-   * @param first where the Raft log of the leader began that had it fetched
+   * @param first the first log entry of the leader that requested the fetch
    * @param copied the last entry that the checkpoint includes
    */
   void awaited(
@@ -99,12 +99,12 @@ final class SnapshotInstall {
     }
   }
 
-  /** Ratis has gone over, or the raft group is closed. */
+  /** Stops the notifications, because the checkpoint is installed or the group is closed. */
   void over() {
     fetched = 0;
   }
 
-  /** False when there is nobody to tell any more. */
+  /** Sends the notification to the local server. Returns false if the group is closed. */
   private boolean tell(
       RaftServer server, org.apache.ratis.protocol.RaftGroupId ratisGroup, TermIndex first) {
     DivisionInfo info;
@@ -117,7 +117,7 @@ final class SnapshotInstall {
     long term = info.getCurrentTerm();
     RaftPeerId leader = info.getLeaderId();
     if (leader == null || leader.equals(server.getId()) || term != info.getCurrentTerm()) {
-      return true; // Look again when there is one: a leader is one of its term only.
+      return true; // Retry when another node is known to lead this exact term.
     }
     try {
       var reply = server.installSnapshot(notice(server, ratisGroup, term, leader, first));

@@ -44,16 +44,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands what Ratis commits to a {@link GroupStateMachine}. Apply runs on the updater thread of the
- * raft group; whatever it throws stops the node, because Ratis would only close the one raft group
- * and leave the process half alive.
+ * Passes the entries that Ratis commits to a {@link GroupStateMachine}. Apply runs on the group's
+ * updater thread. Any exception from it stops the node, because Ratis would close only that group
+ * and leave the process running.
  *
- * <p>The index at which apply restarts and the index up to which the Raft log may be purged are two
- * things here. Ratis takes the first from {@link #getLatestSnapshot} at start. The second it would
- * take from the result of {@link #takeSnapshot}, but it demands that this never goes below the
- * index it started from, while our purge bound does: it trails the checkpoint so that a node which
- * was away can catch up from the log. So takeSnapshot answers "none taken", and {@link
- * #findPurgeable} is called apart from it.
+ * <p>The restart index and the purge bound are separate. Ratis reads the restart index from {@link
+ * #getLatestSnapshot}. It would take the purge bound from {@link #takeSnapshot}, but requires that
+ * result to be at least the index that it started from. Our bound trails the checkpoint, so that a
+ * node that was down can catch up from the log. So takeSnapshot reports that no snapshot was taken,
+ * and {@link #findPurgeable} is called separately.
  */
 public final class StateMachineAdapter extends BaseStateMachine {
 
@@ -70,7 +69,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   private final Object leadership = new Object();
   private boolean leading;
   private final SnapshotInstall snapshotInstall;
-  // What Ratis asks for with every message; made anew only when the checkpoint is another one.
+  // Caches the result of {@link #getLatestSnapshot}, which Ratis calls for every request.
   private volatile @Nullable Checkpoint checkpoint;
   private final AtomicLong proposedBytes = new AtomicLong();
   private final Lock turn = new ReentrantLock(true);
@@ -82,9 +81,9 @@ public final class StateMachineAdapter extends BaseStateMachine {
   private final PurgeableFiles purgeable = new PurgeableFiles(this::where, this::raftLog);
 
   /**
-   * @param applied is told of each entry; closed here
-   * @param fileBytesMax size of a file of the Raft log
-   * @param onLeft the leader says that this node is not a voter any more, so the raft group stops
+   * @param applied records each applied index, and is closed with this adapter
+   * @param fileBytesMax the size of a Raft log file
+   * @param onLeft called when the group stops because this node is no longer a voter
    */
   public StateMachineAdapter(
       RaftGroupId group,
@@ -104,7 +103,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     this.data =
         new DataBesideLog(
             state.data(), fileBytesMax, this::committedIndex, System::nanoTime, times, this::stop);
-    // Not above the checkpoint: Ratis applies again from there and insists on going forward.
+    // Ratis replays the log from the checkpoint, and the applied index must never decrease.
     setLastAppliedTermIndex(termIndex(state.latestCheckpoint()));
   }
 
@@ -112,7 +111,10 @@ public final class StateMachineAdapter extends BaseStateMachine {
     return group;
   }
 
-  /** Held while entries come in, and while this replica begins to ask for the lead. */
+  /**
+   * Returns the lock that is held while this replica appends received entries or starts an
+   * election.
+   */
   public Lock turn() {
     return turn;
   }
@@ -161,13 +163,13 @@ public final class StateMachineAdapter extends BaseStateMachine {
     return super.startTransaction(request);
   }
 
-  /** Kept until the entry is applied, so without its data: see {@link ReceivedEntries}. */
+  /** Strips the data, because the context lives until apply. See {@link ReceivedEntries}. */
   @Override
   public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
     return super.startTransaction(LogProtoUtils.removeStateMachineData(entry), role);
   }
 
-  /** Called under the lock of the raft group, just before the entry goes into the log. */
+  /** Called under the lock of the Raft group, just before the entry goes into the log. */
   @Override
   public TransactionContext preAppendTransaction(TransactionContext transaction) {
     if (transaction.getClientRequest().getMessage() instanceof Proposal proposal) {
@@ -177,7 +179,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     return transaction;
   }
 
-  /** Of all commands that have entered the log from here. */
+  /** Returns the cumulative size of the commands that this node has appended as leader. */
   long proposedBytes() {
     return proposedBytes.get();
   }
@@ -209,7 +211,10 @@ public final class StateMachineAdapter extends BaseStateMachine {
         Message.valueOf(UnsafeByteOperations.unsafeWrap(reply)));
   }
 
-  /** After a start Ratis knows of no commit behind the checkpoint, until there is a new one. */
+  /**
+   * Includes the applied mark, because after a restart Ratis knows of no commit beyond the
+   * checkpoint until the next one.
+   */
   private long committedIndex() {
     try {
       return Math.max(raftLog().getLastCommittedIndex(), applied.index());
@@ -246,7 +251,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     updateLastAppliedTermIndex(term, index);
   }
 
-  /** A read barrier: what it is about is over once Ratis asks. */
+  /** Queries are only read barriers, which have already passed when Ratis calls this. */
   @Override
   public CompletableFuture<Message> query(Message request) {
     return CompletableFuture.completedFuture(Message.EMPTY);
@@ -276,7 +281,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     return RaftLog.INVALID_LOG_INDEX;
   }
 
-  /** Looks up to where nobody needs the Raft log any more. Any thread. */
+  /** Updates the purge bound from the state machine. Thread-safe. */
   public void findPurgeable() {
     TermIndexed bound = state.purgeBound();
     TermIndexed newest = state.latestCheckpoint();
@@ -289,7 +294,6 @@ public final class StateMachineAdapter extends BaseStateMachine {
     purgeable.reach(bound.index());
   }
 
-  /** What {@link #findPurgeable} has found. */
   public PurgeableFiles purgeable() {
     return purgeable;
   }
@@ -297,7 +301,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   @Override
   public void notifyLeaderReady() {
     leads(true);
-    // Leadership may have been lost, and told, while this call was on its way.
+    // A concurrent loss of leadership may have been reported before this call.
     try {
       if (!raftGroup().getInfo().isLeader()) {
         leads(false);
@@ -321,14 +325,14 @@ public final class StateMachineAdapter extends BaseStateMachine {
     }
   }
 
-  /** After one failed write the log takes nothing any more, and as a follower it would not say. */
+  /** After a failed write the log rejects all entries, and a follower would not report that. */
   @Override
   public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
     String at = entry == null ? "" : " at index " + entry.getIndex();
     fatal.fatal(where() + " cannot write its Raft log" + at + ": " + text(cause), cause);
   }
 
-  /** Called when an election was refused with "you are no voter", and when the server closes. */
+  /** Called when a vote response says that this node is not a voter, and when the server closes. */
   @Override
   public void notifyServerShutdown(RoleInfoProto role, boolean allServer) {
     if (!allServer) {
@@ -337,9 +341,9 @@ public final class StateMachineAdapter extends BaseStateMachine {
     }
   }
 
-  /** Null is Ratis' way to say that there is nothing to install. */
+  /** Fetches the leader's checkpoint. A null result means that there is nothing to install. */
   @Override
-  @SuppressWarnings("NullAway") // Ratis declares no nulls, but takes this one.
+  @SuppressWarnings("NullAway") // Ratis accepts null here, but has no annotations.
   public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(
       RoleInfoProto role, TermIndex first) {
     if (reaches(first)) {
@@ -352,7 +356,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
         .thenApply(
             fetched -> {
               if (fetched == null) {
-                // As a failure Ratis asks anew, and takes entries until then.
+                // After a failure Ratis retries, and accepts entries in the meantime.
                 throw new CompletionException(
                     new IOException("node " + leader + " has no usable checkpoint"));
               }
@@ -370,9 +374,10 @@ public final class StateMachineAdapter extends BaseStateMachine {
   }
 
   /**
-   * Whether the leader's Raft log, which begins there, has all that this one lacks: a new voter is
-   * told where it begins even so, once. The first entry itself must be here, too. A leader that has
-   * nothing before the entry that it would send next does not send it, but tells again.
+   * Returns true if this replica can catch up from a leader's log that starts at {@code first}. A
+   * new voter gets one notification even then. The replica must have that first entry itself,
+   * because a leader that lacks an entry's predecessor repeats the notification instead of sending
+   * the entry.
    */
   private boolean reaches(TermIndex first) {
     if (first.getIndex() <= Math.max(0, getLastAppliedTermIndex().getIndex())) {
@@ -445,7 +450,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     return "raft group " + group;
   }
 
-  // File system exceptions have the file as their message, so that it is always named.
+  // Includes the exception's message, which for a file system exception names the file.
   private static String text(Throwable cause) {
     return SubmissionOutcomes.text(cause);
   }

@@ -8,7 +8,7 @@ import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads from what Ratis answers what became of a command. */
+/** Converts the responses and exceptions of Ratis to a {@link SubmissionOutcome}. */
 public final class SubmissionOutcomes {
 
   private SubmissionOutcomes() {}

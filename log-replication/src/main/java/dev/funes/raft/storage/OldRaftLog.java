@@ -13,13 +13,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drops, when a raft group starts, most of the Raft log that its checkpoint covers. It was kept for
- * nodes that are away; but whatever is kept is read before the raft group runs, and a restart must
- * not take minutes for their sake. One that asks for what is gone is given a checkpoint.
+ * Deletes, at startup, most of the Raft log that the checkpoint covers. Those files let other nodes
+ * catch up, but all retained files are read before the group starts, which could take minutes. A
+ * node that needs deleted entries copies a checkpoint instead.
  */
 final class OldRaftLog {
 
-  /** A node that restarts while another was away for seconds still has what that one lacks. */
+  /** Enough to serve a follower that was down for a few seconds. */
   static final long KEPT_BYTES = 64L << 20;
 
   private static final Logger LOG = LoggerFactory.getLogger(OldRaftLog.class);
@@ -27,11 +27,10 @@ final class OldRaftLog {
   private OldRaftLog() {}
 
   /**
-   * Takes the oldest files from the disk and from the map, until those that end at or before the
-   * checkpoint have at most {@link #KEPT_BYTES}.
+   * Deletes the oldest files until those that the checkpoint fully covers total at most {@link
+   * #KEPT_BYTES}.
    *
-   * @param directory of the files
-   * @param log the files by their first Raft index
+   * @param log the files by their first Raft index; deleted ones are removed from it
    */
   static void drop(Path directory, SortedMap<Long, Path> log, long checkpointIndex)
       throws IOException {

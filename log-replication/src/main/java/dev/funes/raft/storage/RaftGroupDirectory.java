@@ -27,11 +27,10 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
 import org.apache.ratis.util.MetaChecksum;
 
 /**
- * Where Ratis keeps log, term, vote and voters of one raft group.
+ * The directory in which Ratis stores a Raft group's log, term, vote and configuration.
  *
- * <p>Ratis reads what is here without asking whether all of it is here: it takes a vote that is
- * missing for one never given, and fails with the whole node when a file does not match its
- * checksums. So everything is looked at before.
+ * <p>Ratis does not check that the files are complete. It treats a missing vote as never cast, and
+ * a checksum mismatch fails the whole node. So this class validates everything first.
  */
 public final class RaftGroupDirectory {
 
@@ -53,7 +52,7 @@ public final class RaftGroupDirectory {
   }
 
   /**
-   * The directory of a raft group.
+   * The directory of a Raft group.
    *
    * @param directory see {@link RaftSettings#directory}
    */
@@ -70,13 +69,13 @@ public final class RaftGroupDirectory {
   }
 
   /**
-   * Drops what is old, cuts a torn tail, and refuses everything that is not as a crash may leave
-   * it.
+   * Deletes obsolete files, truncates a torn tail, and rejects any state that a crash cannot
+   * explain.
    *
-   * @param checkpoint of the state; {@link TermIndexed#NONE} when there is none
-   * @param copied whether that came from another node: a Raft log that ends before it is no damage
-   *     then, and goes
-   * @return the last index that is there, -1 when there is none
+   * @param checkpoint the state machine's checkpoint, or {@link TermIndexed#NONE}
+   * @param copied true if the checkpoint came from another node. A log that ends before it is then
+   *     deleted instead of being reported as corrupt
+   * @return the last index in the log, or -1 if there is none
    */
   public long repair(TermIndexed checkpoint, boolean copied) throws IOException {
     long checkpointIndex = checkpoint.index();
@@ -96,7 +95,7 @@ public final class RaftGroupDirectory {
     if (used || Files.exists(current.resolve(VOTE))) {
       requireVote();
     }
-    if (Files.exists(votersFile())) { // else the beginning of the log may be all that knows them
+    if (Files.exists(votersFile())) { // else only the start of the log may list the voters
       requireVoters(used);
       OldRaftLog.drop(current, log, checkpointIndex);
     }
@@ -124,7 +123,7 @@ public final class RaftGroupDirectory {
     return Math.max(next - 1, -1);
   }
 
-  /** The next index after all files; -1 when there are none. */
+  /** Validates the closed files. Returns the index after the last entry, or -1 without files. */
   private static long requireClosedFilesWhole(SortedMap<Long, Path> log) throws IOException {
     long expected = -1;
     for (var each : log.entrySet()) {
@@ -162,13 +161,13 @@ public final class RaftGroupDirectory {
     }
   }
 
-  /** Without it the node might vote twice in a term. */
+  /** Validates the term and vote file, without which the node might vote twice in a term. */
   private void requireVote() throws IOException {
     Path file = current.resolve(VOTE);
     Properties properties = new Properties();
     try {
       byte[] bytes = Files.readAllBytes(file);
-      // Ratis writes ASCII; whatever else is in it is damage, and not an error of the disk.
+      // Ratis writes ASCII. Other bytes must be reported as corruption, not as an I/O error.
       String text = new String(bytes, StandardCharsets.ISO_8859_1);
       properties.load(new StringReader(text));
       if (Long.parseLong(properties.getProperty("term", "")) < 0) {
@@ -181,7 +180,7 @@ public final class RaftGroupDirectory {
       if (!votedFor.isEmpty()) {
         RatisIds.node(votedFor);
       }
-      // Files of before there were checksums end with a setting.
+      // Files from versions without checksums end with a property.
       if (!MetaChecksum.matches(file, bytes) && !WITHOUT_CHECKSUM.matcher(text).find()) {
         throw new IllegalArgumentException("checksum mismatch");
       }
@@ -192,7 +191,7 @@ public final class RaftGroupDirectory {
     }
   }
 
-  /** Where the Raft log does not begin at the beginning it may not say who votes. */
+  /** Validates the configuration file. A purged log may no longer contain the configuration. */
   private void requireVoters(boolean used) throws IOException {
     if (!used) {
       return;
@@ -203,7 +202,7 @@ public final class RaftGroupDirectory {
       byte[] bytes = Files.readAllBytes(file);
       LogEntryProto entry = LogEntryProto.parseFrom(bytes);
       voters = entry.getConfigurationEntry().getPeersCount();
-      // Files of before there were checksums have no field that is not known.
+      // Files from versions without checksums have no unknown fields.
       if (!MetaChecksum.matches(file, bytes) && !entry.getUnknownFields().asMap().isEmpty()) {
         throw new CorruptRaftLogException(file, 0, "the voter list does not match its checksum");
       }
@@ -222,7 +221,7 @@ public final class RaftGroupDirectory {
     return current.resolve("raft-meta.conf");
   }
 
-  /** By their first Raft index. */
+  /** Returns the log files by their first Raft index. */
   private SortedMap<Long, Path> logFiles() throws IOException {
     List<Path> all;
     try (Stream<Path> files = Files.list(current)) {
@@ -231,7 +230,7 @@ public final class RaftGroupDirectory {
     SortedMap<Long, Path> log = new TreeMap<>();
     for (Path file : all) {
       if (Files.size(file) == 0) {
-        continue; // made by a crash before its first byte; Ratis deletes it
+        continue; // A crash preceded the first write. Ratis deletes the file.
       }
       Matcher name = matched(file);
       long first = Long.parseLong(name.group(1) != null ? name.group(1) : name.group(3));

@@ -14,10 +14,10 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a file of a Raft log record by record, up to the first that is not whole.
+ * Scans a Raft log file up to its first incomplete or corrupt record.
  *
- * <p>A file is a header of 8 bytes and then records of {@code [length: varint][entry][crc32c: 4]};
- * the sum covers length and entry. Zeros end the file, as it is allocated ahead with zeros.
+ * <p>A file has an 8-byte header, then records of {@code [length: varint][entry][crc32c: 4]}. The
+ * checksum covers the length and the entry. Files are preallocated, so they may end in zeros.
  */
 final class RaftLogScan {
 
@@ -26,7 +26,7 @@ final class RaftLogScan {
   private static final int TERM_TAG = 1 << 3;
   private static final int INDEX_TAG = 2 << 3;
 
-  /** No entry is found further ahead than this: what looks like one is payload. */
+  /** An apparent entry whose index is further ahead than this is treated as payload. */
   private static final long INDEX_AHEAD_MAX = 1 << 20;
 
   private final ByteBuffer file;
@@ -41,10 +41,10 @@ final class RaftLogScan {
   }
 
   /**
-   * Reads what is whole.
+   * Scans a file's content.
    *
-   * @param file from position 0 to its limit
-   * @param firstIndex Raft index of the first record
+   * @param file read from position 0 to its limit
+   * @param firstIndex the Raft index of the first record
    */
   static RaftLogScan of(ByteBuffer file, long firstIndex) {
     RaftLogScan scan = new RaftLogScan(file, firstIndex);
@@ -52,7 +52,7 @@ final class RaftLogScan {
     return scan;
   }
 
-  /** Reads what is whole of a file, through a mapping that is valid until the arena is closed. */
+  /** Scans a file through a mapping that is valid until the arena is closed. */
   static RaftLogScan of(FileChannel channel, Arena arena, long firstIndex) throws IOException {
     return of(
         channel
@@ -63,10 +63,10 @@ final class RaftLogScan {
   }
 
   /**
-   * The last whole record of a file.
+   * The last intact record of a file.
    *
-   * @param term -1 when there is no record
-   * @param index the one before the first when there is no record
+   * @param term -1 if there is no record
+   * @param index the file's first index minus one if there is no record
    */
   record Last(long term, long index) {}
 
@@ -78,17 +78,17 @@ final class RaftLogScan {
     }
   }
 
-  /** Raft index of the last whole record; the one before the first when there is none. */
+  /** Returns the index of the last intact record, or the first index minus one if there is none. */
   long lastIndex() {
     return lastIndex;
   }
 
-  /** Byte position after the last whole record; 0 when not even the header is whole. */
+  /** Returns the byte position after the last intact record, or 0 if the header is invalid. */
   int end() {
     return end;
   }
 
-  /** True when nothing but zeros follows, or the file has never got beyond its header. */
+  /** Returns true if only zeros follow the last intact record or a partly written header. */
   boolean endsCleanly() {
     int from = end;
     if (from == 0) {
@@ -105,7 +105,10 @@ final class RaftLogScan {
     return true;
   }
 
-  /** Byte position of a whole record behind the damage, or out of its turn; -1 when none is. */
+  /**
+   * Returns the position of an intact record that follows the corruption or is out of sequence, or
+   * -1 if there is none.
+   */
   int wholeRecordBehind() {
     if (recordAt(end, 0) != null) {
       return end;
@@ -151,7 +154,7 @@ final class RaftLogScan {
     if (entryBytes <= 0 || entryBytes > file.limit() - start - CRC_BYTES) {
       return null;
     }
-    // The index first: it is cheap, and where no record begins it is hardly ever a likely one.
+    // Check the index before the CRC: it is cheaper, and rules out almost every false match.
     TermIndexed place = placeOf(file.slice(start, entryBytes));
     long index = place.index();
     int crcAt = start + entryBytes;
@@ -169,7 +172,7 @@ final class RaftLogScan {
     return (int) crc.getValue();
   }
 
-  /** From the two fields that begin every entry, term and index; none when they are not there. */
+  /** Parses the term and index that start every entry. Returns NONE if they are missing. */
   private static TermIndexed placeOf(ByteBuffer entry) {
     try {
       CodedInputStream in = CodedInputStream.newInstance(entry);
@@ -177,7 +180,7 @@ final class RaftLogScan {
         return TermIndexed.NONE;
       }
       long term = in.readUInt64();
-      // A field that is zero is not written.
+      // Protobuf omits a field whose value is zero.
       return new TermIndexed(term, in.readTag() == INDEX_TAG ? in.readUInt64() : 0);
     } catch (IOException | IllegalArgumentException e) {
       return TermIndexed.NONE;

@@ -16,15 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Cuts the torn tail that a crash may leave at the end of a Raft log, before Ratis reads it: Ratis
- * takes it for damage, and then no raft group of the node would start.
+ * Truncates the torn tail that a crash may leave in a Raft log, before Ratis opens it. Ratis would
+ * treat it as corruption, and none of the node's groups would start.
  *
- * <p>A record that is not whole and was not applied, in the file that was being written, is what a
- * crash leaves of one whose force had not returned, so that it was never acknowledged. Others may
- * be whole behind it, for several are forced at once and a disk writes them in any order. Where it
- * is not known what was applied, those are taken for a sign of damage to what may have been
- * acknowledged, which is refused; so is a tail that was applied. The files that are complete are
- * left for {@link RaftGroupDirectory}.
+ * <p>An invalid, unapplied record in the open file counts as torn: its fsync had not returned, so
+ * it was never acknowledged. Intact records may follow it, because one fsync covers several and the
+ * disk may reorder writes. If the applied index is unknown, such records may instead mean that
+ * acknowledged data is corrupt, so the log is rejected. It is also rejected if the invalid record
+ * was applied. {@link RaftGroupDirectory} validates the closed files.
  */
 final class RaftLogTail {
 
@@ -34,13 +33,12 @@ final class RaftLogTail {
   private RaftLogTail() {}
 
   /**
-   * Makes the log of one raft group readable.
+   * Truncates the torn tail of a group's log, if it has one.
    *
-   * @param directory of the raft group; need not be there
-   * @param checkpointIndex Raft index that must not be cut off; -1 when there is none
-   * @param appliedIndex the last that was applied, by the {@link dev.funes.raft.ratis.AppliedMark};
-   *     -1 when that is not known
-   * @throws CorruptRaftLogException when there is damage that is no torn tail
+   * @param directory the group's directory, which need not exist
+   * @param checkpointIndex an index that must not be truncated; -1 if there is none
+   * @param appliedIndex the index in the {@link dev.funes.raft.ratis.AppliedMark}; -1 if unknown
+   * @throws CorruptRaftLogException if the log has corruption other than a torn tail
    */
   static void repair(Path directory, long checkpointIndex, long appliedIndex) throws IOException {
     Path current = directory.resolve("current");
@@ -68,9 +66,9 @@ final class RaftLogTail {
       if (channel.size() == 0) {
         return;
       }
-      // From here on all that is found counts as acknowledged, and Ratis forces nothing that was
-      // there before. But a killed process may not have come to it; and what a force has failed for
-      // is still in memory and not on the disk.
+      // Every entry found from now on counts as durable, and Ratis does not fsync existing data.
+      // But the process may have been killed before its fsync, and after a failed fsync the page
+      // cache holds data that is not on disk. So fsync, and reread from the disk.
       force(channel);
       CachedEntries.forgetPages(file.toFile(), channel.size());
       try (Arena arena = Arena.ofConfined()) {
@@ -89,7 +87,10 @@ final class RaftLogTail {
     }
   }
 
-  /** An error of before is told once, to the first who asks; what counts is what is there now. */
+  /**
+   * Retries once, because the kernel reports an earlier write error to the next fsync. The scan
+   * then shows what reached the disk.
+   */
   private static void force(FileChannel channel) throws IOException {
     try {
       channel.force(true);
@@ -99,7 +100,7 @@ final class RaftLogTail {
     }
   }
 
-  /** Byte position at which to cut; -1 when the file is sound. */
+  /** Returns the byte position at which to truncate, or -1 if the file is intact. */
   private static long corruption(
       Path file,
       FileChannel channel,
@@ -113,7 +114,7 @@ final class RaftLogTail {
       return -1;
     }
     long needed = Math.max(checkpointIndex, appliedIndex);
-    if (appliedIndex < 0 || scan.lastIndex() < needed) { // Else there is no need to look on.
+    if (appliedIndex < 0 || scan.lastIndex() < needed) { // Otherwise later records do not matter.
       int behind = scan.wholeRecordBehind();
       if (behind >= 0) {
         throw new CorruptRaftLogException(
