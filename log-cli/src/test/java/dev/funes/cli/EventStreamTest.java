@@ -17,30 +17,23 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * A stream of events, key and JSON with their own times, written into six partitions and replayed.
- * The stream is the one beside this test, or a large real one where there is one.
- */
+/** Writes keyed JSON events with their own timestamps to six partitions, and replays them. */
 class EventStreamTest {
   private static final int PARTITIONS = 6;
   private static final Pattern TIME = Pattern.compile("\"time\":(\\d+)");
 
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
 
-  private static Path file = Path.of("src/test/resources/commits.tsv");
+  private static final Path FILE = Path.of("src/test/resources/commits.tsv");
   private static List<String> events = List.of();
 
   /** A record as it was read back. */
   private record Read(int partition, long offset, long timestamp, String line) {}
 
   @BeforeAll
-  static void findTheStream() throws IOException {
-    Path large = Path.of("../../shared/data/commits.tsv");
-    if (Files.isReadable(large)) {
-      file = large;
-    }
-    events = Files.readAllLines(file, UTF_8);
-    assertThat(events).as("%s", file).hasSizeGreaterThanOrEqualTo(500);
+  static void readEvents() throws IOException {
+    events = Files.readAllLines(FILE, UTF_8);
+    assertThat(events).as("%s", FILE).hasSizeGreaterThanOrEqualTo(500);
   }
 
   private static Cli cli() {
@@ -92,7 +85,7 @@ class EventStreamTest {
   void everyByteComesBackAndEachKeyInItsOrder() {
     create("lines");
 
-    cli().run("produce", "lines", "--file", file.toString(), "-K", "\\t").succeeded();
+    cli().run("produce", "lines", "--file", FILE.toString(), "-K", "\\t").succeeded();
 
     List<Read> reads = consume("lines", "start");
     assertThat(reads).hasSameSizeAs(events);
