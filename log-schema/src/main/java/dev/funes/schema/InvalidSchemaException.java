@@ -4,7 +4,7 @@ package dev.funes.schema;
 public final class InvalidSchemaException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  InvalidSchemaException(String message) {
+  public InvalidSchemaException(String message) {
     super(SafeText.line(message), null, false, false);
   }
 }

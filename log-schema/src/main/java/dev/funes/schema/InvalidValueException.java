@@ -10,11 +10,11 @@ public sealed class InvalidValueException extends RuntimeException permits Limit
   private final String field;
   private final String reason;
 
-  InvalidValueException(String reason) {
+  public InvalidValueException(String reason) {
     this("", reason);
   }
 
-  InvalidValueException(String field, String reason) {
+  public InvalidValueException(String field, String reason) {
     super(null, null, false, false);
     this.field = field;
     this.reason = reason;
@@ -36,13 +36,13 @@ public sealed class InvalidValueException extends RuntimeException permits Limit
   }
 
   /** The same problem, as seen from the parent of the field {@code name}. */
-  InvalidValueException in(String name) {
+  public InvalidValueException in(String name) {
     String separator = field.isEmpty() || field.startsWith("[") ? "" : ".";
     return new InvalidValueException(SafeText.brief(name) + separator + field, reason);
   }
 
   /** The same problem, as seen from the array that has the item {@code index}. */
-  InvalidValueException at(long index) {
+  public InvalidValueException at(long index) {
     return in("[" + index + "]");
   }
 }

@@ -1,16 +1,16 @@
 package dev.funes.schema;
 
 /** A limit was exceeded. Code that tries alternatives must not continue with the next one. */
-final class LimitException extends InvalidValueException {
+public final class LimitException extends InvalidValueException {
   private static final long serialVersionUID = 1;
 
-  LimitException(String reason) {
+  public LimitException(String reason) {
     super(reason);
   }
 
   // The path to a limit is long and does not help.
   @Override
-  InvalidValueException in(String name) {
+  public InvalidValueException in(String name) {
     return this;
   }
 }

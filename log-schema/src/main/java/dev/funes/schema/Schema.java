@@ -13,36 +13,6 @@ import org.jspecify.annotations.Nullable;
  * the position of the buffer. Methods that take a value throw {@link InvalidValueException}.
  */
 public interface Schema {
-  /**
-   * Parses a schema. A Protobuf schema is source text or a base64 {@code FileDescriptorProto}.
-   *
-   * @param references the direct references by name (an Avro type, a {@code $ref}, an import or a
-   *     {@code schemaLocation}), each parsed with its own references
-   * @throws InvalidSchemaException naming the cause
-   */
-  static Schema parse(SchemaType type, String text, Map<String, Schema> references) {
-    return DeepStack.call(
-        () -> {
-          String clean = SchemaText.clean(text);
-          Map<String, Schema> all = ReferenceCollector.flatten(type, clean, references);
-          return switch (type) {
-            case AVRO -> AvroSchema.parse(clean, references);
-            case JSON -> JsonSchema.parse(clean, references, all);
-            case PROTOBUF -> ProtobufSchema.parse(clean, references);
-            case XSD -> XmlSchema.parse(clean, references, all);
-          };
-        });
-  }
-
-  /**
-   * Decodes a schema file by its byte order mark or XML declaration, or else as UTF-8.
-   *
-   * @throws InvalidSchemaException if the bytes are not text in that encoding
-   */
-  static String textOf(byte[] file) {
-    return SchemaText.decode(file);
-  }
-
   SchemaType type();
 
   /**

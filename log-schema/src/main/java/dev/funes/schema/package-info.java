@@ -1,4 +1,4 @@
-/** Schemas and their formats. */
+/** The schema API, independent of formats. Each format has a subpackage. */
 @NullMarked
 package dev.funes.schema;
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.funes.schema.parser.SchemaParser;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Map;
@@ -12,54 +13,54 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Shorthands for the tests of this package. JSON is written with single quotes. */
-final class Samples {
+public final class Samples {
   private Samples() {}
 
-  static String json(String text) {
+  public static String json(String text) {
     return text.replace('\'', '"');
   }
 
-  static Schema parse(SchemaType type, String text) {
-    return Schema.parse(type, json(text), Map.of());
+  public static Schema parse(SchemaType type, String text) {
+    return SchemaParser.parse(type, json(text), Map.of());
   }
 
-  static ByteBuffer bytes(String text) {
+  public static ByteBuffer bytes(String text) {
     return ByteBuffer.wrap(json(text).getBytes(UTF_8));
   }
 
-  static ByteBuffer hex(String digits) {
+  public static ByteBuffer hex(String digits) {
     return ByteBuffer.wrap(HexFormat.of().parseHex(digits));
   }
 
-  static String roundTrip(Schema schema, String value) {
+  public static String roundTrip(Schema schema, String value) {
     return schema.toJson(ByteBuffer.wrap(schema.fromJson(bytes(value).array()))).replace('"', '\'');
   }
 
   /** Joins the texts for the numbers from 0 to {@code count - 1}. */
-  static String repeat(int count, IntFunction<String> text) {
+  public static String repeat(int count, IntFunction<String> text) {
     return IntStream.range(0, count).mapToObj(text).collect(Collectors.joining());
   }
 
-  static void rejectsSchema(SchemaType type, String text, String message) {
+  public static void rejectsSchema(SchemaType type, String text, String message) {
     assertThatThrownBy(() -> parse(type, text))
         .isInstanceOf(InvalidSchemaException.class)
         .hasMessageContaining(message);
   }
 
-  static void rejectsValue(Schema schema, ByteBuffer value, String message) {
+  public static void rejectsValue(Schema schema, ByteBuffer value, String message) {
     assertThatThrownBy(() -> schema.validate(value))
         .isInstanceOf(InvalidValueException.class)
         .hasMessageContaining(message);
   }
 
-  static void rejectsValue(Schema schema, String input, String message) {
+  public static void rejectsValue(Schema schema, String input, String message) {
     assertThatThrownBy(() -> roundTrip(schema, input))
         .isInstanceOf(InvalidValueException.class)
         .hasMessageContaining(message);
   }
 
   /** Checks that no truncation or changed byte of a value fails in an unexpected way. */
-  static void survivesDamage(Schema schema, byte[] value) {
+  public static void survivesDamage(Schema schema, byte[] value) {
     for (int at = 0; at < value.length; at++) {
       for (int mask : new int[] {0, 1, 0x80, 0xFF}) {
         byte[] damaged = value.clone();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.schema.Schema;
 import dev.funes.schema.SchemaType;
+import dev.funes.schema.parser.SchemaParser;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -81,7 +82,7 @@ public class SchemaValidateBenchmark {
           case PROTOBUF -> PROTOBUF;
           case XSD -> XSD;
         };
-    schema = Schema.parse(type, text, Map.of());
+    schema = SchemaParser.parse(type, text, Map.of());
     value = ByteBuffer.wrap(order("x".repeat(VALUE_BYTES - order("").length)));
   }
 

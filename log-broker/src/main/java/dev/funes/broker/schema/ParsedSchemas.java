@@ -5,6 +5,7 @@ import dev.funes.schema.InvalidSchemaException;
 import dev.funes.schema.Schema;
 import dev.funes.schema.SchemaLimits;
 import dev.funes.schema.SchemaType;
+import dev.funes.schema.parser.SchemaParser;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -62,7 +63,7 @@ final class ParsedSchemas {
     SchemaType type = SchemaType.valueOf(source.getType().name().replace("SCHEMA_TYPE_", ""));
     try {
       return new Cached(
-          Schema.parse(type, source.getText(), references),
+          SchemaParser.parse(type, source.getText(), references),
           Math.min(total, SchemaLimits.TOTAL_BYTES_MAX));
     } catch (InvalidSchemaException e) {
       throw SchemaCandidate.invalid(String.valueOf(e.getMessage()));

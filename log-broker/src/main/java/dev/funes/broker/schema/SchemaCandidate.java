@@ -12,6 +12,7 @@ import dev.funes.proto.v1.SubjectVersion;
 import dev.funes.schema.InvalidSchemaException;
 import dev.funes.schema.Schema;
 import dev.funes.schema.SchemaLimits;
+import dev.funes.schema.parser.SchemaParser;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -155,7 +156,7 @@ record SchemaCandidate(StoredSchema stored, Schema parsed, String fingerprint) {
       throw invalid("a schema must have either a text or a file, not both");
     }
     try {
-      return Schema.textOf(given.getFile().toByteArray());
+      return SchemaParser.textOf(given.getFile().toByteArray());
     } catch (InvalidSchemaException e) {
       throw invalid(String.valueOf(e.getMessage()));
     }

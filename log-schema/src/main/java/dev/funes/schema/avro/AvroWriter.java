@@ -1,0 +1,238 @@
+package dev.funes.schema.avro;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.funes.schema.InvalidValueException;
+import dev.funes.schema.LimitException;
+import dev.funes.schema.SafeText;
+import dev.funes.schema.common.ByteOutput;
+import dev.funes.schema.common.JsonInput;
+import dev.funes.schema.common.WorkBudget;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.avro.LogicalTypes;
+import org.apache.avro.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Encodes one JSON value in Avro's binary encoding. */
+final class AvroWriter {
+  private static final int BYTES_PER_STEP = 16;
+
+  private final ByteOutput out = new ByteOutput();
+  private final WorkBudget budget;
+  // In a default, bytes are a string with one character for each byte instead of base64.
+  private boolean inDefault;
+
+  private AvroWriter(WorkBudget budget) {
+    this.budget = budget;
+  }
+
+  static byte[] encode(Schema type, JsonNode value, WorkBudget budget) {
+    var writer = new AvroWriter(budget);
+    writer.write(type, value, 0);
+    return writer.out.toByteArray();
+  }
+
+  static void checkDefault(Schema.Field field, WorkBudget budget) {
+    if (AvroJson.defaultOf(field) != null) {
+      new AvroWriter(budget).writeMissing(field, 0);
+    }
+  }
+
+  private void write(Schema type, JsonNode value, int depth) {
+    budget.item(depth);
+    if (value.isTextual()) {
+      budget.spend(value.asText().length() / BYTES_PER_STEP);
+    }
+    switch (type.getType()) {
+      case NULL -> require(value.isNull(), "null", value);
+      case BOOLEAN -> out.write(JsonInput.bool(value) ? 1 : 0);
+      case INT -> out.zigzag(JsonInput.integer(value, Integer.SIZE, true));
+      case LONG -> out.zigzag(JsonInput.integer(value, Long.SIZE, true));
+      case FLOAT ->
+          out.littleEndian(
+              Float.floatToIntBits((float) JsonInput.floating(value, true)), Float.BYTES);
+      case DOUBLE ->
+          out.littleEndian(Double.doubleToLongBits(JsonInput.floating(value, false)), Double.BYTES);
+      case STRING -> sized(JsonInput.utf8(value));
+      case BYTES -> sized(binary(type, value));
+      case FIXED -> {
+        byte[] bytes = binary(type, value);
+        require(bytes.length == type.getFixedSize(), type.getFixedSize() + " bytes", value);
+        out.append(bytes);
+      }
+      case ENUM -> {
+        if (!value.isTextual() || !type.hasEnumSymbol(value.asText())) {
+          throw JsonInput.expected("a symbol of the enum " + type.getName(), value);
+        }
+        out.zigzag(type.getEnumOrdinal(value.asText()));
+      }
+      case ARRAY -> array(type.getElementType(), value, depth);
+      case MAP -> map(type.getValueType(), value, depth);
+      case RECORD -> record(type, value, depth);
+      case UNION -> union(type.getTypes(), value, depth);
+    }
+  }
+
+  private void array(Schema items, JsonNode value, int depth) {
+    require(value.isArray(), "an array", value);
+    out.zigzag(value.size());
+    for (int i = 0; i < value.size(); i++) {
+      try {
+        write(items, value.get(i), depth + 1);
+      } catch (InvalidValueException e) {
+        throw e.at(i);
+      }
+    }
+    endBlocks(value);
+  }
+
+  private void map(Schema values, JsonNode value, int depth) {
+    require(value.isObject(), "an object", value);
+    out.zigzag(value.size());
+    for (var entry : value.properties()) {
+      try {
+        sized(JsonInput.utf8(TextNode.valueOf(entry.getKey())));
+        write(values, entry.getValue(), depth + 1);
+      } catch (InvalidValueException e) {
+        throw e.in(entry.getKey());
+      }
+    }
+    endBlocks(value);
+  }
+
+  private void endBlocks(JsonNode container) {
+    if (!container.isEmpty()) {
+      out.zigzag(0);
+    }
+  }
+
+  private void record(Schema type, JsonNode value, int depth) {
+    require(value.isObject(), "an object", value);
+    for (var entry : value.properties()) {
+      budget.spend(1);
+      if (type.getField(entry.getKey()) == null) {
+        throw new InvalidValueException(type.getName() + " has no such field").in(entry.getKey());
+      }
+    }
+    for (Schema.Field field : type.getFields()) {
+      try {
+        if (value.has(field.name())) {
+          write(field.schema(), value.get(field.name()), depth + 1);
+        } else {
+          writeMissing(field, depth + 1);
+        }
+      } catch (InvalidValueException e) {
+        throw e.in(field.name());
+      }
+    }
+  }
+
+  private void writeMissing(Schema.Field field, int depth) {
+    String fallback = AvroJson.defaultOf(field);
+    if (fallback == null) {
+      throw new InvalidValueException("the field is missing and has no default");
+    }
+    budget.spend(fallback.length() / 4);
+    boolean before = inDefault;
+    inDefault = true;
+    try {
+      write(field.schema(), JsonInput.schema(fallback), depth);
+    } finally {
+      inDefault = before;
+    }
+  }
+
+  /** Uses the first branch that fits, or the one that an object like {"string": "a"} names. */
+  private void union(List<Schema> branches, JsonNode value, int depth) {
+    int start = out.size();
+    boolean hasDouble =
+        branches.stream().anyMatch(branch -> branch.getType() == Schema.Type.DOUBLE);
+    List<InvalidValueException> failures = new ArrayList<>();
+    budget.spend(branches.size());
+    for (boolean wrapped : new boolean[] {true, false}) {
+      for (int i = 0; i < branches.size(); i++) {
+        Schema branch = branches.get(i);
+        JsonNode content = wrapped ? unwrap(branch, branches, value) : value;
+        if (content == null
+            || (branch.getType() == Schema.Type.NULL && !content.isNull())
+            || (branch.getType() == Schema.Type.FLOAT && hasDouble && !wrapped)) {
+          continue;
+        }
+        try {
+          out.zigzag(i);
+          write(branch, content, depth);
+          return;
+        } catch (LimitException e) {
+          throw e;
+        } catch (InvalidValueException e) {
+          out.truncate(start);
+          failures.add(e);
+        }
+      }
+    }
+    if (failures.size() == 1) {
+      throw failures.getFirst();
+    }
+    throw JsonInput.expected(
+        "one of " + SafeText.brief(branches.stream().map(Schema::getName).toList()), value);
+  }
+
+  private static @Nullable JsonNode unwrap(Schema branch, List<Schema> branches, JsonNode value) {
+    JsonNode content = value.size() == 1 ? value.get(branch.getFullName()) : null;
+    // The object may also be the plain form of a record whose only field has that name.
+    return content == null
+            || branches.stream()
+                .anyMatch(
+                    other ->
+                        other.getType() == Schema.Type.RECORD
+                            && other.getField(branch.getFullName()) != null)
+        ? null
+        : content;
+  }
+
+  private byte[] binary(Schema type, JsonNode value) {
+    if (inDefault) {
+      require(value.isTextual(), "a string", value);
+      return value.asText().getBytes(ISO_8859_1);
+    }
+    if (!(type.getLogicalType() instanceof LogicalTypes.Decimal decimal)) {
+      return JsonInput.base64(value);
+    }
+    require(value.isNumber() || value.isTextual(), "a number", value);
+    BigDecimal number = JsonInput.number(value.asText()).stripTrailingZeros();
+    require(
+        number.scale() <= decimal.getScale()
+            && number.setScale(decimal.getScale()).precision() <= decimal.getPrecision(),
+        "at most "
+            + decimal.getPrecision()
+            + " digits, "
+            + decimal.getScale()
+            + " of them after the point",
+        value);
+    byte[] digits = number.setScale(decimal.getScale()).unscaledValue().toByteArray();
+    if (type.getType() != Schema.Type.FIXED || digits.length >= type.getFixedSize()) {
+      return digits;
+    }
+    budget.spend(type.getFixedSize() / BYTES_PER_STEP);
+    byte[] padded = new byte[type.getFixedSize()];
+    Arrays.fill(padded, (byte) (number.signum() < 0 ? -1 : 0));
+    System.arraycopy(digits, 0, padded, padded.length - digits.length, digits.length);
+    return padded;
+  }
+
+  private void sized(byte[] bytes) {
+    out.zigzag(bytes.length);
+    out.append(bytes);
+  }
+
+  private static void require(boolean condition, String expected, JsonNode value) {
+    if (!condition) {
+      throw JsonInput.expected(expected, value);
+    }
+  }
+}

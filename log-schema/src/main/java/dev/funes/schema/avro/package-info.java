@@ -1,0 +1,5 @@
+/** Parses, compares and applies Avro schemas. */
+@NullMarked
+package dev.funes.schema.avro;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,162 @@
+package dev.funes.schema.protobuf;
+
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.funes.schema.InvalidSchemaException;
+import dev.funes.schema.InvalidValueException;
+import dev.funes.schema.SafeText;
+import dev.funes.schema.Schema;
+import dev.funes.schema.SchemaType;
+import dev.funes.schema.common.BreakingChanges;
+import dev.funes.schema.common.JsonInput;
+import dev.funes.schema.common.ParsedSchema;
+import dev.funes.schema.common.SchemaText;
+import dev.funes.schema.common.WorkBudget;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A Protobuf file, and the message type in it that describes values. */
+public final class ProtobufSchema extends ParsedSchema {
+  private final FileDescriptor file;
+  private final @Nullable Descriptor message;
+
+  private ProtobufSchema(
+      String text,
+      String canonical,
+      Map<String, Schema> references,
+      FileDescriptor file,
+      @Nullable Descriptor message) {
+    super(SchemaType.PROTOBUF, text, canonical, references);
+    this.file = file;
+    this.message = message;
+  }
+
+  public static Schema parse(String input, Map<String, Schema> references) {
+    String text =
+        input.matches("[A-Za-z0-9+/=\\n]+")
+            ? SchemaText.clean(ProtoPrinter.print(ProtoLinker.link(deserialize(input), references)))
+            : input;
+    FileDescriptor file = ProtoLinker.link(ProtoSource.parse(text), references);
+    List<Descriptor> types = file.getMessageTypes();
+    return new ProtobufSchema(
+        text,
+        ProtoPrinter.print(file),
+        references,
+        file,
+        types.isEmpty() ? null : types.getFirst());
+  }
+
+  private static FileDescriptorProto deserialize(String base64) {
+    try {
+      return FileDescriptorProto.parseFrom(Base64.getMimeDecoder().decode(base64));
+    } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
+      throw new InvalidSchemaException(
+          "the schema is neither Protobuf source nor a base64 FileDescriptorProto");
+    }
+  }
+
+  FileDescriptor file() {
+    return file;
+  }
+
+  /** All message types of a file by full name, without the entries of maps. */
+  static Map<String, Descriptor> messages(FileDescriptor file) {
+    Map<String, Descriptor> all = new LinkedHashMap<>();
+    for (var pending = new ArrayDeque<>(file.getMessageTypes()); !pending.isEmpty(); ) {
+      Descriptor type = pending.remove();
+      all.put(type.getFullName(), type);
+      pending.addAll(nested(type));
+    }
+    return all;
+  }
+
+  static List<Descriptor> nested(Descriptor type) {
+    return type.getNestedTypes().stream().filter(each -> !each.getOptions().getMapEntry()).toList();
+  }
+
+  @Override
+  protected void compare(Schema writer, BreakingChanges problems) {
+    new ProtoComparison(problems).compare(file, ((ProtobufSchema) writer).file);
+  }
+
+  @Override
+  public String serialized() {
+    return Base64.getEncoder().encodeToString(ProtoLinker.resolved(file).toByteArray());
+  }
+
+  @Override
+  public Schema message(String name) {
+    Map<String, Descriptor> all = messages(file);
+    Descriptor type = all.getOrDefault(name, all.get(file.getPackage() + "." + name));
+    if (type == null) {
+      throw new InvalidValueException("the schema has no message type " + SafeText.brief(name));
+    }
+    return with(type);
+  }
+
+  @Override
+  public Schema message(List<Integer> indexes) {
+    Descriptor type = null;
+    for (int index : indexes) {
+      List<Descriptor> level = type == null ? file.getMessageTypes() : nested(type);
+      if (index < 0 || index >= level.size()) {
+        type = null;
+        break;
+      }
+      type = level.get(index);
+    }
+    if (type == null) {
+      throw new InvalidValueException("the schema has no message type at the indexes " + indexes);
+    }
+    return with(type);
+  }
+
+  @Override
+  public List<Integer> messageIndexes() {
+    List<Integer> indexes = new ArrayList<>();
+    for (Descriptor type = message(); type != null; type = type.getContainingType()) {
+      Descriptor parent = type.getContainingType();
+      indexes.addFirst(parent == null ? type.getIndex() : nested(parent).indexOf(type));
+    }
+    return indexes;
+  }
+
+  @Override
+  public void validate(ByteBuffer value) {
+    ProtoReader.validate(message(), value);
+  }
+
+  @Override
+  public @Nullable Object decode(ByteBuffer value) {
+    return new ProtoTree(WorkBudget.forValue(value.remaining()))
+        .render(ProtoReader.read(message(), value), 0);
+  }
+
+  @Override
+  public byte[] fromJson(byte[] json) {
+    byte[] value = ProtoWriter.encode(message(), JsonInput.value(ByteBuffer.wrap(json)));
+    validate(ByteBuffer.wrap(value));
+    return value;
+  }
+
+  private Schema with(Descriptor type) {
+    return type.equals(message)
+        ? this
+        : new ProtobufSchema(text(), canonical(), references(), file, type);
+  }
+
+  private Descriptor message() {
+    if (message == null) {
+      throw new InvalidValueException("the schema has no message type");
+    }
+    return message;
+  }
+}

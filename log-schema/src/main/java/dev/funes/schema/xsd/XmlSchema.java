@@ -1,0 +1,118 @@
+package dev.funes.schema.xsd;
+
+import dev.funes.schema.InvalidSchemaException;
+import dev.funes.schema.Schema;
+import dev.funes.schema.SchemaType;
+import dev.funes.schema.common.BreakingChanges;
+import dev.funes.schema.common.ParsedSchema;
+import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
+import javax.xml.XMLConstants;
+import javax.xml.transform.stream.StreamSource;
+import javax.xml.validation.SchemaFactory;
+import org.jspecify.annotations.Nullable;
+import org.w3c.dom.Element;
+import org.w3c.dom.ls.DOMImplementationLS;
+import org.w3c.dom.ls.LSInput;
+import org.xml.sax.SAXException;
+
+/** An XSD 1.0 schema, validated by the JDK. */
+public final class XmlSchema extends ParsedSchema {
+  /** A parser remembers every name that it has read, so it is replaced after this much input. */
+  private static final long PARSER_BYTES_MAX = 256 << 10;
+
+  private final javax.xml.validation.Schema compiled;
+  private final XsdIndex index;
+  // The JDK keeps the counters of maxOccurs in the compiled schema, so validations must not
+  // overlap.
+  private final ReentrantLock lock = new ReentrantLock();
+  private @Nullable XmlValueReader reader;
+  private long readerBytes;
+
+  private XmlSchema(
+      String text,
+      String canonical,
+      Map<String, Schema> references,
+      javax.xml.validation.Schema compiled,
+      XsdIndex index) {
+    super(SchemaType.XSD, text, canonical, references);
+    this.compiled = compiled;
+    this.index = index;
+  }
+
+  public static Schema parse(String text, Map<String, Schema> references, Map<String, Schema> all) {
+    Element root = XmlInput.document(text);
+    var index = new XsdIndex(new XsdComponents(root, all));
+    var inputs = (DOMImplementationLS) root.getOwnerDocument().getImplementation();
+    SchemaFactory factory = SchemaFactory.newDefaultInstance();
+    factory.setResourceResolver(
+        (type, namespace, publicId, location, base) -> {
+          String name = XsdComponents.referenceName(location, namespace, all);
+          if (name == null) {
+            return null;
+          }
+          LSInput input = inputs.createLSInput();
+          input.setStringData(Objects.requireNonNull(all.get(name)).text());
+          input.setSystemId("funes:/" + List.copyOf(all.keySet()).indexOf(name));
+          return input;
+        });
+    try {
+      factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
+      factory.setProperty(XMLConstants.ACCESS_EXTERNAL_DTD, "");
+      factory.setProperty(XMLConstants.ACCESS_EXTERNAL_SCHEMA, "");
+      factory.setProperty(XmlInput.LOCALE, Locale.ROOT);
+      // XsdContent limits the expansion of maxOccurs, and allows large values that only count.
+      factory.setProperty("jdk.xml.maxOccurLimit", "0");
+      var compiled = factory.newSchema(new StreamSource(new StringReader(text), "funes:/this"));
+      return new XmlSchema(text, XmlInput.canonical(root), references, compiled, index);
+    } catch (SAXException e) {
+      throw new InvalidSchemaException(XmlInput.describe(e));
+    }
+  }
+
+  @Override
+  protected void compare(Schema writer, BreakingChanges problems) {
+    problems.add(
+        "",
+        "different versions of an XSD cannot be compared; set the subject's compatibility to NONE");
+  }
+
+  @Override
+  public void validate(ByteBuffer value) {
+    read(value, false);
+  }
+
+  @Override
+  public @Nullable Object decode(ByteBuffer value) {
+    return read(value, true);
+  }
+
+  @Override
+  public byte[] fromJson(byte[] xml) {
+    validate(ByteBuffer.wrap(xml));
+    return xml.clone();
+  }
+
+  private @Nullable Object read(ByteBuffer value, boolean build) {
+    lock.lock();
+    try {
+      XmlValueReader current = reader == null ? new XmlValueReader(compiled, index) : reader;
+      reader = null;
+      Object tree = current.read(value, build);
+      readerBytes += value.remaining();
+      if (readerBytes < PARSER_BYTES_MAX) {
+        reader = current;
+      } else {
+        readerBytes = 0;
+      }
+      return tree;
+    } finally {
+      lock.unlock();
+    }
+  }
+}
