@@ -1,4 +1,7 @@
-/** Exchanges, routing and publishing, shared by the listeners of messaging protocols. */
+/**
+ * The gateway's API: exchanges, queues, subscribers and sessions, independent of any protocol.
+ * Listeners import only this package; the subpackages implement it.
+ */
 @NullMarked
 package dev.funes.gateway;
 

@@ -83,6 +83,18 @@ class ImportRulesTest {
   }
 
   @Test
+  void noRowAllowsTheSubpackagesOfTheGatewayOutsideIt() throws IOException {
+    String internal = "dev.funes.gateway.";
+    AllowList.read()
+        .forEach(
+            (name, allowed) -> {
+              if (!name.startsWith(internal)) {
+                assertThat(allowed).as(name).noneMatch(each -> each.startsWith(internal));
+              }
+            });
+  }
+
+  @Test
   void packagesHaveNoCycles() {
     slices().matching("dev.funes.(**)").should().beFreeOfCycles().check(all);
   }

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.broker.ErrorCode;
+import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
@@ -13,9 +14,8 @@ import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.QueueArguments;
 import dev.funes.gateway.QueueSpec;
 import dev.funes.gateway.QueueStatus;
-import dev.funes.gateway.route.DeclaredQueue;
 import dev.funes.gateway.route.RoutingTable;
-import dev.funes.gateway.tap.TransientQueueAddress;
+import dev.funes.gateway.transientqueue.TransientQueueAddress;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.StoredTap;

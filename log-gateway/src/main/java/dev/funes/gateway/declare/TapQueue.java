@@ -6,7 +6,7 @@ import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
 import dev.funes.gateway.QueueSpec;
 import dev.funes.gateway.QueueStatus;
-import dev.funes.gateway.tap.TransientQueue;
+import dev.funes.gateway.transientqueue.TransientQueue;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
 import java.util.List;

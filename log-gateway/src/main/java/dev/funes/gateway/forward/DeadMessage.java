@@ -3,9 +3,10 @@ package dev.funes.gateway.forward;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.gateway.DeathHistory;
+import dev.funes.gateway.DeathHistory.Death;
+import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.Message;
-import dev.funes.gateway.forward.DeathHistory.Death;
-import dev.funes.gateway.route.DeclaredQueue;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DeadLetterReason;

@@ -4,7 +4,7 @@ import static dev.funes.gateway.forward.BlockingCalls.await;
 
 import dev.funes.broker.Topology;
 import dev.funes.cluster.NodeId;
-import dev.funes.gateway.route.DeclaredQueue;
+import dev.funes.gateway.DeclaredQueue;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.Queue;
 import java.util.List;

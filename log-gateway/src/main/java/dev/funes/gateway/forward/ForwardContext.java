@@ -2,12 +2,12 @@ package dev.funes.gateway.forward;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.RequestContext;
+import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.declare.DefinitionRemover;
 import dev.funes.gateway.declare.DefinitionWriter;
 import dev.funes.gateway.publish.MessageDispatcher;
-import dev.funes.gateway.route.DeclaredQueue;
 import dev.funes.gateway.route.RoutingTable;
-import dev.funes.gateway.tap.TransientQueues;
+import dev.funes.gateway.transientqueue.TransientQueues;
 import java.util.function.Predicate;
 
 /**

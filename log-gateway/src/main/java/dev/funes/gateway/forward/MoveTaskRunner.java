@@ -1,10 +1,11 @@
 package dev.funes.gateway.forward;
 
+import dev.funes.gateway.DeathHistory;
+import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
-import dev.funes.gateway.move.MoveTasks;
-import dev.funes.gateway.route.DeclaredQueue;
+import dev.funes.gateway.MoveTasks;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.MoveHistory.Task;

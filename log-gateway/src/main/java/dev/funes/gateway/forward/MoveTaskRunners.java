@@ -1,7 +1,7 @@
 package dev.funes.gateway.forward;
 
 import dev.funes.broker.Topology;
-import dev.funes.gateway.move.MoveTasks;
+import dev.funes.gateway.MoveTasks;
 import dev.funes.proto.v1.Queue;
 import io.micrometer.core.instrument.Counter;
 import java.util.HashMap;

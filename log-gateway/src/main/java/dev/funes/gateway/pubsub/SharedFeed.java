@@ -3,7 +3,7 @@ package dev.funes.gateway.pubsub;
 import dev.funes.broker.BrokerError;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.PatternTrie;
-import dev.funes.gateway.tap.PartitionFollower;
+import dev.funes.gateway.transientqueue.PartitionFollower;
 import dev.funes.record.LogRecord;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -9,7 +9,7 @@ import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.Futures;
-import dev.funes.gateway.tap.PartitionFollower;
+import dev.funes.gateway.transientqueue.PartitionFollower;
 import dev.funes.record.LogRecord;
 import io.micrometer.core.instrument.Counter;
 import java.util.List;

@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.PatternTrie;
 import dev.funes.gateway.TopicSession;
-import dev.funes.gateway.tap.TransientQueueRecord;
+import dev.funes.gateway.transientqueue.TransientQueueRecord;
 import dev.funes.proto.v1.Record;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;

@@ -3,7 +3,7 @@ package dev.funes.gateway.route;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
-import dev.funes.gateway.tap.TransientQueueAddress;
+import dev.funes.gateway.transientqueue.TransientQueueAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

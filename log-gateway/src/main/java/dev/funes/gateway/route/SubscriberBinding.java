@@ -1,8 +1,8 @@
 package dev.funes.gateway.route;
 
+import dev.funes.gateway.FilterPolicy;
+import dev.funes.gateway.FilterWork;
 import dev.funes.gateway.Notification;
-import dev.funes.gateway.policy.FilterPolicy;
-import dev.funes.gateway.policy.FilterWork;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.proto.v1.Subscriber;
 import org.jspecify.annotations.Nullable;

@@ -4,6 +4,7 @@ import static dev.funes.gateway.forward.BlockingCalls.await;
 import static java.util.Objects.requireNonNull;
 
 import dev.funes.gateway.AllowedUrls;
+import dev.funes.gateway.FilterWork;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.Notification;
@@ -13,7 +14,6 @@ import dev.funes.gateway.forward.BlockingCalls;
 import dev.funes.gateway.forward.ForwardContext;
 import dev.funes.gateway.forward.ForwardingWorkers;
 import dev.funes.gateway.forward.StoredMessages;
-import dev.funes.gateway.policy.FilterWork;
 import dev.funes.gateway.route.RoutingDropReason;
 import dev.funes.gateway.route.SubscriberBinding;
 import dev.funes.gateway.webhook.WebhookMeters.Outcome;

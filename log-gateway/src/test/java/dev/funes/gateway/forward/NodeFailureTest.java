@@ -22,7 +22,7 @@ import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.QueueArguments;
 import dev.funes.gateway.route.RoutingTable;
-import dev.funes.gateway.tap.InboxFormat;
+import dev.funes.gateway.transientqueue.InboxFormat;
 import dev.funes.proto.v1.StoredTap;
 import dev.funes.proto.v1.TransferLeaderRequest;
 import dev.funes.server.testing.FunesCluster;

@@ -24,7 +24,7 @@ import dev.funes.gateway.declare.DefinitionRemover;
 import dev.funes.gateway.declare.DefinitionWriter;
 import dev.funes.gateway.publish.MessageDispatcher;
 import dev.funes.gateway.route.RoutingTable;
-import dev.funes.gateway.tap.TransientQueues;
+import dev.funes.gateway.transientqueue.TransientQueues;
 import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.ExchangeType;
 import dev.funes.proto.v1.ExplainRequest;

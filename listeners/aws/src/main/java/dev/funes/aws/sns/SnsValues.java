@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.aws.api.AwsText;
 import dev.funes.aws.api.CollectionShape;
 import dev.funes.aws.api.StrictUtf8;
-import dev.funes.gateway.policy.FilterPolicy;
+import dev.funes.gateway.FilterPolicy;
 import java.util.List;
 
 /** Parses the values of parameters and attributes. Throws InvalidParameter, naming them. */

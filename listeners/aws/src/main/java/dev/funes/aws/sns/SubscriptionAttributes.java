@@ -3,7 +3,7 @@ package dev.funes.aws.sns;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.funes.aws.api.Arns;
 import dev.funes.aws.api.AwsText;
-import dev.funes.gateway.policy.FilterPolicy;
+import dev.funes.gateway.FilterPolicy;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.Subscriber;
 import java.util.Map;

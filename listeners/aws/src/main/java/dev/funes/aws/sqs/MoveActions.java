@@ -10,7 +10,7 @@ import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsText;
 import dev.funes.aws.api.CollectionShape;
 import dev.funes.gateway.GatewayCaller;
-import dev.funes.gateway.move.MoveTasks;
+import dev.funes.gateway.MoveTasks;
 import dev.funes.proto.v1.MoveHistory.Task;
 import dev.funes.proto.v1.Queue;
 import dev.funes.security.Operation;

@@ -4,7 +4,7 @@ import dev.funes.aws.api.Arns;
 import dev.funes.aws.api.AwsText;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.exchange.ResourceNames;
-import dev.funes.gateway.route.DeclaredQueue;
+import dev.funes.gateway.DeclaredQueue;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Queue;
 import java.util.Optional;

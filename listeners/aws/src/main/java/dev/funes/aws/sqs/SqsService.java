@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsService;
 import dev.funes.broker.ListenerContext;
-import dev.funes.gateway.move.MoveTasks;
+import dev.funes.gateway.MoveTasks;
 import dev.funes.proto.v1.Settlement.Action;
 import java.util.HashMap;
 import java.util.List;

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.aws.Sdk;
 import dev.funes.aws.api.Arns;
-import dev.funes.gateway.policy.FilterPolicy;
+import dev.funes.gateway.FilterPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

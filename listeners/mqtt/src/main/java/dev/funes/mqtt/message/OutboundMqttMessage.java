@@ -2,8 +2,8 @@ package dev.funes.mqtt.message;
 
 import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageTimes;
+import dev.funes.gateway.ReplyAddress;
 import dev.funes.gateway.TopicAddress;
-import dev.funes.gateway.tap.ReplyAddress;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
 import io.netty.buffer.ByteBufUtil;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageTimes;
-import dev.funes.gateway.tap.ReplyAddress;
+import dev.funes.gateway.ReplyAddress;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
 import dev.funes.stomp.frame.ClientFrame;

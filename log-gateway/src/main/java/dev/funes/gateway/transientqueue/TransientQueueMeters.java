@@ -1,4 +1,4 @@
-package dev.funes.gateway.tap;
+package dev.funes.gateway.transientqueue;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;

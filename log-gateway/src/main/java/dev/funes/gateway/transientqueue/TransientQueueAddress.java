@@ -1,4 +1,4 @@
-package dev.funes.gateway.tap;
+package dev.funes.gateway.transientqueue;
 
 import java.security.SecureRandom;
 import java.util.Base64;

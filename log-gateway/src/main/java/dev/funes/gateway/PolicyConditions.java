@@ -1,7 +1,6 @@
-package dev.funes.gateway.policy;
+package dev.funes.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.funes.gateway.GatewayException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.InetAddress;

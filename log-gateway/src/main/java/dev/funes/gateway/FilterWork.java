@@ -1,6 +1,4 @@
-package dev.funes.gateway.policy;
-
-import dev.funes.gateway.GatewayException;
+package dev.funes.gateway;
 
 /** Limits the work of all filter policies for one message. Not thread-safe. */
 public final class FilterWork {

@@ -1,4 +1,4 @@
-package dev.funes.gateway.tap;
+package dev.funes.gateway.transientqueue;
 
 /**
  * The memory that the messages of a node's taps occupy. A message that does not fit is read from

@@ -1,10 +1,10 @@
-package dev.funes.gateway.tap;
+package dev.funes.gateway.transientqueue;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.gateway.tap.TransientQueueMeters.Drop;
+import dev.funes.gateway.transientqueue.TransientQueueMeters.Drop;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.Receipt;

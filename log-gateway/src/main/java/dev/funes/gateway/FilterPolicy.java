@@ -1,4 +1,4 @@
-package dev.funes.gateway.policy;
+package dev.funes.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayException.Kind;
 import java.io.IOException;
 import java.util.function.BiPredicate;

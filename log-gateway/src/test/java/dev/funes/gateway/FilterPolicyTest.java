@@ -1,10 +1,9 @@
-package dev.funes.gateway.policy;
+package dev.funes.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.funes.gateway.GatewayException;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package dev.funes.gateway.tap;
+package dev.funes.gateway;
 
 import static dev.funes.record.MessageHeaders.CORRELATION_ID;
 import static dev.funes.record.MessageHeaders.REPLY_TO;

@@ -1,4 +1,4 @@
-package dev.funes.gateway.tap;
+package dev.funes.gateway.transientqueue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,5 +1,5 @@
 /** Exclusive queues in the memory of one node, fed through the node's inbox topic. */
 @NullMarked
-package dev.funes.gateway.tap;
+package dev.funes.gateway.transientqueue;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.funes.gateway.move;
+package dev.funes.gateway;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -12,9 +12,6 @@ import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogResult;
-import dev.funes.gateway.Futures;
-import dev.funes.gateway.GatewayException;
-import dev.funes.gateway.GatewayLimits;
 import dev.funes.proto.v1.MoveHistory;
 import dev.funes.proto.v1.MoveHistory.Task;
 import dev.funes.proto.v1.MoveHistory.Task.Status;

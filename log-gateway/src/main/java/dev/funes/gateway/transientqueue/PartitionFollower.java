@@ -1,4 +1,4 @@
-package dev.funes.gateway.tap;
+package dev.funes.gateway.transientqueue;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;

@@ -1,10 +1,8 @@
-package dev.funes.gateway.route;
+package dev.funes.gateway;
 
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.gateway.GatewayException.Setting;
-import dev.funes.gateway.QueueArguments;
-import dev.funes.gateway.QueueSpec;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Queue;

@@ -1,9 +1,10 @@
-package dev.funes.gateway.tap;
+package dev.funes.gateway.transientqueue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.client.RequestHeaders;
+import dev.funes.gateway.ReplyAddress;
 import dev.funes.record.Header;
 import java.util.List;
 import org.junit.jupiter.api.Test;

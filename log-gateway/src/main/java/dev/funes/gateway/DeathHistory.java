@@ -1,4 +1,4 @@
-package dev.funes.gateway.forward;
+package dev.funes.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -24,7 +24,7 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first) {
   public static final String FIRST_DEATH = "funes-first-death";
 
   /** The reason that shows that a consumer has seen the message. */
-  static final String REJECTED = "rejected";
+  public static final String REJECTED = "rejected";
 
   /** The least recent entries are dropped beyond this number. */
   static final int DEATHS_MAX = 100;
@@ -74,7 +74,7 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first) {
   }
 
   /** Returns the history after one more death. */
-  DeathHistory with(Death death) {
+  public DeathHistory with(Death death) {
     List<Death> changed = new ArrayList<>(List.of(death));
     for (Death earlier : deaths) {
       if (earlier.queue.equals(death.queue) && earlier.reason.equals(death.reason)) {
@@ -90,7 +90,7 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first) {
    * Returns the queues in which the message has died since a consumer last rejected it. If it went
    * there again, it could circle forever.
    */
-  List<String> cycles() {
+  public List<String> cycles() {
     return deaths.stream()
         .takeWhile(death -> !death.reason.equals(REJECTED))
         .map(Death::queue)
