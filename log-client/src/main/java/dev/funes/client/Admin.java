@@ -64,7 +64,7 @@ public final class Admin implements AutoCloseable {
     return new Admin(new NodeConnections(config.servers(), System::nanoTime, waits), config, true);
   }
 
-  /** An admin over the connections of a producer or consumer, which closes them. */
+  /** Creates an admin client on the connections of a producer or consumer, which closes them. */
   static Admin over(NodeConnections connections, ClientConfig config) {
     return new Admin(connections, config, false);
   }

@@ -10,18 +10,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends one batch and sends it again, under the same number, while that may help. Thread-safe;
- * the caller blocks.
+ * Appends one batch, retrying with the same sequence number. Thread-safe; calls block.
  *
- * <p>A node answers a batch that it has with the first answer, before it looks at the offset that
- * is expected. So an append whose answer was lost is found again and is never in conflict with
- * itself. A conflict uses up no number: a late copy of the refused batch meets a log that ends
- * further on, and is refused again, or meets its number taken.
+ * <p>A node detects a duplicate batch, and returns its original result, before it checks the
+ * expected offset. A retry after a lost response therefore never conflicts with itself. A conflict
+ * consumes no sequence number: a delayed copy of the rejected batch is rejected again, because the
+ * log has grown or the number has been used.
  */
 final class AppendCalls {
   private static final long PAUSE_MILLIS_MIN = 20;
   private static final long PAUSE_MILLIS_MAX = 1_000;
-  // A node may hear of a new topic a moment after its creation was acknowledged.
+  // A node may learn of a new topic shortly after its creation was acknowledged.
   private static final Duration UNKNOWN_TOPIC_GRACE = Duration.ofSeconds(3);
   private static final int RENUMBERINGS_MAX = 3;
 
@@ -33,7 +32,7 @@ final class AppendCalls {
   private @Nullable ProducerIdentity shared; // guarded by this
 
   /**
-   * @param allocateIdentity blocks, throws FunesException
+   * @param allocateIdentity blocks, and throws FunesException on failure
    */
   AppendCalls(
       ClientConfig config,
@@ -47,10 +46,11 @@ final class AppendCalls {
   }
 
   /**
-   * Appends; returns the offset of the first record.
+   * Appends the batch and returns the offset of its first record.
    *
-   * @param cancelled true: do not try again
-   * @throws FunesException OFFSET_CONFLICT among others; UNKNOWN_OUTCOME when it may be in the log
+   * @param cancelled returns true to stop the retries
+   * @throws FunesException OFFSET_CONFLICT among others; UNKNOWN_OUTCOME if the batch may be in the
+   *     log
    */
   long append(AtomicAppend append, AppendSequence sequence, BooleanSupplier cancelled) {
     long started = System.nanoTime();
@@ -121,7 +121,7 @@ final class AppendCalls {
     } catch (StatusRuntimeException e) {
       if (!CallFailure.of(e).fromNode()) {
         connections.failed(address);
-        // Another one knows who leads now; this one may be away for long.
+        // This node may stay down, so ask another one for the current leader.
         routes.learn(append.partition, null);
       }
       throw e;
@@ -133,7 +133,7 @@ final class AppendCalls {
       ServerAddress leader = FromProto.nodeAddress(response.getLeader()).server();
       routes.learn(partition, leader);
       if (response.hasError() && !connections.isUsable(leader)) {
-        connections.passOver(asked); // Others may know of a newer one.
+        connections.passOver(asked); // Other nodes may know a newer leader.
       }
     } else if (response.hasAppended()) {
       routes.learn(partition, asked);
@@ -141,7 +141,7 @@ final class AppendCalls {
       switch (CallFailure.of(response.getError()).code()) {
         case NOT_LEADER, UNAVAILABLE, UNKNOWN_OUTCOME -> {
           routes.learn(partition, null);
-          connections.passOver(asked); // It may be cut off from the node that leads.
+          connections.passOver(asked); // It may be partitioned from the leader.
         }
         case UNKNOWN_TOPIC, UNKNOWN_PARTITION -> routes.invalidate(partition.topic());
         default -> {}
@@ -160,7 +160,7 @@ final class AppendCalls {
 
   private static CallFailure broken(StatusRuntimeException thrown) {
     CallFailure failure = CallFailure.of(thrown);
-    // A stream that has ended without an answer looks like a fault of ours.
+    // A stream that ends without a response is reported as INTERNAL.
     return !failure.fromNode() && failure.code() == ErrorCode.INTERNAL
         ? CallFailure.lost(failure.message())
         : failure;
@@ -168,7 +168,7 @@ final class AppendCalls {
 
   private static boolean mayRenumber(AtomicAppend append, CallFailure failure) {
     return switch (failure.code()) {
-      case UNKNOWN_PRODUCER -> true; // Had it been written, the producer would be known.
+      case UNKNOWN_PRODUCER -> true; // A written batch would have registered the producer.
       case OUT_OF_ORDER_SEQUENCE -> !append.maybeWritten;
       default -> false;
     };
@@ -184,7 +184,7 @@ final class AppendCalls {
 
   private static FunesException finalFailure(
       AtomicAppend append, AppendSequence sequence, CallFailure failure) {
-    // The end of a log only grows: once it is beyond what was expected, no late copy can be
+    // The end offset only grows. Once it is past the expected offset, no delayed copy can be
     // written.
     if (failure.code() == ErrorCode.OFFSET_CONFLICT
         && !(append.maybeWritten && append.isExpectedBeyond(failure.limit()))) {

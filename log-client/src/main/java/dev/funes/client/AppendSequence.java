@@ -2,10 +2,7 @@ package dev.funes.client;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Under which producer id and number the next atomic append of one partition goes. One thread at a
- * time uses it.
- */
+/** The producer id and sequence number for a partition's next atomic append. Not thread-safe. */
 final class AppendSequence {
   private @Nullable ProducerIdentity identity;
   private @Nullable ProducerIdentity abandoned;
@@ -20,25 +17,25 @@ final class AppendSequence {
     return next;
   }
 
-  /** The one that must not be taken again; null when there is none. */
+  /** Returns the identity that must not be reused, or null. */
   @Nullable ProducerIdentity abandoned() {
     return abandoned;
   }
 
-  /** Counts from 0 under a new producer id. */
+  /** Starts at sequence number 0 with a new producer id. */
   void begin(ProducerIdentity fresh) {
     identity = fresh;
     next = 0;
   }
 
-  /** So many records are in the log under the next number. */
+  /** Advances the sequence number past a batch that was appended. */
   void used(int recordCount) {
     next = (next + recordCount) & Integer.MAX_VALUE;
   }
 
-  /** It is not known any more which number is the next. */
+  /** Discards the identity, because the next sequence number is no longer known. */
   void abandon() {
-    if (identity != null) { // Else the last one is still the one that must not come back.
+    if (identity != null) { // Otherwise keep the previously abandoned identity.
       abandoned = identity;
       identity = null;
     }

@@ -10,15 +10,16 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One batch of one partition that is appended whole or not at all, and the future of it.
+ * A batch that is appended to one partition atomically, with its future.
  *
- * <p>Made by the caller's thread, then used by one thread of {@link AtomicAppends} at a time.
+ * <p>The caller's thread creates it. Afterwards one thread of {@link AtomicAppends} uses it at a
+ * time.
  */
 final class AtomicAppend {
-  /** The largest batch that nodes take unless they are configured otherwise. */
+  /** The nodes' default batch size limit. */
   static final int BATCH_BYTES_MAX = 4 << 20;
 
-  /** Append wherever the partition ends. */
+  /** The expected offset of an unconditional append. */
   static final long ANYWHERE = -1;
 
   final TopicPartition partition;
@@ -28,10 +29,10 @@ final class AtomicAppend {
   private final ByteBuffer batch;
   private final CompletableFuture<RecordPosition> future = new CompletableFuture<>();
 
-  /** Some try of it may have been written although nobody said so. */
+  /** True if an unacknowledged attempt may have been written. */
   boolean maybeWritten;
 
-  /** Why it has to be sent again. Others may read it. */
+  /** The reason for the latest retry. Any thread may read it. */
   volatile @Nullable CallFailure lastFailure;
 
   private AtomicAppend(
@@ -50,8 +51,8 @@ final class AtomicAppend {
   /**
    * Encodes the records.
    *
-   * @param expectedOffset or {@link #ANYWHERE}
-   * @throws FunesException INVALID_ARGUMENT, RECORD_TOO_LARGE, BATCH_TOO_LARGE
+   * @param expectedOffset the required end offset, or {@link #ANYWHERE}
+   * @throws FunesException INVALID_ARGUMENT, RECORD_TOO_LARGE or BATCH_TOO_LARGE
    */
   static AtomicAppend of(
       ClientConfig config,
@@ -129,7 +130,7 @@ final class AtomicAppend {
     return future;
   }
 
-  /** The request under this number; the network keeps the bytes, so each is a copy. */
+  /** Builds a request. It copies the batch, because the transport retains the bytes. */
   ProduceRequest request(ProducerIdentity identity, int sequence) {
     ByteBuffer numbered =
         RecordBatch.at(batch, 0).withProducer(identity.producerId(), identity.epoch(), sequence);

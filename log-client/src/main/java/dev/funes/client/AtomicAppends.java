@@ -14,11 +14,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The appends of a producer that are one batch each, apart from those that it gathers: under their
- * own producer id, numbered in each partition, and one at a time in each.
+ * Runs a producer's atomic appends, which bypass its batching. They have their own producer id and
+ * sequence numbers, and each partition has at most one in flight.
  *
- * <p>Thread-safe. A partition that has something to do has a virtual thread, which asks, waits and
- * asks again.
+ * <p>Thread-safe. Each partition with pending appends has a virtual thread that sends and retries
+ * them.
  */
 final class AtomicAppends {
   private static final int PERMIT_BYTES = 1 << 10;
@@ -36,7 +36,7 @@ final class AtomicAppends {
   /** The appends of one partition, in the order of their calls. Guarded by the map of lanes. */
   private static final class AppendLane {
     final ArrayDeque<AtomicAppend> waiting = new ArrayDeque<>();
-    final AppendSequence sequence = new AppendSequence(); // the thread's own
+    final AppendSequence sequence = new AppendSequence(); // used only by the lane's thread
     boolean running;
   }
 
@@ -51,7 +51,7 @@ final class AtomicAppends {
     this.capacity = new Semaphore(capacityPermits, true);
   }
 
-  /** Blocks while there is no room for more; throws FunesException when that takes too long. */
+  /** Queues an append. Blocks while the buffer is full, and throws FunesException on timeout. */
   CompletableFuture<RecordPosition> add(AtomicAppend append) {
     acquireCapacity(permits(append));
     CompletableFuture<RecordPosition> future = append.future();
@@ -80,7 +80,7 @@ final class AtomicAppends {
   }
 
   private void settle(AtomicAppend append, Runnable outcome) {
-    capacity.release(permits(append)); // First: what depends on the outcome may want to append.
+    capacity.release(permits(append)); // Release first, because callbacks may append.
     outcome.run();
     open.remove(append);
   }
@@ -133,7 +133,7 @@ final class AtomicAppends {
     return new FunesException(ErrorCode.CLOSED, "the producer was closed");
   }
 
-  /** What some append that has to be sent again has met; null when there is none. */
+  /** Returns the last failure of any append that is being retried, or null. */
   @Nullable CallFailure lastFailure() {
     for (AtomicAppend append : open) {
       CallFailure failure = append.lastFailure;
@@ -144,14 +144,14 @@ final class AtomicAppends {
     return null;
   }
 
-  /** Completes, never with a failure, when all that was added by now has completed or failed. */
+  /** Returns a future that completes normally when all appends so far have succeeded or failed. */
   CompletableFuture<@Nullable Void> settled() {
     return CompletableFuture.allOf(
             open.stream().map(AtomicAppend::future).toArray(CompletableFuture<?>[]::new))
         .handle((done, failure) -> null);
   }
 
-  /** Fails what has not completed. */
+  /** Fails the pending appends. */
   void close(Duration timeout) {
     synchronized (lanes) {
       closed = true;

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves batches from the buffer to the nodes and their answers back.
+ * Sends a producer's buffered batches to the nodes and handles the responses.
  *
- * <p>One thread does all of it: what the network and the callers say only wakes it. So nothing in
- * here is locked, and batches of one partition are sent in one order.
+ * <p>One sender thread does all the work; other threads only post events and wake it. It therefore
+ * needs no locks, and each partition's batches are sent in order.
  */
 final class BatchSender implements ProduceStream.Events {
   private static final long IDLE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
@@ -42,9 +42,9 @@ final class BatchSender implements ProduceStream.Events {
   private volatile boolean stopped;
   private final SendFailures failures = new SendFailures();
 
-  // The sender's own.
+  // Only the sender thread uses the fields below.
   private final Map<TopicPartition, PartitionSender> partitions = new HashMap<>();
-  private final Set<PartitionSender> active = new LinkedHashSet<>(); // those that hold something
+  private final Set<PartitionSender> active = new LinkedHashSet<>(); // with pending batches
   private final SenderQueue queue = new SenderQueue();
   private long sweptNanos;
   private final ProduceStreams streams;
@@ -76,7 +76,7 @@ final class BatchSender implements ProduceStream.Events {
     return buffer;
   }
 
-  /** Why records wait, as far as is known; null when none has met an obstacle. Any thread. */
+  /** Returns the known failure that delays records, or null. Thread-safe. */
   @Nullable FunesException trouble() {
     CallFailure failure = buffer.lastFailure();
     if (failure != null) {
@@ -85,7 +85,7 @@ final class BatchSender implements ProduceStream.Events {
     return buffer.isSettled() ? null : failures.current();
   }
 
-  /** The number of throttle notices so far. Any thread may call. */
+  /** Returns the number of throttle notices so far. Thread-safe. */
   long throttleNotices() {
     return throttleNotices.get();
   }
@@ -100,7 +100,7 @@ final class BatchSender implements ProduceStream.Events {
     }
   }
 
-  /** Ends the thread; what is not settled then fails. */
+  /** Stops the sender thread and fails the pending batches. */
   void stop() {
     stopped = true;
     wake();
@@ -184,8 +184,8 @@ final class BatchSender implements ProduceStream.Events {
   }
 
   /**
-   * Sends all that can be sent; returns the nanoseconds until there may be more to do. Looks only
-   * at partitions about which there is news: there may be thousands that just linger.
+   * Sends all ready batches, and returns the nanoseconds until the next one may be ready. Between
+   * sweeps it visits only queued partitions, because thousands may be lingering.
    */
   private long step(long now) {
     for (PendingBatches lane : buffer.signalledLanes()) {
@@ -251,7 +251,7 @@ final class BatchSender implements ProduceStream.Events {
         cause);
   }
 
-  /** Sends what it can of one partition; returns the nanoseconds until it may go on by itself. */
+  /** Sends a partition's ready batches, and returns the nanoseconds until it is due again. */
   private long advance(PartitionSender partition, long now) {
     long pause = partition.pauseNanos(now);
     if (pause > 0) {
@@ -271,7 +271,7 @@ final class BatchSender implements ProduceStream.Events {
     while (true) {
       ProducerBatch batch = partition.nextToSend();
       if (batch == null && !partition.mayTakeNew()) {
-        return Long.MAX_VALUE; // An answer will wake us.
+        return Long.MAX_VALUE; // A response queues the partition again.
       }
       long ready = batch == null ? readyInNanos(partition, now) : 0;
       if (ready > 0) {
@@ -282,7 +282,7 @@ final class BatchSender implements ProduceStream.Events {
         return RETRY_NANOS;
       }
       if (!stream.isReady()) {
-        stream.addWaiting(partition); // Meanwhile its next batch goes on to gather.
+        stream.addWaiting(partition); // Meanwhile its next batch keeps growing.
         return Long.MAX_VALUE;
       }
       if (batch == null) {
@@ -295,7 +295,7 @@ final class BatchSender implements ProduceStream.Events {
       boolean first = !stream.isWaiting();
       stream.send(partition, batch, now);
       if (first) {
-        wakeThoseThatLinger(); // What gathers for the same node goes with it.
+        wakeThoseThatLinger(); // Send the other batches for this node with it.
       }
     }
   }
@@ -347,7 +347,7 @@ final class BatchSender implements ProduceStream.Events {
     }
   }
 
-  /** When nothing is under way to a node any more, what lingers need not wait. */
+  /** Ends the adaptive linger once nothing is in flight to the node. */
   private void onResponse(ProduceStream stream) {
     if (!stream.isWaiting()) {
       wakeThoseThatLinger();
@@ -362,7 +362,7 @@ final class BatchSender implements ProduceStream.Events {
 
   private void end(ProduceStream stream, CallFailure failure) {
     if (!streams.ended(stream)) {
-      return; // Ended before, by us.
+      return; // The sender has already ended it.
     }
     failures.add(failure.exception());
     long now = nanoClock.getAsLong();
@@ -404,7 +404,7 @@ final class BatchSender implements ProduceStream.Events {
     }
   }
 
-  /** What kept records waiting was the want of a producer id, and that is over. */
+  /** Resumes the partitions that were waiting for a producer id. */
   private void identified() {
     failures.clear();
     active.forEach(queue::add);
@@ -423,12 +423,12 @@ final class BatchSender implements ProduceStream.Events {
   }
 
   private void settle(ProducerBatch batch, @Nullable FunesException failure) {
-    buffer.release(batch); // First: what depends on the futures may want to send.
+    buffer.release(batch); // Release first, because callbacks may send.
     if (failure == null) {
       batch.succeed();
     } else {
       batch.fail(failure);
     }
-    buffer.remove(batch); // Last: who flushes waits for the callbacks, too.
+    buffer.remove(batch); // Remove last, so that flush also waits for the callbacks.
   }
 }

@@ -12,11 +12,11 @@ import java.nio.channels.UnresolvedAddressException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node answered instead of a result, or that the way to it is broken.
+ * An error response from a node, or a transport failure.
  *
- * @param fromNode a node of Funes said so, not the network
- * @param surelyUnsent the request did not reach any node
- * @param retryAfterMillis how long the node asks to wait; 0 leaves it to the client
+ * @param fromNode true if a node returned the error
+ * @param surelyUnsent true if the request certainly reached no node
+ * @param retryAfterMillis the retry delay that the node requests; 0 leaves it to the client
  */
 record CallFailure(
     ErrorCode code,
@@ -42,21 +42,21 @@ record CallFailure(
         null);
   }
 
-  /** There was no answer, and it is not known what was done. */
+  /** Returns the failure for a request without a response, whose outcome is unknown. */
   static CallFailure lost(String message) {
     return new CallFailure(ErrorCode.UNREACHABLE, message, "", 0, false, false, 0, null, null);
   }
 
-  /** What was needed before the request could be sent was not to be had. */
+  /** Returns the failure for a request that was not sent because a prerequisite failed. */
   static CallFailure unsent(FunesException cause) {
-    // The code must not say that the request itself may have been carried out.
+    // The code must not suggest that the request itself may have been applied.
     ErrorCode code =
         cause.code() == ErrorCode.UNREACHABLE ? ErrorCode.UNREACHABLE : ErrorCode.UNAVAILABLE;
     return new CallFailure(
         code, String.valueOf(cause.getMessage()), "", 0, true, true, 0, null, cause);
   }
 
-  /** Reads the status of a call that has failed, and the detail that nodes put beside it. */
+  /** Decodes the status of a failed call, with the error detail that nodes attach. */
   static CallFailure of(Throwable failure) {
     com.google.rpc.Status details = StatusProto.fromThrowable(failure);
     if (details != null) {
@@ -65,7 +65,7 @@ record CallFailure(
           try {
             return of(detail.unpack(Error.class));
           } catch (InvalidProtocolBufferException e) {
-            break; // A damaged detail says no more than the status.
+            break; // Fall back to the status.
           }
         }
       }
@@ -76,7 +76,7 @@ record CallFailure(
   private static CallFailure ofStatus(Status status, Throwable failure) {
     ErrorCode code =
         switch (isClosedConnection(status) ? Status.Code.UNAVAILABLE : status.getCode()) {
-          // What a peer that is no node of Funes looks like is "unknown", too.
+          // A peer that is not a Funes node also causes UNKNOWN.
           case UNAVAILABLE, UNKNOWN, CANCELLED, ABORTED -> ErrorCode.UNREACHABLE;
           case DEADLINE_EXCEEDED -> ErrorCode.TIMEOUT;
           case INVALID_ARGUMENT, OUT_OF_RANGE, FAILED_PRECONDITION -> ErrorCode.INVALID_ARGUMENT;
@@ -165,7 +165,6 @@ record CallFailure(
       case TRANSACTION_ENDING -> ErrorCode.UNAVAILABLE;
       case UNKNOWN_OUTCOME -> ErrorCode.UNKNOWN_OUTCOME;
       case UNAVAILABLE -> ErrorCode.UNAVAILABLE;
-      // A code of a newer node is a failure that this client cannot treat in any special way.
       case OFFSET_CONFLICT -> ErrorCode.OFFSET_CONFLICT;
       case UNKNOWN_MEMBER -> ErrorCode.UNKNOWN_MEMBER;
       case MEMBER_KICKED -> ErrorCode.MEMBER_KICKED;
@@ -176,11 +175,12 @@ record CallFailure(
       case UNKNOWN_BOOKMARK -> ErrorCode.UNKNOWN_BOOKMARK;
       case BOOKMARK_EXISTS -> ErrorCode.BOOKMARK_EXISTS;
       case NOTHING_TO_UNDO -> ErrorCode.NOTHING_TO_UNDO;
+      // This client cannot handle the unknown codes of newer nodes specifically.
       case INTERNAL, ERROR_CODE_UNSPECIFIED, UNRECOGNIZED -> ErrorCode.INTERNAL;
     };
   }
 
-  /** True when the same request may succeed later, or elsewhere. */
+  /** Returns true if the same request may succeed later or on another node. */
   boolean isTransient() {
     return isTransient(code);
   }
@@ -206,7 +206,7 @@ record CallFailure(
     return code == ErrorCode.UNAUTHENTICATED || code == ErrorCode.PERMISSION_DENIED;
   }
 
-  /** True when the request may have been carried out although there was no answer to say so. */
+  /** Returns true if the request may have been applied. */
   boolean isAmbiguous() {
     return switch (code) {
       case UNKNOWN_OUTCOME, TIMEOUT, INTERNAL -> true;

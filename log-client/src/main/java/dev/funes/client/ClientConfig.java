@@ -71,7 +71,6 @@ public record ClientConfig(
     within("prefetchBytes", prefetchBytes, fetchResponseBytesMax, 1L << 30);
   }
 
-  /** The same with another policy. */
   ClientConfig withOffsetReset(OffsetReset policy) {
     return toBuilder().offsetReset(policy).build();
   }

@@ -22,7 +22,7 @@ import dev.funes.proto.v1.UpgradeClusterRequest;
 import dev.funes.proto.v1.UpgradeClusterResponse;
 import java.util.List;
 
-/** What is asked about the nodes and where raft groups are; all of it may be asked twice. */
+/** The {@link Admin} requests for nodes, placement, scrubs and backups. All are safe to retry. */
 final class ClusterCalls {
   private final UnaryCalls calls;
 

@@ -29,7 +29,7 @@ public record ClusterDescription(
     int replicationFactor,
     boolean balancing,
     int movesLeft) {
-  /** Half a second of a raft group that takes a hundred entries a second. */
+  /** Half a second of lag at 100 Raft entries per second. */
   private static final long CAUGHT_UP_ENTRIES_MAX = 50;
 
   /** Copies the lists. */

@@ -132,7 +132,7 @@ public final class Consumer implements AutoCloseable {
         membership.close();
       }
     } finally {
-      membership = null; // The listener may still commit before.
+      membership = null; // Cleared last, because the listener may still commit.
       fetcher.waitForTopics(false);
     }
   }
@@ -222,7 +222,7 @@ public final class Consumer implements AutoCloseable {
    */
   public void seekToEnd(Collection<TopicPartition> partitions) {
     seekTo(partitions, new LogPosition.End());
-    positions.resolve(); // Now, not when it is polled.
+    positions.resolve(); // Now, not at the next poll.
   }
 
   /**
@@ -469,7 +469,7 @@ public final class Consumer implements AutoCloseable {
     return offsets.forTransaction(membership, nextOffsets);
   }
 
-  /** Ends as a killed process does: nothing is stored, and nobody is told. For tests. */
+  /** Simulates a crash for tests: closes without committing or leaving the group. */
   void abort() {
     polls.close();
     if (membership != null) {

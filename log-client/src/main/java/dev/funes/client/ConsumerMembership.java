@@ -14,14 +14,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a consumer does as a member of a consumer group: it reads what it was given, and nothing
- * else, and lets go of what was revoked after it has stored how far it came.
+ * Applies a group's assignments to a consumer. The consumer reads only its assigned partitions, and
+ * commits the offsets of revoked ones before it releases them.
  *
- * <p>Only the consumer's thread uses it; what the coordinator says is taken from the session when
- * that thread polls.
+ * <p>Only the consumer's thread uses it. It takes the coordinator's updates from the session during
+ * polls.
  */
 final class ConsumerMembership {
-  // So long a wakeup may have to wait.
+  // Bounds the delay of a wakeup while the membership is unconfirmed.
   private static final long UNSURE_WAIT_MILLIS_MAX = 50;
 
   private final Consumer consumer;
@@ -84,11 +84,11 @@ final class ConsumerMembership {
     session.pollEnds();
   }
 
-  /** The next records, or none when something else has happened or nothing in time. */
+  /** Returns the next records, or an empty list after a timeout or another event. */
   List<ConsumedRecord> next(long waitNanosMax) {
     if (isUnsure(waitNanosMax)) {
       session.check();
-      return List.of(); // Others may have what this member holds: nothing of it is returned.
+      return List.of(); // The partitions may have been reassigned.
     }
     applyCoordinatorUpdates();
     commits.commitWhenDue();
@@ -105,7 +105,7 @@ final class ConsumerMembership {
     try {
       return commits.handOut(records);
     } catch (FunesException e) {
-      fetcher.moved(records.getFirst().topicPartition()); // They are read again.
+      fetcher.moved(records.getFirst().topicPartition()); // Fetch the records again.
       throw e;
     }
   }
@@ -126,7 +126,7 @@ final class ConsumerMembership {
       try {
         lose(positions.partitions());
       } finally {
-        session.start(); // As a new member, unless it may not come back.
+        session.start(); // Rejoins as a new member, unless the removal is permanent.
       }
     }
     session.check();
@@ -137,13 +137,13 @@ final class ConsumerMembership {
     if (unapplied != null) {
       stopReadingWhatGoes(unapplied);
       if (commits.areSettled(revoked(unapplied))) {
-        apply(unapplied); // Again with the next poll, when a listener throws.
+        apply(unapplied); // If a listener throws, the next poll retries.
         unapplied = null;
       }
     }
   }
 
-  /** What stays is read on while the offsets of what was revoked are stored. */
+  /** Stops fetching lost and revoked partitions. The others continue during the commit. */
   private void stopReadingWhatGoes(Assignment next) {
     lose(lost(next));
     Set<TopicPartition> revoked = revoked(next);
@@ -152,7 +152,10 @@ final class ConsumerMembership {
     fetcher.reassigned();
   }
 
-  /** Held, and taken away without a word, or others may have read it meanwhile. */
+  /**
+   * Returns the held partitions that were removed without a revocation, or that another member may
+   * have owned in between.
+   */
   private Set<TopicPartition> lost(Assignment next) {
     Map<TopicPartition, AssignedPartition> assigned = assigned(next);
     Set<TopicPartition> toRelease = toRelease(next);
@@ -170,7 +173,7 @@ final class ConsumerMembership {
     return lost;
   }
 
-  /** Held, and to be given back. */
+  /** Returns the held partitions that the member must release. */
   private Set<TopicPartition> revoked(Assignment next) {
     Set<TopicPartition> revoked = toRelease(next);
     revoked.removeAll(assigned(next).keySet());
@@ -246,7 +249,7 @@ final class ConsumerMembership {
       heard = true;
     } finally {
       if (!heard) {
-        stop(added); // It may have meant to seek: nothing is read before it has heard of them.
+        stop(added); // The listener may need to seek, so read nothing until it has succeeded.
       }
     }
   }
@@ -264,13 +267,15 @@ final class ConsumerMembership {
     return position;
   }
 
-  /** Stores what is done, gives everything back, and leaves the group unless it is static. */
+  /**
+   * Commits the processed records and releases all partitions. A dynamic member leaves the group.
+   */
   void close() {
     List<TopicPartition> held = new ArrayList<>(new TreeSet<>(positions.partitions()));
-    session.pollStarts(); // It is alive while it waits for its commit.
+    session.pollStarts(); // Keeps the heartbeats going during the commit.
     try {
       fetcher.leave(held);
-      commits.commitBeforeLeaving(); // Takes a while when the coordinator is away.
+      commits.commitBeforeLeaving(); // Slow if the coordinator is unavailable.
       if (!held.isEmpty() && session.isCertain()) {
         listener.onRevoked(consumer, held);
       } else if (!held.isEmpty()) {

@@ -4,14 +4,14 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the coordinator of a consumer group is thought to be, and how long it has not been found.
- * When the client cannot reach the coordinator, another node is asked to forward the stream. One
- * thread at a time uses it.
+ * Tracks the presumed coordinator of a consumer group, and how long discovery has been failing. If
+ * the client cannot reach the coordinator, it asks another node to forward the stream. Not
+ * thread-safe.
  */
 final class CoordinatorRoute {
   private static final long PAUSE_MILLIS_MIN = 20;
   private static final long PAUSE_MILLIS_MAX = 500;
-  private static final int REDIRECTS_MAX = 3; // in a row, then there is a pause between them
+  private static final int REDIRECTS_MAX = 3; // consecutive redirects without backoff
 
   private final NodeConnections connections;
   private final Duration giveUp;
@@ -19,7 +19,7 @@ final class CoordinatorRoute {
   private @Nullable NodeAddress named; // the coordinator according to the last redirect
   private @Nullable NodeAddress unreachable;
   private @Nullable CallFailure lastFailure;
-  private int failures; // in a row
+  private int failures; // consecutive
   private int redirects;
   private long failingSinceNanos;
 
@@ -28,7 +28,7 @@ final class CoordinatorRoute {
     this.giveUp = giveUp;
   }
 
-  /** The node to ask. */
+  /** Returns the node to connect to. */
   ServerAddress next() {
     return coordinator != null && connections.isUsable(coordinator)
         ? coordinator
@@ -52,12 +52,12 @@ final class CoordinatorRoute {
     lastFailure = null;
   }
 
-  /** Nobody has looked for it for a while: the time that it was not found begins anew. */
+  /** Restarts the discovery timeout after a period without attempts. */
   void restartTimeout() {
     lastFailure = null;
   }
 
-  /** Returns how long to wait before the next node is asked, in milliseconds. */
+  /** Records a failure, and returns the milliseconds until the next attempt. */
   long failed(ServerAddress address, CallFailure failure) {
     if (lastFailure == null) {
       failingSinceNanos = System.nanoTime();
@@ -74,7 +74,7 @@ final class CoordinatorRoute {
       coordinator = named == null ? null : named.server();
       if (coordinator == null || !connections.isUsable(coordinator)) {
         unreachable = named == null ? unreachable : named;
-        connections.passOver(address); // It may be cut off from those who know more.
+        connections.passOver(address); // It may be partitioned from the other nodes.
       } else if (redirects++ < REDIRECTS_MAX) {
         connections.learn(coordinator);
         return 0;
@@ -86,11 +86,11 @@ final class CoordinatorRoute {
   }
 
   /**
-   * @throws FunesException when it has not been found for too long
+   * @throws FunesException if discovery has timed out
    */
   void check(String group) {
     if (lastFailure != null && System.nanoTime() - failingSinceNanos > giveUp.toNanos()) {
-      failingSinceNanos = System.nanoTime(); // Who asks again waits again.
+      failingSinceNanos = System.nanoTime(); // The next call gets a full timeout.
       throw notFound(group, giveUp);
     }
   }

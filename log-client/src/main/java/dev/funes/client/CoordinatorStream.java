@@ -22,15 +22,16 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One membership of a consumer group: a stream to the coordinator, found and opened again whenever
- * it breaks, with heartbeats on the network's timer.
+ * A group member's session with its coordinator. It rediscovers the coordinator and reopens the
+ * stream after a failure, and sends heartbeats from the network timer.
  *
- * <p>Thread-safe. What the coordinator says waits here until the consumer's thread takes it.
+ * <p>Thread-safe. It holds the coordinator's updates until the consumer's thread takes them.
  */
 final class CoordinatorStream implements MemberStream.Events {
-  private static final long TICK_MILLIS = 500; // before the coordinator says how often
+  private static final long TICK_MILLIS = 500; // until the coordinator sets the interval
 
-  // A member that goes unheard keeps its partitions from the others until its session ends.
+  // How long to wait for a leave. If it is lost, the partitions stay assigned until the session
+  // expires.
   private static final long LEAVE_MILLIS_MAX = 5_000;
 
   private final NodeConnections connections;
@@ -40,7 +41,7 @@ final class CoordinatorStream implements MemberStream.Events {
   private final MemberCommits commits;
   private final CountDownLatch left = new CountDownLatch(1);
 
-  // All below: guarded by this.
+  // The fields below are guarded by this.
   private final CoordinatorRoute route;
   private final HeartbeatState heartbeats;
   private final WaitReporter waits;
@@ -48,12 +49,12 @@ final class CoordinatorStream implements MemberStream.Events {
   private String memberId = "";
   private @Nullable MemberStream stream;
   private boolean joined; // on this stream
-  // On this stream, and not granted again since: saying it twice could give away a later grant.
+  // Released on this stream and not assigned since. A second release could drop a later assignment.
   private final Set<TopicPartition> released = new HashSet<>();
   private @Nullable Assignment untaken;
-  private @Nullable CallFailure removed; // not taken yet
-  private @Nullable CallFailure gone; // until it has joined again
-  private @Nullable CallFailure failed; // for good
+  private @Nullable CallFailure removed; // until the consumer's thread takes it
+  private @Nullable CallFailure gone; // until the member has rejoined
+  private @Nullable CallFailure failed; // permanent
   private long heartbeatMillis = TICK_MILLIS;
   private boolean started;
   private boolean leaving;
@@ -61,7 +62,7 @@ final class CoordinatorStream implements MemberStream.Events {
 
   /**
    * @param join the subscription, without a member id
-   * @param changed is called, on any thread, when there is something to take
+   * @param changed called on any thread when an update is available
    */
   CoordinatorStream(
       NodeConnections connections,
@@ -80,7 +81,7 @@ final class CoordinatorStream implements MemberStream.Events {
     this.commits = new MemberCommits(timer, config.requestTimeout().toMillis(), this::sendCommit);
   }
 
-  /** Joins, or joins again as a new member after the session had ended. */
+  /** Joins the group, or rejoins as a new member after the session has ended. */
   synchronized void start() {
     if (!started) {
       started = true;
@@ -89,13 +90,13 @@ final class CoordinatorStream implements MemberStream.Events {
     open();
   }
 
-  /** Tells the coordinator what is wanted from now on. */
+  /** Replaces the subscription. */
   synchronized void resubscribe(JoinGroup other) {
     join = other;
     if (stream != null && joined) {
       stream.send(joinRequest());
     } else if (stream != null) {
-      // The first join is under way with the old subscription.
+      // A join with the old subscription is in flight.
       stream.cancel();
       stream = null;
       open();
@@ -116,7 +117,7 @@ final class CoordinatorStream implements MemberStream.Events {
       return;
     }
     if (heartbeats.isStuck()) {
-      return; // Nobody would read; the next poll opens it.
+      return; // The application is not polling. The next poll opens the stream.
     }
     ServerAddress address = route.next();
     heartbeats.opened();
@@ -131,21 +132,21 @@ final class CoordinatorStream implements MemberStream.Events {
     opened.start(joinRequest());
   }
 
-  // What the consumer's thread asks for and says.
+  // Calls from the consumer's thread.
 
-  /** The newest assignment that was not taken yet. */
+  /** Removes and returns the latest pending assignment, or null. */
   synchronized @Nullable Assignment takeAssignment() {
     Assignment taken = untaken;
     untaken = null;
     return taken;
   }
 
-  /** False when others may have what this member holds, as far as it knows. */
+  /** Returns false if the member's partitions may have been reassigned. */
   synchronized boolean isCertain() {
     return stream != null && joined && gone == null && removed == null && !heartbeats.isUnsure();
   }
 
-  /** Why it is no member any more; then {@link #start()} joins again. */
+  /** Takes the reason why the member was removed, or null. Call {@link #start()} to rejoin. */
   synchronized @Nullable CallFailure takeRemoved() {
     CallFailure taken = removed;
     removed = null;
@@ -153,8 +154,8 @@ final class CoordinatorStream implements MemberStream.Events {
   }
 
   /**
-   * @throws FunesException when it cannot be a member, or no coordinator was found for the delivery
-   *     timeout
+   * @throws FunesException if the membership failed permanently, or no coordinator was found within
+   *     the delivery timeout
    */
   synchronized void check() {
     if (failed != null) {
@@ -180,7 +181,7 @@ final class CoordinatorStream implements MemberStream.Events {
     return memberId;
   }
 
-  /** The consumer's thread is in a poll: it is alive. */
+  /** Records the start of a poll, which shows that the application is live. */
   synchronized void pollStarts() {
     if (heartbeats.pollStarts(joined)) {
       route.restartTimeout();
@@ -194,8 +195,8 @@ final class CoordinatorStream implements MemberStream.Events {
   }
 
   /**
-   * True when the process stood still for so long that others may have what it holds; waits a
-   * little for the coordinator to say whether they do.
+   * Returns true if the process stalled for so long that its partitions may have been reassigned.
+   * It first waits for the coordinator to confirm the membership.
    */
   synchronized boolean isUnsure(long waitMillisMax) throws InterruptedException {
     if (heartbeats.doubt(joined)) {
@@ -212,10 +213,10 @@ final class CoordinatorStream implements MemberStream.Events {
     return false;
   }
 
-  /** These are not read any more. */
+  /** Notifies the coordinator that the member has stopped reading these partitions. */
   synchronized void release(Collection<TopicPartition> partitions) {
     if (stream == null || !joined) {
-      return; // The next stream will bring them up again.
+      return; // The next stream repeats the revocation.
     }
     ReleasePartitions.Builder release = ReleasePartitions.newBuilder();
     for (TopicPartition partition : partitions) {
@@ -231,7 +232,10 @@ final class CoordinatorStream implements MemberStream.Events {
     }
   }
 
-  /** Fails with a {@link FunesException}; at once when it is no member any more. */
+  /**
+   * Commits offsets. The future fails with a {@link FunesException}, immediately if the member was
+   * removed.
+   */
   CompletableFuture<Void> commit(long generation, List<StoredOffset> offsets) {
     CallFailure sentAway;
     synchronized (this) {
@@ -258,8 +262,8 @@ final class CoordinatorStream implements MemberStream.Events {
   }
 
   /**
-   * Leaves the group, unless the member is static, and waits for the answer, but not for long. A
-   * coordinator that goes meanwhile may have stored nothing: then the next one is told, too.
+   * Leaves the group, unless the member is static, and waits briefly for the response. If the
+   * coordinator fails meanwhile, the leave may not be stored, so it is resent to the next one.
    */
   void close() {
     synchronized (this) {
@@ -283,7 +287,7 @@ final class CoordinatorStream implements MemberStream.Events {
     to.send(MemberRequest.newBuilder().setLeave(LeaveGroup.getDefaultInstance()).build());
   }
 
-  /** Ends without a word. */
+  /** Closes the stream without leaving the group. */
   void abandon() {
     synchronized (this) {
       closed = true;
@@ -300,7 +304,7 @@ final class CoordinatorStream implements MemberStream.Events {
         ErrorCode.CLOSED, "the consumer is closed", "", 0, false, true, 0, null, null);
   }
 
-  // What the timer and the network say.
+  // Calls from the timer and the network thread.
 
   private void tickIn(long millis) {
     var unused = timer.schedule(this::tick, millis, TimeUnit.MILLISECONDS);
@@ -344,10 +348,10 @@ final class CoordinatorStream implements MemberStream.Events {
         case ASSIGNMENT -> assigned(response.getAssignment());
         case REMOVED -> removed(CallFailure.of(response.getRemoved().getError()));
         case HEARTBEAT -> heartbeats.acknowledged();
-        // Commits are looked at without the lock; a newer node's words are not understood.
+        // Commits are handled outside the lock. Unknown responses of newer nodes are ignored.
         case COMMITTED, RESPONSE_NOT_SET -> {}
       }
-      notifyAll(); // Whoever is unsure may be sure now.
+      notifyAll(); // Wakes a thread that waits for the membership to be confirmed.
     }
     switch (response.getResponseCase()) {
       case ASSIGNMENT, REMOVED -> changed.run();
@@ -364,7 +368,7 @@ final class CoordinatorStream implements MemberStream.Events {
     heartbeats.joined();
     gone = null;
     released.clear();
-    // With the lock: a newer commit must not overtake the ones before it.
+    // Resend under the lock, so that a newer commit cannot overtake these.
     commits.resend();
     if (leaving) {
       sayLeave(from);
@@ -380,7 +384,7 @@ final class CoordinatorStream implements MemberStream.Events {
     released.retainAll(revoked);
   }
 
-  /** The coordinator has sent the member away. */
+  /** Handles the member's removal from the group. */
   private void removed(CallFailure failure) {
     MemberStream current = stream;
     stream = null;
@@ -398,7 +402,7 @@ final class CoordinatorStream implements MemberStream.Events {
     if (current != null) {
       current.cancel();
     }
-    timer.execute(() -> commits.failAll(failure)); // Not with the lock.
+    timer.execute(() -> commits.failAll(failure)); // Outside the lock.
   }
 
   @Override
@@ -425,7 +429,7 @@ final class CoordinatorStream implements MemberStream.Events {
   private void streamFailed(MemberStream from, CallFailure failure) {
     stream = null;
     joined = false;
-    untaken = null; // The next stream brings a newer one.
+    untaken = null; // The next stream delivers a newer assignment.
     if (failure.code() == ErrorCode.UNKNOWN_MEMBER
         || failure.code() == ErrorCode.MEMBER_KICKED
         || failure.code() == ErrorCode.MEMBER_REPLACED) {
@@ -434,7 +438,7 @@ final class CoordinatorStream implements MemberStream.Events {
     }
     if (!failure.isTransient()) {
       failed = failure;
-      timer.execute(() -> commits.failAll(failure)); // No stream will carry them.
+      timer.execute(() -> commits.failAll(failure)); // They can never be sent.
       return;
     }
     long pauseMillis = route.failed(from.address, failure);

@@ -11,11 +11,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition of the target of a copy. One batch at a time is under way, and it is appended only
- * where the partition ended when somebody last looked: so nothing that is still on its way, from
- * this process or from one that was killed, can come behind our back.
+ * Writes a copy's records to one target partition, with one batch in flight. Each append is
+ * conditional on the last known end offset, so a delayed batch, from this process or a killed one,
+ * cannot be written unnoticed.
  *
- * <p>Only the thread of the copy uses it.
+ * <p>Only the copy's thread uses it.
  */
 final class CopyLane {
   private static final int BATCH_RECORDS_MAX = 5_000;
@@ -27,7 +27,7 @@ final class CopyLane {
   private final Producer producer;
   private final CopyTail tail;
   private final CopyTopics topics;
-  // What of each partition of the source is in the target, or not for this partition of it.
+  // For each source partition, the offset below which all records for this target have been copied.
   private final SortedMap<TopicPartition, Long> done = new TreeMap<>();
   private List<ConsumedRecord> buffered = new ArrayList<>();
   private long bufferedBytes;
@@ -39,7 +39,7 @@ final class CopyLane {
   private long copied;
   private long skipped;
 
-  /** Looks for what an earlier copy of this id has left. */
+  /** Recovers the progress of an earlier copy with the same id. */
   CopyLane(TopicPartition target, String id, Producer producer, CopyTail tail, CopyTopics topics) {
     this.target = target;
     this.id = id;
@@ -50,15 +50,15 @@ final class CopyLane {
     readProgress();
   }
 
-  /** Where the copy has to begin in a partition of the source; null: it left nothing here. */
+  /** Returns the offset at which to resume a source partition, or null if there is no progress. */
   @Nullable Long next(TopicPartition source) {
     return done.get(source);
   }
 
   /**
-   * Takes a record; sends a batch when it is full, and waits for the one before it.
+   * Buffers a record, and sends the batch if it is full.
    *
-   * @param position of the copy, this record included
+   * @param position the copy's position after this record
    */
   void add(ConsumedRecord record, SortedMap<TopicPartition, Long> position) {
     if (broken != null) {
@@ -76,7 +76,7 @@ final class CopyLane {
     }
   }
 
-  /** Sends what was gathered; does not wait for it. */
+  /** Waits for the previous batch, then sends the buffered records asynchronously. */
   void send(SortedMap<TopicPartition, Long> position) {
     settle();
     if (!buffered.isEmpty()) {
@@ -89,10 +89,10 @@ final class CopyLane {
     }
   }
 
-  /** Waits until the batch under way is in the log. */
+  /** Waits until the batch in flight is in the log. */
   void settle() {
     if (broken != null) {
-      throw broken; // What failed is not there, and what came after it would hide the gap.
+      throw broken; // Later batches would hide the gap that the failed one left.
     }
     try {
       awaitInFlight();
@@ -126,7 +126,7 @@ final class CopyLane {
     }
   }
 
-  /** Somebody else has written here, or nobody knows whether we have. */
+  /** Returns true if another writer has appended, or the outcome is unknown. */
   private static boolean mayBeThere(ErrorCode code) {
     return code == ErrorCode.OFFSET_CONFLICT || code == ErrorCode.UNKNOWN_OUTCOME;
   }
@@ -141,7 +141,7 @@ final class CopyLane {
   }
 
   private void append() {
-    // Another copy of this id may have come further in some partition of the source.
+    // Another copy with this id may be further ahead in some source partitions.
     done.forEach((source, offset) -> sentPosition.merge(source, offset, Math::max));
     List<ProducerRecord> records = new ArrayList<>(sent.size());
     for (int i = 0; i < sent.size(); i++) {

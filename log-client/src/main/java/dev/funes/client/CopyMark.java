@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What a copied record says of where it came from, and how far its copy was. */
+/** Writes and parses the headers that hold a copied record's origin and the copy's progress. */
 final class CopyMark {
   static final String REPLAY = "funes-replay";
   private static final String TOPIC = "funes-source-topic";
@@ -22,11 +22,12 @@ final class CopyMark {
   private static final String TIMESTAMP = "funes-source-timestamp";
 
   /**
-   * On the last record of each batch: what of the source is before it, or not for its partition.
+   * On the last record of each batch: the source offsets below which all records for this target
+   * partition have been copied.
    */
   private static final String POSITION = "funes-replay-position";
 
-  /** Beside the position: the ids of the source topics that its offsets belong to. */
+  /** Accompanies the position: the ids of the source topics that its offsets refer to. */
   private static final String TOPIC_IDS = "funes-replay-topic-ids";
 
   private static final List<String> OURS =
@@ -34,16 +35,16 @@ final class CopyMark {
 
   private CopyMark() {}
 
-  /** The records that a node has to send to find the last mark of a copy. */
+  /** Returns the filter that selects a copy's records with a position header. */
   static String filter(String id) {
     return "headers[\"%s\"] == \"%s\" && \"%s\" in headers".formatted(REPLAY, id, POSITION);
   }
 
   /**
-   * The record as it is copied: the same, with its origin instead of what an earlier copy said.
+   * Returns the record to write. Its origin headers replace those of an earlier copy.
    *
-   * @param position of the last record of a batch; otherwise null
-   * @param topicIds of the source topics; written together with the position
+   * @param position the copy's position for the last record of a batch; otherwise null
+   * @param topicIds the ids of the source topics, which are written with the position
    */
   static ProducerRecord copy(
       ConsumedRecord source,
@@ -72,7 +73,7 @@ final class CopyMark {
         Math.max(ProducerRecord.NOW, record.timestampMillis()));
   }
 
-  /** The position that a record carries; null when it carries none that can be read. */
+  /** Returns a record's position header, or null if it is missing or malformed. */
   static @Nullable SortedMap<TopicPartition, Long> position(LogRecord record) {
     return parse(record, POSITION, CopyMark::partition);
   }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** Finds how far a copy is, by the last record of it in a partition of the target. Blocks. */
+/** Recovers a copy's progress from its last record in a target partition. Calls block. */
 final class CopyTail {
   private static final long WINDOW_RECORDS = 4_096;
   private static final int WINDOW_GROWTH = 4;
@@ -34,8 +34,8 @@ final class CopyTail {
   }
 
   /**
-   * The position in the last mark between two offsets; null when there is none. The nodes look
-   * through the windows from the end on, and send marks alone.
+   * Returns the last position header between two offsets, or null. It searches backwards in growing
+   * windows, with a filter that the nodes evaluate.
    */
   @Nullable SortedMap<TopicPartition, Long> last(TopicPartition partition, long from, long to) {
     long end = to;

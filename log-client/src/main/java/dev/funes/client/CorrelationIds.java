@@ -5,8 +5,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names of requests: the milliseconds since 1970-01-01 UTC in 12 hexadecimal digits, a dash, and 16
- * random ones. So the ids grow with time, and a reply can be looked for from then on.
+ * Creates request ids: epoch milliseconds in 12 hexadecimal digits, a dash, and 16 random digits.
+ * The time gives the search for a reply its starting point.
  */
 final class CorrelationIds {
   private static final HexFormat HEX = HexFormat.of();
@@ -21,7 +21,7 @@ final class CorrelationIds {
         + HEX.toHexDigits(ThreadLocalRandom.current().nextLong());
   }
 
-  /** When it was made, in milliseconds since 1970-01-01 UTC; null for one that is not ours. */
+  /** Returns an id's creation time in epoch milliseconds, or null if it has another format. */
   static @Nullable Long timeMillis(String id) {
     if (id.length() != LENGTH || id.charAt(TIME_DIGITS) != '-') {
       return null;

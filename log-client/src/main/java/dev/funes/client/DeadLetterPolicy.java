@@ -10,7 +10,7 @@ public final class DeadLetterPolicy {
   public enum Action {
     /** The queue lists the record as a dead letter for 14 days. */
     KEEP,
-    /** The queue forgets the record. */
+    /** The queue drops the record. */
     DISCARD,
     /** The record is appended, at least once, to the topic of another queue. */
     TO_QUEUE,
@@ -23,7 +23,7 @@ public final class DeadLetterPolicy {
   /** Keeps dead letters in the queue for 14 days. */
   public static final DeadLetterPolicy KEEP = of(Action.KEEP, "");
 
-  /** Forgets dead letters. Their records stay in the topic. */
+  /** Drops dead letters. Their records stay in the topic. */
   public static final DeadLetterPolicy DISCARD = of(Action.DISCARD, "");
 
   final dev.funes.proto.v1.DeadLetterPolicy message;

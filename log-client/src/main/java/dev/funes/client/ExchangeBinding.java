@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A rule by which an exchange passes messages on. Immutable. */
+/** A rule by which an exchange routes messages. Immutable. */
 public final class ExchangeBinding {
   private final Binding message;
 

@@ -11,21 +11,22 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Turns what a node has sent of a partition into records, and moves the position past them. */
+/** Decodes a fetch response into records, and advances the read position past them. */
 final class FetchDecoder {
-  /** What a record takes in memory besides its bytes, about; and each of its headers. */
+  /** The approximate heap overhead of a record or a header. */
   private static final int OBJECT_BYTES = 64;
 
-  /** Of records that are returned at once, but for the last batch, which may have as much. */
+  /** Decoding stops at this size. The last batch may add as much again. */
   private static final long DECODED_BYTES_MAX = 8L << 20;
 
   private FetchDecoder() {}
 
   /**
-   * Records, and why there are not more of them.
+   * The decoded records, and the reason if decoding stopped early.
    *
-   * @param rest what was not decoded yet, because a few bytes can be as many megabytes
-   * @param corruption what is wrong with the batch at the position, which may be fetched again
+   * @param rest the batches left for later, because a small response can decompress to many
+   *     megabytes
+   * @param corruption the error in the batch at the position, which can be fetched again
    */
   record Decoded(
       List<ConsumedRecord> records,
@@ -64,7 +65,7 @@ final class FetchDecoder {
     }
   }
 
-  /** What the node has let through; the position moves past what it has not. */
+  /** Decodes a filtered response. The position also advances past records that did not match. */
   static List<ConsumedRecord> filtered(ReadPosition position, FetchResponse response) {
     List<ConsumedRecord> records = new ArrayList<>(response.getRecords().getRecordsCount());
     for (Record record : response.getRecords().getRecordsList()) {

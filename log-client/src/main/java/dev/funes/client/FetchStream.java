@@ -16,8 +16,8 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One Fetch stream from one node, which holds no more responses than were asked for: when the
- * reader is slow, the node waits.
+ * A flow-controlled Fetch stream from one node. It buffers only the requested number of responses,
+ * so a slow consumer makes the node wait.
  */
 final class FetchStream {
   private static final MethodDescriptor<FetchRequest, FetchResponse> FETCH =
@@ -27,7 +27,7 @@ final class FetchStream {
                   LogServiceGrpc.getFetchMethod().getResponseMarshaller(), FetchResponse.parser()))
           .build();
 
-  /** Takes what the network says, on its thread; must be quick. */
+  /** Callbacks on the network thread. They must not block. */
   interface Events {
     void responded(FetchStream stream, FetchResponse response);
 
@@ -55,8 +55,7 @@ final class FetchStream {
   }
 
   /**
-   * @param request for these partitions
-   * @param responsesAhead how many responses may come before {@link #requestOne()}
+   * @param responsesAhead how many responses may arrive before the first {@link #requestOne()}
    */
   static FetchStream open(
       ServerAddress address,
@@ -73,7 +72,7 @@ final class FetchStream {
     return stream;
   }
 
-  /** A response has been used up: another may come. */
+  /** Requests another response after one has been consumed. */
   void requestOne() {
     try {
       responses.call().request(1);

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The open Fetch streams of a consumer, and which of them each partition is read by. What a stream
- * brings of a partition that it is not the reader of, any more, is to be passed over.
+ * Tracks a consumer's open Fetch streams and the one that reads each partition. Responses for a
+ * partition from any other stream must be ignored.
  *
  * <p>Only the consumer's thread uses it.
  */
@@ -40,7 +40,6 @@ final class FetchStreams {
     return readers.containsKey(partition);
   }
 
-  /** What the stream is the reader of. */
   List<TopicPartition> readBy(FetchStream stream) {
     return stream.partitions.stream().filter(each -> isReader(stream, each)).toList();
   }
@@ -53,7 +52,7 @@ final class FetchStreams {
         .toList();
   }
 
-  /** The stream has ended; returns what it was the reader of. */
+  /** Removes an ended stream and returns the partitions that it was reading. */
   List<TopicPartition> remove(FetchStream stream) {
     List<TopicPartition> read = readBy(stream);
     open.remove(stream);
@@ -61,7 +60,6 @@ final class FetchStreams {
     return read;
   }
 
-  /** Nothing more is taken from the stream. */
   void cancel(FetchStream stream) {
     var unused = remove(stream);
     stream.cancel();
@@ -73,7 +71,7 @@ final class FetchStreams {
     readers.clear();
   }
 
-  /** The partition is not read any more; the others of its stream are read on without a pause. */
+  /** Stops reading a partition without interrupting the others on its stream. */
   void leave(TopicPartition partition) {
     FetchStream stream = readers.remove(partition);
     if (stream != null && readBy(stream).isEmpty()) {
@@ -81,7 +79,7 @@ final class FetchStreams {
     }
   }
 
-  /** The partition is to be read from elsewhere: its stream ends. */
+  /** Cancels a partition's stream, so that the partition can be read from another position. */
   void cancelReaderOf(TopicPartition partition) {
     FetchStream stream = readers.get(partition);
     if (stream != null) {
@@ -89,7 +87,7 @@ final class FetchStreams {
     }
   }
 
-  /** Leaves every partition that is not among these. */
+  /** Stops reading all other partitions. */
   void retain(Collection<TopicPartition> partitions) {
     for (TopicPartition partition : List.copyOf(readers.keySet())) {
       if (!partitions.contains(partition)) {
@@ -99,10 +97,10 @@ final class FetchStreams {
   }
 
   /**
-   * Cancels the streams that another layout would do better without: whose partitions are better
-   * read from other nodes, that bring what nobody wants any more, or that go to the same node.
+   * Cancels the streams that differ from the desired layout: those that go to the wrong node, carry
+   * partitions that are no longer read, or share a node with another stream.
    *
-   * @param best which partitions are best read from which node
+   * @param best the partitions to read from each node
    */
   void cancelUnlike(Map<ServerAddress, List<TopicPartition>> best) {
     Map<ServerAddress, Set<TopicPartition>> wanted = new HashMap<>();

@@ -11,25 +11,25 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps Fetch streams open from the positions of a consumer, and gives it the records that come.
- * Partitions may come and go: those that stay are read on without a pause. When a stream fails, its
- * partitions are read through another.
+ * Keeps Fetch streams open at a consumer's positions and returns their records. An assignment
+ * change does not interrupt the retained partitions. The partitions of a failed stream move to a
+ * new one.
  *
  * <p>Only the consumer's thread uses it, except for {@link #wake()}.
  */
 final class Fetcher implements FetchStream.Events {
-  // A stream that has lasted so long has worked: what ends it is a new failure.
+  // A stream that stays open for this long resets the backoff of its partitions.
   private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(1);
-  // A node may hear of a new topic a moment after its creation was acknowledged.
+  // A node may learn of a new topic shortly after its creation was acknowledged.
   private static final long UNKNOWN_TOPIC_GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
   private static final long RESOLVE_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-  // Each time partitions come there is one more for each node, until somebody tidies up.
+  // Each new assignment can add a stream per node. At this count the streams are merged.
   private static final int STREAMS_MAX = 16;
 
   private sealed interface Event {
     record Responded(FetchStream stream, FetchResponse response) implements Event {}
 
-    /** What was not decoded yet of a response. */
+    /** The part of a response that is not decoded yet. */
     record Rest(FetchStream stream, FetchResponse response) implements Event {}
 
     record Completed(FetchStream stream) implements Event {}
@@ -47,7 +47,7 @@ final class Fetcher implements FetchStream.Events {
   private final FetchStreams streams = new FetchStreams();
   private final FetchBackoff backoff;
   private final ReadRoutes routes;
-  // Some partition may have no stream; to look costs time for each one.
+  // True if a partition may lack a stream. Avoids scanning all partitions in every poll.
   private boolean mayMissStreams = true;
   private boolean waitsForTopics;
 
@@ -62,41 +62,41 @@ final class Fetcher implements FetchStream.Events {
         new ReadRoutes(new TopicMetadataCache(lookup, config.requestTimeout()), connections);
   }
 
-  /** Nothing that is under way is wanted any more. */
+  /** Cancels all streams and discards their prefetched responses. */
   void restart() {
     streams.cancelAll();
     events.removeIf(event -> !(event instanceof Event.Woken));
     mayMissStreams = true;
   }
 
-  /** Partitions have come or gone; those that stayed are read on. */
+  /** Applies an assignment change without interrupting the retained partitions. */
   void reassigned() {
     streams.retain(positions.partitions());
     mayMissStreams = true;
   }
 
-  /** These are not read any more, although they are still assigned for the moment. */
+  /** Stops fetching partitions that are still assigned. */
   void leave(Collection<TopicPartition> partitions) {
     partitions.forEach(this::leave);
   }
 
-  /** The position of this partition was changed by somebody else. */
+  /** Restarts a partition's fetch after a seek. */
   void moved(TopicPartition partition) {
     streams.cancelReaderOf(partition);
     mayMissStreams = true;
   }
 
-  /** A topic that is not there is no failure: somebody else will take its partitions away. */
+  /** Sets whether to tolerate a missing topic, whose partitions the coordinator will revoke. */
   void waitForTopics(boolean enabled) {
     waitsForTopics = enabled;
   }
 
-  /** Ends the wait of the consumer's thread. From any thread. */
+  /** Wakes the consumer's thread. Thread-safe. */
   void wake() {
     events.add(new Event.Woken());
   }
 
-  /** The next records; none when something else than records has come, or nothing in time. */
+  /** Returns the next records, or an empty list after a timeout or another event. */
   List<ConsumedRecord> next(long waitNanosMax) {
     long now = System.nanoTime();
     if (streams.count() > 0 && !positions.isBounded() && routes.isRefreshDue(now)) {
@@ -121,7 +121,7 @@ final class Fetcher implements FetchStream.Events {
     return event == null ? List.of() : handle(event);
   }
 
-  /** False when a topic is not there that somebody else will take away. */
+  /** Resolves the positions. Returns false if a topic is missing and that is tolerated. */
   private boolean resolve() {
     try {
       positions.resolve();
@@ -150,7 +150,7 @@ final class Fetcher implements FetchStream.Events {
     }
   }
 
-  /** Returns how long to wait before there is more to open. */
+  /** Opens the streams that are due, and returns the nanoseconds until the next one is. */
   private long openMissing(long now) {
     List<TopicPartition> ready = new ArrayList<>();
     long wait = Long.MAX_VALUE;
@@ -206,7 +206,7 @@ final class Fetcher implements FetchStream.Events {
       case Event.Rest(FetchStream from, FetchResponse response) when streams.isOpen(from) ->
           readAndAsk(from, response);
       case Event.Completed(FetchStream from) when streams.isOpen(from) -> {
-        // The replica was behind the end that we were told, or partitions have failed.
+        // Partitions remain unread if the replica was behind the stop offset, or if they failed.
         List<TopicPartition> unread =
             streams.remove(from).stream().filter(positions::isUnread).toList();
         mayMissStreams = true;
@@ -228,14 +228,14 @@ final class Fetcher implements FetchStream.Events {
   private List<ConsumedRecord> readAndAsk(FetchStream from, FetchResponse response) {
     try {
       return read(from, response);
-    } finally { // Also when one partition has failed: others are on the same stream.
+    } finally { // Even if this partition failed, because others share the stream.
       if (streams.isOpen(from) && !hasRest(from)) {
         from.requestOne();
       }
     }
   }
 
-  /** Whether a part of the response at hand is still to be decoded. */
+  /** Returns true if part of the current response is not decoded yet. */
   private boolean hasRest(FetchStream from) {
     return events.peekFirst() instanceof Event.Rest rest && rest.stream().equals(from);
   }
@@ -244,7 +244,7 @@ final class Fetcher implements FetchStream.Events {
     TopicPartition partition = new TopicPartition(response.getTopic(), response.getPartition());
     ReadPosition position = positions.find(partition);
     if (position == null || !streams.isReader(from, partition)) {
-      return List.of(); // Of a partition that went, or that another stream reads.
+      return List.of(); // The partition was removed, or another stream reads it.
     }
     position.identify(response.getTopicId());
     if (response.getFromFollower()) {
@@ -265,12 +265,12 @@ final class Fetcher implements FetchStream.Events {
       case OUT_OF_RANGE -> outOfRange(from, position, response);
       case TOPIC_RECREATED -> topicRecreated(from, position);
       case ERROR -> partitionFailed(from, partition, CallFailure.of(response.getError()));
-      // Bounded reading only; whether it is the end that we want shows when the stream completes.
+      // Bounded reads only. The stop offset is checked when the stream completes.
       case END_REACHED -> {
         backoff.reset(partition);
         positions.endReached(position, response);
       }
-      // A newer node's outcome is not understood.
+      // An unknown outcome from a newer node.
       case OUTCOME_NOT_SET -> throw unexpected(partition);
     }
     return List.of();
@@ -299,10 +299,10 @@ final class Fetcher implements FetchStream.Events {
   }
 
   /**
-   * Nothing is skipped: it is asked for again. A node looks again at what it has not looked at for
-   * some seconds, and then has another one answer.
+   * Fetches a corrupt batch again instead of skipping it. After a few seconds the node verifies the
+   * data again, and then serves it from another replica.
    *
-   * @throws FunesException with CORRUPT_BATCH when that did not help for the delivery timeout
+   * @throws FunesException CORRUPT_BATCH if the batch stays corrupt for the delivery timeout
    */
   private void corruptBatch(FetchStream from, ReadPosition position, InvalidBatchException e) {
     TopicPartition partition = position.partition;
@@ -346,7 +346,7 @@ final class Fetcher implements FetchStream.Events {
     leave(partition);
     routes.invalidate(List.of(partition));
     if (waitsForTopics) {
-      // The coordinator takes the partition away and assigns those of the new topic.
+      // The coordinator revokes the partition and assigns those of the new topic.
       CallFailure failure =
           CallFailure.lost("topic " + partition.topic() + " was deleted and re-created");
       backoff.failed(List.of(partition), from.address, failure, System.nanoTime());
@@ -358,7 +358,7 @@ final class Fetcher implements FetchStream.Events {
         position, positions.isBounded() ? OffsetReset.ERROR : config.offsetReset());
   }
 
-  /** Nothing more comes for this partition; it may be tried again. */
+  /** Detaches a partition from its stream. A later poll may fetch it again. */
   private void leave(TopicPartition partition) {
     streams.leave(partition);
     mayMissStreams = true;
@@ -377,7 +377,7 @@ final class Fetcher implements FetchStream.Events {
     if (!mayPass) {
       throw failure.exception();
     }
-    connections.failed(from.address); // Another node may do better.
+    connections.failed(from.address); // Retry on another node.
     backoff.failed(List.of(partition), from.address, failure, now);
   }
 

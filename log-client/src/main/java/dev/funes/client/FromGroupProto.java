@@ -4,7 +4,7 @@ import dev.funes.proto.v1.ClassicGroup;
 import dev.funes.proto.v1.DescribeGroupResponse;
 import dev.funes.proto.v1.GroupSummary;
 
-/** Turns messages about consumer groups into values of this package. */
+/** Converts protobuf messages about consumer groups to the client's types. */
 final class FromGroupProto {
   private FromGroupProto() {}
 
@@ -45,7 +45,7 @@ final class FromGroupProto {
   static GroupState state(dev.funes.proto.v1.GroupState state) {
     return switch (state) {
       case GROUP_STATE_EMPTY -> GroupState.EMPTY;
-      // A state of a newer node says no more than that there are members.
+      // An unknown state from a newer node implies only that the group has members.
       case GROUP_STATE_STABLE, UNRECOGNIZED -> GroupState.STABLE;
       case GROUP_STATE_REBALANCING -> GroupState.REBALANCING;
       case GROUP_STATE_RESETTING -> GroupState.RESETTING;

@@ -13,7 +13,7 @@ import dev.funes.record.LogRecord;
 import java.time.Instant;
 import java.util.stream.Collectors;
 
-/** Turns messages of the API into values of this package. */
+/** Converts protobuf messages to the client's types. */
 final class FromProto {
   private FromProto() {}
 

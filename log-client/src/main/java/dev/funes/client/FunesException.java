@@ -51,7 +51,7 @@ public sealed class FunesException extends RuntimeException
     return limit;
   }
 
-  /** The same failure with the stack of the caller, for throwing on another thread. */
+  /** Returns a copy with the caller's stack trace, for rethrowing on another thread. */
   FunesException rethrowable() {
     return new FunesException(code, String.valueOf(getMessage()), field, limit, this);
   }

@@ -10,7 +10,7 @@ import dev.funes.proto.v1.ListGroupsRequest;
 import dev.funes.proto.v1.PauseGroupRequest;
 import java.util.List;
 
-/** What {@link Admin} asks about consumer groups. Thread-safe; the caller blocks. */
+/** The {@link Admin} requests for consumer groups. Thread-safe; calls block. */
 record GroupCalls(UnaryCalls calls) {
   List<ListedGroup> list() {
     return calls
@@ -35,7 +35,8 @@ record GroupCalls(UnaryCalls calls) {
             DeleteGroupRequest.newBuilder().setGroup(group).build(),
             true);
     boolean deletedBefore =
-        result.failedWith(ErrorCode.UNKNOWN_GROUP) && result.maybeRepeated(); // by our lost try
+        // by an earlier attempt
+        result.failedWith(ErrorCode.UNKNOWN_GROUP) && result.maybeRepeated();
     if (result.value() == null && !deletedBefore) {
       throw result.exception();
     }
@@ -55,7 +56,8 @@ record GroupCalls(UnaryCalls calls) {
             KickMemberRequest.newBuilder().setGroup(group).setMemberId(member).build(),
             true);
     boolean kickedBefore =
-        result.failedWith(ErrorCode.UNKNOWN_MEMBER) && result.maybeRepeated(); // by our lost try
+        // by an earlier attempt
+        result.failedWith(ErrorCode.UNKNOWN_MEMBER) && result.maybeRepeated();
     if (result.value() == null && !kickedBefore) {
       throw result.exception();
     }

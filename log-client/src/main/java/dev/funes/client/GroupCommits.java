@@ -13,15 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * When and what a member commits. One commit is under way at a time, so that a late one never
- * overtakes another.
+ * Decides when a group member commits, and which offsets. At most one commit is in flight, so
+ * commits are never reordered.
  *
  * <p>Only the consumer's thread uses it.
  */
 final class GroupCommits {
   private static final Logger LOG = LoggerFactory.getLogger(GroupCommits.class);
 
-  /** With the positions as they were: a partition that was given anew has another. */
+  /** Keyed by position, because a partition gets a new one when it is assigned again. */
   private record InFlightCommit(CompletableFuture<Void> done, Map<ReadPosition, Long> offsets) {}
 
   private final CoordinatorStream session;
@@ -32,7 +32,7 @@ final class GroupCommits {
   private @Nullable InFlightCommit inFlight;
   private @Nullable ReadPosition lastReturned;
   private List<CommittedOffset> lastBeforeRelease = List.of();
-  // Something may be uncommitted; to look costs time for each partition.
+  // True if an offset may be uncommitted. Avoids scanning all partitions in every poll.
   private boolean mayHaveWork;
   private long lastCommitNanos = System.nanoTime();
   private long generation;
@@ -52,7 +52,7 @@ final class GroupCommits {
     this.onResponse = onResponse;
   }
 
-  /** Of the newest assignment that has been carried out; commits are made in it. */
+  /** Sets the generation for commits, which is that of the last applied assignment. */
   void generation(long newest) {
     generation = newest;
   }
@@ -65,7 +65,10 @@ final class GroupCommits {
     mayHaveWork = true;
   }
 
-  /** What is about to be returned; nothing when it could not be committed before. */
+  /**
+   * Tracks the records that a poll is about to return. At-most-once delivery commits them first,
+   * and returns none if the partition is lost.
+   */
   List<ConsumedRecord> handOut(List<ConsumedRecord> records) {
     ReadPosition position = positions.of(records.getFirst().topicPartition());
     long first = records.getFirst().offset();
@@ -83,17 +86,17 @@ final class GroupCommits {
       commitAndWait(List.of(position.toCommit()));
       return true;
     } catch (CommitFencedException e) {
-      return false; // They are another member's; the news of it will come.
+      return false; // Another member owns the partition. The coordinator will report that.
     } catch (FunesException e) {
       if (isGone(e)) {
         return false;
       }
-      position.moveTo(first); // Not returned, so not lost.
+      position.moveTo(first); // Rewind, because the records were not returned.
       throw e;
     }
   }
 
-  /** The next poll has begun. */
+  /** Marks the records of the previous poll as processed. */
   void everythingReturnedIsDone() {
     if (lastReturned != null) {
       lastReturned.settle();
@@ -101,7 +104,7 @@ final class GroupCommits {
     }
   }
 
-  /** Within a poll, before it returns anything: everything that was returned is done. */
+  /** Starts a commit if one is due. Call it during a poll, before any records are returned. */
   void commitWhenDue() {
     takeResponse();
     if (nanosUntilDue() > 0) {
@@ -110,12 +113,12 @@ final class GroupCommits {
     List<CommittedOffset> offsets = uncommitted(positions.all());
     mayHaveWork = false;
     if (!offsets.isEmpty()) {
-      mayHaveWork = true; // Until it is known to be stored.
+      mayHaveWork = true; // Until the commit is acknowledged.
       begin(offsets);
     }
   }
 
-  /** How long until {@link #commitWhenDue()} has something to do. */
+  /** Returns the time until {@link #commitWhenDue()} has work. */
   long nanosUntilDue() {
     if (delivery != Delivery.AT_LEAST_ONCE || !mayHaveWork || inFlight != null) {
       return Long.MAX_VALUE;
@@ -147,7 +150,7 @@ final class GroupCommits {
     var unused = done.whenComplete((response, thrown) -> onResponse.run());
   }
 
-  /** Takes note of a commit that has been answered; a failure is left to the next one. */
+  /** Handles a completed commit. After a transient failure, the next commit covers its offsets. */
   private void takeResponse() {
     InFlightCommit completed = inFlight;
     if (completed == null || !completed.done.isDone()) {
@@ -172,15 +175,15 @@ final class GroupCommits {
         && failure.code() != ErrorCode.CLOSED;
   }
 
-  /** A topic was deleted: the coordinator takes its partitions away. */
+  /** Returns true if a topic was deleted, in which case the coordinator revokes its partitions. */
   private static boolean isGone(FunesException failure) {
     return failure.code() == ErrorCode.UNKNOWN_TOPIC
         || failure.code() == ErrorCode.UNKNOWN_PARTITION;
   }
 
   /**
-   * Begins to store what is done of partitions that are to be given away; true when that is over.
-   * It is tried once: what fails is read again by others.
+   * Starts committing the offsets of revoked partitions, and returns true once that has finished.
+   * It makes one attempt; after a failure the next owner reads the records again.
    */
   boolean areSettled(Collection<TopicPartition> partitions) {
     if (delivery != Delivery.AT_LEAST_ONCE || partitions.isEmpty()) {
@@ -204,7 +207,7 @@ final class GroupCommits {
     return false;
   }
 
-  /** Stores what is done, as long as that is the member's: what fails is read again by others. */
+  /** Commits the processed records. After a failure the next owner reads them again. */
   void commitBeforeLeaving() {
     if (delivery != Delivery.AT_LEAST_ONCE) {
       return;
@@ -220,7 +223,7 @@ final class GroupCommits {
     }
   }
 
-  /** Stores these, made in the generation of now. Durable when it returns. */
+  /** Commits offsets in the current generation, and blocks until they are durable. */
   void commitAndWait(Collection<CommittedOffset> offsets) {
     awaitInFlight();
     begin(offsets);
@@ -253,7 +256,7 @@ final class GroupCommits {
     }
   }
 
-  /** The caller says that everything that was returned is done. */
+  /** Marks all returned records as processed and commits them. */
   void commitEverythingReturned() {
     everythingReturnedIsDone();
     List<CommittedOffset> offsets = new ArrayList<>();
@@ -267,7 +270,7 @@ final class GroupCommits {
     }
   }
 
-  /** The caller says how far it is. */
+  /** Commits offsets that the application chose. */
   void commit(Map<TopicPartition, Long> offsets) {
     List<CommittedOffset> list = new ArrayList<>();
     offsets.forEach((partition, offset) -> list.add(CommittedOffset.of(partition, offset)));

@@ -66,7 +66,6 @@ public record GroupOptions(
     return !instanceId.isEmpty();
   }
 
-  /** The same with another delivery. */
   GroupOptions withDelivery(Delivery other) {
     return new GroupOptions(
         instanceId,

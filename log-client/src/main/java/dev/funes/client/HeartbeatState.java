@@ -35,7 +35,7 @@ final class HeartbeatState {
     heardNanos = System.nanoTime();
     sent = 0;
     acknowledged = 0;
-    sureAfter = Long.MAX_VALUE; // Only joining will do.
+    sureAfter = Long.MAX_VALUE; // Only a join confirms the membership.
   }
 
   void joined() {
@@ -60,7 +60,7 @@ final class HeartbeatState {
     boolean wasStuck = isStuck();
     polling = true;
     boolean doubts = doubt(joined, wasStuck);
-    return doubts || wasStuck; // Nobody has asked while it was, so somebody has to now.
+    return doubts || wasStuck; // A stuck member has sent no heartbeats.
   }
 
   /**

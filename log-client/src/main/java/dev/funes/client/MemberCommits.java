@@ -14,11 +14,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commits of a member that have no answer yet. Each is sent again, on whatever stream there is,
- * until it is answered for good or the request timeout is over. A commit keeps the generation it
- * was made in, so that a late one never undoes what came after the member lost the partition.
+ * A member's unacknowledged commits. Each is retried on the current stream until it gets a final
+ * response or the request timeout expires. A commit keeps its original generation, so a late one
+ * cannot overwrite the offsets of a later owner.
  *
- * <p>Thread-safe. It sends and completes without its lock.
+ * <p>Thread-safe. It sends commits and completes futures outside its lock.
  */
 final class MemberCommits {
   private static final long PAUSE_MILLIS_MIN = 50;
@@ -33,7 +33,7 @@ final class MemberCommits {
   private long lastCorrelationId;
 
   /**
-   * @param sender sends when there is a stream to send on; otherwise {@link #resend()} will
+   * @param sender sends a commit if a stream is open; otherwise {@link #resend()} sends it later
    */
   MemberCommits(ScheduledExecutorService timer, long timeoutMillis, Consumer<MemberCommit> sender) {
     this.timer = timer;
@@ -41,7 +41,7 @@ final class MemberCommits {
     this.sender = sender;
   }
 
-  /** Fails with a {@link FunesException}. */
+  /** Sends a commit. The future fails with a {@link FunesException}. */
   CompletableFuture<Void> add(long generation, List<StoredOffset> offsets) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     MemberCommit commit;
@@ -61,7 +61,7 @@ final class MemberCommits {
     return done;
   }
 
-  /** There is a new stream. */
+  /** Resends all pending commits on a new stream. */
   void resend() {
     List<Pending> all;
     synchronized (this) {
@@ -122,7 +122,7 @@ final class MemberCommits {
     }
   }
 
-  /** The member is none any more. */
+  /** Fails all pending commits when the membership ends. */
   void failAll(CallFailure failure) {
     List<Pending> all;
     synchronized (this) {

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /** One Member stream to one node. One thread at a time sends. */
 final class MemberStream {
-  /** Takes what the network says, on its thread; must be quick. */
+  /** Callbacks on the network thread. They must not block. */
   interface Events {
     void responded(MemberStream stream, MemberResponse response);
 
-    /** Nothing more comes; a null failure: the node has ended it in order. */
+    /** Called last. The failure is null if the node closed the stream normally. */
     void ended(MemberStream stream, @Nullable CallFailure failure);
   }
 

@@ -23,38 +23,38 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes that one client knows, a channel to each, and which of them to ask next.
+ * Holds a client's channels to the known nodes, and chooses the node for the next request.
  *
- * <p>A node that failed is passed over for a while, longer each time. Thread-safe.
+ * <p>Failed nodes are skipped with exponential backoff. Thread-safe.
  */
 final class NodeConnections implements AutoCloseable {
   private static final int CONNECT_MILLIS_MAX = 3_000;
-  // Room for a batch of 4 MiB, or a response of a few, and its frame.
+  // Fits the largest fetch response, with a 4 MiB batch and framing to spare.
   private static final int MESSAGE_BYTES_MAX = 72 << 20;
   private static final int FLOW_CONTROL_BYTES = 4 << 20;
-  // Finds a node that has vanished without a word although nothing is being sent.
+  // Detects a dead node while the connection is idle.
   private static final int KEEP_ALIVE_SECONDS = 20;
   private static final int KEEP_ALIVE_TIMEOUT_SECONDS = 10;
   private static final long PAUSE_MILLIS_MIN = 100;
-  // A try costs little, and a node that is back should be found at once.
+  // Short, because attempts are cheap and a restarted node should be found quickly.
   private static final long PAUSE_MILLIS_MAX = 500;
 
-  // Nodes are replaced one by one, and a new one has to catch up before the next.
+  // How often to refresh the node list. This suffices because nodes are replaced one at a time, and
+  // each must catch up first.
   private static final long LEARN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private static final class Node {
     int failures;
     boolean connectionRefused;
     boolean handshakeFailed;
-    // Read against the clock only while failures > 0.
+    // Valid only while failures > 0.
     long pausedUntilNanos;
   }
 
   private final LongSupplier nanoClock;
   private final WaitListener waitListener;
   private final Set<ServerAddress> configured;
-  // In the order of preference: the configured ones, then those learned from the cluster; last
-  // those that could not help the last time.
+  // In order of preference: bootstrap nodes, discovered nodes, then deprioritized nodes.
   private final Map<ServerAddress, Node> nodes = new LinkedHashMap<>();
   private final Map<ServerAddress, ManagedChannel> channels = new HashMap<>();
   private final ClientSecurity security;
@@ -83,7 +83,7 @@ final class NodeConnections implements AutoCloseable {
     this.configured = Set.copyOf(servers);
     this.learnedNanos = nanoClock.getAsLong();
     List<ServerAddress> shuffled = new ArrayList<>(servers);
-    Collections.shuffle(shuffled); // Many clients with one configuration spread over its nodes.
+    Collections.shuffle(shuffled); // Spreads clients with the same configuration over the nodes.
     shuffled.forEach(server -> nodes.put(server, new Node()));
   }
 
@@ -92,7 +92,7 @@ final class NodeConnections implements AutoCloseable {
     return waitListener;
   }
 
-  /** The channel to a node. Its callbacks run on the network thread and must be quick. */
+  /** Returns the channel to a node. Its callbacks run on the network thread and must not block. */
   synchronized ManagedChannel channel(ServerAddress address) {
     if (closed) {
       throw new FunesException(ErrorCode.CLOSED, "the client is closed");
@@ -100,14 +100,14 @@ final class NodeConnections implements AutoCloseable {
     return channels.computeIfAbsent(address, absent -> new RotatingChannel(() -> connect(address)));
   }
 
-  /** Runs things on the network thread; they must be quick. Ends with the connections. */
+  /** Returns the network thread's executor, which stops on close. Tasks must not block. */
   ScheduledExecutorService timer() {
     return eventLoops.next();
   }
 
   /**
-   * The node to ask next: the one to try soonest, and of those that can be tried now the first that
-   * has failed least. So whoever pauses for longer than a failed node does still gets to the next.
+   * Returns the node whose backoff ends first. Ties go to the first node with the fewest failures,
+   * so a caller that waits longer than the backoff still moves on to another node.
    */
   synchronized ServerAddress next() {
     long now = nanoClock.getAsLong();
@@ -129,7 +129,7 @@ final class NodeConnections implements AutoCloseable {
     return best;
   }
 
-  /** True unless the node has failed of late. */
+  /** Returns false while the node is in backoff. */
   synchronized boolean isUsable(ServerAddress address) {
     Node node = nodes.get(address);
     return node == null || waitNanos(node, nanoClock.getAsLong()) == 0;
@@ -140,7 +140,7 @@ final class NodeConnections implements AutoCloseable {
     learnedNanos = nanoClock.getAsLong() - LEARN_NANOS;
   }
 
-  /** True twice a minute: whoever hears it asks a node which nodes there are. */
+  /** Returns true once per refresh interval. The caller must then fetch the node list. */
   synchronized boolean isTimeToLearn() {
     long now = nanoClock.getAsLong();
     if (now - learnedNanos < LEARN_NANOS) {
@@ -151,7 +151,7 @@ final class NodeConnections implements AutoCloseable {
   }
 
   /**
-   * These are the nodes of the cluster now; others that were learned and do not answer are gone.
+   * Adds the cluster's current nodes, and removes discovered nodes that have left and are failing.
    */
   synchronized void learn(Set<ServerAddress> members) {
     members.forEach(this::learn);
@@ -179,8 +179,8 @@ final class NodeConnections implements AutoCloseable {
   }
 
   /**
-   * The node answers, but cannot help at the moment, as one cannot that is cut off from the others:
-   * they are asked before it.
+   * Moves a node to the end of the order, because it responds but cannot serve requests, for
+   * example in a network partition.
    */
   synchronized void passOver(ServerAddress address) {
     Node node = nodes.remove(address);
@@ -206,8 +206,8 @@ final class NodeConnections implements AutoCloseable {
                 Backoff.millis(node.failures, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX));
     ManagedChannel channel = channels.remove(address);
     if (channel != null) {
-      // The next try gets a new channel: this one would refuse it until gRPC's own pause is over.
-      // Calls that go on in spite of the failure are not cut.
+      // The next attempt needs a new channel, because this one fails calls until gRPC's own backoff
+      // ends. Calls in flight continue.
       channel.shutdown();
     }
   }
@@ -222,12 +222,14 @@ final class NodeConnections implements AutoCloseable {
         .allMatch(node -> node.handshakeFailed || (!metNode && node.connectionRefused));
   }
 
-  /** True once a node has answered. */
+  /** Returns true once any node has responded. */
   synchronized boolean hasMetNode() {
     return metNode;
   }
 
-  /** True when nobody listens at any address. One that does not answer in time may be busy. */
+  /**
+   * Returns true if every address refuses connections. Timeouts do not count: the node may be busy.
+   */
   synchronized boolean isConnectionRefusedEverywhere() {
     return nodes.values().stream().allMatch(node -> node.connectionRefused);
   }

@@ -17,7 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
-/** What is asked about stored offsets and their memory. Thread-safe; the caller blocks. */
+/** The {@link Admin} requests for committed offsets and their history. Thread-safe; calls block. */
 final class OffsetCalls {
   private final UnaryCalls calls;
 
@@ -106,7 +106,7 @@ final class OffsetCalls {
       return OffsetConversions.bookmark(result.value().getBookmark());
     }
     if (result.failedWith(ErrorCode.BOOKMARK_EXISTS) && result.maybeRepeated()) {
-      // Most likely put by an earlier try of ours, whose answer was lost.
+      // An earlier attempt, whose response was lost, probably created it.
       for (OffsetBookmark bookmark : bookmarks(group)) {
         if (bookmark.name().equals(name)) {
           return bookmark;
@@ -134,13 +134,14 @@ final class OffsetCalls {
             DeleteBookmarkRequest.newBuilder().setGroup(group).setName(name).build(),
             true);
     boolean deletedBefore =
-        result.failedWith(ErrorCode.UNKNOWN_BOOKMARK) && result.maybeRepeated(); // by our lost try
+        // by an earlier attempt
+        result.failedWith(ErrorCode.UNKNOWN_BOOKMARK) && result.maybeRepeated();
     if (result.value() == null && !deletedBefore) {
       throw result.exception();
     }
   }
 
-  /** A reset is an entry in the history, so it must not be made twice. */
+  /** Resets offsets. Each reset adds a history entry, so it must not be applied twice. */
   ResetResult reset(ResetOffsetsRequest request) {
     UnaryCalls.Result<ResetOffsetsResponse> result =
         request.getDryRun()

@@ -8,7 +8,7 @@ import dev.funes.proto.v1.ResetOffsetsResponse;
 import java.util.Collection;
 import java.util.List;
 
-/** Between values of this package and messages of the API, of stored offsets and their history. */
+/** Converts committed offsets and their history to and from protobuf messages. */
 final class OffsetConversions {
   private OffsetConversions() {}
 

@@ -11,31 +11,30 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The numbered batches of one partition, from their first sending until they are settled.
+ * Assigns sequence numbers to one partition's batches, and tracks them until they succeed or fail.
  *
- * <p>After a failure that may pass, nothing is sent until every batch under way has been answered;
- * then all that are not in the log go again, in order, under the same numbers, so that a node can
- * tell the ones it has.
+ * <p>After a transient failure, it waits for the responses to all batches in flight. It then
+ * resends the unacknowledged ones in order with the same sequence numbers, so nodes can detect
+ * duplicates.
  *
- * <p>A batch that fails for good leaves a gap: the batches behind it can never be accepted under
- * their numbers. They are numbered anew, from 0, under a producer id of their own. That cannot
- * write one twice when the failed batch is surely not in the log, because the gap stays. When it
- * may be there (its time ran out without an answer), the batches behind it whose own outcome is
- * unknown fail with it; those that were never sent go on.
+ * <p>A permanent failure leaves a sequence gap, after which later batches can never be accepted.
+ * They are renumbered from 0 under a new producer id. If the failed batch is certainly not in the
+ * log, the gap remains, so this cannot cause duplicates. If it may be in the log, as after a
+ * timeout, later batches with an unknown outcome fail too, and only the others continue.
  *
- * <p>Only the sender's thread uses it. It does no I/O and reads no clock.
+ * <p>Only the sender thread uses it. It does no I/O and reads no clock.
  */
 final class PartitionSender {
   private static final long RETRY_MILLIS_MIN = 20;
   private static final long RETRY_MILLIS_MAX = 1_000;
-  // A node may hear of a new topic a moment after its creation was acknowledged.
+  // A node may learn of a new topic shortly after its creation was acknowledged.
   private static final Duration UNKNOWN_TOPIC_GRACE = Duration.ofSeconds(3);
   private static final int RENUMBERINGS_MAX = 3;
   private static final int THROTTLED_FAILURES_MAX = 3;
 
   final PendingBatches lane;
 
-  // For the queues that it may be in.
+  // Membership in the queues of SenderQueue and ProduceStream.
   boolean queued;
   boolean timed;
   long timerNanos;
@@ -46,7 +45,7 @@ final class PartitionSender {
   // Completes a batch: with a failure, or with null when it is in the log.
   private final BiConsumer<ProducerBatch, @Nullable FunesException> settle;
 
-  // In the order of their numbers, which is the order of the records.
+  // In sequence order, which is also record order.
   private final ArrayDeque<ProducerBatch> unsettled = new ArrayDeque<>();
   private @Nullable ProducerIdentity identity;
   private @Nullable ProducerIdentity abandonedIdentity;
@@ -79,7 +78,7 @@ final class PartitionSender {
     return unsettled.isEmpty();
   }
 
-  /** The name that it must not take again; null when there is none. */
+  /** Returns the identity that must not be reused, or null. */
   @Nullable ProducerIdentity abandonedIdentity() {
     return abandonedIdentity;
   }
@@ -88,7 +87,7 @@ final class PartitionSender {
     return identity == null;
   }
 
-  /** Counts from 0 under a new name, beginning with the batches that have lost their numbers. */
+  /** Restarts at sequence 0 with a new identity, and renumbers the batches that followed a gap. */
   void identify(ProducerIdentity newIdentity) {
     identity = newIdentity;
     nextSequence = 0;
@@ -100,7 +99,8 @@ final class PartitionSender {
   }
 
   /**
-   * Nanoseconds until batches may be sent: 0 now, {@code Long.MAX_VALUE} when answers are awaited.
+   * Returns the nanoseconds until sending may resume, or {@code Long.MAX_VALUE} while recovery
+   * waits for responses.
    */
   long pauseNanos(long nowNanos) {
     if (!recovering) {
@@ -118,14 +118,15 @@ final class PartitionSender {
     return 0;
   }
 
-  /** The next batch to send again, or for the first time; null when none may be sent now. */
+  /** Returns the next batch to send or resend, or null if none may be sent now. */
   @Nullable ProducerBatch nextToSend() {
     ProducerBatch before = null;
     for (ProducerBatch batch : unsettled) {
       if (batch.appended) {
         continue;
       }
-      // Across a change of name only the order of sending keeps the order of the records.
+      // Sequence numbers do not order batches of different producer ids, so wait for the earlier
+      // ones.
       if (before != null && !Objects.equals(before.identity, batch.identity)) {
         return null;
       }
@@ -137,14 +138,14 @@ final class PartitionSender {
     return null;
   }
 
-  /** True when there is room for another batch, and it would follow the ones before it at once. */
+  /** Returns true if the in-flight limit allows another batch, and it could be sent immediately. */
   boolean mayTakeNew() {
     ProducerBatch last = unsettled.peekLast();
     return unsettled.size() < inFlightMax
         && (last == null || last.appended || Objects.equals(last.identity, identity));
   }
 
-  /** Takes a new batch and numbers it; returns its builder, for another use. */
+  /** Adds and numbers a batch. Returns its builder for reuse. */
   @Nullable RecordBatchBuilder add(ProducerBatch batch) {
     if (identity == null) {
       throw new IllegalStateException("no producer id for " + partition());
@@ -159,7 +160,7 @@ final class PartitionSender {
     return batch.number(name, sequence);
   }
 
-  /** The node that has batches of this partition under way; null when none has. */
+  /** Returns the node to which this partition has batches in flight, or null. */
   @Nullable ServerAddress boundTo() {
     return inFlight > 0 ? boundTo : null;
   }
@@ -179,7 +180,7 @@ final class PartitionSender {
     settleAppended();
   }
 
-  /** Completes what is in the log and has nothing before it that may still come. */
+  /** Completes the acknowledged batches that no pending batch precedes. */
   private void settleAppended() {
     while (!unsettled.isEmpty() && unsettled.getFirst().appended) {
       settle.accept(unsettled.removeFirst(), null);
@@ -193,8 +194,8 @@ final class PartitionSender {
     if (isRetriable(batch, failure, nowNanos)) {
       recover(failure.retryAfterMillis(), nowNanos);
     } else if (mayRenumber(batch, failure)) {
-      // The cluster does not know how far this producer has counted: it forgot, or the topic is
-      // another one of the same name. This batch was not written, so it may go under a new name.
+      // The cluster has no sequence for this producer, because it expired or the topic was
+      // re-created. The batch was not written, so it can use a new producer id.
       batch.renumberings++;
       openGap(batch, true);
       recover(failure.retryAfterMillis(), nowNanos);
@@ -229,7 +230,7 @@ final class PartitionSender {
     return batch.renumberings < RENUMBERINGS_MAX
         && (batch.identity == null || !batch.identity.isTransactional())
         && switch (failure.code()) {
-          case UNKNOWN_PRODUCER -> true; // Had it been written, the producer would be known.
+          case UNKNOWN_PRODUCER -> true; // A written batch would have registered the producer.
           case OUT_OF_ORDER_SEQUENCE -> !batch.maybeWritten;
           default -> false;
         };
@@ -254,15 +255,15 @@ final class PartitionSender {
     retryAtNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(pause);
   }
 
-  /** Fails a numbered batch for good. */
+  /** Fails a batch permanently. */
   private void giveUp(ProducerBatch batch, FunesException failure) {
     if (batch.identity == null) {
-      // Waiting for its new number: it leaves no gap.
+      // It has no sequence number yet, so it leaves no gap.
       unsettled.remove(batch);
     } else if (unsettled.peekLast() == batch
         && !batch.maybeWritten
         && batch.identity.equals(identity)) {
-      nextSequence = batch.baseSequence; // Nothing behind it: the next batch takes its number.
+      nextSequence = batch.baseSequence; // It is the last batch, so the next one reuses its number.
       unsettled.remove(batch);
     } else {
       gapMayBeWritten |= batch.maybeWritten;
@@ -289,7 +290,7 @@ final class PartitionSender {
     }
   }
 
-  /** Everything has been answered: takes the old numbers from the batches behind a gap. */
+  /** Clears the sequence numbers of the batches after a gap. No batch may be in flight. */
   private void closeGap() {
     Iterator<ProducerBatch> batches = unsettled.iterator();
     while (batches.hasNext()) {
@@ -325,7 +326,7 @@ final class PartitionSender {
     return throttledNanos != null && nowNanos - throttledNanos < deliveryTimeout.toNanos();
   }
 
-  /** Fails what has been under way for too long and is not being answered just now. */
+  /** Fails the batches that have exceeded the delivery timeout and are not in flight. */
   void expire(long nowNanos) {
     while (true) {
       ProducerBatch late = firstLate(nowNanos);

@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a consumer waits for records: until there are some, the time is over, the end is reached, or
- * somebody wakes it. The consumer's thread, except for {@link #wakeup()}.
+ * Waits for a consumer's records until some arrive, the timeout expires, the end is reached or a
+ * wakeup occurs. Only the consumer's thread uses it, except for {@link #wakeup()}.
  */
 final class PollLoop {
   private final Fetcher fetcher;
@@ -22,7 +22,7 @@ final class PollLoop {
     this.positions = positions;
   }
 
-  /** What came within the time, maybe nothing; null after a wakeup. */
+  /** Returns the next records, possibly none, or null after a wakeup. */
   @Nullable List<ConsumedRecord> next(@Nullable ConsumerMembership member, Duration timeout) {
     long started = System.nanoTime();
     if (member != null) {
@@ -54,7 +54,7 @@ final class PollLoop {
     }
   }
 
-  /** What an empty poll is waiting for; null if the topics are merely idle. */
+  /** Describes what an empty poll is waiting for. Returns null if the topics are merely idle. */
   private @Nullable String awaited(@Nullable ConsumerMembership member) {
     if (member == null) {
       return positions.isBounded() && !positions.isAtEnd() ? "the remaining records" : null;
@@ -68,7 +68,7 @@ final class PollLoop {
     return positions.isEmpty() ? "the consumer group to assign partitions" : null;
   }
 
-  /** Makes the wait under way, or else the next one, end at once. Any thread. */
+  /** Ends the current wait, or else the next one. Thread-safe. */
   void wakeup() {
     woken.set(true);
     fetcher.wake();
@@ -78,7 +78,6 @@ final class PollLoop {
     return closed;
   }
 
-  /** From now on nothing can be polled. */
   void close() {
     closed = true;
   }

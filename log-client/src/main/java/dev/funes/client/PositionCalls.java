@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Turns places in the log into offsets. Thread-safe; the caller blocks. */
+/** Resolves log positions to offsets. Thread-safe; calls block. */
 final class PositionCalls {
   private final UnaryCalls calls;
   private final TopicCalls topics;

@@ -18,35 +18,34 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One Produce stream to one node, and the batches under way on it.
+ * A Produce stream to one node, with its batches in flight.
  *
- * <p>Only the sender's thread uses it; what the network says goes to the {@link Events}, on the
- * network's thread.
+ * <p>Only the sender thread uses it. The network thread calls the {@link Events}.
  */
 final class ProduceStream {
-  /** Half of what a node takes from one connection, so that two clients of a proxy fit. */
+  /** Half of a node's limit per connection, so that two clients can share one through a proxy. */
   private static final long IN_FLIGHT_BYTES_MAX = 16L << 20;
 
   /**
-   * As many batches of the usual size as these bytes are. Small ones of many partitions gather when
-   * so many are under way: the busier the cluster, the larger they become.
+   * The byte limit divided by the default batch size. At this limit, small batches wait and grow,
+   * so batches get larger as the cluster gets busier.
    */
   private static final int IN_FLIGHT_REQUESTS_MAX = 256;
 
   private static final int READY_BYTES = 1 << 20;
 
-  /** Takes what the network says; must be quick. */
+  /** Callbacks on the network thread. They must not block. */
   interface Events {
     void responded(ProduceStream stream, ProduceResponse response);
 
-    /** Nothing more comes. */
+    /** Called last. */
     void ended(ProduceStream stream, CallFailure failure);
 
-    /** There is room again. */
+    /** Called when the stream has capacity again. */
     void ready();
   }
 
-  /** A batch that waits for its answer. */
+  /** A batch in flight. */
   record Request(PartitionSender partition, ProducerBatch batch, int sizeBytes, long sentNanos) {}
 
   final ServerAddress address;
@@ -56,7 +55,7 @@ final class ProduceStream {
   private long inFlightBytes;
   private long lastCorrelationId;
   private @Nullable Long throttledNanos;
-  private ProduceRequest.@Nullable Builder last; // not handed to the network yet
+  private ProduceRequest.@Nullable Builder last; // not written to the call yet
   private boolean sendingTogether;
   private boolean responded;
 
@@ -83,7 +82,7 @@ final class ProduceStream {
         && call.isReady();
   }
 
-  /** Its turn comes, behind the others that wait, when this is ready. */
+  /** Queues a partition until the stream is ready. */
   void addWaiting(PartitionSender partition) {
     if (!partition.waitsForStream) {
       partition.waitsForStream = true;
@@ -91,7 +90,7 @@ final class ProduceStream {
     }
   }
 
-  /** The one that waits longest; null when none does. */
+  /** Removes and returns the longest-waiting partition, or null. */
   @Nullable PartitionSender pollWaiting() {
     PartitionSender first = waiting.poll();
     if (first != null) {
@@ -105,20 +104,20 @@ final class ProduceStream {
     return responded;
   }
 
-  /** True while answers are awaited. */
+  /** Returns true while batches are in flight. */
   boolean isWaiting() {
     return !requests.isEmpty();
   }
 
   /**
-   * True from the first batch that is sent while none is under way until {@link #flush}: the others
-   * that gather for this node go with it, and are replicated together.
+   * Returns true from the first send on an idle stream until {@link #flush}. Other batches for this
+   * node then skip their linger, so that they are replicated together.
    */
   boolean isSendingTogether() {
     return sendingTogether;
   }
 
-  /** Takes a batch; it goes with the next one, or with {@link #flush}. */
+  /** Queues a batch. The next send or {@link #flush} writes it. */
   void send(PartitionSender partition, ProducerBatch batch, long nowNanos) {
     sendingTogether |= requests.isEmpty();
     long correlationId = ++lastCorrelationId;
@@ -139,7 +138,7 @@ final class ProduceStream {
     }
   }
 
-  /** Nothing more follows for the moment. */
+  /** Writes the last queued batch. */
   void flush() {
     sendingTogether = false;
     if (last != null) {
@@ -148,7 +147,7 @@ final class ProduceStream {
     }
   }
 
-  /** The request that this answers; null when there is none. */
+  /** Removes and returns the request with this correlation id, or null. */
   @Nullable Request take(long correlationId) {
     responded = true;
     Request request = requests.remove(correlationId);
@@ -158,7 +157,7 @@ final class ProduceStream {
     return request;
   }
 
-  /** The requests that were not answered, in the order of their sending. */
+  /** Removes and returns all requests in flight, oldest first. */
   List<Request> takeAll() {
     Collection<Request> pending = requests.values();
     List<Request> taken = List.copyOf(pending);
@@ -167,7 +166,7 @@ final class ProduceStream {
     return taken;
   }
 
-  /** Ignores the responses to all requests so far, and forgets the waiting partitions. */
+  /** Ignores the responses to all requests so far, and drops the waiting partitions. */
   void forgetRequests() {
     requests.clear();
     inFlightBytes = 0;

@@ -10,8 +10,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Produce streams of a producer, one to a node at the most, and which of them a partition's
- * batches go on. Only the sender's thread uses it.
+ * Holds a producer's Produce streams, at most one per node, and chooses the stream for each
+ * partition. Only the sender thread uses it.
  */
 final class ProduceStreams {
   private final NodeConnections connections;
@@ -31,14 +31,14 @@ final class ProduceStreams {
     this.events = events;
   }
 
-  /** Those that are open now; they may come and go while the caller goes through them. */
+  /** Returns a snapshot, because streams may open or end while the caller iterates. */
   Collection<ProduceStream> open() {
     return List.copyOf(streams.values());
   }
 
   /**
-   * The stream to send a partition's next batch on; null while batches are under way on another
-   * one, which they could overtake, or no node may be tried yet.
+   * Returns the stream for a partition's next batch. Returns null if the batch could overtake those
+   * in flight on another stream, or if all nodes are in backoff.
    */
   @Nullable ProduceStream streamFor(PartitionSender partition) {
     ServerAddress leader = routes.leader(partition.partition());
@@ -61,7 +61,7 @@ final class ProduceStreams {
         wanted, address -> ProduceStream.open(address, channels.apply(address), events));
   }
 
-  /** What the next batch of a partition waits for. */
+  /** Returns the state that determines the adaptive linger of a partition's next batch. */
   InFlightState inFlightState(PartitionSender partition) {
     ServerAddress leader = routes.leader(partition.partition());
     ProduceStream stream = leader == null ? null : streams.get(leader);
@@ -77,7 +77,6 @@ final class ProduceStreams {
     return hasBatchesInFlight() ? InFlightState.OTHER_NODE : InFlightState.NONE;
   }
 
-  /** True while the answer to some batch is awaited. */
   private boolean hasBatchesInFlight() {
     for (ProduceStream stream : streams.values()) {
       if (stream.isWaiting()) {
@@ -91,7 +90,7 @@ final class ProduceStreams {
     connections.succeeded(stream.address);
   }
 
-  /** A batch was written by this node, or by the one that it has asked. */
+  /** Records the leader after an append: this node, or the one that it forwarded the batch to. */
   void appended(PartitionSender partition, ProduceStream stream, ProduceResponse response) {
     ServerAddress leader =
         response.hasLeader()
@@ -100,7 +99,7 @@ final class ProduceStreams {
     routes.learn(partition.partition(), leader);
   }
 
-  /** A batch was refused: maybe it should go elsewhere. */
+  /** Updates the routing after a rejected batch. */
   void rejected(
       PartitionSender partition,
       ProduceStream stream,
@@ -120,7 +119,7 @@ final class ProduceStreams {
     }
   }
 
-  /** Nothing goes on this stream any more; false when that was known. */
+  /** Removes an ended stream. Returns false if it was already removed. */
   boolean ended(ProduceStream stream) {
     if (!streams.remove(stream.address, stream)) {
       return false;

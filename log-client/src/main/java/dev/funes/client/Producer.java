@@ -38,7 +38,7 @@ public final class Producer implements AutoCloseable {
    */
   public static final int ATOMIC_BYTES_MAX = AtomicAppend.BATCH_BYTES_MAX;
 
-  /** Within it a record that is late is given up. */
+  /** The time that the sender gets to fail expired records during close. */
   private static final Duration GIVE_UP_TIMEOUT = Duration.ofSeconds(5);
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
@@ -64,7 +64,7 @@ public final class Producer implements AutoCloseable {
             this::allocateIdentity,
             connections::channel,
             System::nanoTime);
-    sender.buffer().growUpTo(config.batchBytes()); // Until the cluster has said what it takes.
+    sender.buffer().growUpTo(config.batchBytes()); // Until the cluster reports its limit.
     this.appends =
         new AtomicAppends(
             config, new AppendCalls(config, connections, routes, this::allocateIdentity));
@@ -327,7 +327,7 @@ public final class Producer implements AutoCloseable {
       } while (!flush(config.deliveryTimeout().plus(GIVE_UP_TIMEOUT))
           && throttleNotices() > notices);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // Then it closes at once.
+      Thread.currentThread().interrupt(); // Close without waiting.
     }
     stop();
   }
@@ -342,7 +342,7 @@ public final class Producer implements AutoCloseable {
     try {
       flush(timeout);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // Then it closes at once.
+      Thread.currentThread().interrupt(); // Close without waiting.
     }
     stop();
   }

@@ -13,10 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records of one partition on their way, with those who want to know what becomes of them.
+ * A batch of records for one partition, with their callbacks.
  *
- * <p>While it is open, the lock of the {@link RecordBuffer} guards it; once it is sealed it belongs
- * to the sender's thread.
+ * <p>The lock of {@link RecordBuffer} guards an open batch. The sender thread owns a sealed one.
  */
 final class ProducerBatch {
   private static final Logger LOG = LoggerFactory.getLogger(ProducerBatch.class);
@@ -28,31 +27,31 @@ final class ProducerBatch {
   private long[] timestampsMillis = new long[16];
   private @Nullable RecordBatchBuilder builder;
 
-  /** What it takes of the producer's buffer until it is settled. */
+  /** The buffer space that the batch holds until it completes. */
   long reservedBytes;
 
-  /** Someone waits for it: do not linger. */
+  /** True if a flush is waiting for the batch, which ends its linger. */
   boolean hurried;
 
-  // What follows is for the sender alone.
+  // Only the sender thread uses the fields below.
   @Nullable ProducerIdentity identity;
   int baseSequence;
   boolean inFlight;
 
-  /** It is in the log, but one before it is not yet. */
+  /** True once acknowledged. The batch completes after all earlier ones. */
   boolean appended;
 
   long baseOffset;
 
-  /** Some try of it may have been written although nobody said so. */
+  /** True if an unacknowledged attempt may have been written. */
   boolean maybeWritten;
 
-  /** One before it has failed for good, so its number can never be the next one. */
+  /** True if an earlier batch failed permanently, so this sequence number cannot be accepted. */
   boolean behindGap;
 
   int renumberings;
 
-  /** Why it has to be sent again. Others may read it. */
+  /** The reason for the latest retry. Any thread may read it. */
   volatile @Nullable CallFailure lastFailure;
 
   private @Nullable ByteBuffer bytes;
@@ -92,9 +91,8 @@ final class ProducerBatch {
   }
 
   /**
-   * Numbers the batch; returns the builder, for another use, when this has built it.
-   *
-   * <p>A batch that was numbered before is copied: the network may still hold the bytes.
+   * Sets the producer id and sequence number. The first call builds the batch and returns the
+   * builder for reuse. Later calls copy the batch, because the transport may still hold its bytes.
    */
   @Nullable RecordBatchBuilder number(ProducerIdentity newIdentity, int sequence) {
     identity = newIdentity;
@@ -116,7 +114,6 @@ final class ProducerBatch {
     return used;
   }
 
-  /** The numbered batch. */
   ByteBuffer bytes() {
     if (bytes == null) {
       throw new IllegalStateException("the batch has not been built yet");
@@ -162,7 +159,7 @@ final class ProducerBatch {
     }
   }
 
-  /** Completes, never with a failure, when all of its callbacks were called. */
+  /** Returns a future that completes normally after all callbacks have run. */
   CompletableFuture<@Nullable Void> settled() {
     return settled;
   }

@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The producer ids that batches go under. The cluster gives them, and a thread of its own waits for
- * that. All else is for the sender's thread alone, which also hears of the answers.
+ * Obtains producer ids from the cluster. A separate thread makes the blocking request; everything
+ * else, including the callbacks, runs on the sender thread.
  */
 final class ProducerIdSource {
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -24,9 +24,9 @@ final class ProducerIdSource {
   private long askedNanos;
 
   /**
-   * @param allocate blocks until the cluster has given one
-   * @param sender runs what it is given on the sender's thread
-   * @param onGiven there is a new one now
+   * @param allocate blocks until the cluster has allocated an id
+   * @param sender runs tasks on the sender thread
+   * @param onGiven called when a new id is available
    * @param onRejected receives the reason why allocation failed; the next caller retries
    */
   ProducerIdSource(
@@ -40,7 +40,7 @@ final class ProducerIdSource {
     this.onRejected = onRejected;
   }
 
-  /** One that was not abandoned; null while the cluster is asked for it. */
+  /** Returns an identity other than the abandoned one, or null while it is being allocated. */
   @Nullable ProducerIdentity otherThan(@Nullable ProducerIdentity abandoned, long now) {
     if (newest != null && !newest.equals(abandoned)) {
       return newest;
@@ -61,7 +61,7 @@ final class ProducerIdSource {
     newest = identity;
   }
 
-  /** For how long the cluster has not answered; 0 when it is not asked. */
+  /** Returns how long the request has been in flight, or 0 if there is none. */
   long silentNanos(long now) {
     return asking ? now - askedNanos : 0;
   }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param headers the headers, in order
  * @param timestampMillis the timestamp in epoch milliseconds, or {@link #NOW}
  */
-@SuppressWarnings("ArrayRecordComponent") // A carrier; nobody compares producer records.
+@SuppressWarnings("ArrayRecordComponent") // Producer records are never compared.
 public record ProducerRecord(
     String topic,
     @Nullable Integer partition,

@@ -2,11 +2,11 @@ package dev.funes.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** How far one partition has been read, and where to stop. Only the consumer's thread uses it. */
+/** A consumer's position and stop offset in one partition. Only the consumer's thread uses it. */
 final class ReadPosition {
-  /** Where a partition stands that has no offset yet. */
+  /** A position whose offset has not been looked up yet. */
   sealed interface Unresolved {
-    /** At the stored offset of the consumer group, or else at the start. */
+    /** The group's committed offset, or else the log start offset. */
     record Committed() implements Unresolved {}
 
     record At(LogPosition place) implements Unresolved {}
@@ -21,11 +21,11 @@ final class ReadPosition {
   private int leaderEpoch = -1;
   private long stopAt = Long.MAX_VALUE;
   private boolean leaving;
-  // Of a partition that a consumer group has given: in which generation it did.
+  // The generation in which the group assigned the partition; 0 for a manual assignment.
   private long grantedGeneration;
-  // Where the records begin that the last poll has returned; -1 when what it returned is done.
+  // The first offset that was returned but not processed, or -1 if there is none.
   private long handedOut = -1;
-  // What is known to be stored for the group; -1 when nothing is.
+  // The last known committed offset, or -1.
   private long committed = -1;
 
   ReadPosition(TopicPartition partition, Unresolved unresolved) {
@@ -41,7 +41,7 @@ final class ReadPosition {
     return unresolved == null;
   }
 
-  /** The offset of the next record; only when it is resolved. */
+  /** Returns the offset of the next record. The position must be resolved. */
   long offset() {
     if (unresolved != null) {
       throw new IllegalStateException(
@@ -71,7 +71,7 @@ final class ReadPosition {
     moveTo(newOffset);
   }
 
-  /** Moves to a place in the topic that has the name now. */
+  /** Moves to a position in the topic that currently has this name. */
   void seek(LogPosition place) {
     if (recreationReported || !isTiedToTopic()) {
       clearTopicId();
@@ -79,7 +79,7 @@ final class ReadPosition {
     moveTo(new Unresolved.At(place));
   }
 
-  /** A group's grant and a stop offset hold for one topic only, wherever the position moves. */
+  /** A group assignment or a stop offset stays bound to one topic id, even after a seek. */
   private boolean isTiedToTopic() {
     return grantedGeneration > 0 || stopAt != Long.MAX_VALUE;
   }
@@ -105,7 +105,7 @@ final class ReadPosition {
     recreationReported = true;
   }
 
-  /** Everything before this offset, and before the stop, has been read. */
+  /** Advances to this offset, but not beyond the stop offset. */
   void readUpTo(long nextOffset, int epoch) {
     offset = Math.max(offset, Math.min(nextOffset, stopAt));
     leaderEpoch = epoch;
@@ -127,7 +127,7 @@ final class ReadPosition {
     stopAt = Long.MAX_VALUE;
   }
 
-  /** Whether the consumer group takes it away: then nothing more is read of it. */
+  /** Sets whether the partition is being revoked, which stops reading. */
   void leaves(boolean isLeaving) {
     leaving = isLeaving;
   }
@@ -144,30 +144,30 @@ final class ReadPosition {
     return grantedGeneration;
   }
 
-  /** A consumer group has given this partition, and this offset was stored; -1: none. */
+  /** Records an assignment by the group. The committed offset is -1 if there is none. */
   void granted(long generation, long committedOffset) {
     grantedGeneration = generation;
     committed = committedOffset;
   }
 
-  /** The records from this offset on were returned, and may not be done. */
+  /** Marks the records from this offset on as returned but not processed. */
   void handOut(long firstOffset) {
     handedOut = firstOffset;
   }
 
-  /** Everything that was returned is done. */
+  /** Marks all returned records as processed. */
   void settle() {
     handedOut = -1;
   }
 
-  /** The caller says that everything before this offset is done. */
+  /** Marks the records before this offset as processed. */
   void settle(long nextOffset) {
     if (unresolved == null && handedOut >= 0) {
       handedOut = nextOffset < offset ? nextOffset : -1;
     }
   }
 
-  /** Everything before it is done. */
+  /** Returns the offset below which all records are processed. */
   long done() {
     return handedOut >= 0 ? handedOut : offset();
   }
@@ -176,7 +176,6 @@ final class ReadPosition {
     committed = committedOffset;
   }
 
-  /** True when there is something to commit. */
   boolean isUncommitted() {
     return unresolved == null && done() != committed;
   }

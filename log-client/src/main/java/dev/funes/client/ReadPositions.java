@@ -17,8 +17,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The assigned partitions of a consumer and how far each has been read. Only the consumer's thread
- * uses it; resolving asks the cluster and blocks.
+ * A consumer's assigned partitions and their positions. Only the consumer's thread uses it.
+ * Resolving positions blocks on the cluster.
  */
 final class ReadPositions {
   private final Admin admin;
@@ -53,7 +53,7 @@ final class ReadPositions {
     bounded = false;
   }
 
-  /** A consumer group has given this partition, at an offset or a place. */
+  /** Adds a partition that the group has assigned. */
   void add(ReadPosition position) {
     positions.put(position.partition, position);
   }
@@ -81,7 +81,7 @@ final class ReadPositions {
     return positions.get(partition);
   }
 
-  /** An assigned partition; another is a mistake of the caller. */
+  /** Returns a partition's position, or throws IllegalArgumentException if it is not assigned. */
   ReadPosition of(TopicPartition partition) {
     ReadPosition position = positions.get(partition);
     if (position == null) {
@@ -90,7 +90,7 @@ final class ReadPositions {
     return position;
   }
 
-  /** Gives every partition an offset; asks the cluster for those that have none. */
+  /** Looks up the offsets of all unresolved positions. */
   void resolve() {
     if (positions.values().stream().allMatch(ReadPosition::isResolved)) {
       return;
@@ -195,13 +195,13 @@ final class ReadPositions {
     return ends;
   }
 
-  /** No further than these offsets; a partition without one as far as it goes. */
+  /** Sets exclusive stop offsets for these partitions, and makes the read bounded. */
   void stopAt(Map<TopicPartition, Long> offsets) {
     offsets.forEach((partition, offset) -> of(partition).stopAt(offset));
     bounded = true;
   }
 
-  /** What the node shall let through; empty: everything. */
+  /** Sets the filter that the nodes apply. An empty one matches all records. */
   void filter(String expression) {
     filter = expression;
   }
@@ -228,7 +228,7 @@ final class ReadPositions {
     return messages;
   }
 
-  /** The partitions that are not read to where they stop. */
+  /** Returns the partitions that have not reached their stop offsets. */
   List<TopicPartition> unread() {
     return positions.values().stream()
         .filter(position -> !position.isAtStop())
@@ -236,7 +236,7 @@ final class ReadPositions {
         .toList();
   }
 
-  /** True when the partition is assigned and not read to where it stops. */
+  /** Returns true if the partition is assigned and has not reached its stop offset. */
   boolean isUnread(TopicPartition partition) {
     ReadPosition position = positions.get(partition);
     return position != null && !position.isAtStop();
@@ -251,7 +251,7 @@ final class ReadPositions {
     return bounded;
   }
 
-  /** Asks for everything of these partitions from their positions on. */
+  /** Builds a request that fetches these partitions from their positions. */
   FetchRequest request(List<TopicPartition> partitions, ClientConfig config) {
     FetchRequest.Builder request =
         FetchRequest.newBuilder()

@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which node each partition is read from: the one that leads it, because it is the first to know
- * what is committed; the others hear of it with the next batch or heartbeat. Any other node does
- * when that one is not known or not there: it has a replica, or fetches from one.
+ * Chooses the node to fetch each partition from. It prefers the leader, because followers learn of
+ * a commit only with the next batch or heartbeat. If the leader is unknown or unreachable, it uses
+ * any other node, which has a replica or proxies the fetch.
  *
  * <p>Only the consumer's thread uses it.
  */
@@ -25,18 +25,18 @@ final class ReadRoutes {
 
   private final TopicMetadataCache routes;
   private final NodeConnections connections;
-  // Avoided until the next look, however long the consumer takes to open its next stream.
+  // Avoided until the next refresh, however long the consumer takes to open its next stream.
   private final Set<ServerAddress> unreachable = new HashSet<>();
   private long refreshedAtNanos = System.nanoTime();
   private long refreshAtNanos = refreshedAtNanos + REFRESH_NANOS;
-  private @Nullable ServerAddress fallbackNode; // Where what has no known leader is read.
+  private @Nullable ServerAddress fallbackNode; // for partitions without a usable leader
 
   ReadRoutes(TopicMetadataCache routes, NodeConnections connections) {
     this.routes = routes;
     this.connections = connections;
   }
 
-  /** Asks the cluster who leads, when that is not known; blocks for it. */
+  /** Groups partitions by node. Blocks to look up topics that are not cached. */
   Map<ServerAddress, List<TopicPartition>> of(Collection<TopicPartition> partitions, long now) {
     topics(partitions).forEach(this::load);
     ServerAddress anyNode = null;
@@ -66,7 +66,7 @@ final class ReadRoutes {
     unreachable.add(address);
   }
 
-  /** What was read came from a node that does not lead, or not any more. */
+  /** Schedules an early refresh, because a response came from a follower. */
   void readFromFollower() {
     refreshBy(refreshedAtNanos + REFRESH_SOON_NANOS);
   }
@@ -77,26 +77,25 @@ final class ReadRoutes {
     }
   }
 
-  /** True now and then: other nodes may lead meanwhile. */
+  /** Returns true periodically, because leadership may have moved. */
   boolean isRefreshDue(long now) {
     return now - refreshAtNanos >= 0;
   }
 
-  /** As {@link #of}, with nothing taken for known. */
+  /** Like {@link #of}, but discards the cached metadata first. */
   Map<ServerAddress, List<TopicPartition>> refresh(
       Collection<TopicPartition> partitions, long now) {
     refreshedAtNanos = now;
     refreshAtNanos = now + REFRESH_NANOS;
     if (fallbackNode != null) {
-      connections.passOver(
-          fallbackNode); // It may be cut off, and know of no leader for that reason.
+      connections.passOver(fallbackNode); // It may know no leader because it is partitioned.
     }
     unreachable.clear();
     invalidate(partitions);
     return of(partitions, now);
   }
 
-  /** What is known of these may be wrong. */
+  /** Discards the cached metadata of these partitions' topics. */
   void invalidate(Collection<TopicPartition> partitions) {
     topics(partitions).forEach(routes::invalidate);
   }
@@ -112,7 +111,7 @@ final class ReadRoutes {
     try {
       routes.topic(topic);
     } catch (FunesException e) {
-      // Whoever is asked to read it says what is wrong.
+      // The fetch reports the error.
     }
   }
 

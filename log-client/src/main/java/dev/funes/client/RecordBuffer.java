@@ -17,31 +17,32 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records that are not acknowledged yet, gathered into batches, within a bound of bytes.
+ * Batches a producer's records, and bounds the size of the unacknowledged ones.
  *
- * <p>Any thread appends and waits for room; the sender takes batches and settles them.
+ * <p>Thread-safe. Any thread appends, and blocks while the buffer is full. The sender takes and
+ * completes batches.
  */
 final class RecordBuffer {
-  /** What a record costs beside its bytes: its future, mostly. */
+  /** The heap overhead of a record, mostly its future. */
   private static final int RECORD_OVERHEAD_BYTES = 64;
 
   private static final int SPARE_BUILDERS_MAX = 16;
 
   /**
-   * How far a batch grows that has to wait for others of its partition: when acknowledgements are
-   * slow, larger batches keep the few that may be under way worth their while.
+   * The factor by which a batch may grow while it waits behind others of its partition. Few batches
+   * can be in flight, so larger ones sustain throughput when acknowledgements are slow.
    */
   private static final int GROWTH = 16;
 
-  /** Just under a mebibyte: a region of a small heap, and half an entry, with their headers. */
+  /** Just under 1 MiB: with headers, it fits a GC region of a small heap and half a Raft entry. */
   private static final int GROWN_BATCH_BYTES_MAX = (1 << 20) - 256;
 
-  /** So many grown batches of the default size fill an entry of the Raft log. */
+  /** This many grown batches fill a Raft entry at the default batch size. */
   private static final int STICKY_BATCHES = 2;
 
   /**
-   * How long a batch waits for the acknowledgement of others by the same node, by itself: the node
-   * would keep it waiting, too, and what leaves together costs all nodes less.
+   * The adaptive linger while batches are in flight to the same node. The node would queue the
+   * batch anyway, and batches that are sent together cost all nodes less.
    */
   private static final long SAME_NODE_LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -73,7 +74,7 @@ final class RecordBuffer {
     growUpTo(bytesMax > 0 ? bytesMax : Integer.MAX_VALUE);
   }
 
-  /** Batches that are begun from now on do not grow beyond this size, header included. */
+  /** Limits the growth of new batches to this size, including the header. */
   void growUpTo(int bytes) {
     lock.lock();
     try {
@@ -86,12 +87,12 @@ final class RecordBuffer {
   }
 
   /**
-   * Adds a record, waiting for room.
+   * Adds a record, blocking while the buffer is full.
    *
    * @param recordBytes its {@link RecordSize}, within the limit
-   * @param topicBytesMax the topic's limit on the size of a batch
-   * @return whether a batch was sealed: the next record without a key may go elsewhere
-   * @throws FunesException TIMEOUT when there was no room in time, or CLOSED
+   * @param topicBytesMax the topic's batch size limit
+   * @return true if a batch was sealed, so the sticky partition may change
+   * @throws FunesException TIMEOUT if the buffer stayed full, or CLOSED
    */
   boolean append(
       TopicPartition partition,
@@ -139,9 +140,10 @@ final class RecordBuffer {
   }
 
   /**
-   * Behind a sealed batch the open one grows on, and is no news: the sender comes back for that
-   * one. But it ends as soon as another record like the last one would not fit: that would begin a
-   * batch, and stay alone in it when records without a key move on.
+   * Returns the size at which to seal the open batch. Behind a sealed batch it keeps growing
+   * without a signal, since the sender will return for the sealed one. It is sealed once another
+   * record of this size would not fit, because that record would be left alone in a new batch when
+   * the sticky partition changes.
    */
   private int sealedAtBytes(PendingBatches lane, long recordBytes) {
     long next = recordBytes + RecordSize.LENGTH_BYTES_MAX + RecordSize.DELTA_BYTES_MAX;
@@ -150,9 +152,10 @@ final class RecordBuffer {
   }
 
   /**
-   * When a batch is to be sent. With half of the buffer under way already it would only wait with
-   * the others, so it grows on: many partitions have small batches otherwise, however much there is
-   * to send. Not with a long linger: what waits for that may be the very half.
+   * Returns the size at which a batch is ready. With half of the buffer in use, a batch would only
+   * be queued, so it keeps growing; otherwise a producer with many partitions would send small
+   * batches under any load. That does not apply with a long linger, which may itself be what fills
+   * the buffer.
    */
   private int fullBytes() {
     boolean grows = isHalfFull() && config.linger().toNanos() <= SAME_NODE_LINGER_NANOS;
@@ -169,19 +172,19 @@ final class RecordBuffer {
     return freeBytes < config.bufferBytes() / 2;
   }
 
-  /** So near to the limit of a record that its place in a batch could take it over. */
+  /** Returns true if the offset and timestamp deltas could take the record over the size limit. */
   private boolean isLarge(long recordBytes) {
     return recordBytes + RecordSize.DELTA_BYTES_MAX > config.recordBytesMax();
   }
 
   /**
-   * After so many bytes records without a key go to another partition: those of a grown batch, or
-   * of several when the cluster takes less than there is, for nodes force each partition's file.
+   * Returns the bytes after which the sticky partition changes: one grown batch, or several under
+   * back-pressure, because nodes fsync each partition's file separately.
    */
   int stickyBytesMax() {
     lock.lock();
     try {
-      int slackBytes = grownBatchBytes / 4; // No batch is full to its last byte.
+      int slackBytes = grownBatchBytes / 4; // Batches are never completely full.
       return isHalfFull() ? STICKY_BATCHES * grownBatchBytes - slackBytes : grownBatchBytes;
     } finally {
       lock.unlock();
@@ -236,7 +239,7 @@ final class RecordBuffer {
     }
   }
 
-  /** The lanes in which a batch was begun, filled or hurried since the last call. */
+  /** Returns the lanes in which a batch was opened, filled or flushed since the last call. */
   List<PendingBatches> signalledLanes() {
     lock.lock();
     try {
@@ -252,7 +255,9 @@ final class RecordBuffer {
     }
   }
 
-  /** The next batch of a lane that is full, hurried, or has lingered; null when there is none. */
+  /**
+   * Takes a lane's next batch if it is full, flushed or past its linger; otherwise returns null.
+   */
   @Nullable ProducerBatch takeReady(PendingBatches lane, InFlightState inFlight, long nowNanos) {
     lock.lock();
     try {
@@ -267,7 +272,9 @@ final class RecordBuffer {
     }
   }
 
-  /** Nanoseconds until a batch is ready; 0 when one is, {@code Long.MAX_VALUE} when none will. */
+  /**
+   * Returns the nanoseconds until a batch is ready, or {@code Long.MAX_VALUE} for an empty lane.
+   */
   long readyInNanos(PendingBatches lane, InFlightState inFlight, long nowNanos) {
     lock.lock();
     try {
@@ -335,7 +342,7 @@ final class RecordBuffer {
     }
   }
 
-  /** What the oldest batch that has to be sent again has met; null when there is none. */
+  /** Returns the last failure of the oldest batch that is being retried, or null. */
   @Nullable CallFailure lastFailure() {
     lock.lock();
     try {
@@ -351,7 +358,7 @@ final class RecordBuffer {
     }
   }
 
-  /** True when everything has settled. */
+  /** Returns true if every batch has completed. */
   boolean isSettled() {
     lock.lock();
     try {
@@ -361,7 +368,7 @@ final class RecordBuffer {
     }
   }
 
-  /** Gives back the room of a batch that settles now; once for each. */
+  /** Frees a completing batch's buffer space. Call it once per batch. */
   void release(ProducerBatch batch) {
     lock.lock();
     try {
@@ -372,7 +379,7 @@ final class RecordBuffer {
     }
   }
 
-  /** Everybody knows what has become of a batch: nobody has to wait for it any more. */
+  /** Stops tracking a batch after its callbacks have run. */
   void remove(ProducerBatch batch) {
     lock.lock();
     try {
@@ -382,7 +389,7 @@ final class RecordBuffer {
     }
   }
 
-  /** Ends the lingering of everything that is in here; returns it. */
+  /** Ends the linger of all incomplete batches, and returns them. */
   List<ProducerBatch> hurry() {
     List<ProducerBatch> hurried;
     lock.lock();
@@ -417,7 +424,7 @@ final class RecordBuffer {
     }
   }
 
-  /** Takes no more records; returns what is not settled. */
+  /** Rejects further records, and returns the incomplete batches. */
   List<ProducerBatch> close() {
     lock.lock();
     try {

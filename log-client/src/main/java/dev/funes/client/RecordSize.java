@@ -5,19 +5,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How many bytes a record takes in a batch, before compression. */
+/** Computes the uncompressed size of a record in a batch. */
 final class RecordSize {
-  /** What the timestamp and offset of a record may take beyond one byte each. */
+  /** The maximum size of the timestamp and offset deltas beyond one byte each. */
   static final int DELTA_BYTES_MAX = 13;
 
-  /** What the length in front of a record may take. */
+  /** The maximum size of a record's length prefix. */
   static final int LENGTH_BYTES_MAX = 5;
 
   private static final int ATTRIBUTES_AND_DELTAS_BYTES = 3;
 
   private RecordSize() {}
 
-  /** Without the length in front, for a record that is the first of its batch. */
+  /** Returns the size of a batch's first record, without the length prefix. */
   static long bytes(byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
     long bytes = ATTRIBUTES_AND_DELTAS_BYTES + fieldBytes(key) + fieldBytes(value);
     bytes += varintBytes(headers.size());
@@ -32,7 +32,7 @@ final class RecordSize {
     return field == null ? 1 : (long) varintBytes(field.length) + field.length;
   }
 
-  /** Seven bits a byte, after the zigzag that doubles what is not negative. */
+  /** Zigzag encoding doubles a non-negative value, and each byte holds seven bits. */
   private static int varintBytes(int value) {
     int bits = 64 - Long.numberOfLeadingZeros(2L * value | 1);
     return (bits + 6) / 7;

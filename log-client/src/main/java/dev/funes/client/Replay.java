@@ -44,7 +44,7 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
   private static final int RESPONSE_BYTES_MIN = 64 << 10;
   private static final int RESPONSE_BYTES_MAX = 1 << 20;
 
-  /** More would pass what a node allows on one connection, while others wait for their turn. */
+  /** With more partitions, idle streams are closed, to stay below a node's limit per connection. */
   private static final int STREAMS_MAX = 48;
 
   private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -59,7 +59,7 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
   private final ReplayRange range;
   private final List<ReplayReader> readers = new ArrayList<>();
   private final PriorityQueue<Head> heads = new PriorityQueue<>(BY_TIME);
-  // Those without a head here. By time, nothing can be said before this is empty.
+  // The readers that are not in {@code heads}. A merge by time must wait for all of them.
   private final Deque<ReplayReader> waiting = new ArrayDeque<>();
   private boolean started;
   private volatile boolean stopped;
@@ -170,7 +170,10 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
     }
   }
 
-  /** The first of those that wait has a head now, or nothing more; neither when it was stopped. */
+  /**
+   * Waits for the first waiting reader's next record or its end. After a timeout or a stop, the
+   * reader stays queued.
+   */
   private void fill(ReplayReader reader) {
     ConsumedRecord record = reader.head(WAIT_NANOS);
     if (record != null) {

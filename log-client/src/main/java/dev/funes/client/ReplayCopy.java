@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
 public final class ReplayCopy implements AutoCloseable {
   private static final Pattern ID = Pattern.compile("[a-zA-Z0-9._-]{1,100}");
 
-  /** The most that a partition takes in the headers: its topic's name twice, and numbers. */
+  /** The maximum header bytes per source partition: the topic name twice, plus numbers. */
   private static final int SLACK_BYTES = 640;
 
   private final int recordBytesMax;

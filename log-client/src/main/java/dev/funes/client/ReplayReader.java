@@ -7,8 +7,8 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition of a replay: reads ahead on a stream of its own, as far as its share of the memory
- * goes. Only the thread of the replay uses it.
+ * Reads one partition of a replay on its own stream, and prefetches up to its share of the buffer.
+ * Only the replay's thread uses it, except for {@link #stop}.
  */
 final class ReplayReader {
   final TopicPartition partition;
@@ -20,7 +20,7 @@ final class ReplayReader {
   private volatile boolean stopped;
 
   /**
-   * @param keepsStream whether the node may send more while there is still something here
+   * @param keepsStream whether the stream stays open while records are buffered
    */
   ReplayReader(
       TopicPartition partition,
@@ -45,14 +45,14 @@ final class ReplayReader {
     position.identify(topicId);
   }
 
-  /** Opens the stream, so that it fills while others are waited for. */
+  /** Opens the stream, so that it prefetches while the replay waits for other readers. */
   void begin() {
     if (keepsStream && records.isEmpty() && !positions.isAtEnd()) {
       records.addAll(fetcher.next(0));
     }
   }
 
-  /** The next record; null at the end, or when the time is over first: {@link #isAtEnd}. */
+  /** Peeks at the next record. Returns null at the end or on timeout; see {@link #isAtEnd}. */
   @Nullable ConsumedRecord head(long waitNanosMax) {
     long started = System.nanoTime();
     long left = waitNanosMax;
@@ -66,7 +66,7 @@ final class ReplayReader {
     return records.peek();
   }
 
-  /** Goes on to what comes after the head. */
+  /** Consumes the record that {@link #head} returned. */
   void pass() {
     var unused = records.remove();
   }
@@ -75,13 +75,13 @@ final class ReplayReader {
     return records.isEmpty() && positions.isAtEnd();
   }
 
-  /** Everything before this was handed out, or not let through by the filter. */
+  /** Returns the offset below which all records were consumed or filtered out. */
   long nextOffset() {
     ConsumedRecord head = records.peek();
     return head == null ? position.offset() : head.offset();
   }
 
-  /** Ends the wait for the head. From any thread. */
+  /** Ends a wait in {@link #head}. Thread-safe. */
   void stop() {
     stopped = true;
     fetcher.wake();

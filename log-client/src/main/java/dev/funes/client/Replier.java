@@ -25,8 +25,8 @@ public final class Replier implements AutoCloseable {
   private static final Duration POLL = Duration.ofSeconds(1);
 
   /**
-   * How long it answers before it polls again, because that is when partitions are given away. What
-   * it has read and not begun by then is read again.
+   * How long to handle requests before the next poll, which a rebalance needs. The remaining
+   * requests are fetched again.
    */
   private static final long ROUND_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
@@ -40,7 +40,7 @@ public final class Replier implements AutoCloseable {
   private final Admin admin;
   private final ReplyWriter replies;
 
-  /** Offsets that could not be stored; of partitions that are still its own. */
+  /** The offsets whose commit timed out, for partitions that are still assigned. */
   private final Map<TopicPartition, Long> uncommitted = new LinkedHashMap<>();
 
   private volatile boolean stopped;
@@ -56,7 +56,7 @@ public final class Replier implements AutoCloseable {
     this.topic = topic;
     this.handler = handler;
     this.listener = listener;
-    // When retention was quicker than the group, it goes on with what is there.
+    // If retention overtakes the group, continue at the oldest retained request.
     this.consumer =
         Consumer.open(
             config.withOffsetReset(OffsetReset.START),
@@ -127,8 +127,7 @@ public final class Replier implements AutoCloseable {
    * @return the number of requests that were replied to
    */
   public long run(long countMax) {
-    var unused =
-        consumer.partitions(topic); // A member of a group would wait for a topic to appear.
+    var unused = consumer.partitions(topic); // Fails on a missing topic, unlike subscribe().
     consumer.subscribe(
         Subscription.to(topic),
         new RebalanceListener() {
@@ -162,7 +161,7 @@ public final class Replier implements AutoCloseable {
       try {
         count += handle(consumed) ? 1 : 0;
       } catch (InterruptedException e) {
-        stopped = true; // It is answered by whoever runs next.
+        stopped = true; // The next replier handles this request.
         commit(done);
         Thread.currentThread().interrupt();
         return count;
@@ -175,7 +174,7 @@ public final class Replier implements AutoCloseable {
     return count;
   }
 
-  /** What was not begun is read again, by this replier or by whoever has the partition then. */
+  /** Seeks back to the unhandled requests, for this replier or the partition's next owner. */
   private void goBack(List<ConsumedRecord> pending) {
     Set<TopicPartition> seen = new HashSet<>();
     for (ConsumedRecord consumed : pending) {
@@ -185,7 +184,7 @@ public final class Replier implements AutoCloseable {
     }
   }
 
-  /** False when it was no request, or one whose reply can go nowhere. */
+  /** Returns false if the record is not a request, or its reply topic cannot be used. */
   private boolean handle(ConsumedRecord consumed) throws InterruptedException {
     Request request = Request.of(consumed);
     if (request == null) {
@@ -198,7 +197,7 @@ public final class Replier implements AutoCloseable {
       value = handler.reply(request);
     } catch (InterruptedException e) {
       throw e;
-    } catch (Exception e) { // Whatever it is, the requester should know.
+    } catch (Exception e) { // Report every failure to the requester.
       failure = e;
       String message = e.getMessage();
       value = (message == null ? e.toString() : message).getBytes(StandardCharsets.UTF_8);
@@ -206,7 +205,7 @@ public final class Replier implements AutoCloseable {
     try {
       replies.send(request, failure == null ? RequestHeaders.OK : RequestHeaders.ERROR, value);
     } catch (FunesException e) {
-      // That of one request: the others have to be answered.
+      // An error that is specific to one request must not block the others.
       boolean choseForbiddenTopic =
           e.code() == ErrorCode.PERMISSION_DENIED
               && !request.replyTopic().equals(RequestHeaders.defaultReplyTopic(topic));
@@ -223,13 +222,13 @@ public final class Replier implements AutoCloseable {
     return true;
   }
 
-  /** First the replies, then the offsets: what is lost in between is answered again. */
+  /** Flushes the replies before it commits, so a crash in between only repeats requests. */
   private void commit(Map<TopicPartition, Long> done) {
     replies.flush();
     if (!done.isEmpty()) {
       uncommitted.keySet().removeAll(done.keySet());
       store(done);
-    } else if (!uncommitted.isEmpty()) { // One at a time: one may hold up the others.
+    } else if (!uncommitted.isEmpty()) { // One at a time, so that none blocks the others.
       TopicPartition next = uncommitted.keySet().iterator().next();
       store(Map.of(next, uncommitted.remove(next)));
     }
@@ -239,12 +238,12 @@ public final class Replier implements AutoCloseable {
     try {
       consumer.commit(offsets);
     } catch (CommitFencedException e) {
-      // A partition went to another replier meanwhile, which answers again what was answered here.
+      // The partition was reassigned. Its new owner handles these requests again.
     } catch (FunesException e) {
       if (e.code() != ErrorCode.TIMEOUT) {
         throw e;
       }
-      uncommitted.putAll(offsets); // The coordinator is away for a while.
+      uncommitted.putAll(offsets); // The coordinator is temporarily unavailable.
     }
   }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param record the reply record, whose key is the correlation id
  */
 public record Reply(String correlationId, String topic, int partition, LogRecord record) {
-  /** Null when the record has no correlation id, and so is no reply. */
+  /** Returns null if the record has no correlation id. */
   static @Nullable Reply of(ConsumedRecord consumed) {
     String id = RequestHeaders.text(consumed.record().headers(), RequestHeaders.CORRELATION_ID);
     return id == null

@@ -7,13 +7,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Follows one reply topic from its end on and gives each reply to whoever waits for it; a second
- * reply to the same request finds nobody. Thread-safe; a thread of its own reads.
+ * Tails a reply topic on its own thread, and completes the future of each request. Duplicate
+ * replies are ignored. Thread-safe.
  */
 final class ReplyReader implements AutoCloseable {
   private static final Duration POLL = Duration.ofSeconds(1);
 
-  /** More would be a caller that does not look at its futures. */
+  /** Bounds the memory that a caller can use by ignoring its futures. */
   static final int WAITING_MAX = 100_000;
 
   private final Consumer consumer;
@@ -26,7 +26,7 @@ final class ReplyReader implements AutoCloseable {
     this.thread = Thread.ofPlatform().daemon().name("funes-replies-" + topic).unstarted(this::read);
   }
 
-  /** Blocks until it is sure that no reply from now on is missed. */
+  /** Starts a reader. Blocks until it has the end offsets, so that it misses no later reply. */
   static ReplyReader start(ClientConfig config, String topic, WaitListener waits) {
     Consumer consumer =
         Consumer.open(
@@ -44,12 +44,12 @@ final class ReplyReader implements AutoCloseable {
     return reader;
   }
 
-  /** False when it has stopped to read; start another. */
+  /** Returns false if the reader has stopped and must be replaced. */
   boolean isOpen() {
     return !closed;
   }
 
-  /** The first reply to the request; the future is the caller's to complete, too. */
+  /** Returns a future for the request's first reply. The caller may also complete it. */
   CompletableFuture<Reply> await(String correlationId) {
     if (waiting.size() >= WAITING_MAX) {
       throw new FunesException(
@@ -65,11 +65,11 @@ final class ReplyReader implements AutoCloseable {
         waiting.compute(
             correlationId,
             (id, known) -> {
-              waits[0] = known == null || known.isDone(); // One that is over is of no use.
+              waits[0] = known == null || known.isDone(); // Replace a completed future.
               return waits[0] ? future : known;
             });
     if (!waits[0]) {
-      return other; // The same request twice: one reply is for both.
+      return other; // Duplicate requests share one reply.
     }
     var unused = future.whenComplete((reply, failure) -> waiting.remove(correlationId, future));
     if (closed) {

@@ -9,11 +9,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for a reply that was stored before now. Replies have their correlation id as key, so it is
- * in one partition.
+ * Searches for an existing reply. Replies are keyed by correlation id, so it scans one partition.
  */
 final class ReplySearch {
-  /** How far the clocks of those who ask and those who answer may be apart. */
+  /** The expected maximum clock skew between requesters and repliers. */
   private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(10);
 
   private static final Duration POLL = Duration.ofSeconds(1);
@@ -27,10 +26,10 @@ final class ReplySearch {
   }
 
   /**
-   * The first reply with this correlation id. Blocks while it reads.
+   * Returns the first reply with this correlation id. Blocks while it scans.
    *
-   * @param cancelled true: give up, there is none
-   * @throws FunesException UNKNOWN_TOPIC, for the reply topic
+   * @param cancelled returns true to end the search with an empty result
+   * @throws FunesException UNKNOWN_TOPIC if the reply topic does not exist
    */
   Optional<Reply> find(String replyTopic, String correlationId, BooleanSupplier cancelled) {
     try (Consumer consumer = Consumer.open(config, null, GroupOptions.DEFAULTS, waits)) {
@@ -47,8 +46,8 @@ final class ReplySearch {
           return Optional.of(reply);
         }
       }
-      // Somebody else's id, or a clock that is wrong.
-      consumer.assign(List.of(partition)); // Lifts the bound of before.
+      // The id has another format, or a clock may be wrong, so scan from the start.
+      consumer.assign(List.of(partition)); // Clears the previous stop offset.
       consumer.seekToBeginning(List.of(partition));
       return Optional.ofNullable(scan(consumer, correlationId, cancelled));
     }

@@ -9,10 +9,9 @@ final class ReplyTopics {
   }
 
   /**
-   * Sees to it that there is a reply topic, with as many partitions as the topic of the requests
-   * when it has to be made.
+   * Creates the reply topic if it is missing, with the partition count of the request topic.
    *
-   * @throws FunesException UNKNOWN_TOPIC, for the topic of the requests; INVALID_ARGUMENT
+   * @throws FunesException UNKNOWN_TOPIC if the request topic does not exist; INVALID_ARGUMENT
    */
   void ensure(String topic, String replyTopic) {
     int partitionCount = admin.topic(topic).partitionCount();
@@ -25,7 +24,7 @@ final class ReplyTopics {
       if (e.code() != ErrorCode.TOPIC_EXISTS) {
         throw e;
       }
-      // Somebody else, who needs it too, was quicker.
+      // Another client created it first.
     }
   }
 

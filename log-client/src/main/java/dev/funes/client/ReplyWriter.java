@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the replies of one replier. For one thread. */
+/** Writes the replies of one replier. Not thread-safe. */
 final class ReplyWriter {
   private final Producer producer;
   private final ReplyTopics topics;
@@ -26,9 +26,9 @@ final class ReplyWriter {
   }
 
   /**
-   * Sends a reply; {@link #flush} tells when it is stored.
+   * Sends a reply asynchronously; {@link #flush} waits for it.
    *
-   * @throws FunesException INVALID_ARGUMENT, when there can be no such reply topic
+   * @throws FunesException INVALID_ARGUMENT if the reply topic is invalid
    */
   void send(Request request, String status, byte @Nullable [] value) {
     ensureTopic(request);
@@ -51,15 +51,15 @@ final class ReplyWriter {
     if (replyTo != null) {
       headers.add(RequestHeaders.of(RequestHeaders.REPLY_TO, replyTo));
     }
-    // The key puts the reply where a search for the correlation id looks.
+    // ReplySearch relies on this key to find the partition.
     byte[] key = request.correlationId().getBytes(StandardCharsets.UTF_8);
     return new ProducerRecord(request.replyTopic(), null, key, value, headers, ProducerRecord.NOW);
   }
 
   /**
-   * Waits until every reply is stored.
+   * Waits until every reply is acknowledged.
    *
-   * @throws FunesException when one cannot be: its request has to be answered again
+   * @throws FunesException if a reply failed, in which case its request must be handled again
    */
   void flush() {
     List<Sent> waited = List.copyOf(inFlight);
@@ -75,18 +75,18 @@ final class ReplyWriter {
   private void sendInstead(Sent sent, FunesException failure) {
     FunesException second =
         switch (failure.code()) {
-          // The requester should know rather than wait.
+          // Send an error, so that the requester does not wait for its timeout.
           case RECORD_TOO_LARGE, BATCH_TOO_LARGE -> {
             String message = "the reply is too large: " + failure.getMessage();
             byte[] value = message.getBytes(StandardCharsets.UTF_8);
             FunesException errorReplyFailure =
                 failure(producer.send(record(sent.request(), RequestHeaders.ERROR, value)));
-            // With a correlation id that fills a record nobody can be answered.
+            // If the correlation id alone is too large, no reply is possible.
             yield errorReplyFailure != null && errorReplyFailure.code() == failure.code()
                 ? null
                 : errorReplyFailure;
           }
-          case UNKNOWN_TOPIC -> { // It was there, so somebody has deleted it.
+          case UNKNOWN_TOPIC -> { // The topic has been deleted since the check.
             known.remove(sent.request().replyTopic());
             ensureTopic(sent.request());
             yield failure(producer.send(sent.record()));

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param consumed the request record and its location
  */
 public record Request(String correlationId, String replyTopic, ConsumedRecord consumed) {
-  /** Null when the record has no correlation id, and so nobody waits for a reply. */
+  /** Returns null if the record has no correlation id. */
   static @Nullable Request of(ConsumedRecord consumed) {
     List<Header> headers = consumed.record().headers();
     String id = RequestHeaders.text(headers, RequestHeaders.CORRELATION_ID);

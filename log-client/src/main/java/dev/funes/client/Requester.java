@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * same topics.
  */
 public final class Requester implements AutoCloseable {
-  // For requests that are not stored yet: who wanted to wait for them has done so.
+  // The wait for unacknowledged requests. It is short, because no caller awaits their replies.
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
   private final ClientConfig config;
@@ -39,7 +39,7 @@ public final class Requester implements AutoCloseable {
   private volatile boolean closed;
 
   private Requester(ClientConfig config, WaitListener waits) {
-    // A reader that was away for so long that retention passed it goes on with what is there.
+    // If retention overtakes a reader, continue at the oldest retained reply.
     this.config = config.withOffsetReset(OffsetReset.START);
     this.waits = waits;
     this.producer = Producer.open(config, waits);
@@ -204,7 +204,7 @@ public final class Requester implements AutoCloseable {
     admin.close();
   }
 
-  /** A request that waits, and what is known of it. */
+  /** A request that is waiting for its reply. */
   private final class OpenRequest {
     private final String topic;
     private final String correlationId;
@@ -231,7 +231,7 @@ public final class Requester implements AutoCloseable {
                 } else if (!(failure instanceof FunesException unknown
                     && unknown.code() == ErrorCode.UNKNOWN_OUTCOME)) {
                   reply.completeExceptionally(failure);
-                } // else it may be stored, and be answered yet.
+                } // Otherwise it may have been written, and can still get a reply.
               });
     }
 

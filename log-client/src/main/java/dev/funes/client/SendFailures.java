@@ -11,18 +11,16 @@ final class SendFailures {
 
   private static final long UNRESPONSIVE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  /** Returns the latest failure since the last success, or null. Any thread may call it. */
   private volatile @Nullable FunesException current;
 
-  /** Returns the latest failure, even if it was cleared. */
   private @Nullable FunesException last;
 
-  /** Since a batch was written last; null when nothing is known. Any thread. */
+  /** Returns the latest failure since the last success, or null. Thread-safe. */
   @Nullable FunesException current() {
     return current;
   }
 
-  /** What was met last, over or not. */
+  /** Returns the latest failure, even if it was cleared. */
   @Nullable FunesException last() {
     return last;
   }

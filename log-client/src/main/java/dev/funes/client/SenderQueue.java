@@ -4,11 +4,11 @@ import java.util.ArrayDeque;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/** The partitions that the sender has to look at, now or at some time. Not thread-safe. */
+/** Schedules partitions for the sender, immediately or at a deadline. Not thread-safe. */
 final class SenderQueue {
   private record Timer(long dueNanos, PartitionSender partition) {
 
-    /** An earlier time was set later. */
+    /** Returns true if an earlier deadline has replaced this one. */
     boolean isVoid() {
       return !partition.timed || partition.timerNanos != dueNanos;
     }
@@ -18,7 +18,7 @@ final class SenderQueue {
   private final PriorityQueue<Timer> later =
       new PriorityQueue<>((a, b) -> Long.signum(a.dueNanos - b.dueNanos)); // Nanoseconds may wrap.
 
-  /** Soon; once, however often this is called until then. */
+  /** Schedules a partition immediately, unless it is already queued. */
   void add(PartitionSender partition) {
     if (!partition.queued) {
       partition.queued = true;
@@ -26,7 +26,7 @@ final class SenderQueue {
     }
   }
 
-  /** At a time, or before it. */
+  /** Schedules a partition for a deadline, unless it has an earlier one. */
   void addLater(PartitionSender partition, long dueNanos) {
     if (!partition.timed || dueNanos - partition.timerNanos < 0) {
       partition.timed = true;
@@ -40,7 +40,7 @@ final class SenderQueue {
     later.clear();
   }
 
-  /** The next one to look at; null when there is none yet. */
+  /** Removes and returns the next partition that is due, or null. */
   @Nullable PartitionSender poll(long nowNanos) {
     PartitionSender next = now.poll();
     if (next != null) {
@@ -48,7 +48,7 @@ final class SenderQueue {
       return next;
     }
     while (!later.isEmpty() && later.element().isVoid()) {
-      later.remove(); // Or the sender would wake up for it.
+      later.remove(); // A stale timer would wake the sender needlessly.
     }
     if (later.isEmpty() || later.element().dueNanos - nowNanos > 0) {
       return null;
@@ -58,7 +58,7 @@ final class SenderQueue {
     return due;
   }
 
-  /** How long {@link #poll} will find nothing; {@code Long.MAX_VALUE} when nothing is to come. */
+  /** Returns the time until a partition is due, or {@code Long.MAX_VALUE} if none is scheduled. */
   long nanosUntilNext(long nowNanos) {
     if (!now.isEmpty()) {
       return 0;

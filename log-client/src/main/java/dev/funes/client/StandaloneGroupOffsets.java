@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored offsets of a consumer group as one sees them who is no member of it.
+ * Reads and commits a consumer group's offsets without going through a member's stream.
  *
- * @param group null: none, and everything throws IllegalStateException
+ * @param group the group; if null, operations that need one throw IllegalStateException
  */
 record StandaloneGroupOffsets(Admin admin, ReadPositions positions, @Nullable String group) {
   StandaloneGroupOffsets(Admin admin, ReadPositions positions, @Nullable String group) {

@@ -8,7 +8,7 @@ import dev.funes.proto.v1.StoredOffset;
 import java.util.List;
 import java.util.Map;
 
-/** Turns values of this package into messages of the API. */
+/** Converts the client's types to protobuf messages. */
 final class ToProto {
   private ToProto() {}
 

@@ -21,7 +21,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** What is asked about topics. Thread-safe; the caller blocks. */
+/** The {@link Admin} requests for topics. Thread-safe; calls block. */
 final class TopicCalls {
   private static final int COMPACTION_FEATURE_LEVEL = 3;
   private static final int SCHEMAS_FEATURE_LEVEL = 4;
@@ -67,7 +67,7 @@ final class TopicCalls {
           request.hasLocalRetention());
     }
     if (result.failedWith(ErrorCode.TOPIC_EXISTS) && result.maybeRepeated()) {
-      // Most likely made by an earlier try of ours, whose answer was lost.
+      // An earlier attempt, whose response was lost, probably created it.
       TopicDetails existing = find(name).topic();
       if (existing.info().partitionCount() == partitionCount
           && request.getSchema().getSubject().equals(existing.schema().subject())
@@ -91,7 +91,7 @@ final class TopicCalls {
     return describe(name, false);
   }
 
-  /** Also where the partitions are; how far they go only by chance. */
+  /** Returns a topic and its placement from one node's state. Offsets and sizes may be missing. */
   DescribedTopic find(String name) {
     return describe(name, true);
   }
@@ -255,7 +255,8 @@ final class TopicCalls {
             DeleteTopicRequest.newBuilder().setName(name).setForce(force).build(),
             true);
     boolean deletedBefore =
-        result.failedWith(ErrorCode.UNKNOWN_TOPIC) && result.maybeRepeated(); // by our lost try
+        // by an earlier attempt
+        result.failedWith(ErrorCode.UNKNOWN_TOPIC) && result.maybeRepeated();
     if (result.value() == null && !deletedBefore) {
       throw result.exception();
     }

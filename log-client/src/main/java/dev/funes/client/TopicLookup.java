@@ -11,15 +11,15 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
 /**
- * Asks the cluster for topics, and asks again while nobody can tell.
+ * Looks up topic metadata, and retries after transient failures.
  *
- * <p>Who wants a topic that somebody asks for already waits for the same answer; different topics
- * do not wait for each other. Thread-safe; the caller blocks.
+ * <p>Concurrent lookups of one topic share a request, and different topics do not block each other.
+ * Thread-safe; calls block.
  */
 final class TopicLookup {
   private static final long REST_MILLIS_MAX = 500;
 
-  /** One question to the cluster; throws FunesException. */
+  /** One metadata request, which throws FunesException on failure. */
   interface Question {
     DescribedTopic ask(String topic, Duration timeout);
   }
@@ -31,8 +31,8 @@ final class TopicLookup {
       new ConcurrentHashMap<>();
 
   /**
-   * @param timeout of one question
-   * @param passes whether asking again may help
+   * @param timeout the timeout of one request
+   * @param passes tests whether a failure is retriable
    */
   TopicLookup(Question question, Duration timeout, Predicate<FunesException> passes) {
     this.question = question;
@@ -51,7 +51,7 @@ final class TopicLookup {
         failure -> passes(failure.code(), connections));
   }
 
-  /** Whoever leads a partition may be gone when its records come: the others lead it then. */
+  /** Adds the replicas to the known nodes, because one of them takes over if the leader fails. */
   private static void learnNodes(DescribedTopic topic, NodeConnections connections) {
     Set<ServerAddress> replicas = new LinkedHashSet<>();
     for (PartitionDescription partition : topic.description().partitions()) {
@@ -61,7 +61,7 @@ final class TopicLookup {
   }
 
   private static boolean passes(ErrorCode code, NodeConnections connections) {
-    // Addresses at which nobody was ever met, and nobody listens, are more likely wrong than down.
+    // If no node has ever responded and all refuse connections, the addresses are probably wrong.
     return code == ErrorCode.UNREACHABLE
         ? connections.hasMetNode() || !connections.isConnectionRefusedEverywhere()
         : CallFailure.isTransient(code);
@@ -69,12 +69,12 @@ final class TopicLookup {
 
   /**
    * @param retryTimeout how long to retry a lookup after transient failures
-   * @throws FunesException UNKNOWN_TOPIC; or why nobody could tell for so long
+   * @throws FunesException UNKNOWN_TOPIC, or the last failure
    */
   DescribedTopic find(String topic, Duration retryTimeout) {
     long started = System.nanoTime();
     long leftMillis = retryTimeout.toMillis();
-    // The rest of the time when no question gets an answer in it any more.
+    // With this little time left, another attempt would only time out.
     long rest = Math.min(REST_MILLIS_MAX, leftMillis / 10);
     while (true) {
       try {

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a client knows of topics: how many partitions, and who leads them. Thread-safe. */
+/** Caches the partition count and the leaders of each topic. Thread-safe. */
 final class TopicMetadataCache {
-  /** Long enough for some batches, and too short for a consumer to be without work. */
+  /** Long enough to fill some batches, and short enough to keep all consumers busy. */
   private static final long STICKY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
   /** How often a topic that is being written to is checked for new partitions and limits. */
@@ -21,7 +21,7 @@ final class TopicMetadataCache {
 
   private static final Logger LOG = LoggerFactory.getLogger(TopicMetadataCache.class);
 
-  /** One topic. */
+  /** The metadata and the sticky partition of one topic. */
   static final class Route {
     private final long topicId;
     private final Map<Integer, ServerAddress> leaders = new ConcurrentHashMap<>();
@@ -61,15 +61,15 @@ final class TopicMetadataCache {
     }
 
     /**
-     * Where a record without a key goes. They stay together for a while: that makes fewer, larger
-     * batches, and small ones cost the nodes less one after the other in one raft group.
+     * Returns the partition for a record without a key. Staying on one partition gives fewer,
+     * larger batches, and consecutive small batches cost the nodes less in one Raft group.
      */
     int stickyPartition(long recordBytes) {
       stickyBytes.getAndAdd(recordBytes);
       return sticky;
     }
 
-    /** A batch of this partition was sealed: records without a key may go elsewhere now. */
+    /** Advances the sticky partition, if that is due, after one of its batches was sealed. */
     private void sealed(int partition, int stickyBytesMax) {
       int count = partitionCount();
       long now = System.nanoTime();
@@ -78,7 +78,7 @@ final class TopicMetadataCache {
           && (stickyBytes.get() >= stickyBytesMax || now - stickySinceNanos >= STICKY_NANOS_MAX)) {
         stickyBytes.set(0);
         stickySinceNanos = now;
-        sticky = (partition + 1) % count; // In turn, so that all raft groups have work.
+        sticky = (partition + 1) % count; // Round-robin spreads load over the Raft groups.
       }
     }
   }
@@ -95,12 +95,12 @@ final class TopicMetadataCache {
     this.retryTimeout = retryTimeout;
   }
 
-  /** Finds a topic; asks the cluster the first time, and blocks for it. Throws FunesException. */
+  /** Returns a topic's metadata, blocking on a cache miss. Throws FunesException. */
   Route topic(String name) {
     return topic(name, retryTimeout);
   }
 
-  /** The same, with another retry timeout. */
+  /** Like {@link #topic(String)}, with another retry timeout. */
   Route topic(String name, Duration most) {
     Route known = routes.get(name);
     if (known != null) {
@@ -171,7 +171,7 @@ final class TopicMetadataCache {
     }
   }
 
-  /** The topic is not what it was; the next record asks the cluster again. */
+  /** Evicts a topic, so that its next use looks it up again. */
   void invalidate(String topic) {
     routes.remove(topic);
   }

@@ -21,11 +21,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one thing of any node, and asks again, elsewhere, while it may help. Thread-safe; the caller
- * blocks.
+ * Sends unary requests to any node, and retries transient failures on other nodes. Thread-safe;
+ * calls block.
  */
 final class UnaryCalls {
-  // Nobody listens at any address: an operator's typing error more often than an outage.
+  // The timeout if every address refuses connections, which is more often a typo than an outage.
   private static final long UNREACHABLE_MILLIS_MAX = 3_000;
   private static final long ATTEMPT_MILLIS_MIN = 1_000;
   private static final int ATTEMPTS_IN_TIMEOUT = 3;
@@ -45,9 +45,9 @@ final class UnaryCalls {
   }
 
   /**
-   * An answer, or the error that is one.
+   * A response or a permanent error.
    *
-   * @param maybeRepeated an earlier try of the same request may have been carried out
+   * @param maybeRepeated true if an earlier attempt may have been applied
    */
   record Result<A>(@Nullable A value, @Nullable CallFailure failure, boolean maybeRepeated) {
     boolean failedWith(ErrorCode code) {
@@ -62,15 +62,15 @@ final class UnaryCalls {
     }
   }
 
-  /** Asks something that may be asked twice. */
+  /** Sends an idempotent request. */
   <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
     return callUntil(method, request, result -> Optional.empty());
   }
 
   /**
-   * Asks something that may be asked twice, and whose answer may hold a failure that passes.
+   * Sends an idempotent request, and also retries if the response contains a transient failure.
    *
-   * @param passing finds such a failure in an answer
+   * @param passing extracts such a failure from a response
    */
   <Q, A> A callUntil(
       MethodDescriptor<Q, A> method, Q request, Function<A, Optional<CallFailure>> passing) {
@@ -93,16 +93,17 @@ final class UnaryCalls {
     return ask(method, request, repeatable, ATTEMPTS_IN_TIMEOUT, result -> Optional.empty());
   }
 
-  /** Asks what may take long, and must not be asked again after it may have been carried out. */
+  /** Sends a slow, non-idempotent request. An attempt that may have been applied is not retried. */
   <Q, A> Result<A> askOnce(MethodDescriptor<Q, A> method, Q request) {
     return ask(method, request, false, 1, result -> Optional.empty());
   }
 
   /**
-   * Asks; an error that will stay is in the answer, one that lasted too long is thrown.
+   * Sends a request. Returns a permanent error in the result, and throws a transient one on
+   * timeout.
    *
-   * @param repeatable false: do not ask again after a try that may have been carried out
-   * @param attempts how many are to find room in the timeout when nobody answers
+   * @param repeatable whether to retry after an attempt that may have been applied
+   * @param attempts how many attempts without a response must fit in the timeout
    */
   private <Q, A> Result<A> ask(
       MethodDescriptor<Q, A> method,
@@ -179,7 +180,7 @@ final class UnaryCalls {
             .collect(Collectors.toSet()));
   }
 
-  /** So that a client outlives all the nodes that it was told of when it was opened. */
+  /** Refreshes the node list if that is due, so that a client can outlive its bootstrap nodes. */
   void learnNodes(Channel from) {
     if (!connections.isTimeToLearn()) {
       return;
@@ -197,7 +198,7 @@ final class UnaryCalls {
 
           @Override
           public void onError(Throwable failure) {
-            // Then another time.
+            // The next refresh retries.
           }
 
           @Override
@@ -215,7 +216,7 @@ final class UnaryCalls {
   private void pause(
       long started, int failures, Set<ServerAddress> tried, boolean reached, CallFailure last) {
     long elapsed = elapsedMillis(started);
-    // The first round over all nodes goes without a pause.
+    // Try every node once before backing off.
     long pause =
         failures < connections.nodeCount() && !last.fromNode()
             ? 0

@@ -44,7 +44,7 @@ final class WaitReporter {
     }
   }
 
-  /** What a request waits for after this transient failure at this address. */
+  /** Describes what a request is waiting for after a transient failure. */
   static String describe(ServerAddress address, CallFailure failure) {
     if (!failure.fromNode()) {
       return (failure.code() == ErrorCode.TIMEOUT ? "a response from " : "a connection to ")

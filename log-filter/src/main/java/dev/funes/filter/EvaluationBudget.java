@@ -1,11 +1,11 @@
 package dev.funes.filter;
 
 /**
- * What judging one record has cost so far, about in bytes looked at: a value counts every time it
- * is mentioned, a regular expression by its size and the length of the text. One thread.
+ * Limits the cost of evaluating one record, measured roughly in bytes processed. A value is charged
+ * at each use, and a regular expression by its size and the text length. Not thread-safe.
  */
 final class EvaluationBudget {
-  /** Of one record: about a second. */
+  /** The limit per record, which takes about a second. */
   static final long COST_MAX = 128L << 20;
 
   private long left;
@@ -14,7 +14,7 @@ final class EvaluationBudget {
     left = COST_MAX;
   }
 
-  /** Ends the evaluation when it is used up; what the expression makes of that does not count. */
+  /** Throws if the budget is exhausted. It stays exhausted even if CEL absorbs the exception. */
   void charge(long cost) {
     left -= cost;
     if (left < 0) {

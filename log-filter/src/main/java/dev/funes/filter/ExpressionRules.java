@@ -13,8 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks through a checked expression: refuses what could cost without bound, and finds out which
- * fields of the JSON it wants.
+ * Rejects constructs with unbounded cost in a type-checked expression, and collects the JSON fields
+ * that it reads.
  */
 final class ExpressionRules {
   private final CelAbstractSyntaxTree ast;
@@ -28,10 +28,10 @@ final class ExpressionRules {
   }
 
   /**
-   * Checks the whole expression.
+   * Checks the expression.
    *
-   * @return the wanted fields of the outermost JSON object; null when all are
-   * @throws InvalidFilterException naming the first place that breaks a rule
+   * @return the top-level JSON fields that it reads, or null if it needs all of them
+   * @throws InvalidFilterException at the first violation
    */
   static @Nullable Set<String> check(CelAbstractSyntaxTree ast) {
     CelType type = ast.getResultType();

@@ -13,9 +13,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An expression over records, compiled: which records are wanted.
+ * A compiled expression that selects records.
  *
- * <p>One thread at a time. Whoever wants it on several threads compiles it for each.
+ * <p>Not thread-safe; compile one for each thread.
  */
 public final class Filter {
   /** The longest expression, in characters. */
@@ -56,7 +56,7 @@ public final class Filter {
   /**
    * Compiles an expression.
    *
-   * @throws InvalidFilterException when it is none, or passes a limit
+   * @throws InvalidFilterException if it is invalid or exceeds a limit
    */
   public static Filter compile(String expression) {
     return compile(expression, ValueDecoder.NONE);
@@ -97,7 +97,7 @@ public final class Filter {
         return "key == \"" + literal + '"';
       }
     } catch (CharacterCodingException notText) {
-      // its bytes, then
+      // Compare the bytes instead.
     }
     for (byte each : key) {
       literal.append("\\x%02x".formatted(each));
@@ -120,22 +120,22 @@ public final class Filter {
     return jsonFields == null || !jsonFields.isEmpty();
   }
 
-  /** The text that it was compiled from. */
+  /** Returns the source text. */
   public String expression() {
     return expression;
   }
 
   /**
-   * Whether the expression is true for the record. One that cannot be evaluated, because the record
-   * lacks a field or has one of another type, does not match.
+   * Returns true if the record matches. A record that lacks a field, or has one of another type,
+   * does not.
    *
-   * @throws FilterCostException when it takes more than a filter may
+   * @throws FilterCostException if the evaluation exceeds a cost limit
    */
   public boolean matches(String topic, int partition, LogRecord record) {
     return evaluate(topic, partition, record) == Result.MATCH;
   }
 
-  /** Like {@link #matches}, but tells why a record does not match. */
+  /** Like {@link #matches}, but reports why a record does not match. */
   public Result evaluate(String topic, int partition, LogRecord record) {
     budget.refill();
     var variables =

@@ -1,6 +1,6 @@
 package dev.funes.filter;
 
-/** Judging a record took more than an expression may. The message names the record. */
+/** Thrown when evaluating a record exceeds a cost limit. The message names the record. */
 public final class FilterCostException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

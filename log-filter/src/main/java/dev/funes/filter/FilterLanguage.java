@@ -15,10 +15,10 @@ import dev.cel.runtime.standard.AddOperator.AddOverload;
 import java.util.Set;
 
 /**
- * The expression language: what of CEL there is, and its bounds.
+ * Defines the supported subset of CEL and its limits.
  *
- * <p>Left out is what could make something larger than the record: {@code +} of strings, bytes and
- * lists, and the macros {@code map} and {@code filter}.
+ * <p>It omits operations whose result could be larger than the record: {@code +} on strings, bytes
+ * and lists, and the macros {@code map} and {@code filter}.
  */
 final class FilterLanguage {
   static final int EXPRESSION_CHARS_MAX = 4_096;

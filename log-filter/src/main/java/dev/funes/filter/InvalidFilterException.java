@@ -1,6 +1,6 @@
 package dev.funes.filter;
 
-/** The expression cannot be used; the message is one line that names the place and the problem. */
+/** Thrown for an invalid expression. The one-line message gives the location and the problem. */
 public final class InvalidFilterException extends IllegalArgumentException {
   private static final long serialVersionUID = 1;
 
@@ -13,12 +13,12 @@ public final class InvalidFilterException extends IllegalArgumentException {
     this.column = column;
   }
 
-  /** From 1. */
+  /** Returns the 1-based line. */
   public int line() {
     return line;
   }
 
-  /** From 1, in characters. */
+  /** Returns the 1-based column, in characters. */
   public int column() {
     return column;
   }

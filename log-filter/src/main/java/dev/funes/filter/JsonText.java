@@ -25,10 +25,10 @@ final class JsonText {
   private JsonText() {}
 
   /**
-   * Reads the bytes as one JSON text.
+   * Parses one JSON document.
    *
-   * @param fields of the outermost object, the only ones that are wanted; null: all
-   * @return null when the bytes are not one JSON text
+   * @param fields the top-level fields to keep, or null for all
+   * @return null unless the bytes are exactly one JSON document
    */
   static @Nullable Object parse(byte[] bytes, @Nullable Set<String> fields) {
     try (JsonParser parser = FACTORY.createParser(bytes)) {

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * How large a regular expression gets when its repetitions are written out, about: known before it
- * is compiled, because {@code ((a{999}){999}){999}} is short and takes all memory.
+ * Estimates the size of a regular expression with its repetitions expanded. This must precede
+ * compilation, because a short pattern such as {@code ((a{999}){999}){999}} exhausts the heap.
  */
 final class PatternSize {
   private static final long MAX = Integer.MAX_VALUE;
@@ -66,7 +66,7 @@ final class PatternSize {
     last = inner;
   }
 
-  /** A bracket in first place is one of the class. */
+  /** Skips a character class, in which a leading closing bracket is a literal. */
   private void skipClass() {
     int first = at < regex.length() && regex.charAt(at) == '^' ? at + 1 : at;
     at = first;
@@ -76,7 +76,7 @@ final class PatternSize {
     at++;
   }
 
-  /** The greatest number up to the closing brace; 1 when it is no repetition. */
+  /** Returns the largest count before the closing brace, or 1 if this is not a repetition. */
   private long repetitions() {
     long greatest = 1;
     long number = 0;

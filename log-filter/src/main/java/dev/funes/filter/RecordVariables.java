@@ -15,13 +15,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One record as the variables of an expression. What takes work is made when the expression asks
- * for it, once. One thread.
+ * Exposes one record as CEL variables. Expensive values are computed lazily and cached. Not
+ * thread-safe.
  */
 final class RecordVariables implements CelVariableResolver {
   private static final byte[] NOTHING = {};
   private static final long HEADER_COST = 16;
-  // What an expression can compute with: the years 1 to 9999.
+  // CEL timestamps cover the years 1 to 9999.
   private static final long SECONDS_MIN = -62_135_596_800L;
   private static final long SECONDS_MAX = 253_402_300_799L;
 
@@ -136,7 +136,7 @@ final class RecordVariables implements CelVariableResolver {
     return known;
   }
 
-  /** Empty when the value is no JSON: whatever needs it is an error then, and matches nothing. */
+  /** Returns empty if the value is not JSON, which makes any use of it an evaluation error. */
   private Optional<Object> json() {
     byte[] bytes = charged(record.value());
     if (!parsed) {

@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The functions whose cost is more than the length of what they are given: the same as the
- * language's own, but charged for, and with the regular expressions kept. One thread.
+ * Replaces the CEL string functions whose cost can exceed their input length. These versions charge
+ * the budget and cache compiled patterns. Not thread-safe.
  */
 final class TextFunctions {
-  /** Instructions of the machine that a regular expression becomes. */
+  /** The maximum number of instructions in a compiled pattern. */
   static final int PATTERN_SIZE_MAX = 1_000;
 
   private static final int PATTERNS_MAX = 64;
   private static final int PATTERN_COMPILE_COST = 4_096;
 
-  /** A regular expression takes about that much longer than a look at the text. */
+  /** The approximate cost of a match relative to a plain scan of the text. */
   private static final int MATCH_COST = 8;
 
-  /** A longer text to look for may make the search take as many passes. */
+  /** A search is charged one more pass for each this many characters of the substring. */
   private static final int NEEDLE_CHARS_PER_PASS = 64;
 
   private static final int INSTRUCTIONS_PER_PASS = 32;
@@ -61,7 +61,8 @@ final class TextFunctions {
       budget.charge(PATTERN_COMPILE_COST + regex.length());
       pattern = compile(regex);
       if (patterns.size() >= PATTERNS_MAX) {
-        patterns.clear(); // they come from the records, so they do not come again
+        // So many patterns must come from the records, and are unlikely to repeat.
+        patterns.clear();
       }
       patterns.put(regex, pattern);
     }
@@ -71,9 +72,9 @@ final class TextFunctions {
   }
 
   /**
-   * Compiles a pattern that is not too large.
+   * Compiles a pattern.
    *
-   * @throws IllegalArgumentException when it is none, or too large a one; one line
+   * @throws IllegalArgumentException with a one-line message if it is invalid or too large
    */
   static Pattern compile(String regex) {
     if (PatternSize.of(regex) > PATTERN_SIZE_MAX) {

@@ -15,7 +15,7 @@ public final class BatchFilter {
   /** Recompression may enlarge a batch. Above this size and its old size, it is split. */
   private static final int SPLIT_BYTES_MIN = 1 << 20;
 
-  /** The most that the length and the fields of a record, without key and tail, can take. */
+  /** The maximum size of a record's length and fields, excluding the key and the tail. */
   private static final int RECORD_OVERHEAD_BYTES_MAX = 31;
 
   private final GrowingBuffer records = new GrowingBuffer(1024);

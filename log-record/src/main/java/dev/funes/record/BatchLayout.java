@@ -1,6 +1,6 @@
 package dev.funes.record;
 
-/** Where the fields of a record batch are, in bytes from its start; big-endian throughout. */
+/** The byte offsets of the fields in a record batch. All fields are big-endian. */
 final class BatchLayout {
   static final int BASE_OFFSET = 0;
   static final int LENGTH = 8;
@@ -30,7 +30,7 @@ final class BatchLayout {
   static final int TRANSACTIONAL_BIT = 0x10;
   static final int CONTROL_BIT = 0x20;
 
-  /** What absent producer ids, epochs, sequences and timestamps are written as. */
+  /** The encoding of an absent producer id, epoch, sequence or timestamp. */
   static final int NONE = -1;
 
   private BatchLayout() {}

@@ -19,9 +19,8 @@ import org.xerial.snappy.SnappyOutputStream;
 /** The four codecs, in the formats that Kafka's clients write and read. */
 final class CompressionCodec {
   /**
-   * How far back a zstd frame may refer, as a power of two: 8 MiB, enough for every level up to 19.
-   * A frame asks for that much native memory before its first byte is out, so it cannot be left to
-   * the sender.
+   * Limits the zstd window to 8 MiB, which suffices up to level 19. The decoder allocates the
+   * window in native memory before it produces any output, so the sender must not control its size.
    */
   private static final int ZSTD_WINDOW_LOG_MAX = 23;
 
@@ -55,8 +54,7 @@ final class CompressionCodec {
   }
 
   /**
-   * At once, not as a stream: the frame then says its size and asks its reader for no more than
-   * that.
+   * Compresses in one call, so that the frame declares its size and readers need no larger window.
    */
   private static void compressZstd(byte[] source, int offset, int length, GrowingBuffer target) {
     int before = target.size();
@@ -72,8 +70,8 @@ final class CompressionCodec {
   }
 
   /**
-   * The uncompressed bytes, as a stream that holds one block at a time. Damage shows as an
-   * IOException or a RuntimeException, here or while reading.
+   * Returns a stream that decompresses one block at a time. Corrupt input causes an IOException or
+   * a RuntimeException, here or during a read.
    */
   static InputStream decompress(Compression compression, ByteBuffer source, int bytesMax)
       throws IOException {

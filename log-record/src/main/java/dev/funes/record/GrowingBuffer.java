@@ -3,7 +3,7 @@ package dev.funes.record;
 import java.io.OutputStream;
 import java.util.Arrays;
 
-/** Bytes in one array that doubles when it is full. Not thread-safe. */
+/** A byte array that doubles when it is full. Not thread-safe. */
 final class GrowingBuffer extends OutputStream {
   private byte[] array;
   private int size;

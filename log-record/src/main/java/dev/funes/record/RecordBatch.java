@@ -27,8 +27,8 @@ public final class RecordBatch {
   public static final int UNCOMPRESSED_BYTES_MAX = 16 * 1024 * 1024;
 
   /**
-   * Invariant: from 0 to capacity exactly this batch, or its header, big-endian; its position never
-   * moves.
+   * Invariant: holds exactly this batch, or its header, from 0 to its capacity. It is big-endian,
+   * and its position never changes.
    */
   private final ByteBuffer bytes;
 

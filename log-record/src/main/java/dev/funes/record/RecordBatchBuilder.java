@@ -23,12 +23,12 @@ public final class RecordBatchBuilder {
   private static final int FIRST_CAPACITY_BYTES = 1024;
   private static final byte[][] NO_NAMES = {};
 
-  /** A codec that saves less than this part of a batch is left alone for some batches. */
+  /** If compression saves less than 1/16 of a batch, it is skipped for the next batches. */
   private static final int SAVING_WORTH_TRYING = 16;
 
   private static final int PAUSE_BATCHES_MAX = 31;
 
-  /** A smaller batch says nothing of the next one: codecs need some bytes to find repetition. */
+  /** Smaller batches compress too poorly to predict the result for the next one. */
   private static final int TELLING_BYTES = 4096;
 
   private final Compression compression;
@@ -36,7 +36,7 @@ public final class RecordBatchBuilder {
   private final GrowingBuffer buffer;
   private final GrowingBuffer compressed;
 
-  private int pauseBatches; // How many were not tried after the last one that was not worth it.
+  private int pauseBatches; // the length of the current pause in compression
   private int untriedBatches;
   private int recordCount;
   private long baseTimestamp;
@@ -159,7 +159,7 @@ public final class RecordBatchBuilder {
     return batch;
   }
 
-  /** False when the codec does not make the batch smaller, or did not a moment ago. */
+  /** Returns false if compression is off, is paused or does not make the batch smaller. */
   private boolean compress() {
     if (compression == Compression.NONE || untriedBatches-- > 0) {
       return false;

@@ -5,9 +5,9 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * The uncompressed bytes of a batch's records, read forwards through a small window that is
- * refilled from the codec. The window is an array, as every record is read byte by byte: of all
- * that a node does with a batch of small records this takes the most. Not thread-safe.
+ * Reads a batch's uncompressed records sequentially through a small window that the codec refills.
+ * The window is an array, because parsing byte by byte is a node's main cost for batches of small
+ * records. Not thread-safe.
  */
 final class RecordInput implements AutoCloseable {
   private static final int WINDOW_BYTES = 4 * 1024;
@@ -15,14 +15,14 @@ final class RecordInput implements AutoCloseable {
   private final ByteBuffer payload;
   private final InputStream source;
 
-  /** No more can come, by the size of the records or by the limit. */
+  /** The payload size of an uncompressed batch; otherwise the decompression limit. */
   private final int bytesMax;
 
   private final byte[] window;
   private int position;
   private int limit;
 
-  /** How many bytes ever came from the source. */
+  /** The total bytes read from the source. */
   private long filledBytes;
 
   private RecordInput(ByteBuffer payload, InputStream source, int bytesMax) {
@@ -93,7 +93,7 @@ final class RecordInput implements AutoCloseable {
     return (value >>> 1) ^ -(value & 1);
   }
 
-  /** Refuses a length that cannot be there, before anything is allocated for it. */
+  /** Rejects a length that exceeds the remaining bytes, before memory is allocated for it. */
   void expectRoom(int length, String field) {
     long room = bytesMax - consumedBytes();
     if (length > room) {
@@ -137,12 +137,13 @@ final class RecordInput implements AutoCloseable {
     return limit > 0;
   }
 
-  /** Returns how many bytes came: fewer than wanted only at the end. */
+  /** Returns the number of bytes read, which is less than requested only at the end. */
   private int fill(byte[] target, int offset, int length) {
     int count;
     try {
       count = source.readNBytes(target, offset, length);
-    } catch (IOException | RuntimeException | StackOverflowError e) { // JDK: many empty members.
+    } catch (IOException | RuntimeException | StackOverflowError e) {
+      // The gzip stream of the JDK overflows the stack on many empty members.
       throw damaged(payload, e);
     }
     filledBytes += count;

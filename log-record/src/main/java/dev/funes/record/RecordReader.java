@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Goes through the records of one batch, in order, refusing whatever is not exactly a record. */
+/** Parses the records of one batch in order, and rejects malformed ones. */
 final class RecordReader {
   /** Length, attributes, timestamp delta, offset delta, key length, value length, header count. */
   private static final int RECORD_BYTES_MIN = 7;
@@ -22,7 +22,7 @@ final class RecordReader {
   private final boolean hasAppendTime;
   private final long baseTimestamp;
 
-  /** Where the record that is being read ends, in consumed bytes. */
+  /** The end of the current record, in consumed bytes. */
   private long end;
 
   private boolean skippedNullKey;
@@ -57,7 +57,7 @@ final class RecordReader {
     return Collections.unmodifiableList(records);
   }
 
-  /** Decodes record by record as long as the visitor wants another one. */
+  /** Decodes one record at a time until the visitor returns false. */
   static void readWhile(RecordBatch batch, int uncompressedBytesMax, Predicate<LogRecord> visitor) {
     visitWhile(batch, uncompressedBytesMax, reader -> visitor.test(reader.read()));
   }
@@ -194,7 +194,7 @@ final class RecordReader {
     return new LogRecord(head.offset, timestamp(head.timestampDelta), head.key, value, headers);
   }
 
-  /** Returns the timestamp. */
+  /** Validates and skips a record, and returns its timestamp. */
   private long skip(int expectedDelta) {
     in.read();
     long timestamp = timestamp(in.varlong());
@@ -231,7 +231,7 @@ final class RecordReader {
     return in.bytes(checkedLength(length, field));
   }
 
-  /** Zero for null, which takes no bytes either. */
+  /** Reads a field's length. Returns 0 for a null field. */
   private int length(String field, boolean nullable) {
     int length = in.varint();
     return nullable && length == -1 ? 0 : checkedLength(length, field);

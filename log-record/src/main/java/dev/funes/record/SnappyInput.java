@@ -6,9 +6,9 @@ import java.nio.ByteBuffer;
 import org.xerial.snappy.Snappy;
 
 /**
- * Reads the two forms of Snappy that Kafka's clients write: snappy-java's framing of many blocks,
- * and one bare block. The library's own stream makes room for whatever size a block plausibly
- * claims; this one asks the limit first.
+ * Reads the two Snappy formats that Kafka clients write: snappy-java's framing, and a single raw
+ * block. Unlike the library's stream, it checks a block's declared size against the limit before it
+ * allocates memory.
  */
 final class SnappyInput extends InputStream {
   private static final byte[] MAGIC = {(byte) 0x82, 'S', 'N', 'A', 'P', 'P', 'Y', 0};
