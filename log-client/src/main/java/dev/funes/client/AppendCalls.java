@@ -60,7 +60,7 @@ final class AppendCalls {
       try {
         ProduceResponse response = send(append, sequence);
         if (response.hasAppended()) {
-          sequence.used(append.recordCount);
+          sequence.advance(append.recordCount);
           return response.getAppended().getBaseOffset();
         }
         failure =
@@ -68,7 +68,7 @@ final class AppendCalls {
                 ? CallFailure.of(response.getError())
                 : CallFailure.lost("the node sent a response without a result");
       } catch (StatusRuntimeException e) {
-        failure = broken(e);
+        failure = transportFailure(e);
       } catch (FunesException e) { // No producer id: nothing was sent.
         if (!CallFailure.isTransient(e.code())) {
           throw append.maybeWritten ? unknown(append, e.getMessage(), e) : e;
@@ -116,32 +116,33 @@ final class AppendCalls {
               config.requestTimeout(),
               throttleNotices::incrementAndGet);
       connections.succeeded(address);
-      learn(append.partition, address, response);
+      updateRoute(append.partition, address, response);
       return response;
     } catch (StatusRuntimeException e) {
       if (!CallFailure.of(e).fromNode()) {
         connections.failed(address);
         // This node may stay down, so ask another one for the current leader.
-        routes.learn(append.partition, null);
+        routes.updateLeader(append.partition, null);
       }
       throw e;
     }
   }
 
-  private void learn(TopicPartition partition, ServerAddress asked, ProduceResponse response) {
+  private void updateRoute(
+      TopicPartition partition, ServerAddress address, ProduceResponse response) {
     if (response.hasLeader()) {
       ServerAddress leader = FromProto.nodeAddress(response.getLeader()).server();
-      routes.learn(partition, leader);
+      routes.updateLeader(partition, leader);
       if (response.hasError() && !connections.isUsable(leader)) {
-        connections.passOver(asked); // Other nodes may know a newer leader.
+        connections.deprioritize(address); // Other nodes may know a newer leader.
       }
     } else if (response.hasAppended()) {
-      routes.learn(partition, asked);
+      routes.updateLeader(partition, address);
     } else if (response.hasError()) {
       switch (CallFailure.of(response.getError()).code()) {
         case NOT_LEADER, UNAVAILABLE, UNKNOWN_OUTCOME -> {
-          routes.learn(partition, null);
-          connections.passOver(asked); // It may be partitioned from the leader.
+          routes.updateLeader(partition, null);
+          connections.deprioritize(address); // It may be partitioned from the leader.
         }
         case UNKNOWN_TOPIC, UNKNOWN_PARTITION -> routes.invalidate(partition.topic());
         default -> {}
@@ -158,7 +159,7 @@ final class AppendCalls {
     return identity;
   }
 
-  private static CallFailure broken(StatusRuntimeException thrown) {
+  private static CallFailure transportFailure(StatusRuntimeException thrown) {
     CallFailure failure = CallFailure.of(thrown);
     // A stream that ends without a response is reported as INTERNAL.
     return !failure.fromNode() && failure.code() == ErrorCode.INTERNAL

@@ -29,7 +29,7 @@ final class AppendSequence {
   }
 
   /** Advances the sequence number past a batch that was appended. */
-  void used(int recordCount) {
+  void advance(int recordCount) {
     next = (next + recordCount) & Integer.MAX_VALUE;
   }
 

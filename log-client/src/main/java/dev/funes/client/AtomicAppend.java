@@ -20,7 +20,7 @@ final class AtomicAppend {
   static final int BATCH_BYTES_MAX = 4 << 20;
 
   /** The expected offset of an unconditional append. */
-  static final long ANYWHERE = -1;
+  static final long ANY_OFFSET = -1;
 
   final TopicPartition partition;
   final int recordCount;
@@ -51,7 +51,7 @@ final class AtomicAppend {
   /**
    * Encodes the records.
    *
-   * @param expectedOffset the required end offset, or {@link #ANYWHERE}
+   * @param expectedOffset the required end offset, or {@link #ANY_OFFSET}
    * @throws FunesException INVALID_ARGUMENT, RECORD_TOO_LARGE or BATCH_TOO_LARGE
    */
   static AtomicAppend of(
@@ -140,7 +140,7 @@ final class AtomicAppend {
             .setTopic(partition.topic())
             .setPartition(partition.partition())
             .setBatch(UnsafeByteOperations.unsafeWrap(numbered));
-    return expectedOffset == ANYWHERE
+    return expectedOffset == ANY_OFFSET
         ? request.build()
         : request.setExpectedOffset(expectedOffset).build();
   }

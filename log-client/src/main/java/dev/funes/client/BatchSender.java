@@ -63,7 +63,8 @@ final class BatchSender implements ProduceStream.Events {
     this.buffer = new RecordBuffer(config, nanoClock, this::wake);
     this.streams = new ProduceStreams(connections, routes, channels, this);
     this.ids =
-        new ProducerIdSource(allocateIdentity, this::post, this::identified, this::notIdentified);
+        new ProducerIdSource(
+            allocateIdentity, this::post, this::onProducerId, this::onProducerIdFailure);
     thread.setDaemon(true);
   }
 
@@ -77,7 +78,7 @@ final class BatchSender implements ProduceStream.Events {
   }
 
   /** Returns the known failure that delays records, or null. Thread-safe. */
-  @Nullable FunesException trouble() {
+  @Nullable FunesException currentFailure() {
     CallFailure failure = buffer.lastFailure();
     if (failure != null) {
       return failure.exception();
@@ -120,7 +121,7 @@ final class BatchSender implements ProduceStream.Events {
     CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
     post(
         () -> {
-          streams.open().forEach(ProduceStream::forgetRequests);
+          streams.open().forEach(ProduceStream::discardRequests);
           partitions.clear();
           active.clear();
           queue.clear();
@@ -233,9 +234,9 @@ final class BatchSender implements ProduceStream.Events {
     }
     partition.expire(now);
     long createdBy = now - config.deliveryTimeout().toNanos();
-    ProducerBatch late;
-    while ((late = buffer.takeCreatedBy(partition.lane, createdBy)) != null) {
-      settle(late, neverSent(late));
+    ProducerBatch expired;
+    while ((expired = buffer.takeCreatedBy(partition.lane, createdBy)) != null) {
+      settle(expired, neverSent(expired));
     }
   }
 
@@ -262,11 +263,11 @@ final class BatchSender implements ProduceStream.Events {
       if (ready > 0) {
         return ready;
       }
-      ProducerIdentity name = ids.otherThan(partition.abandonedIdentity(), now);
-      if (name == null) {
+      ProducerIdentity identity = ids.otherThan(partition.abandonedIdentity(), now);
+      if (identity == null) {
         return RETRY_NANOS;
       }
-      partition.identify(name);
+      partition.identify(identity);
     }
     while (true) {
       ProducerBatch batch = partition.nextToSend();
@@ -292,10 +293,10 @@ final class BatchSender implements ProduceStream.Events {
         }
       }
       partition.sent(batch, stream.address);
-      boolean first = !stream.isWaiting();
+      boolean first = !stream.hasInFlight();
       stream.send(partition, batch, now);
       if (first) {
-        wakeThoseThatLinger(); // Send the other batches for this node with it.
+        queueLingeringPartitions(); // Send the other batches for this node with it.
       }
     }
   }
@@ -349,12 +350,12 @@ final class BatchSender implements ProduceStream.Events {
 
   /** Ends the adaptive linger once nothing is in flight to the node. */
   private void onResponse(ProduceStream stream) {
-    if (!stream.isWaiting()) {
-      wakeThoseThatLinger();
+    if (!stream.hasInFlight()) {
+      queueLingeringPartitions();
     }
   }
 
-  private void wakeThoseThatLinger() {
+  private void queueLingeringPartitions() {
     if (config.lingerAdapts()) {
       active.forEach(queue::add);
     }
@@ -405,12 +406,12 @@ final class BatchSender implements ProduceStream.Events {
   }
 
   /** Resumes the partitions that were waiting for a producer id. */
-  private void identified() {
+  private void onProducerId() {
     failures.clear();
     active.forEach(queue::add);
   }
 
-  private void notIdentified(FunesException failure) {
+  private void onProducerIdFailure(FunesException failure) {
     failures.add(failure);
     if (CallFailure.isDenial(failure.code())) {
       for (PartitionSender partition : active) {

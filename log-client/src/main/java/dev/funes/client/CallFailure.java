@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * An error response from a node, or a transport failure.
  *
  * @param fromNode true if a node returned the error
- * @param surelyUnsent true if the request certainly reached no node
+ * @param neverSent true if the request certainly reached no node
  * @param retryAfterMillis the retry delay that the node requests; 0 leaves it to the client
  */
 record CallFailure(
@@ -24,7 +24,7 @@ record CallFailure(
     String field,
     long limit,
     boolean fromNode,
-    boolean surelyUnsent,
+    boolean neverSent,
     long retryAfterMillis,
     @Nullable NodeAddress leader,
     @Nullable Throwable cause) {
@@ -194,7 +194,7 @@ record CallFailure(
 
   /** True when no connection could be opened, as opposed to one that a node did not accept. */
   boolean isConnectionRefused() {
-    return surelyUnsent && (cause == null || !(cause.getCause() instanceof NotAcceptedException));
+    return neverSent && (cause == null || !(cause.getCause() instanceof NotAcceptedException));
   }
 
   /** True when the client's identity or its permissions were rejected. */
@@ -210,7 +210,7 @@ record CallFailure(
   boolean isAmbiguous() {
     return switch (code) {
       case UNKNOWN_OUTCOME, TIMEOUT, INTERNAL -> true;
-      case UNREACHABLE -> !surelyUnsent;
+      case UNREACHABLE -> !neverSent;
       default -> false;
     };
   }

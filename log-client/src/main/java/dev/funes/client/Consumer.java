@@ -401,7 +401,7 @@ public final class Consumer implements AutoCloseable {
   public void commit() {
     var unused = offsets.groupName();
     if (membership != null) {
-      membership.commits().commitEverythingReturned();
+      membership.commits().commitReturned();
     } else {
       positions.resolve();
       offsets.commit(positions.toCommit());

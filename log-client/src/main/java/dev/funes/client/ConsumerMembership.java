@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsumerMembership {
   // Bounds the delay of a wakeup while the membership is unconfirmed.
-  private static final long UNSURE_WAIT_MILLIS_MAX = 50;
+  private static final long CONFIRM_WAIT_MILLIS_MAX = 50;
 
   private final Consumer consumer;
   private final CoordinatorStream session;
@@ -77,7 +77,7 @@ final class ConsumerMembership {
 
   void pollStarts() {
     session.pollStarts();
-    commits.everythingReturnedIsDone();
+    commits.markReturnedProcessed();
   }
 
   void pollEnds() {
@@ -86,7 +86,7 @@ final class ConsumerMembership {
 
   /** Returns the next records, or an empty list after a timeout or another event. */
   List<ConsumedRecord> next(long waitNanosMax) {
-    if (isUnsure(waitNanosMax)) {
+    if (isUnconfirmed(waitNanosMax)) {
       session.check();
       return List.of(); // The partitions may have been reassigned.
     }
@@ -98,22 +98,22 @@ final class ConsumerMembership {
       return List.of();
     }
     List<ConsumedRecord> records = fetcher.next(wait);
-    return records.isEmpty() ? records : handOut(records);
+    return records.isEmpty() ? records : deliver(records);
   }
 
-  private List<ConsumedRecord> handOut(List<ConsumedRecord> records) {
+  private List<ConsumedRecord> deliver(List<ConsumedRecord> records) {
     try {
-      return commits.handOut(records);
+      return commits.deliver(records);
     } catch (FunesException e) {
       fetcher.moved(records.getFirst().topicPartition()); // Fetch the records again.
       throw e;
     }
   }
 
-  private boolean isUnsure(long waitNanosMax) {
+  private boolean isUnconfirmed(long waitNanosMax) {
     try {
       long waitMillis = TimeUnit.NANOSECONDS.toMillis(waitNanosMax);
-      return session.isUnsure(Math.min(UNSURE_WAIT_MILLIS_MAX, waitMillis));
+      return session.isUnconfirmed(Math.min(CONFIRM_WAIT_MILLIS_MAX, waitMillis));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new FunesException(ErrorCode.TIMEOUT, "interrupted while waiting for records", e);
@@ -135,8 +135,8 @@ final class ConsumerMembership {
       unapplied = newest;
     }
     if (unapplied != null) {
-      stopReadingWhatGoes(unapplied);
-      if (commits.areSettled(revoked(unapplied))) {
+      stopFetchingRemoved(unapplied);
+      if (commits.commitBeforeRelease(revoked(unapplied))) {
         apply(unapplied); // If a listener throws, the next poll retries.
         unapplied = null;
       }
@@ -144,10 +144,12 @@ final class ConsumerMembership {
   }
 
   /** Stops fetching lost and revoked partitions. The others continue during the commit. */
-  private void stopReadingWhatGoes(Assignment next) {
+  private void stopFetchingRemoved(Assignment next) {
     lose(lost(next));
     Set<TopicPartition> revoked = revoked(next);
-    positions.all().forEach(position -> position.leaves(revoked.contains(position.partition)));
+    positions
+        .all()
+        .forEach(position -> position.markRevoking(revoked.contains(position.partition)));
     fetcher.leave(revoked);
     fetcher.reassigned();
   }
@@ -236,19 +238,19 @@ final class ConsumerMembership {
           }
         });
     if (!added.isEmpty()) {
-      commits.somethingMayBeUncommitted();
+      commits.markDirty();
       fetcher.reassigned();
       callOnAssigned(added);
     }
   }
 
   private void callOnAssigned(Set<TopicPartition> added) {
-    boolean heard = false;
+    boolean notified = false;
     try {
       listener.onAssigned(consumer, added);
-      heard = true;
+      notified = true;
     } finally {
-      if (!heard) {
+      if (!notified) {
         stop(added); // The listener may need to seek, so read nothing until it has succeeded.
       }
     }
@@ -276,7 +278,7 @@ final class ConsumerMembership {
     try {
       fetcher.leave(held);
       commits.commitBeforeLeaving(); // Slow if the coordinator is unavailable.
-      if (!held.isEmpty() && session.isCertain()) {
+      if (!held.isEmpty() && session.isConfirmed()) {
         listener.onRevoked(consumer, held);
       } else if (!held.isEmpty()) {
         listener.onLost(consumer, held);

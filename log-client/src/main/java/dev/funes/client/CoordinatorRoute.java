@@ -14,18 +14,18 @@ final class CoordinatorRoute {
   private static final int REDIRECTS_MAX = 3; // consecutive redirects without backoff
 
   private final NodeConnections connections;
-  private final Duration giveUp;
+  private final Duration retryTimeout;
   private @Nullable ServerAddress coordinator;
-  private @Nullable NodeAddress named; // the coordinator according to the last redirect
+  private @Nullable NodeAddress redirectTarget; // the coordinator according to the last redirect
   private @Nullable NodeAddress unreachable;
   private @Nullable CallFailure lastFailure;
   private int failures; // consecutive
   private int redirects;
   private long failingSinceNanos;
 
-  CoordinatorRoute(NodeConnections connections, Duration giveUp) {
+  CoordinatorRoute(NodeConnections connections, Duration retryTimeout) {
     this.connections = connections;
-    this.giveUp = giveUp;
+    this.retryTimeout = retryTimeout;
   }
 
   /** Returns the node to connect to. */
@@ -46,7 +46,7 @@ final class CoordinatorRoute {
     }
     connections.succeeded(address);
     coordinator = address;
-    named = null;
+    redirectTarget = null;
     failures = 0;
     redirects = 0;
     lastFailure = null;
@@ -66,15 +66,15 @@ final class CoordinatorRoute {
     if (!failure.fromNode()) {
       coordinator = null;
       connections.failed(address);
-      if (named != null && named.server().equals(address)) {
-        unreachable = named;
+      if (redirectTarget != null && redirectTarget.server().equals(address)) {
+        unreachable = redirectTarget;
       }
     } else if (failure.code() == ErrorCode.NOT_LEADER || failure.code() == ErrorCode.UNAVAILABLE) {
-      named = failure.leader();
-      coordinator = named == null ? null : named.server();
+      redirectTarget = failure.leader();
+      coordinator = redirectTarget == null ? null : redirectTarget.server();
       if (coordinator == null || !connections.isUsable(coordinator)) {
-        unreachable = named == null ? unreachable : named;
-        connections.passOver(address); // It may be partitioned from the other nodes.
+        unreachable = redirectTarget == null ? unreachable : redirectTarget;
+        connections.deprioritize(address); // It may be partitioned from the other nodes.
       } else if (redirects++ < REDIRECTS_MAX) {
         connections.learn(coordinator);
         return 0;
@@ -89,9 +89,9 @@ final class CoordinatorRoute {
    * @throws FunesException if discovery has timed out
    */
   void check(String group) {
-    if (lastFailure != null && System.nanoTime() - failingSinceNanos > giveUp.toNanos()) {
+    if (lastFailure != null && System.nanoTime() - failingSinceNanos > retryTimeout.toNanos()) {
       failingSinceNanos = System.nanoTime(); // The next call gets a full timeout.
-      throw notFound(group, giveUp);
+      throw notFound(group, retryTimeout);
     }
   }
 

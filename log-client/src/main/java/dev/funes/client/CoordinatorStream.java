@@ -51,9 +51,9 @@ final class CoordinatorStream implements MemberStream.Events {
   private boolean joined; // on this stream
   // Released on this stream and not assigned since. A second release could drop a later assignment.
   private final Set<TopicPartition> released = new HashSet<>();
-  private @Nullable Assignment untaken;
+  private @Nullable Assignment pendingAssignment;
   private @Nullable CallFailure removed; // until the consumer's thread takes it
-  private @Nullable CallFailure gone; // until the member has rejoined
+  private @Nullable CallFailure fencedBy; // until the member has rejoined
   private @Nullable CallFailure failed; // permanent
   private long heartbeatMillis = TICK_MILLIS;
   private boolean started;
@@ -136,14 +136,18 @@ final class CoordinatorStream implements MemberStream.Events {
 
   /** Removes and returns the latest pending assignment, or null. */
   synchronized @Nullable Assignment takeAssignment() {
-    Assignment taken = untaken;
-    untaken = null;
+    Assignment taken = pendingAssignment;
+    pendingAssignment = null;
     return taken;
   }
 
   /** Returns false if the member's partitions may have been reassigned. */
-  synchronized boolean isCertain() {
-    return stream != null && joined && gone == null && removed == null && !heartbeats.isUnsure();
+  synchronized boolean isConfirmed() {
+    return stream != null
+        && joined
+        && fencedBy == null
+        && removed == null
+        && !heartbeats.isUnconfirmed();
   }
 
   /** Takes the reason why the member was removed, or null. Call {@link #start()} to rejoin. */
@@ -198,12 +202,12 @@ final class CoordinatorStream implements MemberStream.Events {
    * Returns true if the process stalled for so long that its partitions may have been reassigned.
    * It first waits for the coordinator to confirm the membership.
    */
-  synchronized boolean isUnsure(long waitMillisMax) throws InterruptedException {
-    if (heartbeats.doubt(joined)) {
+  synchronized boolean isUnconfirmed(long waitMillisMax) throws InterruptedException {
+    if (heartbeats.detectStall(joined)) {
       heartbeat();
     }
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillisMax);
-    while (heartbeats.isUnsure() && removed == null && failed == null) {
+    while (heartbeats.isUnconfirmed() && removed == null && failed == null) {
       long left = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
       if (left <= 0) {
         return true;
@@ -237,12 +241,12 @@ final class CoordinatorStream implements MemberStream.Events {
    * removed.
    */
   CompletableFuture<Void> commit(long generation, List<StoredOffset> offsets) {
-    CallFailure sentAway;
+    CallFailure fenced;
     synchronized (this) {
-      sentAway = gone;
+      fenced = fencedBy;
     }
-    if (sentAway != null) {
-      return CompletableFuture.failedFuture(new CommitFencedException(sentAway));
+    if (fenced != null) {
+      return CompletableFuture.failedFuture(new CommitFencedException(fenced));
     }
     CompletableFuture<Void> done = commits.add(generation, offsets);
     CallFailure permanent;
@@ -272,7 +276,7 @@ final class CoordinatorStream implements MemberStream.Events {
         left.countDown();
       } else {
         leaving = true;
-        sayLeave(stream);
+        sendLeave(stream);
       }
     }
     try {
@@ -283,7 +287,7 @@ final class CoordinatorStream implements MemberStream.Events {
     abandon();
   }
 
-  private static void sayLeave(MemberStream to) {
+  private static void sendLeave(MemberStream to) {
     to.send(MemberRequest.newBuilder().setLeave(LeaveGroup.getDefaultInstance()).build());
   }
 
@@ -318,7 +322,7 @@ final class CoordinatorStream implements MemberStream.Events {
     waits.update(isJoining ? "the coordinator of group " + join.getGroup() : null);
     MemberStream current = stream;
     if (current != null && !heartbeats.isStuck()) {
-      var unused = heartbeats.doubt(joined);
+      var unused = heartbeats.detectStall(joined);
       if (heartbeats.isSilent(joined, heartbeatMillis)) {
         current.cancel();
         streamFailed(current, CallFailure.lost(current.address + " stopped responding"));
@@ -342,7 +346,7 @@ final class CoordinatorStream implements MemberStream.Events {
       if (from != stream) {
         return;
       }
-      heartbeats.heard();
+      heartbeats.responseReceived();
       switch (response.getResponseCase()) {
         case JOINED -> joined(from, response.getJoined());
         case ASSIGNMENT -> assigned(response.getAssignment());
@@ -366,17 +370,17 @@ final class CoordinatorStream implements MemberStream.Events {
     heartbeatMillis = Math.max(1, response.getHeartbeatMillis());
     joined = true;
     heartbeats.joined();
-    gone = null;
+    fencedBy = null;
     released.clear();
     // Resend under the lock, so that a newer commit cannot overtake these.
     commits.resend();
     if (leaving) {
-      sayLeave(from);
+      sendLeave(from);
     }
   }
 
   private void assigned(Assignment assignment) {
-    untaken = assignment;
+    pendingAssignment = assignment;
     Set<TopicPartition> revoked = new HashSet<>();
     assignment
         .getRevokedList()
@@ -390,9 +394,9 @@ final class CoordinatorStream implements MemberStream.Events {
     stream = null;
     joined = false;
     memberId = "";
-    untaken = null;
+    pendingAssignment = null;
     removed = failure;
-    gone = failure;
+    fencedBy = failure;
     if (leaving) {
       left.countDown();
     }
@@ -429,7 +433,7 @@ final class CoordinatorStream implements MemberStream.Events {
   private void streamFailed(MemberStream from, CallFailure failure) {
     stream = null;
     joined = false;
-    untaken = null; // The next stream delivers a newer assignment.
+    pendingAssignment = null; // The next stream delivers a newer assignment.
     if (failure.code() == ErrorCode.UNKNOWN_MEMBER
         || failure.code() == ErrorCode.MEMBER_KICKED
         || failure.code() == ErrorCode.MEMBER_REPLACED) {

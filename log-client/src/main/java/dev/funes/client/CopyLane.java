@@ -28,13 +28,13 @@ final class CopyLane {
   private final CopyTail tail;
   private final CopyTopics topics;
   // For each source partition, the offset below which all records for this target have been copied.
-  private final SortedMap<TopicPartition, Long> done = new TreeMap<>();
+  private final SortedMap<TopicPartition, Long> progress = new TreeMap<>();
   private List<ConsumedRecord> buffered = new ArrayList<>();
   private long bufferedBytes;
   private List<ConsumedRecord> sent = List.of();
   private SortedMap<TopicPartition, Long> sentPosition = new TreeMap<>();
   private @Nullable CompletableFuture<RecordPosition> inFlight;
-  private @Nullable RuntimeException broken;
+  private @Nullable RuntimeException permanentFailure;
   private long end;
   private long copied;
   private long skipped;
@@ -52,7 +52,7 @@ final class CopyLane {
 
   /** Returns the offset at which to resume a source partition, or null if there is no progress. */
   @Nullable Long next(TopicPartition source) {
-    return done.get(source);
+    return progress.get(source);
   }
 
   /**
@@ -61,8 +61,8 @@ final class CopyLane {
    * @param position the copy's position after this record
    */
   void add(ConsumedRecord record, SortedMap<TopicPartition, Long> position) {
-    if (broken != null) {
-      throw broken;
+    if (permanentFailure != null) {
+      throw permanentFailure;
     }
     if (isDone(record)) {
       skipped++;
@@ -81,7 +81,7 @@ final class CopyLane {
     settle();
     if (!buffered.isEmpty()) {
       sent = buffered;
-      sentPosition = new TreeMap<>(done);
+      sentPosition = new TreeMap<>(progress);
       position.forEach((source, offset) -> sentPosition.merge(source, offset, Math::max));
       buffered = new ArrayList<>();
       bufferedBytes = 0;
@@ -91,32 +91,32 @@ final class CopyLane {
 
   /** Waits until the batch in flight is in the log. */
   void settle() {
-    if (broken != null) {
-      throw broken; // Later batches would hide the gap that the failed one left.
+    if (permanentFailure != null) {
+      throw permanentFailure; // Later batches would hide the gap that the failed one left.
     }
     try {
       awaitInFlight();
     } catch (RuntimeException e) {
-      broken = e;
+      permanentFailure = e;
       throw e;
     }
   }
 
   private void awaitInFlight() {
-    int tries = 0;
+    int attempts = 0;
     while (inFlight != null) {
       try {
         RecordPosition written = inFlight.join();
         end = written.offset() + sent.size();
         copied += sent.size();
-        sentPosition.forEach((source, offset) -> done.merge(source, offset, Math::max));
+        sentPosition.forEach((source, offset) -> progress.merge(source, offset, Math::max));
         inFlight = null;
       } catch (CompletionException e) {
         inFlight = null;
-        if (!(e.getCause() instanceof FunesException failure) || !mayBeThere(failure.code())) {
+        if (!(e.getCause() instanceof FunesException failure) || !needsRecovery(failure.code())) {
           throw e.getCause() instanceof FunesException failure ? failure : e;
         }
-        if (++tries > 1) {
+        if (++attempts > 1) {
           LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(PAUSE_NANOS_MAX));
         }
         readProgress();
@@ -127,7 +127,7 @@ final class CopyLane {
   }
 
   /** Returns true if another writer has appended, or the outcome is unknown. */
-  private static boolean mayBeThere(ErrorCode code) {
+  private static boolean needsRecovery(ErrorCode code) {
     return code == ErrorCode.OFFSET_CONFLICT || code == ErrorCode.UNKNOWN_OUTCOME;
   }
 
@@ -142,7 +142,7 @@ final class CopyLane {
 
   private void append() {
     // Another copy with this id may be further ahead in some source partitions.
-    done.forEach((source, offset) -> sentPosition.merge(source, offset, Math::max));
+    progress.forEach((source, offset) -> sentPosition.merge(source, offset, Math::max));
     List<ProducerRecord> records = new ArrayList<>(sent.size());
     for (int i = 0; i < sent.size(); i++) {
       boolean isLast = i == sent.size() - 1;
@@ -156,13 +156,13 @@ final class CopyLane {
     long newEnd = tail.offset(target, new LogPosition.End());
     SortedMap<TopicPartition, Long> mark = tail.last(target, end, newEnd);
     if (mark != null) {
-      mark.forEach((source, offset) -> done.merge(source, offset, Math::max));
+      mark.forEach((source, offset) -> progress.merge(source, offset, Math::max));
     }
     end = newEnd;
   }
 
   private boolean isDone(ConsumedRecord record) {
-    Long next = done.get(record.topicPartition());
+    Long next = progress.get(record.topicPartition());
     return next != null && record.offset() < next;
   }
 

@@ -30,7 +30,7 @@ final class CopyMark {
   /** Accompanies the position: the ids of the source topics that its offsets refer to. */
   private static final String TOPIC_IDS = "funes-replay-topic-ids";
 
-  private static final List<String> OURS =
+  private static final List<String> COPY_HEADERS =
       List.of(REPLAY, TOPIC, PARTITION, OFFSET, TIMESTAMP, POSITION, TOPIC_IDS);
 
   private CopyMark() {}
@@ -54,7 +54,7 @@ final class CopyMark {
       Map<String, Long> topicIds) {
     LogRecord record = source.record();
     List<Header> headers = new ArrayList<>(record.headers());
-    headers.removeIf(header -> OURS.contains(header.name()));
+    headers.removeIf(header -> COPY_HEADERS.contains(header.name()));
     headers.add(header(TOPIC, source.topic()));
     headers.add(header(PARTITION, Integer.toString(source.partition())));
     headers.add(header(OFFSET, Long.toString(record.offset())));

@@ -31,12 +31,12 @@ final class FetchBackoff {
     }
   }
 
-  private final long giveUpNanos;
+  private final long retryTimeoutNanos;
   private final WaitListener listener;
   private final Map<TopicPartition, Retry> retries = new HashMap<>();
 
   FetchBackoff(ClientConfig config, WaitListener listener) {
-    this.giveUpNanos = config.deliveryTimeout().toNanos();
+    this.retryTimeoutNanos = config.deliveryTimeout().toNanos();
     this.listener = listener;
   }
 
@@ -53,7 +53,7 @@ final class FetchBackoff {
     }
     retry.failures++;
     retry.tried.add(address);
-    if (now - retry.sinceNanos > giveUpNanos) {
+    if (now - retry.sinceNanos > retryTimeoutNanos) {
       reset(partitions);
       throw failure.fromNode() ? failure.exception() : UnaryCalls.unreachable(retry.tried, failure);
     }

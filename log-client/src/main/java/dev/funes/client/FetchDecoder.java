@@ -50,7 +50,7 @@ final class FetchDecoder {
           continue;
         }
         for (LogRecord record : batch.records(RecordBatch.UNCOMPRESSED_BYTES_MAX)) {
-          if (position.wants(record.offset())) {
+          if (position.shouldReturn(record.offset())) {
             records.add(new ConsumedRecord(partition.topic(), partition.partition(), record));
           }
           decodedBytes +=
@@ -69,7 +69,7 @@ final class FetchDecoder {
   static List<ConsumedRecord> filtered(ReadPosition position, FetchResponse response) {
     List<ConsumedRecord> records = new ArrayList<>(response.getRecords().getRecordsCount());
     for (Record record : response.getRecords().getRecordsList()) {
-      if (position.wants(record.getOffset())) {
+      if (position.shouldReturn(record.getOffset())) {
         records.add(
             new ConsumedRecord(
                 position.partition.topic(),

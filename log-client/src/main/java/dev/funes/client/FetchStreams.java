@@ -102,7 +102,7 @@ final class FetchStreams {
    *
    * @param best the partitions to read from each node
    */
-  void cancelUnlike(Map<ServerAddress, List<TopicPartition>> best) {
+  void cancelMismatched(Map<ServerAddress, List<TopicPartition>> best) {
     Map<ServerAddress, Set<TopicPartition>> wanted = new HashMap<>();
     best.forEach((address, partitions) -> wanted.put(address, new HashSet<>(partitions)));
     for (FetchStream stream : new ArrayList<>(open)) {

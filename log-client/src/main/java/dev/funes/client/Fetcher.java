@@ -48,7 +48,7 @@ final class Fetcher implements FetchStream.Events {
   private final FetchBackoff backoff;
   private final ReadRoutes routes;
   // True if a partition may lack a stream. Avoids scanning all partitions in every poll.
-  private boolean mayMissStreams = true;
+  private boolean mayLackStreams = true;
   private boolean waitsForTopics;
 
   Fetcher(ClientConfig config, NodeConnections connections, ReadPositions positions, Admin admin) {
@@ -66,13 +66,13 @@ final class Fetcher implements FetchStream.Events {
   void restart() {
     streams.cancelAll();
     events.removeIf(event -> !(event instanceof Event.Woken));
-    mayMissStreams = true;
+    mayLackStreams = true;
   }
 
   /** Applies an assignment change without interrupting the retained partitions. */
   void reassigned() {
     streams.retain(positions.partitions());
-    mayMissStreams = true;
+    mayLackStreams = true;
   }
 
   /** Stops fetching partitions that are still assigned. */
@@ -83,7 +83,7 @@ final class Fetcher implements FetchStream.Events {
   /** Restarts a partition's fetch after a seek. */
   void moved(TopicPartition partition) {
     streams.cancelReaderOf(partition);
-    mayMissStreams = true;
+    mayLackStreams = true;
   }
 
   /** Sets whether to tolerate a missing topic, whose partitions the coordinator will revoke. */
@@ -104,11 +104,11 @@ final class Fetcher implements FetchStream.Events {
       read = read.stream().filter(streams::hasReader).toList();
       // An idle stream delivers nothing that would end an earlier failure of its partitions.
       backoff.reset(streams.readSince(now - STEADY_NANOS));
-      streams.cancelUnlike(routes.refresh(read, now));
-      mayMissStreams = true;
+      streams.cancelMismatched(routes.refresh(read, now));
+      mayLackStreams = true;
     }
     long wait = waitNanosMax;
-    if (mayMissStreams) {
+    if (mayLackStreams) {
       if (!resolve()) {
         wait = Math.min(wait, RESOLVE_RETRY_NANOS);
       } else if (positions.isAtEnd()) {
@@ -127,8 +127,9 @@ final class Fetcher implements FetchStream.Events {
       positions.resolve();
       return true;
     } catch (FunesException e) {
-      boolean gone = e.code() == ErrorCode.UNKNOWN_TOPIC || e.code() == ErrorCode.UNKNOWN_PARTITION;
-      if (gone && waitsForTopics) {
+      boolean missing =
+          e.code() == ErrorCode.UNKNOWN_TOPIC || e.code() == ErrorCode.UNKNOWN_PARTITION;
+      if (missing && waitsForTopics) {
         return false;
       }
       throw e;
@@ -167,7 +168,7 @@ final class Fetcher implements FetchStream.Events {
     if (!ready.isEmpty()) {
       open(ready, now);
     }
-    mayMissStreams = wait < Long.MAX_VALUE;
+    mayLackStreams = wait < Long.MAX_VALUE;
     return wait;
   }
 
@@ -201,15 +202,15 @@ final class Fetcher implements FetchStream.Events {
     return switch (event) {
       case Event.Responded(FetchStream from, FetchResponse response) when streams.isOpen(from) -> {
         connections.succeeded(from.address);
-        yield readAndAsk(from, response);
+        yield readAndRequestNext(from, response);
       }
       case Event.Rest(FetchStream from, FetchResponse response) when streams.isOpen(from) ->
-          readAndAsk(from, response);
+          readAndRequestNext(from, response);
       case Event.Completed(FetchStream from) when streams.isOpen(from) -> {
         // Partitions remain unread if the replica was behind the stop offset, or if they failed.
         List<TopicPartition> unread =
             streams.remove(from).stream().filter(positions::isUnread).toList();
-        mayMissStreams = true;
+        mayLackStreams = true;
         if (!unread.isEmpty()) {
           CallFailure failure = CallFailure.lost(from.address + " closed the stream");
           backoff.failed(unread, from.address, failure, System.nanoTime());
@@ -225,7 +226,7 @@ final class Fetcher implements FetchStream.Events {
     };
   }
 
-  private List<ConsumedRecord> readAndAsk(FetchStream from, FetchResponse response) {
+  private List<ConsumedRecord> readAndRequestNext(FetchStream from, FetchResponse response) {
     try {
       return read(from, response);
     } finally { // Even if this partition failed, because others share the stream.
@@ -361,20 +362,20 @@ final class Fetcher implements FetchStream.Events {
   /** Detaches a partition from its stream. A later poll may fetch it again. */
   private void leave(TopicPartition partition) {
     streams.leave(partition);
-    mayMissStreams = true;
+    mayLackStreams = true;
   }
 
   private void partitionFailed(FetchStream from, TopicPartition partition, CallFailure failure) {
     long now = System.nanoTime();
     routes.invalidate(List.of(partition));
     leave(partition);
-    boolean mayPass =
+    boolean retriable =
         switch (failure.code()) {
           case UNKNOWN_TOPIC, UNKNOWN_PARTITION ->
               waitsForTopics || backoff.failingNanos(partition, now) < UNKNOWN_TOPIC_GRACE_NANOS;
           default -> failure.isTransient();
         };
-    if (!mayPass) {
+    if (!retriable) {
       throw failure.exception();
     }
     connections.failed(from.address); // Retry on another node.
@@ -386,12 +387,12 @@ final class Fetcher implements FetchStream.Events {
     List<TopicPartition> unread =
         streams.remove(from).stream().filter(positions::isUnread).toList();
     routes.invalidate(unread);
-    mayMissStreams = true;
+    mayLackStreams = true;
     if (failure.isDenial() || (failure.fromNode() && !failure.isTransient())) {
       throw failure.exception();
     }
     connections.failed(from.address);
-    if (failure.surelyUnsent()) {
+    if (failure.neverSent()) {
       routes.unreachable(from.address);
     }
     if (now - from.openedNanos > STEADY_NANOS) {

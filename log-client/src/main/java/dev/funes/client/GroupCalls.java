@@ -30,7 +30,7 @@ record GroupCalls(UnaryCalls calls) {
 
   void delete(String group) {
     UnaryCalls.Result<DeleteGroupResponse> result =
-        calls.ask(
+        calls.execute(
             GroupServiceGrpc.getDeleteGroupMethod(),
             DeleteGroupRequest.newBuilder().setGroup(group).build(),
             true);
@@ -51,7 +51,7 @@ record GroupCalls(UnaryCalls calls) {
 
   void kick(String group, String member) {
     UnaryCalls.Result<KickMemberResponse> result =
-        calls.ask(
+        calls.execute(
             GroupServiceGrpc.getKickMemberMethod(),
             KickMemberRequest.newBuilder().setGroup(group).setMemberId(member).build(),
             true);

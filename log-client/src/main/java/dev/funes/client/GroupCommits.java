@@ -61,7 +61,7 @@ final class GroupCommits {
     return generation;
   }
 
-  void somethingMayBeUncommitted() {
+  void markDirty() {
     mayHaveWork = true;
   }
 
@@ -69,13 +69,13 @@ final class GroupCommits {
    * Tracks the records that a poll is about to return. At-most-once delivery commits them first,
    * and returns none if the partition is lost.
    */
-  List<ConsumedRecord> handOut(List<ConsumedRecord> records) {
+  List<ConsumedRecord> deliver(List<ConsumedRecord> records) {
     ReadPosition position = positions.of(records.getFirst().topicPartition());
     long first = records.getFirst().offset();
     if (delivery == Delivery.AT_MOST_ONCE) {
       return commitBefore(position, first) ? records : List.of();
     }
-    position.handOut(first);
+    position.deliver(first);
     lastReturned = position;
     mayHaveWork = true;
     return records;
@@ -88,7 +88,7 @@ final class GroupCommits {
     } catch (CommitFencedException e) {
       return false; // Another member owns the partition. The coordinator will report that.
     } catch (FunesException e) {
-      if (isGone(e)) {
+      if (isTopicDeleted(e)) {
         return false;
       }
       position.moveTo(first); // Rewind, because the records were not returned.
@@ -97,9 +97,9 @@ final class GroupCommits {
   }
 
   /** Marks the records of the previous poll as processed. */
-  void everythingReturnedIsDone() {
+  void markReturnedProcessed() {
     if (lastReturned != null) {
-      lastReturned.settle();
+      lastReturned.markProcessed();
       lastReturned = null;
     }
   }
@@ -161,22 +161,22 @@ final class GroupCommits {
       completed.done.join();
       completed.offsets.forEach(ReadPosition::committed);
     } catch (CompletionException e) {
-      if (e.getCause() instanceof FunesException failure && isForGood(failure)) {
+      if (e.getCause() instanceof FunesException failure && isPermanent(failure)) {
         throw failure.rethrowable();
       }
       LOG.debug("offset commit failed and will be retried: {}", e.getMessage());
     }
   }
 
-  private static boolean isForGood(FunesException failure) {
+  private static boolean isPermanent(FunesException failure) {
     return !(failure instanceof CommitFencedException)
-        && !isGone(failure)
+        && !isTopicDeleted(failure)
         && failure.code() != ErrorCode.TIMEOUT
         && failure.code() != ErrorCode.CLOSED;
   }
 
   /** Returns true if a topic was deleted, in which case the coordinator revokes its partitions. */
-  private static boolean isGone(FunesException failure) {
+  private static boolean isTopicDeleted(FunesException failure) {
     return failure.code() == ErrorCode.UNKNOWN_TOPIC
         || failure.code() == ErrorCode.UNKNOWN_PARTITION;
   }
@@ -185,7 +185,7 @@ final class GroupCommits {
    * Starts committing the offsets of revoked partitions, and returns true once that has finished.
    * It makes one attempt; after a failure the next owner reads the records again.
    */
-  boolean areSettled(Collection<TopicPartition> partitions) {
+  boolean commitBeforeRelease(Collection<TopicPartition> partitions) {
     if (delivery != Delivery.AT_LEAST_ONCE || partitions.isEmpty()) {
       return true;
     }
@@ -227,11 +227,11 @@ final class GroupCommits {
   void commitAndWait(Collection<CommittedOffset> offsets) {
     awaitInFlight();
     begin(offsets);
-    InFlightCommit mine = inFlight;
-    if (mine != null) {
+    InFlightCommit started = inFlight;
+    if (started != null) {
       try {
-        mine.done.get();
-        mine.offsets.forEach(ReadPosition::committed);
+        started.done.get();
+        started.offsets.forEach(ReadPosition::committed);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new FunesException(ErrorCode.TIMEOUT, "interrupted while committing", e);
@@ -257,8 +257,8 @@ final class GroupCommits {
   }
 
   /** Marks all returned records as processed and commits them. */
-  void commitEverythingReturned() {
-    everythingReturnedIsDone();
+  void commitReturned() {
+    markReturnedProcessed();
     List<CommittedOffset> offsets = new ArrayList<>();
     for (ReadPosition position : positions.all()) {
       if (position.isResolved()) {
@@ -282,7 +282,7 @@ final class GroupCommits {
         (partition, offset) -> {
           ReadPosition position = positions.find(partition);
           if (position != null) {
-            position.settle(offset);
+            position.markProcessed(offset);
           }
         });
   }

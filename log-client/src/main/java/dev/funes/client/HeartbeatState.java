@@ -14,13 +14,13 @@ final class HeartbeatState {
 
   private final GroupOptions options;
   private final long joinMillisMax;
-  private long heardNanos = System.nanoTime();
+  private long lastResponseNanos = System.nanoTime();
   private long polledNanos = System.nanoTime();
   private boolean polling;
   private long sent; // heartbeats, on this stream
   private long acknowledged;
-  private boolean unsure;
-  private long sureAfter; // acknowledged heartbeats on this stream
+  private boolean unconfirmed;
+  private long confirmedAfter; // acknowledged heartbeats on this stream
 
   /**
    * @param joinMillisMax how long to wait for a join response, which an election may delay
@@ -32,52 +32,52 @@ final class HeartbeatState {
 
   /** Resets the counters for a new stream. */
   void opened() {
-    heardNanos = System.nanoTime();
+    lastResponseNanos = System.nanoTime();
     sent = 0;
     acknowledged = 0;
-    sureAfter = Long.MAX_VALUE; // Only a join confirms the membership.
+    confirmedAfter = Long.MAX_VALUE; // Only a join confirms the membership.
   }
 
   void joined() {
-    unsure = false;
+    unconfirmed = false;
   }
 
   void sent() {
     sent++;
   }
 
-  void heard() {
-    heardNanos = System.nanoTime();
+  void responseReceived() {
+    lastResponseNanos = System.nanoTime();
   }
 
   void acknowledged() {
     acknowledged++;
-    unsure &= acknowledged < sureAfter;
+    unconfirmed &= acknowledged < confirmedAfter;
   }
 
   /** Returns true if the membership must be confirmed with the coordinator. */
   boolean pollStarts(boolean joined) {
     boolean wasStuck = isStuck();
     polling = true;
-    boolean doubts = doubt(joined, wasStuck);
-    return doubts || wasStuck; // A stuck member has sent no heartbeats.
+    boolean needsConfirmation = detectStall(joined, wasStuck);
+    return needsConfirmation || wasStuck; // A stuck member has sent no heartbeats.
   }
 
   /**
    * Checks whether the process has stalled. An unavailable coordinator does not count, because its
    * successor gives members time to reconnect.
    */
-  boolean doubt(boolean joined) {
-    return doubt(joined, false);
+  boolean detectStall(boolean joined) {
+    return detectStall(joined, false);
   }
 
-  private boolean doubt(boolean joined, boolean wasStuck) {
-    boolean stalled = joined && !unsure && isSilent(options.sessionTimeout().toMillis());
+  private boolean detectStall(boolean joined, boolean wasStuck) {
+    boolean stalled = joined && !unconfirmed && isSilent(options.sessionTimeout().toMillis());
     if (!wasStuck && !stalled) {
       return false;
     }
-    unsure = true;
-    sureAfter = joined ? sent + 1 : Long.MAX_VALUE;
+    unconfirmed = true;
+    confirmedAfter = joined ? sent + 1 : Long.MAX_VALUE;
     return true;
   }
 
@@ -92,8 +92,8 @@ final class HeartbeatState {
   }
 
   /** Returns true if the last assignment may be out of date. */
-  boolean isUnsure() {
-    return unsure;
+  boolean isUnconfirmed() {
+    return unconfirmed;
   }
 
   /** Returns true if the stream has been silent for so long that it should be replaced. */
@@ -107,6 +107,6 @@ final class HeartbeatState {
   }
 
   private boolean isSilent(long millis) {
-    return System.nanoTime() - heardNanos > TimeUnit.MILLISECONDS.toNanos(millis);
+    return System.nanoTime() - lastResponseNanos > TimeUnit.MILLISECONDS.toNanos(millis);
   }
 }

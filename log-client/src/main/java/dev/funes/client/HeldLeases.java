@@ -263,7 +263,7 @@ final class HeldLeases {
         }
       }
     }
-    giveBack(stale);
+    release(stale);
     for (Lease lease : due) {
       var unused = sendExtension(lease, leaseMillis());
     }
@@ -277,16 +277,16 @@ final class HeldLeases {
     return wasOpen;
   }
 
-  void giveBackUnpolled() {
+  void releaseUnpolled() {
     List<Lease> all;
     synchronized (this) {
       all = unpolled.stream().map(QueueRecord::lease).toList();
       unpolled.clear();
     }
-    giveBack(all);
+    release(all);
   }
 
-  private void giveBack(List<Lease> leases) {
+  private void release(List<Lease> leases) {
     for (Lease lease : leases) {
       var unused = settle(lease, lease.settlement(Settlement.Action.RETURN));
     }

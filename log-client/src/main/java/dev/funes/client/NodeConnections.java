@@ -41,7 +41,7 @@ final class NodeConnections implements AutoCloseable {
 
   // How often to refresh the node list. This suffices because nodes are replaced one at a time, and
   // each must catch up first.
-  private static final long LEARN_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long DISCOVERY_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private static final class Node {
     int failures;
@@ -62,8 +62,8 @@ final class NodeConnections implements AutoCloseable {
   // Shared, because its count of rejected tokens must outlive a channel.
   private final @Nullable CredentialsInterceptor credentials;
   private final MultiThreadIoEventLoopGroup eventLoops;
-  private long learnedNanos;
-  private boolean metNode;
+  private long lastDiscoveryNanos;
+  private boolean reachedNode;
   private boolean closed;
 
   NodeConnections(List<ServerAddress> servers, LongSupplier nanoClock) {
@@ -81,7 +81,7 @@ final class NodeConnections implements AutoCloseable {
     this.nanoClock = nanoClock;
     this.waitListener = waitListener;
     this.configured = Set.copyOf(servers);
-    this.learnedNanos = nanoClock.getAsLong();
+    this.lastDiscoveryNanos = nanoClock.getAsLong();
     List<ServerAddress> shuffled = new ArrayList<>(servers);
     Collections.shuffle(shuffled); // Spreads clients with the same configuration over the nodes.
     shuffled.forEach(server -> nodes.put(server, new Node()));
@@ -135,18 +135,18 @@ final class NodeConnections implements AutoCloseable {
     return node == null || waitNanos(node, nanoClock.getAsLong()) == 0;
   }
 
-  /** Makes the next call of {@link #isTimeToLearn} return true. */
-  synchronized void learnSoon() {
-    learnedNanos = nanoClock.getAsLong() - LEARN_NANOS;
+  /** Makes the next call of {@link #isDiscoveryDue} return true. */
+  synchronized void requestDiscovery() {
+    lastDiscoveryNanos = nanoClock.getAsLong() - DISCOVERY_INTERVAL_NANOS;
   }
 
   /** Returns true once per refresh interval. The caller must then fetch the node list. */
-  synchronized boolean isTimeToLearn() {
+  synchronized boolean isDiscoveryDue() {
     long now = nanoClock.getAsLong();
-    if (now - learnedNanos < LEARN_NANOS) {
+    if (now - lastDiscoveryNanos < DISCOVERY_INTERVAL_NANOS) {
       return false;
     }
-    learnedNanos = now;
+    lastDiscoveryNanos = now;
     return true;
   }
 
@@ -169,7 +169,7 @@ final class NodeConnections implements AutoCloseable {
   }
 
   synchronized void succeeded(ServerAddress address) {
-    metNode = true;
+    reachedNode = true;
     Node node = nodes.get(address);
     if (node != null) {
       node.failures = 0;
@@ -182,7 +182,7 @@ final class NodeConnections implements AutoCloseable {
    * Moves a node to the end of the order, because it responds but cannot serve requests, for
    * example in a network partition.
    */
-  synchronized void passOver(ServerAddress address) {
+  synchronized void deprioritize(ServerAddress address) {
     Node node = nodes.remove(address);
     if (node != null) {
       nodes.put(address, node);
@@ -219,12 +219,12 @@ final class NodeConnections implements AutoCloseable {
   synchronized boolean handshakeFailed(ServerAddress address) {
     nodes.computeIfAbsent(address, added -> new Node()).handshakeFailed = true;
     return nodes.values().stream()
-        .allMatch(node -> node.handshakeFailed || (!metNode && node.connectionRefused));
+        .allMatch(node -> node.handshakeFailed || (!reachedNode && node.connectionRefused));
   }
 
   /** Returns true once any node has responded. */
-  synchronized boolean hasMetNode() {
-    return metNode;
+  synchronized boolean hasReachedNode() {
+    return reachedNode;
   }
 
   /**

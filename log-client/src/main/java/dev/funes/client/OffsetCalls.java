@@ -94,7 +94,7 @@ final class OffsetCalls {
 
   OffsetBookmark putBookmark(String group, String name, boolean replace) {
     UnaryCalls.Result<PutBookmarkResponse> result =
-        calls.ask(
+        calls.execute(
             OffsetServiceGrpc.getPutBookmarkMethod(),
             PutBookmarkRequest.newBuilder()
                 .setGroup(group)
@@ -129,7 +129,7 @@ final class OffsetCalls {
 
   void deleteBookmark(String group, String name) {
     UnaryCalls.Result<DeleteBookmarkResponse> result =
-        calls.ask(
+        calls.execute(
             OffsetServiceGrpc.getDeleteBookmarkMethod(),
             DeleteBookmarkRequest.newBuilder().setGroup(group).setName(name).build(),
             true);
@@ -145,8 +145,8 @@ final class OffsetCalls {
   ResetResult reset(ResetOffsetsRequest request) {
     UnaryCalls.Result<ResetOffsetsResponse> result =
         request.getDryRun()
-            ? calls.ask(OffsetServiceGrpc.getResetOffsetsMethod(), request, true)
-            : calls.askOnce(OffsetServiceGrpc.getResetOffsetsMethod(), request);
+            ? calls.execute(OffsetServiceGrpc.getResetOffsetsMethod(), request, true)
+            : calls.executeOnce(OffsetServiceGrpc.getResetOffsetsMethod(), request);
     if (result.value() == null) {
       throw result.exception();
     }

@@ -154,10 +154,10 @@ final class PartitionSender {
     return number(batch, identity);
   }
 
-  private @Nullable RecordBatchBuilder number(ProducerBatch batch, ProducerIdentity name) {
+  private @Nullable RecordBatchBuilder number(ProducerBatch batch, ProducerIdentity producer) {
     int sequence = nextSequence;
     nextSequence = (nextSequence + batch.recordCount()) & Integer.MAX_VALUE;
-    return batch.number(name, sequence);
+    return batch.number(producer, sequence);
   }
 
   /** Returns the node to which this partition has batches in flight, or null. */
@@ -172,7 +172,7 @@ final class PartitionSender {
   }
 
   void appended(ProducerBatch batch, long baseOffset) {
-    land(batch);
+    clearInFlight(batch);
     batch.appended = true;
     batch.baseOffset = baseOffset;
     failures = 0;
@@ -188,7 +188,7 @@ final class PartitionSender {
   }
 
   void failed(ProducerBatch batch, CallFailure failure, long nowNanos) {
-    land(batch);
+    clearInFlight(batch);
     batch.lastFailure = failure;
     batch.maybeWritten |= failure.isAmbiguous();
     if (isRetriable(batch, failure, nowNanos)) {
@@ -200,12 +200,12 @@ final class PartitionSender {
       openGap(batch, true);
       recover(failure.retryAfterMillis(), nowNanos);
     } else {
-      giveUp(batch, failure.exception());
+      failPermanently(batch, failure.exception());
       recover(0, nowNanos);
     }
   }
 
-  private void land(ProducerBatch batch) {
+  private void clearInFlight(ProducerBatch batch) {
     if (batch.inFlight) {
       batch.inFlight = false;
       inFlight--;
@@ -214,7 +214,7 @@ final class PartitionSender {
 
   private boolean isRetriable(ProducerBatch batch, CallFailure failure, long nowNanos) {
     return switch (failure.code()) {
-      case OUT_OF_ORDER_SEQUENCE, UNKNOWN_PRODUCER -> batch.behindGap || !isFirst(batch);
+      case OUT_OF_ORDER_SEQUENCE, UNKNOWN_PRODUCER -> batch.afterGap || !isFirst(batch);
       case UNKNOWN_TOPIC, UNKNOWN_PARTITION -> {
         if (!unknownTopic) {
           unknownTopic = true;
@@ -256,7 +256,7 @@ final class PartitionSender {
   }
 
   /** Fails a batch permanently. */
-  private void giveUp(ProducerBatch batch, FunesException failure) {
+  private void failPermanently(ProducerBatch batch, FunesException failure) {
     if (batch.identity == null) {
       // It has no sequence number yet, so it leaves no gap.
       unsettled.remove(batch);
@@ -279,9 +279,9 @@ final class PartitionSender {
     for (ProducerBatch batch : unsettled) {
       if (batch == first) {
         behind = true;
-        batch.behindGap |= inclusive;
+        batch.afterGap |= inclusive;
       } else if (behind && !batch.appended) {
-        batch.behindGap = true;
+        batch.afterGap = true;
       }
     }
     if (identity != null) {
@@ -295,7 +295,7 @@ final class PartitionSender {
     Iterator<ProducerBatch> batches = unsettled.iterator();
     while (batches.hasNext()) {
       ProducerBatch batch = batches.next();
-      if (!batch.behindGap || batch.appended) {
+      if (!batch.afterGap || batch.appended) {
         continue;
       }
       if (gapMayBeWritten && batch.maybeWritten) {
@@ -307,7 +307,7 @@ final class PartitionSender {
                 "an earlier batch timed out, and this batch may or may not have been written"));
         continue;
       }
-      batch.behindGap = false;
+      batch.afterGap = false;
       batch.identity = null;
     }
     gapMayBeWritten = false;
@@ -329,11 +329,11 @@ final class PartitionSender {
   /** Fails the batches that have exceeded the delivery timeout and are not in flight. */
   void expire(long nowNanos) {
     while (true) {
-      ProducerBatch late = firstLate(nowNanos);
-      if (late == null) {
+      ProducerBatch expired = firstExpired(nowNanos);
+      if (expired == null) {
         return;
       }
-      giveUp(late, timeout(late));
+      failPermanently(expired, timeout(expired));
       if (!unsettled.isEmpty()) {
         recover(0, nowNanos);
       }
@@ -344,7 +344,7 @@ final class PartitionSender {
   void failWaiting(FunesException failure, long nowNanos) {
     for (ProducerBatch batch : List.copyOf(unsettled)) {
       if (!batch.appended && !batch.inFlight) {
-        giveUp(batch, failure);
+        failPermanently(batch, failure);
       }
     }
     if (!unsettled.isEmpty()) {
@@ -352,16 +352,16 @@ final class PartitionSender {
     }
   }
 
-  private @Nullable ProducerBatch firstLate(long nowNanos) {
+  private @Nullable ProducerBatch firstExpired(long nowNanos) {
     for (ProducerBatch batch : unsettled) {
-      if (!batch.appended && !batch.inFlight && isLate(batch, nowNanos)) {
+      if (!batch.appended && !batch.inFlight && isExpired(batch, nowNanos)) {
         return batch;
       }
     }
     return null;
   }
 
-  boolean isLate(ProducerBatch batch, long nowNanos) {
+  boolean isExpired(ProducerBatch batch, long nowNanos) {
     return nowNanos - batch.createdNanos >= deliveryTimeout.toNanos();
   }
 

@@ -30,7 +30,7 @@ final class PipelineLoop implements RebalanceListener {
   private final Pipeline.Listener listener;
   private final long intervalNanos;
   private final long openNanosMax;
-  private final long giveUpNanos;
+  private final long retryTimeoutNanos;
   private final CountDownLatch stopped = new CountDownLatch(1);
 
   // The offset of the open transaction's first record in each partition. Unlike the committed
@@ -47,13 +47,13 @@ final class PipelineLoop implements RebalanceListener {
       Pipeline.Listener listener,
       Duration commitInterval,
       Duration transactionTimeout,
-      Duration giveUp) {
+      Duration retryTimeout) {
     this.producer = producer;
     this.consumer = consumer;
     this.listener = listener;
     this.intervalNanos = commitInterval.toNanos();
     this.openNanosMax = transactionTimeout.toNanos() / 2;
-    this.giveUpNanos = giveUp.toNanos();
+    this.retryTimeoutNanos = retryTimeout.toNanos();
   }
 
   void run(Subscription input, Pipeline.Transform transform) {
@@ -176,7 +176,7 @@ final class PipelineLoop implements RebalanceListener {
       firstAbortNanos = now;
     }
     if (!reason.isRetriable()
-        || (aborts > ABORTS_TOLERATED && now - firstAbortNanos > giveUpNanos)) {
+        || (aborts > ABORTS_TOLERATED && now - firstAbortNanos > retryTimeoutNanos)) {
       throw reason;
     }
     rewind(reason);

@@ -59,7 +59,7 @@ final class PollLoop {
     if (member == null) {
       return positions.isBounded() && !positions.isAtEnd() ? "the remaining records" : null;
     }
-    if (!member.session().isCertain()) {
+    if (!member.session().isConfirmed()) {
       return null; // The session reports a missing coordinator.
     }
     if (member.isPaused()) {

@@ -105,7 +105,7 @@ final class ProduceStream {
   }
 
   /** Returns true while batches are in flight. */
-  boolean isWaiting() {
+  boolean hasInFlight() {
     return !requests.isEmpty();
   }
 
@@ -167,7 +167,7 @@ final class ProduceStream {
   }
 
   /** Ignores the responses to all requests so far, and drops the waiting partitions. */
-  void forgetRequests() {
+  void discardRequests() {
     requests.clear();
     inFlightBytes = 0;
     waiting.clear();

@@ -71,7 +71,7 @@ final class ProduceStreams {
     if (stream != null && stream.isSendingTogether()) {
       return InFlightState.NONE;
     }
-    if (stream != null && stream.isWaiting()) {
+    if (stream != null && stream.hasInFlight()) {
       return InFlightState.SAME_NODE;
     }
     return hasBatchesInFlight() ? InFlightState.OTHER_NODE : InFlightState.NONE;
@@ -79,7 +79,7 @@ final class ProduceStreams {
 
   private boolean hasBatchesInFlight() {
     for (ProduceStream stream : streams.values()) {
-      if (stream.isWaiting()) {
+      if (stream.hasInFlight()) {
         return true;
       }
     }
@@ -96,7 +96,7 @@ final class ProduceStreams {
         response.hasLeader()
             ? FromProto.nodeAddress(response.getLeader()).server()
             : stream.address;
-    routes.learn(partition.partition(), leader);
+    routes.updateLeader(partition.partition(), leader);
   }
 
   /** Updates the routing after a rejected batch. */
@@ -109,9 +109,9 @@ final class ProduceStreams {
         response.hasLeader() ? FromProto.nodeAddress(response.getLeader()) : failure.leader();
     switch (failure.code()) {
       case NOT_LEADER, UNAVAILABLE, UNKNOWN_OUTCOME -> {
-        routes.learn(partition.partition(), leader == null ? null : leader.server());
+        routes.updateLeader(partition.partition(), leader == null ? null : leader.server());
         if (leader == null || !connections.isUsable(leader.server())) {
-          connections.passOver(stream.address);
+          connections.deprioritize(stream.address);
         }
       }
       case UNKNOWN_TOPIC, UNKNOWN_PARTITION -> routes.invalidate(partition.partition().topic());

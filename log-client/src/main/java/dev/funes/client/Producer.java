@@ -39,7 +39,7 @@ public final class Producer implements AutoCloseable {
   public static final int ATOMIC_BYTES_MAX = AtomicAppend.BATCH_BYTES_MAX;
 
   /** The time that the sender gets to fail expired records during close. */
-  private static final Duration GIVE_UP_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration EXPIRY_GRACE = Duration.ofSeconds(5);
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
@@ -97,12 +97,12 @@ public final class Producer implements AutoCloseable {
   }
 
   private ProducerIdentity allocateIdentity() {
-    AllocateProducerIdResponse given =
+    AllocateProducerIdResponse response =
         calls.call(
             LogServiceGrpc.getAllocateProducerIdMethod(),
             AllocateProducerIdRequest.getDefaultInstance());
-    sender.buffer().limitBatches(given.getBatchBytesMax());
-    return new ProducerIdentity(given.getProducerId(), (short) given.getProducerEpoch());
+    sender.buffer().limitBatches(response.getBatchBytesMax());
+    return new ProducerIdentity(response.getProducerId(), (short) response.getProducerEpoch());
   }
 
   /**
@@ -198,7 +198,7 @@ public final class Producer implements AutoCloseable {
    */
   public CompletableFuture<RecordPosition> appendAtomically(
       TopicPartition partition, List<ProducerRecord> records) {
-    return append(partition, AtomicAppend.ANYWHERE, records);
+    return append(partition, AtomicAppend.ANY_OFFSET, records);
   }
 
   private CompletableFuture<RecordPosition> append(
@@ -215,11 +215,11 @@ public final class Producer implements AutoCloseable {
   /** Looks the topic up again if it lacks the partition, which may have just been added. */
   private TopicMetadataCache.Route route(String topic, @Nullable Integer partition) {
     // While the producer's own thread waits, nothing is sent.
-    Duration most = sender.isOwnThread() ? config.requestTimeout() : config.deliveryTimeout();
-    TopicMetadataCache.Route route = routes.topic(topic, most);
+    Duration timeout = sender.isOwnThread() ? config.requestTimeout() : config.deliveryTimeout();
+    TopicMetadataCache.Route route = routes.topic(topic, timeout);
     return partition == null || partition < route.partitionCount()
         ? route
-        : routes.refresh(topic, most);
+        : routes.refresh(topic, timeout);
   }
 
   private long checkedSize(ProducerRecord record) {
@@ -267,7 +267,7 @@ public final class Producer implements AutoCloseable {
    * producer keeps retrying.
    */
   public Optional<FunesException> trouble() {
-    FunesException trouble = sender.trouble();
+    FunesException trouble = sender.currentFailure();
     return trouble == null
         ? Optional.ofNullable(appends.lastFailure()).map(CallFailure::exception)
         : Optional.of(trouble);
@@ -298,7 +298,7 @@ public final class Producer implements AutoCloseable {
     }
     List<CompletableFuture<?>> settled = new ArrayList<>();
     settled.add(appends.settled());
-    sender.buffer().hurry().forEach(batch -> settled.add(batch.settled()));
+    sender.buffer().requestFlush().forEach(batch -> settled.add(batch.settled()));
     try {
       var unused =
           CompletableFuture.allOf(settled.toArray(CompletableFuture<?>[]::new))
@@ -324,8 +324,7 @@ public final class Producer implements AutoCloseable {
       long notices;
       do {
         notices = throttleNotices();
-      } while (!flush(config.deliveryTimeout().plus(GIVE_UP_TIMEOUT))
-          && throttleNotices() > notices);
+      } while (!flush(config.deliveryTimeout().plus(EXPIRY_GRACE)) && throttleNotices() > notices);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // Close without waiting.
     }

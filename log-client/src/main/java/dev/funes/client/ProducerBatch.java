@@ -31,7 +31,7 @@ final class ProducerBatch {
   long reservedBytes;
 
   /** True if a flush is waiting for the batch, which ends its linger. */
-  boolean hurried;
+  boolean flushRequested;
 
   // Only the sender thread uses the fields below.
   @Nullable ProducerIdentity identity;
@@ -47,7 +47,7 @@ final class ProducerBatch {
   boolean maybeWritten;
 
   /** True if an earlier batch failed permanently, so this sequence number cannot be accepted. */
-  boolean behindGap;
+  boolean afterGap;
 
   int renumberings;
 

@@ -15,28 +15,28 @@ final class ProducerIdSource {
 
   private final Supplier<ProducerIdentity> allocate; // blocks
   private final Executor sender;
-  private final Runnable onGiven;
+  private final Runnable onAllocated;
   private final Consumer<FunesException> onRejected;
   private @Nullable ProducerIdentity newest;
   private boolean assigned;
-  private boolean asking;
+  private boolean requestInFlight;
   private boolean rejected;
-  private long askedNanos;
+  private long requestedNanos;
 
   /**
    * @param allocate blocks until the cluster has allocated an id
    * @param sender runs tasks on the sender thread
-   * @param onGiven called when a new id is available
+   * @param onAllocated called when a new id is available
    * @param onRejected receives the reason why allocation failed; the next caller retries
    */
   ProducerIdSource(
       Supplier<ProducerIdentity> allocate,
       Executor sender,
-      Runnable onGiven,
+      Runnable onAllocated,
       Consumer<FunesException> onRejected) {
     this.allocate = allocate;
     this.sender = sender;
-    this.onGiven = onGiven;
+    this.onAllocated = onAllocated;
     this.onRejected = onRejected;
   }
 
@@ -45,10 +45,10 @@ final class ProducerIdSource {
     if (newest != null && !newest.equals(abandoned)) {
       return newest;
     }
-    if (!assigned && !asking && (!rejected || now - askedNanos >= RETRY_NANOS)) {
-      asking = true;
-      askedNanos = now;
-      Thread thread = new Thread(this::ask, "funes-producer-id");
+    if (!assigned && !requestInFlight && (!rejected || now - requestedNanos >= RETRY_NANOS)) {
+      requestInFlight = true;
+      requestedNanos = now;
+      Thread thread = new Thread(this::request, "funes-producer-id");
       thread.setDaemon(true);
       thread.start();
     }
@@ -63,23 +63,23 @@ final class ProducerIdSource {
 
   /** Returns how long the request has been in flight, or 0 if there is none. */
   long silentNanos(long now) {
-    return asking ? now - askedNanos : 0;
+    return requestInFlight ? now - requestedNanos : 0;
   }
 
-  private void ask() {
+  private void request() {
     try {
-      ProducerIdentity given = allocate.get();
+      ProducerIdentity allocated = allocate.get();
       sender.execute(
           () -> {
-            newest = given;
-            asking = false;
+            newest = allocated;
+            requestInFlight = false;
             rejected = false;
-            onGiven.run();
+            onAllocated.run();
           });
     } catch (FunesException e) {
       sender.execute(
           () -> {
-            asking = false;
+            requestInFlight = false;
             rejected = true;
             onRejected.accept(e);
           });

@@ -48,7 +48,7 @@ public final class QueueAdmin {
   public QueueInfo create(NewQueue queue) {
     CreateQueueRequest request = queue.request;
     UnaryCalls.Result<CreateQueueResponse> result =
-        calls.ask(QueueServiceGrpc.getCreateQueueMethod(), request);
+        calls.execute(QueueServiceGrpc.getCreateQueueMethod(), request);
     if (result.failedWith(ErrorCode.QUEUE_EXISTS) && result.maybeRepeated()) {
       // An earlier attempt, whose response was lost, may have created it.
       QueueInfo existing = describe(request.getName()).summary().info();
@@ -85,7 +85,7 @@ public final class QueueAdmin {
    */
   public boolean delete(String name) {
     UnaryCalls.Result<DeleteQueueResponse> result =
-        calls.ask(
+        calls.execute(
             QueueServiceGrpc.getDeleteQueueMethod(),
             DeleteQueueRequest.newBuilder().setName(name).build());
     boolean deletedEarlier = result.failedWith(ErrorCode.UNKNOWN_QUEUE) && result.maybeRepeated();

@@ -23,12 +23,12 @@ final class QueueCalls {
 
   /** Makes a call that is not repeated after an attempt that may have taken effect. */
   <Q, A> A callOnce(MethodDescriptor<Q, A> method, Q request) {
-    return value(calls.askOnce(method, request));
+    return value(calls.executeOnce(method, request));
   }
 
   /** Makes a call that can be repeated, and returns a permanent error instead of throwing it. */
-  <Q, A> UnaryCalls.Result<A> ask(MethodDescriptor<Q, A> method, Q request) {
-    return calls.ask(method, request, true);
+  <Q, A> UnaryCalls.Result<A> execute(MethodDescriptor<Q, A> method, Q request) {
+    return calls.execute(method, request, true);
   }
 
   static <A> A value(UnaryCalls.Result<A> result) {

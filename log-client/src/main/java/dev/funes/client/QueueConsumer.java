@@ -98,7 +98,7 @@ public final class QueueConsumer implements AutoCloseable {
   private void start(WaitListener waits) {
     long deadline = deadlineAfter(config.requestTimeout());
     // The stream must be able to move to nodes that the configuration does not list.
-    calls.learnNodesNow();
+    calls.discoverNodesNow();
     var unused = WaitReporter.poll(connections, waits, stream::awaited);
     loop.execute(stream::connect);
     if (!await(stream.opened(), deadline)) {
@@ -121,7 +121,7 @@ public final class QueueConsumer implements AutoCloseable {
     leases.maintain();
     Channel channel = stream.channel();
     if (channel != null) {
-      calls.learnNodes(channel);
+      calls.discoverNodes(channel);
     }
   }
 
@@ -224,7 +224,7 @@ public final class QueueConsumer implements AutoCloseable {
     try {
       loop.execute(stream::revokeCredit);
       await(stream.withoutCredit(), deadline);
-      leases.giveBackUnpolled();
+      leases.releaseUnpolled();
       // Leaving ends the leases, which would defeat the settlements that are still in flight.
       if (await(leases.whenSettled(), deadline)) {
         loop.execute(stream::leave);

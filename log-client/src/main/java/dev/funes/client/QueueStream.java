@@ -210,7 +210,7 @@ final class QueueStream {
     if (!failure.fromNode()) {
       connections.failed(attempt.address, failure.isConnectionRefused());
     }
-    connections.passOver(attempt.address);
+    connections.deprioritize(attempt.address);
     awaited = WaitReporter.describe(attempt.address, failure);
     long now = System.nanoTime();
     if (failures++ == 0) {

@@ -20,11 +20,11 @@ final class ReadPosition {
   private boolean recreationReported;
   private int leaderEpoch = -1;
   private long stopAt = Long.MAX_VALUE;
-  private boolean leaving;
+  private boolean revoking;
   // The generation in which the group assigned the partition; 0 for a manual assignment.
   private long grantedGeneration;
   // The first offset that was returned but not processed, or -1 if there is none.
-  private long handedOut = -1;
+  private long firstUnprocessed = -1;
   // The last known committed offset, or -1.
   private long committed = -1;
 
@@ -54,13 +54,13 @@ final class ReadPosition {
     unresolved = null;
     offset = newOffset;
     leaderEpoch = -1;
-    handedOut = -1;
+    firstUnprocessed = -1;
   }
 
   void moveTo(Unresolved place) {
     unresolved = place;
     leaderEpoch = -1;
-    handedOut = -1;
+    firstUnprocessed = -1;
   }
 
   /** Moves at the application's request. Offset 0 is valid in any topic of this name. */
@@ -111,7 +111,7 @@ final class ReadPosition {
     leaderEpoch = epoch;
   }
 
-  boolean wants(long recordOffset) {
+  boolean shouldReturn(long recordOffset) {
     return recordOffset >= offset && recordOffset < stopAt;
   }
 
@@ -123,21 +123,22 @@ final class ReadPosition {
     stopAt = offsetExclusive;
   }
 
-  void liftStop() {
+  void clearStopOffset() {
     stopAt = Long.MAX_VALUE;
   }
 
   /** Sets whether the partition is being revoked, which stops reading. */
-  void leaves(boolean isLeaving) {
-    leaving = isLeaving;
+  void markRevoking(boolean isRevoking) {
+    revoking = isRevoking;
   }
 
   boolean isAtStop() {
-    return leaving || (unresolved == null && offset >= stopAt);
+    return revoking || (unresolved == null && offset >= stopAt);
   }
 
   CommittedOffset toCommit() {
-    return new CommittedOffset(partition, done(), leaderEpoch < 0 ? null : leaderEpoch, "", 0);
+    return new CommittedOffset(
+        partition, processedOffset(), leaderEpoch < 0 ? null : leaderEpoch, "", 0);
   }
 
   long grantedGeneration() {
@@ -151,25 +152,25 @@ final class ReadPosition {
   }
 
   /** Marks the records from this offset on as returned but not processed. */
-  void handOut(long firstOffset) {
-    handedOut = firstOffset;
+  void deliver(long firstOffset) {
+    firstUnprocessed = firstOffset;
   }
 
   /** Marks all returned records as processed. */
-  void settle() {
-    handedOut = -1;
+  void markProcessed() {
+    firstUnprocessed = -1;
   }
 
   /** Marks the records before this offset as processed. */
-  void settle(long nextOffset) {
-    if (unresolved == null && handedOut >= 0) {
-      handedOut = nextOffset < offset ? nextOffset : -1;
+  void markProcessed(long nextOffset) {
+    if (unresolved == null && firstUnprocessed >= 0) {
+      firstUnprocessed = nextOffset < offset ? nextOffset : -1;
     }
   }
 
   /** Returns the offset below which all records are processed. */
-  long done() {
-    return handedOut >= 0 ? handedOut : offset();
+  long processedOffset() {
+    return firstUnprocessed >= 0 ? firstUnprocessed : offset();
   }
 
   void committed(long committedOffset) {
@@ -177,6 +178,6 @@ final class ReadPosition {
   }
 
   boolean isUncommitted() {
-    return unresolved == null && done() != committed;
+    return unresolved == null && processedOffset() != committed;
   }
 }

@@ -45,7 +45,7 @@ final class ReadPositions {
                   group == null
                       ? new ReadPosition.Unresolved.At(new LogPosition.Start())
                       : new ReadPosition.Unresolved.Committed());
-      position.liftStop();
+      position.clearStopOffset();
       assigned.put(partition, position);
     }
     positions = assigned;

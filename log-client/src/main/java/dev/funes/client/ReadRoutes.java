@@ -88,7 +88,7 @@ final class ReadRoutes {
     refreshedAtNanos = now;
     refreshAtNanos = now + REFRESH_NANOS;
     if (fallbackNode != null) {
-      connections.passOver(fallbackNode); // It may know no leader because it is partitioned.
+      connections.deprioritize(fallbackNode); // It may know no leader because it is partitioned.
     }
     unreachable.clear();
     invalidate(partitions);

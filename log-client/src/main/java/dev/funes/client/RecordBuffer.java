@@ -78,8 +78,8 @@ final class RecordBuffer {
   void growUpTo(int bytes) {
     lock.lock();
     try {
-      int most = Math.min(bytes, GROWN_BATCH_BYTES_MAX);
-      grownBatchBytes = Math.max(batchBytes, Math.min(GROWTH * batchBytes, most));
+      int limit = Math.min(bytes, GROWN_BATCH_BYTES_MAX);
+      grownBatchBytes = Math.max(batchBytes, Math.min(GROWTH * batchBytes, limit));
       spareBuilders.clear();
     } finally {
       lock.unlock();
@@ -113,7 +113,7 @@ final class RecordBuffer {
       ProducerBatch before = lane.open;
       if (before == null
           || isLarge(recordBytes)
-          || before.isFull(roomBefore(recordBytes, topicBytesMax))
+          || before.isFull(sizeLimitBefore(recordBytes, topicBytesMax))
           || !before.append(timestampMillis, key, value, headers, reserved, callback)) {
         lane.seal();
         ProducerBatch next = open(lane, recordBytes);
@@ -163,7 +163,7 @@ final class RecordBuffer {
   }
 
   /** The size up to which a batch can take the record. */
-  private static int roomBefore(long recordBytes, int topicBytesMax) {
+  private static int sizeLimitBefore(long recordBytes, int topicBytesMax) {
     long next = recordBytes + RecordSize.LENGTH_BYTES_MAX + RecordSize.DELTA_BYTES_MAX;
     return (int) Math.max(0, topicBytesMax - next);
   }
@@ -290,7 +290,7 @@ final class RecordBuffer {
   }
 
   private long lingerLeft(ProducerBatch batch, InFlightState inFlight, long nowNanos) {
-    if (batch.hurried || batch.isFull(fullBytes())) {
+    if (batch.flushRequested || batch.isFull(fullBytes())) {
       return 0;
     }
     long linger = config.linger().toNanos();
@@ -390,13 +390,13 @@ final class RecordBuffer {
   }
 
   /** Ends the linger of all incomplete batches, and returns them. */
-  List<ProducerBatch> hurry() {
-    List<ProducerBatch> hurried;
+  List<ProducerBatch> requestFlush() {
+    List<ProducerBatch> pending;
     lock.lock();
     try {
-      hurried = List.copyOf(unsettled);
-      for (ProducerBatch batch : hurried) {
-        batch.hurried = true;
+      pending = List.copyOf(unsettled);
+      for (ProducerBatch batch : pending) {
+        batch.flushRequested = true;
         PendingBatches lane = lanes.get(batch.partition);
         if (lane != null) {
           signal(lane);
@@ -406,7 +406,7 @@ final class RecordBuffer {
       lock.unlock();
     }
     wakeSender.run();
-    return hurried;
+    return pending;
   }
 
   /** Empties every lane, and returns all unsettled batches for the caller to settle. */

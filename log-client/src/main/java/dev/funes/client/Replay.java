@@ -123,7 +123,7 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
       throw new NoSuchElementException("the replay has no more records");
     }
     heads.remove();
-    head.reader.pass();
+    head.reader.advance();
     waiting.addFirst(head.reader);
     return head.record;
   }

@@ -67,7 +67,7 @@ final class ReplayReader {
   }
 
   /** Consumes the record that {@link #head} returned. */
-  void pass() {
+  void advance() {
     var unused = records.remove();
   }
 

@@ -170,12 +170,12 @@ public final class Replier implements AutoCloseable {
       next++;
     }
     commit(done);
-    goBack(polled.subList(next, polled.size()));
+    rewind(polled.subList(next, polled.size()));
     return count;
   }
 
   /** Seeks back to the unhandled requests, for this replier or the partition's next owner. */
-  private void goBack(List<ConsumedRecord> pending) {
+  private void rewind(List<ConsumedRecord> pending) {
     Set<TopicPartition> seen = new HashSet<>();
     for (ConsumedRecord consumed : pending) {
       if (seen.add(consumed.topicPartition())) {
@@ -227,14 +227,14 @@ public final class Replier implements AutoCloseable {
     replies.flush();
     if (!done.isEmpty()) {
       uncommitted.keySet().removeAll(done.keySet());
-      store(done);
+      commitOffsets(done);
     } else if (!uncommitted.isEmpty()) { // One at a time, so that none blocks the others.
       TopicPartition next = uncommitted.keySet().iterator().next();
-      store(Map.of(next, uncommitted.remove(next)));
+      commitOffsets(Map.of(next, uncommitted.remove(next)));
     }
   }
 
-  private void store(Map<TopicPartition, Long> offsets) {
+  private void commitOffsets(Map<TopicPartition, Long> offsets) {
     try {
       consumer.commit(offsets);
     } catch (CommitFencedException e) {

@@ -37,10 +37,10 @@ final class ReplySearch {
       byte[] key = correlationId.getBytes(StandardCharsets.UTF_8);
       TopicPartition partition = new TopicPartition(replyTopic, Murmur2.partition(key, count));
       consumer.assign(List.of(partition));
-      Long asked = CorrelationIds.timeMillis(correlationId);
-      if (asked != null) {
+      Long requestedMillis = CorrelationIds.timeMillis(correlationId);
+      if (requestedMillis != null) {
         consumer.seekToTimestamp(
-            List.of(partition), Math.max(0, asked - CLOCK_SKEW_MAX.toMillis()));
+            List.of(partition), Math.max(0, requestedMillis - CLOCK_SKEW_MAX.toMillis()));
         Reply reply = scan(consumer, correlationId, cancelled);
         if (reply != null) {
           return Optional.of(reply);

@@ -67,12 +67,12 @@ final class ReplyWriter {
     for (Sent sent : waited) {
       FunesException failure = failure(sent.future());
       if (failure != null) {
-        sendInstead(sent, failure);
+        recover(sent, failure);
       }
     }
   }
 
-  private void sendInstead(Sent sent, FunesException failure) {
+  private void recover(Sent sent, FunesException failure) {
     FunesException second =
         switch (failure.code()) {
           // Send an error, so that the requester does not wait for its timeout.

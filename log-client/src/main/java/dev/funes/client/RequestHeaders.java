@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record headers of the request-reply protocol (see docs/guide/request-reply.md). Their values are
- * UTF-8 text.
+ * The record headers of the request-reply protocol (see docs/guide/request-reply.md). Their values
+ * are UTF-8 text.
  */
 public final class RequestHeaders {
   /** The header that links a reply to its request. Both records carry it. */
@@ -54,7 +54,7 @@ public final class RequestHeaders {
     return new Header(name, value.getBytes(StandardCharsets.UTF_8));
   }
 
-  static boolean isOurs(Header header) {
+  static boolean isProtocolHeader(Header header) {
     return switch (header.name()) {
       case CORRELATION_ID, REPLY_TOPIC, REPLY_TO, REPLY_STATUS -> true;
       default -> false;

@@ -99,7 +99,7 @@ public final class Requester implements AutoCloseable {
     String givenTopic = RequestHeaders.text(headers, RequestHeaders.REPLY_TOPIC);
     String replyTopic = givenTopic == null ? RequestHeaders.defaultReplyTopic(topic) : givenTopic;
     List<Header> all = new ArrayList<>(headers.size() + 3);
-    headers.stream().filter(header -> !RequestHeaders.isOurs(header)).forEach(all::add);
+    headers.stream().filter(header -> !RequestHeaders.isProtocolHeader(header)).forEach(all::add);
     all.add(RequestHeaders.of(RequestHeaders.CORRELATION_ID, correlationId));
     all.add(RequestHeaders.of(RequestHeaders.REPLY_TOPIC, replyTopic));
     all.add(RequestHeaders.of(RequestHeaders.REPLY_TO, id));
@@ -249,7 +249,7 @@ public final class Requester implements AutoCloseable {
       } catch (RejectedExecutionException e) {
         throw new FunesException(ErrorCode.CLOSED, "the requester was closed", e);
       }
-      var unused = reply.whenComplete((answer, failure) -> timer.cancel(false));
+      var unused = reply.whenComplete((result, failure) -> timer.cancel(false));
     }
 
     private String describe() {

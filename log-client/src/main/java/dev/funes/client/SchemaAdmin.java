@@ -158,7 +158,7 @@ public final class SchemaAdmin {
   private List<Integer> delete(
       DeleteSchemasRequest.Builder request, String subject, boolean permanent) {
     UnaryCalls.Result<DeleteSchemasResponse> result =
-        calls.askOnce(
+        calls.executeOnce(
             SchemaServiceGrpc.getDeleteSchemasMethod(),
             request.setSubject(subject).setPermanent(permanent).build());
     if (result.value() == null) {

@@ -52,7 +52,7 @@ public final class SecurityAdmin {
    */
   public void createUser(String name, String password) {
     UnaryCalls.Result<AlterUserResponse> result =
-        calls.ask(
+        calls.execute(
             SecurityServiceGrpc.getAlterUserMethod(),
             withPassword(name, password, UserCondition.USER_CONDITION_ABSENT),
             true);
@@ -87,7 +87,7 @@ public final class SecurityAdmin {
    */
   public void deleteUser(String name) {
     requireDeleted(
-        calls.ask(
+        calls.execute(
             SecurityServiceGrpc.getDeleteUserMethod(),
             DeleteUserRequest.newBuilder().setName(name).build(),
             true));
@@ -119,7 +119,7 @@ public final class SecurityAdmin {
    */
   public CreatedAccessKey createAccessKey(String user) {
     UnaryCalls.Result<CreateAccessKeyResponse> result =
-        calls.askOnce(
+        calls.executeOnce(
             SecurityServiceGrpc.getCreateAccessKeyMethod(),
             CreateAccessKeyRequest.newBuilder().setUser(user).build());
     CreateAccessKeyResponse response = result.value();
@@ -136,7 +136,7 @@ public final class SecurityAdmin {
    */
   public void deleteAccessKey(String user, String id) {
     requireDeleted(
-        calls.ask(
+        calls.execute(
             SecurityServiceGrpc.getDeleteAccessKeyMethod(),
             DeleteAccessKeyRequest.newBuilder().setUser(user).setId(id).build(),
             true));

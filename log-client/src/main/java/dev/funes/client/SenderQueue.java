@@ -9,7 +9,7 @@ final class SenderQueue {
   private record Timer(long dueNanos, PartitionSender partition) {
 
     /** Returns true if an earlier deadline has replaced this one. */
-    boolean isVoid() {
+    boolean isStale() {
       return !partition.timed || partition.timerNanos != dueNanos;
     }
   }
@@ -47,7 +47,7 @@ final class SenderQueue {
       next.queued = false;
       return next;
     }
-    while (!later.isEmpty() && later.element().isVoid()) {
+    while (!later.isEmpty() && later.element().isStale()) {
       later.remove(); // A stale timer would wake the sender needlessly.
     }
     if (later.isEmpty() || later.element().dueNanos - nowNanos > 0) {

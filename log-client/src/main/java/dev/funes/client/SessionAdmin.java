@@ -39,7 +39,7 @@ public final class SessionAdmin {
    */
   public boolean delete(String clientId) {
     var result =
-        calls.askOnce(
+        calls.executeOnce(
             SessionServiceGrpc.getDeleteSessionMethod(),
             DeleteSessionRequest.newBuilder().setClientId(clientId).build());
     if (result.value() == null) {

@@ -181,7 +181,7 @@ final class SettlementBatcher {
     }
     for (Pending pending : batch) {
       pending.maybeApplied |=
-          failure.isAmbiguous() || (failure.isTransient() && !failure.surelyUnsent());
+          failure.isAmbiguous() || (failure.isTransient() && !failure.neverSent());
       if (!failure.isTransient()) {
         giveUp(pending, failure.exception());
       }
@@ -205,7 +205,7 @@ final class SettlementBatcher {
     }
     if (!unfinished.isEmpty()) {
       unfinished.forEach(each -> busyPartitions.add(each.partition()));
-      connections.passOver(address);
+      connections.deprioritize(address);
       loop.schedule(
           () -> send(unfinished, failures + 1),
           Math.max(

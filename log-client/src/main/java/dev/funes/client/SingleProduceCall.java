@@ -22,7 +22,7 @@ final class SingleProduceCall implements StreamObserver<ProduceResponse> {
   private final Runnable throttled;
   private final CompletableFuture<ProduceResponse> result = new CompletableFuture<>();
   private ProduceResponse response = ProduceResponse.getDefaultInstance();
-  private volatile long heardNanos = System.nanoTime();
+  private volatile long lastResponseNanos = System.nanoTime();
 
   private SingleProduceCall(Runnable throttled) {
     this.throttled = throttled;
@@ -58,11 +58,11 @@ final class SingleProduceCall implements StreamObserver<ProduceResponse> {
   private ProduceResponse await(long timeoutNanos)
       throws ExecutionException, InterruptedException, TimeoutException {
     while (true) {
-      long since = heardNanos;
+      long since = lastResponseNanos;
       try {
         return result.get(timeoutNanos - (System.nanoTime() - since), TimeUnit.NANOSECONDS);
       } catch (TimeoutException e) {
-        if (heardNanos == since) {
+        if (lastResponseNanos == since) {
           throw e;
         }
       }
@@ -72,7 +72,7 @@ final class SingleProduceCall implements StreamObserver<ProduceResponse> {
   @Override
   public void onNext(ProduceResponse next) {
     if (next.getThrottled()) {
-      heardNanos = System.nanoTime();
+      lastResponseNanos = System.nanoTime();
       throttled.run();
     } else {
       response = next;

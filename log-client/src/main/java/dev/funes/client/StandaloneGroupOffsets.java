@@ -46,7 +46,7 @@ record StandaloneGroupOffsets(Admin admin, ReadPositions positions, @Nullable St
   Map<TopicPartition, Long> uncommitted() {
     Map<TopicPartition, Long> offsets = new HashMap<>();
     for (ReadPosition position : positions.all()) {
-      position.settle();
+      position.markProcessed();
       if (position.isUncommitted()) {
         offsets.put(position.partition, position.offset());
       }
@@ -69,7 +69,7 @@ record StandaloneGroupOffsets(Admin admin, ReadPositions positions, @Nullable St
     List<CommittedOffset> offsets = new ArrayList<>();
     if (nextOffsets == null) {
       positions.resolve();
-      positions.all().forEach(ReadPosition::settle);
+      positions.all().forEach(ReadPosition::markProcessed);
       offsets.addAll(positions.toCommit());
     } else {
       nextOffsets.forEach((partition, next) -> offsets.add(CommittedOffset.of(partition, next)));

@@ -58,7 +58,7 @@ final class TopicCalls {
       request.setLocalRetention(local.toProto());
     }
     UnaryCalls.Result<CreateTopicResponse> result =
-        calls.ask(TopicServiceGrpc.getCreateTopicMethod(), request.build(), true);
+        calls.execute(TopicServiceGrpc.getCreateTopicMethod(), request.build(), true);
     if (result.value() != null) {
       return changed(
           result.value().getTopic(),
@@ -186,7 +186,7 @@ final class TopicCalls {
 
   TopicDetails addPartitions(String name, int partitionCount) {
     UnaryCalls.Result<AlterTopicResponse> result =
-        calls.ask(
+        calls.execute(
             TopicServiceGrpc.getAddPartitionsMethod(),
             AddPartitionsRequest.newBuilder()
                 .setName(name)
@@ -250,7 +250,7 @@ final class TopicCalls {
 
   void delete(String name, boolean force) {
     UnaryCalls.Result<DeleteTopicResponse> result =
-        calls.ask(
+        calls.execute(
             TopicServiceGrpc.getDeleteTopicMethod(),
             DeleteTopicRequest.newBuilder().setName(name).setForce(force).build(),
             true);

@@ -17,42 +17,42 @@ import java.util.function.Predicate;
  * Thread-safe; calls block.
  */
 final class TopicLookup {
-  private static final long REST_MILLIS_MAX = 500;
+  private static final long MIN_ATTEMPT_MILLIS = 500;
 
   /** One metadata request, which throws FunesException on failure. */
-  interface Question {
-    DescribedTopic ask(String topic, Duration timeout);
+  interface MetadataCall {
+    DescribedTopic execute(String topic, Duration timeout);
   }
 
-  private final Question question;
+  private final MetadataCall call;
   private final Duration timeout;
-  private final Predicate<FunesException> passes;
-  private final ConcurrentHashMap<String, CompletableFuture<DescribedTopic>> asked =
+  private final Predicate<FunesException> isRetriable;
+  private final ConcurrentHashMap<String, CompletableFuture<DescribedTopic>> inFlight =
       new ConcurrentHashMap<>();
 
   /**
    * @param timeout the timeout of one request
-   * @param passes tests whether a failure is retriable
+   * @param isRetriable tests whether a failure is retriable
    */
-  TopicLookup(Question question, Duration timeout, Predicate<FunesException> passes) {
-    this.question = question;
+  TopicLookup(MetadataCall call, Duration timeout, Predicate<FunesException> isRetriable) {
+    this.call = call;
     this.timeout = timeout;
-    this.passes = passes;
+    this.isRetriable = isRetriable;
   }
 
   static TopicLookup over(NodeConnections connections, ClientConfig config) {
     return new TopicLookup(
         (topic, timeout) -> {
           DescribedTopic found = new TopicCalls(new UnaryCalls(connections, timeout)).find(topic);
-          learnNodes(found, connections);
+          discoverNodes(found, connections);
           return found;
         },
         config.requestTimeout(),
-        failure -> passes(failure.code(), connections));
+        failure -> isRetriable(failure.code(), connections));
   }
 
   /** Adds the replicas to the known nodes, because one of them takes over if the leader fails. */
-  private static void learnNodes(DescribedTopic topic, NodeConnections connections) {
+  private static void discoverNodes(DescribedTopic topic, NodeConnections connections) {
     Set<ServerAddress> replicas = new LinkedHashSet<>();
     for (PartitionDescription partition : topic.description().partitions()) {
       partition.replicas().forEach(replica -> replicas.add(replica.server()));
@@ -60,10 +60,10 @@ final class TopicLookup {
     replicas.forEach(connections::learn);
   }
 
-  private static boolean passes(ErrorCode code, NodeConnections connections) {
+  private static boolean isRetriable(ErrorCode code, NodeConnections connections) {
     // If no node has ever responded and all refuse connections, the addresses are probably wrong.
     return code == ErrorCode.UNREACHABLE
-        ? connections.hasMetNode() || !connections.isConnectionRefusedEverywhere()
+        ? connections.hasReachedNode() || !connections.isConnectionRefusedEverywhere()
         : CallFailure.isTransient(code);
   }
 
@@ -75,42 +75,44 @@ final class TopicLookup {
     long started = System.nanoTime();
     long leftMillis = retryTimeout.toMillis();
     // With this little time left, another attempt would only time out.
-    long rest = Math.min(REST_MILLIS_MAX, leftMillis / 10);
+    long minMillis = Math.min(MIN_ATTEMPT_MILLIS, leftMillis / 10);
     while (true) {
       try {
-        return share(topic, Duration.ofMillis(Math.min(leftMillis, timeout.toMillis())));
+        return lookUpShared(topic, Duration.ofMillis(Math.min(leftMillis, timeout.toMillis())));
       } catch (FunesException e) {
         leftMillis =
             retryTimeout.toMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - started);
-        if (leftMillis <= rest || !passes.test(e) || Thread.currentThread().isInterrupted()) {
+        if (leftMillis <= minMillis
+            || !isRetriable.test(e)
+            || Thread.currentThread().isInterrupted()) {
           throw e;
         }
       }
     }
   }
 
-  private DescribedTopic share(String topic, Duration most) {
+  private DescribedTopic lookUpShared(String topic, Duration waitMax) {
     CompletableFuture<DescribedTopic> own = new CompletableFuture<>();
-    CompletableFuture<DescribedTopic> others = asked.putIfAbsent(topic, own);
-    if (others != null) {
-      return await(topic, others, most);
+    CompletableFuture<DescribedTopic> existing = inFlight.putIfAbsent(topic, own);
+    if (existing != null) {
+      return await(topic, existing, waitMax);
     }
     try {
-      DescribedTopic found = question.ask(topic, most);
+      DescribedTopic found = call.execute(topic, waitMax);
       own.complete(found);
       return found;
     } catch (RuntimeException | Error e) {
       own.completeExceptionally(e);
       throw e;
     } finally {
-      asked.remove(topic, own);
+      inFlight.remove(topic, own);
     }
   }
 
   private static DescribedTopic await(
-      String topic, CompletableFuture<DescribedTopic> result, Duration most) {
+      String topic, CompletableFuture<DescribedTopic> result, Duration waitMax) {
     try {
-      return result.get(most.toMillis(), TimeUnit.MILLISECONDS);
+      return result.get(waitMax.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof FunesException failure
           ? failure.rethrowable()
@@ -119,7 +121,7 @@ final class TopicLookup {
       throw new FunesException(
           ErrorCode.TIMEOUT,
           "no node returned the partitions of topic %s within %d ms"
-              .formatted(topic, most.toMillis()),
+              .formatted(topic, waitMax.toMillis()),
           e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

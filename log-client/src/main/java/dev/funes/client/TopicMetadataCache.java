@@ -101,19 +101,19 @@ final class TopicMetadataCache {
   }
 
   /** Like {@link #topic(String)}, with another retry timeout. */
-  Route topic(String name, Duration most) {
+  Route topic(String name, Duration timeout) {
     Route known = routes.get(name);
     if (known != null) {
       return known;
     }
-    Route found = new Route(lookup.find(name, most));
+    Route found = new Route(lookup.find(name, timeout));
     Route other = routes.putIfAbsent(name, found);
     return other == null ? found : other;
   }
 
   /** Looks a topic up again and blocks for it. Throws FunesException. */
-  Route refresh(String name, Duration most) {
-    DescribedTopic found = lookup.find(name, most);
+  Route refresh(String name, Duration timeout) {
+    DescribedTopic found = lookup.find(name, timeout);
     return routes.compute(
         name,
         (unused, known) -> {
@@ -149,7 +149,7 @@ final class TopicMetadataCache {
     return route == null ? null : route.leaders.get(partition.partition());
   }
 
-  void learn(TopicPartition partition, @Nullable ServerAddress leader) {
+  void updateLeader(TopicPartition partition, @Nullable ServerAddress leader) {
     Route route = routes.get(partition.topic());
     if (route != null) {
       route.leaders.compute(partition.partition(), (unused, former) -> leader);

@@ -39,12 +39,12 @@ final class TransactionCalls {
     if (previous != null) {
       request.setPrevious(message(previous));
     }
-    return ask(TransactionServiceGrpc.getInitTransactionsMethod(), request.build(), retryFor);
+    return execute(TransactionServiceGrpc.getInitTransactionsMethod(), request.build(), retryFor);
   }
 
   UnaryCalls.Result<EndTransactionResponse> end(
       ProducerIdentity producer, boolean commit, Duration retryFor) {
-    return ask(
+    return execute(
         TransactionServiceGrpc.getEndTransactionMethod(),
         EndTransactionRequest.newBuilder()
             .setTransactionalId(transactionalId)
@@ -72,7 +72,7 @@ final class TransactionCalls {
             .addAllOffsets(offsets.offsets().values())
             .build();
     UnaryCalls.Result<StageOffsetsResponse> result =
-        ask(OffsetServiceGrpc.getStageOffsetsMethod(), request, retryFor);
+        execute(OffsetServiceGrpc.getStageOffsetsMethod(), request, retryFor);
     if (result.failure() != null) {
       throw result.exception();
     }
@@ -94,13 +94,13 @@ final class TransactionCalls {
    * Sends a request for one request timeout, and again until {@code retryFor} has passed. A
    * permanent error is in the result, and a transient one that lasted too long is thrown.
    */
-  private <Q, A> UnaryCalls.Result<A> ask(
+  private <Q, A> UnaryCalls.Result<A> execute(
       MethodDescriptor<Q, A> method, Q request, Duration retryFor) {
     long started = System.nanoTime();
     boolean repeated = false;
     while (true) {
       try {
-        UnaryCalls.Result<A> result = calls.ask(method, request, true);
+        UnaryCalls.Result<A> result = calls.execute(method, request, true);
         return new UnaryCalls.Result<>(
             result.value(), result.failure(), repeated || result.maybeRepeated());
       } catch (FunesException e) {

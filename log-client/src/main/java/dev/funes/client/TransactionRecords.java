@@ -80,7 +80,7 @@ final class TransactionRecords {
     synchronized (this) {
       sealed = true;
     }
-    var unused = sender.buffer().hurry();
+    var unused = sender.buffer().requestFlush();
   }
 
   /** After {@link #seal}, waits until all records are acknowledged or one has failed. */

@@ -70,16 +70,16 @@ final class UnaryCalls {
   /**
    * Sends an idempotent request, and also retries if the response contains a transient failure.
    *
-   * @param passing extracts such a failure from a response
+   * @param findTransient extracts such a failure from a response
    */
   <Q, A> A callUntil(
-      MethodDescriptor<Q, A> method, Q request, Function<A, Optional<CallFailure>> passing) {
-    return value(ask(method, request, true, ATTEMPTS_IN_TIMEOUT, passing));
+      MethodDescriptor<Q, A> method, Q request, Function<A, Optional<CallFailure>> findTransient) {
+    return value(execute(method, request, true, ATTEMPTS_IN_TIMEOUT, findTransient));
   }
 
   /** Like {@link #call}, with longer attempts for a node that itself waits for other nodes. */
   <Q, A> A callSlow(MethodDescriptor<Q, A> method, Q request) {
-    return value(ask(method, request, true, 2, result -> Optional.empty()));
+    return value(execute(method, request, true, 2, result -> Optional.empty()));
   }
 
   private static <A> A value(Result<A> result) {
@@ -89,13 +89,13 @@ final class UnaryCalls {
     return result.value();
   }
 
-  <Q, A> Result<A> ask(MethodDescriptor<Q, A> method, Q request, boolean repeatable) {
-    return ask(method, request, repeatable, ATTEMPTS_IN_TIMEOUT, result -> Optional.empty());
+  <Q, A> Result<A> execute(MethodDescriptor<Q, A> method, Q request, boolean repeatable) {
+    return execute(method, request, repeatable, ATTEMPTS_IN_TIMEOUT, result -> Optional.empty());
   }
 
   /** Sends a slow, non-idempotent request. An attempt that may have been applied is not retried. */
-  <Q, A> Result<A> askOnce(MethodDescriptor<Q, A> method, Q request) {
-    return ask(method, request, false, 1, result -> Optional.empty());
+  <Q, A> Result<A> executeOnce(MethodDescriptor<Q, A> method, Q request) {
+    return execute(method, request, false, 1, result -> Optional.empty());
   }
 
   /**
@@ -105,14 +105,14 @@ final class UnaryCalls {
    * @param repeatable whether to retry after an attempt that may have been applied
    * @param attempts how many attempts without a response must fit in the timeout
    */
-  private <Q, A> Result<A> ask(
+  private <Q, A> Result<A> execute(
       MethodDescriptor<Q, A> method,
       Q request,
       boolean repeatable,
       int attempts,
-      Function<A, Optional<CallFailure>> passing) {
+      Function<A, Optional<CallFailure>> findTransient) {
     try (CallWait wait = new CallWait(connections, listener)) {
-      return retry(method, request, repeatable, attempts, passing, wait);
+      return retry(method, request, repeatable, attempts, findTransient, wait);
     }
   }
 
@@ -121,11 +121,11 @@ final class UnaryCalls {
       Q request,
       boolean repeatable,
       int attempts,
-      Function<A, Optional<CallFailure>> passing,
+      Function<A, Optional<CallFailure>> findTransient,
       CallWait wait) {
     long started = System.nanoTime();
     Set<ServerAddress> tried = new LinkedHashSet<>();
-    boolean maybeDone = false;
+    boolean maybeApplied = false;
     boolean reached = false;
     for (int failures = 1; ; failures++) {
       ServerAddress address = connections.next();
@@ -136,13 +136,13 @@ final class UnaryCalls {
       try {
         A value =
             ClientCalls.blockingUnaryCall(channel, method, options(started, attempts), request);
-        Optional<CallFailure> passed = passing.apply(value);
-        if (passed.isEmpty()) {
+        Optional<CallFailure> transientFailure = findTransient.apply(value);
+        if (transientFailure.isEmpty()) {
           connections.succeeded(address);
-          learnNodes(channel);
-          return new Result<>(value, null, maybeDone);
+          discoverNodes(channel);
+          return new Result<>(value, null, maybeApplied);
         }
-        failure = passed.get();
+        failure = transientFailure.get();
       } catch (StatusRuntimeException e) {
         failure = CallFailure.of(e);
       }
@@ -153,12 +153,12 @@ final class UnaryCalls {
         connections.failed(address, failure.isConnectionRefused());
       }
       if (!failure.isTransient()) {
-        return new Result<>(null, failure, maybeDone);
+        return new Result<>(null, failure, maybeApplied);
       }
       wait.failed(address, failure);
-      connections.passOver(address);
-      maybeDone |= failure.isAmbiguous();
-      if (maybeDone && !repeatable) {
+      connections.deprioritize(address);
+      maybeApplied |= failure.isAmbiguous();
+      if (maybeApplied && !repeatable) {
         throw new FunesException(
             ErrorCode.UNKNOWN_OUTCOME,
             "the request may or may not have been applied: " + failure.message(),
@@ -169,7 +169,7 @@ final class UnaryCalls {
   }
 
   /** Asks for the addresses of all nodes, and waits for them. */
-  void learnNodesNow() {
+  void discoverNodesNow() {
     learn(call(ClusterServiceGrpc.getDescribeClusterMethod(), ADDRESSES));
   }
 
@@ -181,8 +181,8 @@ final class UnaryCalls {
   }
 
   /** Refreshes the node list if that is due, so that a client can outlive its bootstrap nodes. */
-  void learnNodes(Channel from) {
-    if (!connections.isTimeToLearn()) {
+  void discoverNodes(Channel from) {
+    if (!connections.isDiscoveryDue()) {
       return;
     }
     ClientCalls.asyncUnaryCall(

@@ -24,12 +24,12 @@ class HeartbeatStateTest {
     beStuck();
     assertThat(heartbeats.pollStarts(true)).isTrue();
     heartbeats.sent();
-    assertThat(heartbeats.isUnsure()).isTrue();
+    assertThat(heartbeats.isUnconfirmed()).isTrue();
 
     heartbeats.acknowledged(); // the first, of before
-    assertThat(heartbeats.isUnsure()).isTrue();
+    assertThat(heartbeats.isUnconfirmed()).isTrue();
     heartbeats.acknowledged();
-    assertThat(heartbeats.isUnsure()).isFalse();
+    assertThat(heartbeats.isUnconfirmed()).isFalse();
   }
 
   @Test
@@ -38,12 +38,12 @@ class HeartbeatStateTest {
     for (int i = 0; i < 2; i++) {
       beStuck();
       assertThat(heartbeats.pollStarts(false)).as("time %d", i).isTrue();
-      assertThat(heartbeats.isUnsure()).isTrue();
+      assertThat(heartbeats.isUnconfirmed()).isTrue();
     }
     heartbeats.opened();
-    assertThat(heartbeats.isUnsure()).isTrue();
+    assertThat(heartbeats.isUnconfirmed()).isTrue();
     heartbeats.joined();
-    assertThat(heartbeats.isUnsure()).isFalse();
+    assertThat(heartbeats.isUnconfirmed()).isFalse();
     heartbeats.pollEnds();
     assertThat(heartbeats.pollStarts(true)).isFalse();
   }

@@ -34,11 +34,11 @@ class NodeConnectionsTest {
   void asksTheOthersBeforeANodeThatAnswersAndCannotHelp() {
     ServerAddress first = connections.next();
     connections.succeeded(first);
-    connections.passOver(first);
+    connections.deprioritize(first);
     ServerAddress second = connections.next();
-    connections.passOver(second);
+    connections.deprioritize(second);
     ServerAddress third = connections.next();
-    connections.passOver(third);
+    connections.deprioritize(third);
 
     assertThat(List.of(first, second, third)).doesNotHaveDuplicates();
     assertThat(connections.next()).isEqualTo(first);
@@ -74,12 +74,12 @@ class NodeConnectionsTest {
 
   @Test
   void isToLearnTwiceAMinute() {
-    assertThat(connections.isTimeToLearn()).isFalse();
+    assertThat(connections.isDiscoveryDue()).isFalse();
     pass(30_000);
-    assertThat(connections.isTimeToLearn()).isTrue();
-    assertThat(connections.isTimeToLearn()).isFalse();
+    assertThat(connections.isDiscoveryDue()).isTrue();
+    assertThat(connections.isDiscoveryDue()).isFalse();
     pass(29_999);
-    assertThat(connections.isTimeToLearn()).isFalse();
+    assertThat(connections.isDiscoveryDue()).isFalse();
   }
 
   @Test

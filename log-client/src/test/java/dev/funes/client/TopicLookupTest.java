@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 class TopicLookupTest {
   private static final Duration LONG = Duration.ofMinutes(1);
 
-  private final AtomicInteger questions = new AtomicInteger();
+  private final AtomicInteger requests = new AtomicInteger();
 
   private static DescribedTopic topic(String name) {
     return new DescribedTopic(
@@ -32,9 +32,9 @@ class TopicLookupTest {
         Map.of());
   }
 
-  private static TopicLookup lookup(TopicLookup.Question question) {
+  private static TopicLookup lookup(TopicLookup.MetadataCall call) {
     return new TopicLookup(
-        question, Duration.ofSeconds(5), failure -> CallFailure.isTransient(failure.code()));
+        call, Duration.ofSeconds(5), failure -> CallFailure.isTransient(failure.code()));
   }
 
   private CompletableFuture<DescribedTopic> start(TopicLookup lookup, String topic) {
@@ -55,14 +55,14 @@ class TopicLookupTest {
     TopicLookup lookup =
         lookup(
             (name, timeout) -> {
-              if (questions.incrementAndGet() < 4) {
+              if (requests.incrementAndGet() < 4) {
                 throw new FunesException(ErrorCode.UNAVAILABLE, "no leader");
               }
               return topic(name);
             });
 
     assertThat(lookup.find("orders", LONG).description()).isEqualTo(topic("orders").description());
-    assertThat(questions).hasValue(4);
+    assertThat(requests).hasValue(4);
   }
 
   @Test
@@ -70,14 +70,14 @@ class TopicLookupTest {
     TopicLookup lookup =
         lookup(
             (name, timeout) -> {
-              questions.incrementAndGet();
+              requests.incrementAndGet();
               throw new FunesException(ErrorCode.UNKNOWN_TOPIC, "there is no topic " + name);
             });
 
     assertThatExceptionOfType(FunesException.class)
         .isThrownBy(() -> lookup.find("orders", LONG))
         .withMessage("there is no topic orders");
-    assertThat(questions).hasValue(1);
+    assertThat(requests).hasValue(1);
   }
 
   @Test
@@ -85,7 +85,7 @@ class TopicLookupTest {
     TopicLookup lookup =
         lookup(
             (name, timeout) -> {
-              questions.incrementAndGet();
+              requests.incrementAndGet();
               assertThat(timeout).isLessThanOrEqualTo(Duration.ofMillis(50));
               throw new FunesException(ErrorCode.TIMEOUT, "gave up");
             });
@@ -93,19 +93,19 @@ class TopicLookupTest {
     assertThatExceptionOfType(FunesException.class)
         .isThrownBy(() -> lookup.find("orders", Duration.ofMillis(50)))
         .withMessage("gave up");
-    assertThat(questions).hasPositiveValue();
+    assertThat(requests).hasPositiveValue();
   }
 
   @Test
   void asksOnceForAllWhoWantATopicAndDoesNotHoldUpAnotherOne() throws Exception {
-    CountDownLatch answer = new CountDownLatch(1);
+    CountDownLatch respond = new CountDownLatch(1);
     TopicLookup lookup =
         lookup(
             (name, timeout) -> {
               if (name.equals("slow")) {
-                questions.incrementAndGet();
+                requests.incrementAndGet();
                 try {
-                  assertThat(answer.await(1, TimeUnit.MINUTES)).isTrue();
+                  assertThat(respond.await(1, TimeUnit.MINUTES)).isTrue();
                 } catch (InterruptedException e) {
                   throw new IllegalStateException(e);
                 }
@@ -114,11 +114,11 @@ class TopicLookupTest {
             });
 
     CompletableFuture<DescribedTopic> first = start(lookup, "slow");
-    await().until(() -> questions.get() == 1);
+    await().until(() -> requests.get() == 1);
     CompletableFuture<DescribedTopic> second = start(lookup, "slow");
     assertThat(lookup.find("quick", LONG).description()).isEqualTo(topic("quick").description());
     assertThat(first).isNotDone();
-    answer.countDown();
+    respond.countDown();
 
     assertThat(first.get().description()).isEqualTo(topic("slow").description());
     assertThat(second.get().description()).isEqualTo(topic("slow").description());

@@ -22,7 +22,7 @@ final class EvaluationBudget {
     }
   }
 
-  boolean isUsedUp() {
+  boolean isExhausted() {
     return left < 0;
   }
 }

@@ -147,19 +147,20 @@ public final class Filter {
       }
     } catch (CelEvaluationException e) {
       if (e.getErrorCode() == CelErrorCode.ITERATION_BUDGET_EXCEEDED) {
-        throw tooMuch(topic, partition, record, FilterLanguage.ITERATIONS_MAX + " loop iterations");
+        throw costExceeded(
+            topic, partition, record, FilterLanguage.ITERATIONS_MAX + " loop iterations");
       }
     } catch (FilterCostException e) {
       // Reported below.
     }
-    if (budget.isUsedUp()) {
-      throw tooMuch(
+    if (budget.isExhausted()) {
+      throw costExceeded(
           topic, partition, record, (EvaluationBudget.COST_MAX >> 20) + " MiB of data processed");
     }
     return result == Result.ERROR && variables.isUndecodable() ? Result.UNDECODABLE : result;
   }
 
-  private static FilterCostException tooMuch(
+  private static FilterCostException costExceeded(
       String topic, int partition, LogRecord record, String limit) {
     return new FilterCostException(
         "the filter exceeds the limit of %s for the record at offset %d of %s-%d"

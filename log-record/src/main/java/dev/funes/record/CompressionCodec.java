@@ -58,11 +58,11 @@ final class CompressionCodec {
    */
   private static void compressZstd(byte[] source, int offset, int length, GrowingBuffer target) {
     int before = target.size();
-    int most = Math.toIntExact(Zstd.compressBound(length));
-    target.resize(before + most);
+    int bound = Math.toIntExact(Zstd.compressBound(length));
+    target.resize(before + bound);
     long written =
         Zstd.compressByteArray(
-            target.array(), before, most, source, offset, length, Zstd.defaultCompressionLevel());
+            target.array(), before, bound, source, offset, length, Zstd.defaultCompressionLevel());
     if (Zstd.isError(written)) {
       throw new IllegalStateException("zstd: " + Zstd.getErrorName(written));
     }

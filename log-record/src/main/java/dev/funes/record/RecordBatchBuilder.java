@@ -24,12 +24,12 @@ public final class RecordBatchBuilder {
   private static final byte[][] NO_NAMES = {};
 
   /** If compression saves less than 1/16 of a batch, it is skipped for the next batches. */
-  private static final int SAVING_WORTH_TRYING = 16;
+  private static final int MIN_SAVING_DIVISOR = 16;
 
   private static final int PAUSE_BATCHES_MAX = 31;
 
   /** Smaller batches compress too poorly to predict the result for the next one. */
-  private static final int TELLING_BYTES = 4096;
+  private static final int SAMPLE_BYTES_MIN = 4096;
 
   private final Compression compression;
   private final int batchBytesMax;
@@ -37,7 +37,7 @@ public final class RecordBatchBuilder {
   private final GrowingBuffer compressed;
 
   private int pauseBatches; // the length of the current pause in compression
-  private int untriedBatches;
+  private int batchesToSkip;
   private int recordCount;
   private long baseTimestamp;
   private long maxTimestamp;
@@ -108,8 +108,8 @@ public final class RecordBatchBuilder {
             + fieldBytes(key)
             + fieldBytes(value)
             + headerBytes(names, headers);
-    long room = (long) batchBytesMax - buffer.size();
-    if (body > room || body + GrowingBuffer.varintBytes((int) body) > room) {
+    long available = (long) batchBytesMax - buffer.size();
+    if (body > available || body + GrowingBuffer.varintBytes((int) body) > available) {
       return false;
     }
     if (recordCount == 0) {
@@ -152,8 +152,8 @@ public final class RecordBatchBuilder {
       throw new IllegalStateException("cannot build an empty batch");
     }
     Compression codec = compress() ? compression : Compression.NONE;
-    GrowingBuffer whole = codec == Compression.NONE ? buffer : compressed;
-    ByteBuffer batch = ByteBuffer.wrap(Arrays.copyOf(whole.array(), whole.size()));
+    GrowingBuffer encoded = codec == Compression.NONE ? buffer : compressed;
+    ByteBuffer batch = ByteBuffer.wrap(Arrays.copyOf(encoded.array(), encoded.size()));
     writeHeader(batch, codec);
     clear();
     return batch;
@@ -161,7 +161,7 @@ public final class RecordBatchBuilder {
 
   /** Returns false if compression is off, is paused or does not make the batch smaller. */
   private boolean compress() {
-    if (compression == Compression.NONE || untriedBatches-- > 0) {
+    if (compression == Compression.NONE || batchesToSkip-- > 0) {
       return false;
     }
     compressed.resize(RecordBatch.HEADER_BYTES);
@@ -169,12 +169,12 @@ public final class RecordBatchBuilder {
     CompressionCodec.compress(
         compression, buffer.array(), RecordBatch.HEADER_BYTES, records, compressed);
     int saved = buffer.size() - compressed.size();
-    if (buffer.size() >= TELLING_BYTES && saved < buffer.size() / SAVING_WORTH_TRYING) {
+    if (buffer.size() >= SAMPLE_BYTES_MIN && saved < buffer.size() / MIN_SAVING_DIVISOR) {
       pauseBatches = Math.min(2 * pauseBatches + 1, PAUSE_BATCHES_MAX);
-      untriedBatches = pauseBatches;
+      batchesToSkip = pauseBatches;
     } else {
       pauseBatches = 0;
-      untriedBatches = 0;
+      batchesToSkip = 0;
     }
     return saved > 0;
   }

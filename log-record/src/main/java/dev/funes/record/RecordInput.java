@@ -35,16 +35,16 @@ final class RecordInput implements AutoCloseable {
   static RecordInput open(RecordBatch batch, int bytesMax) {
     Compression compression = batch.compression();
     ByteBuffer payload = batch.payload();
-    int most = bytesMax;
+    int bound = bytesMax;
     if (compression == Compression.NONE) {
       checkLimit(payload.remaining(), bytesMax);
-      most = payload.remaining();
+      bound = payload.remaining();
     }
     try {
       return new RecordInput(
-          payload, CompressionCodec.decompress(compression, payload.duplicate(), bytesMax), most);
+          payload, CompressionCodec.decompress(compression, payload.duplicate(), bytesMax), bound);
     } catch (IOException | RuntimeException | StackOverflowError e) {
-      throw damaged(payload, e);
+      throw corrupt(payload, e);
     }
   }
 
@@ -94,11 +94,11 @@ final class RecordInput implements AutoCloseable {
   }
 
   /** Rejects a length that exceeds the remaining bytes, before memory is allocated for it. */
-  void expectRoom(int length, String field) {
-    long room = bytesMax - consumedBytes();
-    if (length > room) {
+  void requireRemaining(int length, String field) {
+    long available = bytesMax - consumedBytes();
+    if (length > available) {
       throw new InvalidBatchException(
-          field, "expected at most " + room + " more bytes, was " + length);
+          field, "expected at most " + available + " more bytes, was " + length);
     }
   }
 
@@ -144,7 +144,7 @@ final class RecordInput implements AutoCloseable {
       count = source.readNBytes(target, offset, length);
     } catch (IOException | RuntimeException | StackOverflowError e) {
       // The gzip stream of the JDK overflows the stack on many empty members.
-      throw damaged(payload, e);
+      throw corrupt(payload, e);
     }
     filledBytes += count;
     checkLimit(filledBytes, bytesMax);
@@ -163,7 +163,7 @@ final class RecordInput implements AutoCloseable {
   }
 
   /** Throws IllegalStateException instead if the cause is that the payload was unmapped. */
-  private static InvalidBatchException damaged(ByteBuffer payload, Throwable cause) {
+  private static InvalidBatchException corrupt(ByteBuffer payload, Throwable cause) {
     if (payload.limit() > 0) {
       payload.get(0);
     }
@@ -177,7 +177,7 @@ final class RecordInput implements AutoCloseable {
     try {
       source.close();
     } catch (IOException e) {
-      throw damaged(payload, e);
+      throw corrupt(payload, e);
     }
   }
 }

@@ -140,7 +140,7 @@ final class RecordReader {
     if (length < RECORD_BYTES_MIN - 1) {
       throw new InvalidBatchException("record.length", "expected 6 or more, was " + length);
     }
-    in.expectRoom(length, "record.length");
+    in.requireRemaining(length, "record.length");
     end = in.consumedBytes() + length;
     return length;
   }
@@ -238,18 +238,20 @@ final class RecordReader {
   }
 
   private int checkedLength(int length, String field) {
-    long room = end - in.consumedBytes();
-    if (length < 0 || length > room) {
-      throw new InvalidBatchException(field, "expected 0 to " + room + " bytes, was " + length);
+    long available = end - in.consumedBytes();
+    if (length < 0 || length > available) {
+      throw new InvalidBatchException(
+          field, "expected 0 to " + available + " bytes, was " + length);
     }
     return length;
   }
 
   private int headerCount() {
     int count = in.varint();
-    long most = (end - in.consumedBytes()) / 2;
-    if (count < 0 || count > most) {
-      throw new InvalidBatchException("record.headers", "expected 0 to " + most + ", was " + count);
+    long bound = (end - in.consumedBytes()) / 2;
+    if (count < 0 || count > bound) {
+      throw new InvalidBatchException(
+          "record.headers", "expected 0 to " + bound + ", was " + count);
     }
     return count;
   }

@@ -15,27 +15,27 @@ public final class ByteViews {
 
   /** Returns a buffer with the bytes from position 0 to its limit. Callers must not modify it. */
   public static ByteBuffer of(ByteString bytes) {
-    LastPiece last = new LastPiece();
+    LastChunk last = new LastChunk();
     try {
       UnsafeByteOperations.unsafeWriteTo(bytes, last);
     } catch (IOException e) {
       throw new IllegalStateException("expected no I/O in memory", e);
     }
-    return last.piece.remaining() == bytes.size() ? last.piece : bytes.asReadOnlyByteBuffer();
+    return last.chunk.remaining() == bytes.size() ? last.chunk : bytes.asReadOnlyByteBuffer();
   }
 
   /** Captures the last lazy write. Only lazy writes pass a buffer that remains valid. */
-  private static final class LastPiece extends ByteOutput {
-    private ByteBuffer piece = ByteBuffer.allocate(0);
+  private static final class LastChunk extends ByteOutput {
+    private ByteBuffer chunk = ByteBuffer.allocate(0);
 
     @Override
     public void writeLazy(byte[] array, int offset, int length) {
-      piece = ByteBuffer.wrap(array).slice(offset, length);
+      chunk = ByteBuffer.wrap(array).slice(offset, length);
     }
 
     @Override
     public void writeLazy(ByteBuffer buffer) {
-      piece = buffer.slice();
+      chunk = buffer.slice();
     }
 
     @Override
