@@ -41,8 +41,8 @@ class AdminTest {
   }
 
   @Test
-  void takesItsOwnEarlierTryForTheCreation() {
-    cluster.unavailable.set(1); // The first try is carried out, its answer lost.
+  void createSucceedsAfterALostResponse() {
+    cluster.unavailable.set(1); // The first attempt is applied, but its response is lost.
 
     try (Admin admin = Admin.open(cluster.config().build())) {
       assertThat(admin.createTopic("orders", 3, TopicSettings.DEFAULTS).partitionCount())
@@ -77,7 +77,7 @@ class AdminTest {
   }
 
   @Test
-  void goesOnToTheNextNode() {
+  void failsOverToTheNextNode() {
     cluster.topic("orders", 1);
     cluster.nodes.getFirst().stop();
 
@@ -89,7 +89,7 @@ class AdminTest {
   }
 
   @Test
-  void outlivesTheNodesThatItWasOpenedWith() throws InterruptedException {
+  void outlivesItsBootstrapNodes() throws InterruptedException {
     cluster.topic("orders", 1);
     FakeNode first = cluster.nodes.getFirst();
     AtomicLong nanos = new AtomicLong();
@@ -108,7 +108,7 @@ class AdminTest {
   }
 
   @Test
-  void namesEveryAddressWhenNoneAnswers() {
+  void namesEveryAddressWhenNoneResponds() {
     ClientConfig config = cluster.config().build();
     cluster.close();
 
@@ -144,7 +144,7 @@ class AdminTest {
   }
 
   @Test
-  void storesOffsets() {
+  void commitsOffsets() {
     TopicPartition partition = new TopicPartition("orders", 0);
 
     try (Admin admin = Admin.open(cluster.config().build())) {

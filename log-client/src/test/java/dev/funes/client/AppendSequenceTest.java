@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class AppendSequenceTest {
-  /** Under an id that came back, a new append would count as one that is in the log already. */
+  /** With a reused id, a new append would be treated as a duplicate. */
   @Test
-  void doesNotForgetAnAbandonedIdWhenThereWasNoOtherSince() {
+  void abandoningTwiceKeepsTheAbandonedId() {
     ProducerIdentity identity = new ProducerIdentity(7, (short) 0);
     AppendSequence sequence = new AppendSequence();
     sequence.begin(identity);

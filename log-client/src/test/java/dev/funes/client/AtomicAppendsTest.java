@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Appends of one batch, whole or not at all, through nodes that fail. */
+/** Tests atomic appends against nodes with injected faults. */
 class AtomicAppendsTest {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
@@ -79,7 +79,7 @@ class AtomicAppendsTest {
       FunesException conflict = ProducerTest.failure(producer.appendAt(ORDERS, 2, records("lost")));
       assertThat(conflict.code()).isEqualTo(ErrorCode.OFFSET_CONFLICT);
       assertThat(conflict.limit()).isEqualTo(3);
-      // A conflict used up no number: this would be out of order otherwise.
+      // The conflict consumed no sequence number, or this would be out of order.
       assertThat(producer.appendAt(ORDERS, 3, records("d")).get().offset()).isEqualTo(3);
       assertThat(producer.appendAtomically(ORDERS, records("e", "f")).get().offset()).isEqualTo(4);
     }
@@ -89,7 +89,7 @@ class AtomicAppendsTest {
   }
 
   @Test
-  void goesBesideWhatSendGathers() throws Exception {
+  void runsAlongsideBatchedSends() throws Exception {
     try (Producer producer = producer()) {
       List<CompletableFuture<RecordPosition>> sent = new ArrayList<>();
       for (int i = 0; i < 500; i++) {
@@ -123,7 +123,7 @@ class AtomicAppendsTest {
         "NOT_LEADER",
         "WRITTEN_SILENCE"
       })
-  void findsAgainWhatAnAnswerWasLostOf(Fault fault) throws Exception {
+  void aRetryReturnsTheOriginalOffset(Fault fault) throws Exception {
     ClientConfig config = cluster.config().requestTimeout(Duration.ofMillis(500)).build();
     try (Producer producer = Producer.open(config)) {
       producer.appendAt(ORDERS, 0, records("first")).get();
@@ -137,13 +137,13 @@ class AtomicAppendsTest {
   }
 
   @Test
-  void findsTheNewLeaderHoweverLongTheOthersNameTheOneThatIsGone() throws Exception {
+  void findsTheNewLeaderAfterManyStaleRedirects() throws Exception {
     try (Producer producer = producer()) {
       producer.appendAt(ORDERS, 0, records("first")).get();
       cluster.leader().stop();
       cluster.faults = _ -> Fault.NOT_LEADER;
       CompletableFuture<RecordPosition> second = producer.appendAt(ORDERS, 1, records("second"));
-      // Its pauses between tries are at their longest then.
+      // Let the backoff reach its maximum.
       await().during(Duration.ofSeconds(3)).until(() -> !second.isDone());
       cluster.moveLeader();
       cluster.faults = _ -> Fault.NONE;
@@ -153,9 +153,9 @@ class AtomicAppendsTest {
   }
 
   @Test
-  void asksAnotherNodeThanTheOneThatIsCutOff() throws Exception {
-    String told = cluster.leader().address().toString();
-    try (Producer producer = Producer.open(cluster.config().servers(told).build())) {
+  void failsOverFromAPartitionedNode() throws Exception {
+    String bootstrap = cluster.leader().address().toString();
+    try (Producer producer = Producer.open(cluster.config().servers(bootstrap).build())) {
       producer.appendAt(ORDERS, 0, records("first")).get();
       cluster.cutOffLeader();
 
@@ -165,7 +165,7 @@ class AtomicAppendsTest {
   }
 
   @Test
-  void whatFollowsOnAnAppendFindsItsRoom() throws Exception {
+  void freesBufferSpaceBeforeCallbacksRun() throws Exception {
     byte[] noise = new byte[1_000_000];
     new Random(1).nextBytes(noise);
     ProducerRecord large = new ProducerRecord("orders", null, null, noise, List.of(), 1);
@@ -183,7 +183,7 @@ class AtomicAppendsTest {
   }
 
   @Test
-  void goesOnUnderANewProducerIdWhenTheClusterHasForgottenIt() throws Exception {
+  void replacesAnExpiredProducerId() throws Exception {
     try (Producer producer = producer()) {
       producer.appendAt(ORDERS, 0, records("a")).get();
       failNext(Fault.FORGET_PRODUCER);
@@ -196,7 +196,7 @@ class AtomicAppendsTest {
   }
 
   @Test
-  void saysWhenNobodyKnowsAndCountsAnewAfterwards() throws Exception {
+  void reportsAnUnknownOutcomeAndRestartsItsSequence() throws Exception {
     ClientConfig config =
         cluster
             .config()
@@ -220,7 +220,7 @@ class AtomicAppendsTest {
   }
 
   @Test
-  void doesNotWaitForRoomForEver() throws Exception {
+  void timesOutWhileTheBufferIsFull() throws Exception {
     ClientConfig config =
         cluster
             .config()
@@ -253,7 +253,7 @@ class AtomicAppendsTest {
   }
 
   @Test
-  void failsWhatIsUnderWayWhenItIsClosed() throws Exception {
+  void closeFailsPendingAppends() throws Exception {
     Producer producer = producer();
     producer.appendAtomically(ORDERS, records("first")).get();
     cluster.faults = request -> Fault.BUSY;
@@ -270,7 +270,7 @@ class AtomicAppendsTest {
   }
 
   @Test
-  void refusesWhatCannotBeOneBatchAndWritesNothing() {
+  void rejectsInvalidAppendsWithoutWriting() {
     byte[] mebibyte = new byte[1 << 20];
     List<ProducerRecord> six =
         IntStream.range(0, 6)
@@ -325,11 +325,11 @@ class AtomicAppendsTest {
   }
 
   /**
-   * Rivals read the end and append there, through nodes that lose answers. Whoever succeeded saw
-   * the end that it expected, so the log is the chain of the successes, without a gap or a double.
+   * Writers race to append at the end offset while nodes lose responses. The log must hold exactly
+   * the successful appends, each at its expected offset.
    */
   @Test
-  void ofRivalsOneSucceedsAtEachEnd() throws Exception {
+  void oneCompetingWriterSucceedsAtEachOffset() throws Exception {
     long seed = Long.getLong("funes.seed", System.nanoTime());
     System.out.println("seed: -Dfunes.seed=" + seed);
     Random faultRandom = new Random(seed);

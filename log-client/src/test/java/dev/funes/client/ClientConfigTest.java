@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ClientConfigTest {
   @Test
-  void isForALocalNodeUnlessToldOtherwise() {
+  void defaultsToLocalhost() {
     assertThat(ClientConfig.builder().build().servers())
         .containsExactly(new ServerAddress("localhost", 7070));
   }
@@ -35,7 +35,7 @@ class ClientConfigTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "a:", "a:b", "a:0", "a:65536", ":1", "[::1", "[::1]x", "a:1:2", "a,,b"})
-  void refusesWhatIsNoAddress(String text) {
+  void rejectsMalformedAddresses(String text) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ServerAddress.parseAll(text))
         .withMessageStartingWith("server: ");

@@ -36,7 +36,7 @@ class ConsumerTest {
     cluster.close();
   }
 
-  /** Records whose value and timestamp tell their offset; ten in a batch. */
+  /** Writes records with ascending values and timestamps, ten per batch. */
   private void write(TopicPartition partition, int count) {
     try (Producer producer =
         Producer.open(cluster.config().linger(Duration.ofMinutes(1)).build())) {
@@ -76,7 +76,7 @@ class ConsumerTest {
   }
 
   @Test
-  void readsFromTheStartAndGoesOnWithWhatComes() {
+  void readsFromTheStartAndFollowsNewRecords() {
     write(P0, 35);
 
     try (Consumer consumer = Consumer.open(cluster.config().build(), null)) {
@@ -124,7 +124,7 @@ class ConsumerTest {
   }
 
   @Test
-  void stopsAtTheEndThatWasThereWhenItWasAsked() {
+  void stopAtEndIgnoresLaterRecords() {
     write(P0, 25);
     write(P1, 5);
 
@@ -175,7 +175,7 @@ class ConsumerTest {
   }
 
   @Test
-  void goesOnWhereItWasWhenTheStreamBreaks() {
+  void resumesAtItsPositionWhenTheStreamBreaks() {
     write(P0, 100);
     cluster.breakFetchAfter = 3;
 
@@ -188,7 +188,7 @@ class ConsumerTest {
   }
 
   @Test
-  void goesOnThroughTheOtherNodeWhenOneIsLost() {
+  void failsOverWhenANodeIsLost() {
     write(P0, 10);
 
     try (Consumer consumer = Consumer.open(cluster.config().build(), null)) {
@@ -203,7 +203,7 @@ class ConsumerTest {
   }
 
   @Test
-  void makesTheNodeWaitWhenNobodyPolls() {
+  void appliesBackPressureBetweenPolls() {
     int batchBytes = 512 << 10;
     try (Producer producer =
         Producer.open(cluster.config().compression(Compression.NONE).build())) {
@@ -257,7 +257,7 @@ class ConsumerTest {
     try (Consumer consumer = Consumer.open(toEnd, null)) {
       consumer.assign(List.of(P0));
       consumer.seek(P0, 3);
-      do { // A slow machine may not have moved it after the first.
+      do { // On a slow machine, the reset may take several polls.
         assertThat(consumer.poll(SHORT)).isEmpty();
       } while (consumer.position(P0) == 3);
       assertThat(consumer.position(P0)).isEqualTo(30);
@@ -267,7 +267,7 @@ class ConsumerTest {
   }
 
   @Test
-  void readsTheOtherPartitionsOnAfterOneWasOutsideItsLog() {
+  void keepsReadingOtherPartitionsWhenOneIsOutOfRange() {
     write(P0, 30);
     write(P1, 30);
     cluster.existing("orders", 0).trimBefore(10);
@@ -291,7 +291,7 @@ class ConsumerTest {
     }
   }
 
-  /** They were a few kilobytes on the way. */
+  /** The records compress to a few kilobytes. */
   @Test
   void returnsNoMoreAtATimeThanFitsIntoMemory() {
     byte[] zeros = new byte[1_000_000];
@@ -351,7 +351,7 @@ class ConsumerTest {
   }
 
   @Test
-  void saysWhatIsWrong() {
+  void rejectsUnknownTopicsAndInvalidSeeks() {
     try (Consumer consumer = Consumer.open(cluster.config().build(), null)) {
       assertThatExceptionOfType(FunesException.class)
           .isThrownBy(() -> consumer.partitions("nothing"))
@@ -392,7 +392,7 @@ class ConsumerTest {
   }
 
   @Test
-  void followsTheLeadWhileTheOldLeaderGoesOnAnswering() {
+  void movesToTheNewLeaderWhileTheOldOneStillResponds() {
     write(P0, 10);
     try (Consumer consumer = Consumer.open(cluster.config().build(), null)) {
       consumer.assign(List.of(P0));
@@ -400,7 +400,7 @@ class ConsumerTest {
       cluster.moveLeader();
       assertThat(cluster.leader().fetches).hasValue(0);
 
-      // Much less than the half minute after which it looks in any case.
+      // Much less than the periodic refresh interval of 30 seconds.
       Awaitility.await()
           .atMost(Duration.ofSeconds(15))
           .until(
@@ -417,7 +417,7 @@ class ConsumerTest {
   }
 
   @Test
-  void readsOnWithoutANewStreamWhenOtherPartitionsComeAndGo() {
+  void keepsItsStreamWhenOtherPartitionsAreAddedOrRemoved() {
     write(P0, 20);
     write(P1, 20);
     try (Consumer consumer = Consumer.open(cluster.config().build(), null)) {

@@ -12,7 +12,6 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Who is asked for the coordinator of a consumer group. */
 class CoordinatorRouteTest {
   private static final ServerAddress GONE = new ServerAddress("gone", 1);
 
@@ -28,7 +27,7 @@ class CoordinatorRouteTest {
   }
 
   @Test
-  void asksAnotherNodeWhenTheCoordinatorIsCutOff() {
+  void triesAnotherNodeWhenTheCoordinatorIsPartitioned() {
     ServerAddress before = route.next();
     route.found(before);
     assertThat(route.next()).isEqualTo(before);
@@ -39,7 +38,7 @@ class CoordinatorRouteTest {
   }
 
   @Test
-  void asksAllNodesWhenSomeNameOneThatIsGone() {
+  void triesAllNodesAfterRedirectsToADeadOne() {
     connections.failed(GONE);
     NodeAddress gone = NodeAddress.newBuilder().setNodeId(9).setHost("gone").setPort(1).build();
     CallFailure redirect = CallFailure.of(error(ErrorCode.NOT_LEADER).setLeader(gone).build());

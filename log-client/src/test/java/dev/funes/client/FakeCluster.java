@@ -19,7 +19,7 @@ final class FakeCluster implements AutoCloseable {
   final Map<String, Map<TopicPartition, Long>> offsets = new ConcurrentHashMap<>();
   final AtomicLong lastProducerId = new AtomicLong();
 
-  /** How long it takes until a producer has its id. */
+  /** The delay of producer id allocation. */
   volatile int producerIdMillis;
 
   final AtomicInteger fetchesStarted = new AtomicInteger();
@@ -28,16 +28,16 @@ final class FakeCluster implements AutoCloseable {
   final FakeGroup group = new FakeGroup();
   final FakeTransactionService transactions = new FakeTransactionService();
 
-  /** Asked once for every produce request. */
+  /** Called once per produce request. */
   volatile Function<ProduceRequest, Fault> faults = request -> Fault.NONE;
 
-  /** How many of the next unary requests are refused as "no leader". */
+  /** How many of the next unary requests fail with "no leader". */
   final AtomicInteger unavailable = new AtomicInteger();
 
   /** How far behind the end the replica of a node is when it serves fetches, in records. */
   volatile int replicaLag;
 
-  /** Breaks a fetch stream after so many responses; 0: never. */
+  /** Breaks a fetch stream after this many responses; 0 means never. */
   volatile int breakFetchAfter;
 
   private volatile int leader = 0;
@@ -85,7 +85,7 @@ final class FakeCluster implements AutoCloseable {
     leader = (leader + 1) % nodes.size();
   }
 
-  /** Another node leads, and the one that led until now knows of no leader. */
+  /** Moves leadership, and leaves the old leader without a known leader. */
   void cutOffLeader() {
     cutOff = leader();
     moveLeader();
@@ -95,14 +95,14 @@ final class FakeCluster implements AutoCloseable {
     return node.equals(cutOff);
   }
 
-  /** All nodes go; nobody listens at their addresses. */
+  /** Stops all nodes, so that their addresses refuse connections. */
   void stopNodes() throws InterruptedException {
     for (FakeNode node : nodes) {
       node.stopped();
     }
   }
 
-  /** They come back, at the same addresses. */
+  /** Restarts all nodes at the same addresses. */
   void restartNodes() throws IOException {
     for (int i = 0; i < nodes.size(); i++) {
       nodes.set(i, FakeNode.start(this, i, nodes.get(i).address().port()));

@@ -7,7 +7,7 @@ import dev.funes.proto.v1.Node;
 import dev.funes.proto.v1.NodeAddress;
 import io.grpc.stub.StreamObserver;
 
-/** Which nodes a {@link FakeCluster} has. */
+/** Lists the nodes of a {@link FakeCluster}. */
 final class FakeClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
   private final FakeCluster cluster;
 

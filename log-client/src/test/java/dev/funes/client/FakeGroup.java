@@ -18,15 +18,17 @@ import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
-/** The coordinator of one consumer group, as a test plays it. */
+/** A scripted coordinator of one consumer group. */
 final class FakeGroup {
   /** One stream of a member. */
   record Link(String memberId, JoinGroup join, StreamObserver<MemberResponse> responses) {}
 
   final List<Link> links = new CopyOnWriteArrayList<>();
 
-  /** What members have said, in order: {@code release orders-0}, {@code commit orders-0=5}. */
-  final List<String> said = new CopyOnWriteArrayList<>();
+  /**
+   * The members' requests in order, such as {@code release orders-0} or {@code commit orders-0=5}.
+   */
+  final List<String> received = new CopyOnWriteArrayList<>();
 
   final AtomicInteger heartbeats = new AtomicInteger();
 
@@ -35,20 +37,18 @@ final class FakeGroup {
 
   volatile int heartbeatMillis = 20;
 
-  volatile boolean answersHeartbeats = true;
+  volatile boolean acknowledgesHeartbeats = true;
 
-  /** How long it takes until a member that leaves has left. */
+  /** The delay of a leave request. */
   volatile int leavingMillis;
 
-  /**
-   * Whether the next member that leaves meets a coordinator that goes before it has stored that.
-   */
-  final AtomicBoolean goesWhenLeft = new AtomicBoolean();
+  /** Whether the coordinator fails before it stores the next leave. */
+  final AtomicBoolean failsOnLeave = new AtomicBoolean();
 
-  /** Refuses a commit with an error, or stores it. */
+  /** Returns the error for a commit, or null to accept it. */
   volatile Function<MemberCommit, @Nullable Error> commits = commit -> null;
 
-  /** The stream of that number, from 0, as soon as it has joined. */
+  /** Waits for the join with this index, and returns its stream. */
   Link link(int number) {
     Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> links.size() > number);
     return links.get(number);
@@ -79,7 +79,7 @@ final class FakeGroup {
     }
   }
 
-  /** An assignment; grants look like {@code orders-0@3=17}: given in generation 3, at 17. */
+  /** Builds an assignment. {@code orders-0@3=17} means assigned in generation 3, at offset 17. */
   static Assignment.Builder assignment(long generation, String... grants) {
     Assignment.Builder assignment = Assignment.newBuilder().setGeneration(generation);
     for (String grant : grants) {
@@ -97,7 +97,7 @@ final class FakeGroup {
     return assignment;
   }
 
-  /** An assignment that also takes a partition away. */
+  /** Adds a revocation to an assignment. */
   static Assignment.Builder revoke(Assignment.Builder assignment, TopicPartition partition) {
     assignment.addRevokedBuilder().setTopic(partition.topic()).setPartition(partition.partition());
     return assignment;

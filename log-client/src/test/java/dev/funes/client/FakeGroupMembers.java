@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Consumers as members of a consumer group whose coordinator the test plays. */
+/** The base class for tests of group members against a scripted coordinator. */
 abstract class FakeGroupMembers {
   static final TopicPartition P0 = new TopicPartition("orders", 0);
   static final TopicPartition P1 = new TopicPartition("orders", 1);
@@ -25,8 +25,8 @@ abstract class FakeGroupMembers {
   FakeCluster cluster;
   FakeGroup group;
 
-  /** Writes down what it hears. */
-  static final class Heard implements RebalanceListener {
+  /** Records the rebalance callbacks. */
+  static final class RecordingListener implements RebalanceListener {
     final List<String> all = new ArrayList<>();
 
     @Override
@@ -45,7 +45,7 @@ abstract class FakeGroupMembers {
     }
   }
 
-  final Heard heard = new Heard();
+  final RecordingListener callbacks = new RecordingListener();
 
   @BeforeEach
   void start() throws IOException {
@@ -77,16 +77,16 @@ abstract class FakeGroupMembers {
 
   Consumer open(GroupOptions.Builder options) {
     Consumer consumer = Consumer.open(cluster.config().build(), "shipping", options.build());
-    consumer.subscribe(Subscription.to("orders"), heard);
+    consumer.subscribe(Subscription.to("orders"), callbacks);
     return consumer;
   }
 
-  /** Commits as soon as it may. */
+  /** Commits in every poll. */
   static GroupOptions.Builder eager() {
     return GroupOptions.builder().commitInterval(Duration.ZERO);
   }
 
-  /** Commits before it lets go and when it is closed. */
+  /** Commits only on revocation and close. */
   static GroupOptions.Builder lazy() {
     return GroupOptions.builder().commitInterval(Duration.ofHours(1));
   }

@@ -55,8 +55,8 @@ final class FakeGroupService extends GroupServiceGrpc.GroupServiceImplBase {
         case JOIN -> join(request.getJoin());
         case HEARTBEAT -> {
           group.heartbeats.incrementAndGet();
-          if (group.answersHeartbeats) {
-            answer(MemberResponse.newBuilder().setHeartbeat(HeartbeatAnswer.getDefaultInstance()));
+          if (group.acknowledgesHeartbeats) {
+            respond(MemberResponse.newBuilder().setHeartbeat(HeartbeatAnswer.getDefaultInstance()));
           }
         }
         case RELEASE ->
@@ -65,18 +65,19 @@ final class FakeGroupService extends GroupServiceGrpc.GroupServiceImplBase {
                 .getPartitionsList()
                 .forEach(
                     each ->
-                        group.said.add("release " + name(each.getTopic(), each.getPartition())));
+                        group.received.add(
+                            "release " + name(each.getTopic(), each.getPartition())));
         case COMMIT -> commit(request.getCommit());
         case LEAVE -> {
           over = true;
           CompletableFuture.delayedExecutor(group.leavingMillis, TimeUnit.MILLISECONDS)
               .execute(
                   () -> {
-                    if (group.goesWhenLeft.getAndSet(false)) {
+                    if (group.failsOnLeave.getAndSet(false)) {
                       responses.onError(Status.UNAVAILABLE.asException());
                       return;
                     }
-                    group.said.add("leave");
+                    group.received.add("leave");
                     responses.onCompleted();
                   });
         }
@@ -104,7 +105,7 @@ final class FakeGroupService extends GroupServiceGrpc.GroupServiceImplBase {
       }
       name = join.getGroup();
       String id = join.getMemberId().isEmpty() ? "m" + group.links.size() : join.getMemberId();
-      answer(
+      respond(
           MemberResponse.newBuilder()
               .setJoined(
                   Joined.newBuilder().setMemberId(id).setHeartbeatMillis(group.heartbeatMillis)));
@@ -112,15 +113,15 @@ final class FakeGroupService extends GroupServiceGrpc.GroupServiceImplBase {
     }
 
     private void commit(MemberCommit commit) {
-      Error refused = group.commits.apply(commit);
-      MemberCommitted.Builder answer =
+      Error rejected = group.commits.apply(commit);
+      MemberCommitted.Builder result =
           MemberCommitted.newBuilder().setCorrelationId(commit.getCorrelationId());
-      if (refused != null) {
-        answer.setError(refused);
+      if (rejected != null) {
+        result.setError(rejected);
       } else {
         store(commit);
       }
-      answer(MemberResponse.newBuilder().setCommitted(answer));
+      respond(MemberResponse.newBuilder().setCommitted(result));
     }
 
     private void store(MemberCommit commit) {
@@ -132,7 +133,7 @@ final class FakeGroupService extends GroupServiceGrpc.GroupServiceImplBase {
               each -> {
                 stored.put(
                     new TopicPartition(each.getTopic(), each.getPartition()), each.getOffset());
-                group.said.add(
+                group.received.add(
                     "commit "
                         + name(each.getTopic(), each.getPartition())
                         + "="
@@ -146,7 +147,7 @@ final class FakeGroupService extends GroupServiceGrpc.GroupServiceImplBase {
       return new TopicPartition(topic, partition).toString();
     }
 
-    private void answer(MemberResponse.Builder response) {
+    private void respond(MemberResponse.Builder response) {
       synchronized (responses) {
         responses.onNext(response.build());
       }

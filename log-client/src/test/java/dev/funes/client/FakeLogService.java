@@ -65,20 +65,20 @@ final class FakeLogService extends LogServiceGrpc.LogServiceImplBase {
         return;
       }
       if (partition == null) {
-        answer(request, error(ErrorCode.UNKNOWN_TOPIC, "there is no topic"));
+        respond(request, error(ErrorCode.UNKNOWN_TOPIC, "there is no topic"));
         return;
       }
       ByteBuffer batch = ByteBuffer.wrap(request.getBatch().toByteArray());
       long expected = request.hasExpectedOffset() ? request.getExpectedOffset() : -1;
       switch (cluster.faults.apply(request)) {
-        case NONE -> answer(request, partition.append(batch, expected));
-        case BUSY -> answer(request, error(ErrorCode.RETRY, "busy"));
+        case NONE -> respond(request, partition.append(batch, expected));
+        case BUSY -> respond(request, error(ErrorCode.RETRY, "busy"));
         case WRITTEN_UNKNOWN -> {
           partition.append(batch, expected);
-          answer(request, error(ErrorCode.UNKNOWN_OUTCOME, "the leader moved"));
+          respond(request, error(ErrorCode.UNKNOWN_OUTCOME, "the leader moved"));
         }
         case DROPPED_UNKNOWN ->
-            answer(request, error(ErrorCode.UNKNOWN_OUTCOME, "the leader moved"));
+            respond(request, error(ErrorCode.UNKNOWN_OUTCOME, "the leader moved"));
         case WRITTEN_BREAK -> {
           partition.append(batch, expected);
           breakStream();
@@ -86,7 +86,7 @@ final class FakeLogService extends LogServiceGrpc.LogServiceImplBase {
         case BREAK -> breakStream();
         case NOT_LEADER -> {
           cluster.moveLeader();
-          answer(
+          respond(
               request,
               Error.newBuilder()
                   .setCode(ErrorCode.NOT_LEADER)
@@ -95,10 +95,10 @@ final class FakeLogService extends LogServiceGrpc.LogServiceImplBase {
                   .build());
         }
         case WRITTEN_SILENCE -> partition.append(batch, expected);
-        case CORRUPT -> answer(request, error(ErrorCode.CORRUPT_BATCH, "refused by the test"));
+        case CORRUPT -> respond(request, error(ErrorCode.CORRUPT_BATCH, "refused by the test"));
         case FORGET_PRODUCER -> {
           partition.forgetProducers();
-          answer(request, partition.append(batch, expected));
+          respond(request, partition.append(batch, expected));
         }
       }
     }
@@ -108,7 +108,7 @@ final class FakeLogService extends LogServiceGrpc.LogServiceImplBase {
       responses.onError(Status.UNAVAILABLE.withDescription("broken by the test").asException());
     }
 
-    private void answer(ProduceRequest request, Object outcome) {
+    private void respond(ProduceRequest request, Object outcome) {
       ProduceResponse.Builder response =
           ProduceResponse.newBuilder().setCorrelationId(request.getCorrelationId());
       if (!self.get().equals(cluster.leader())) {
@@ -149,7 +149,7 @@ final class FakeLogService extends LogServiceGrpc.LogServiceImplBase {
     sender.start();
   }
 
-  // One batch a response, round robin; waits for credit and for more to come by looking again.
+  // Sends one batch per response, round-robin. Busy-waits for flow control and new records.
   @SuppressWarnings({"BusyWait", "ThreadPriorityCheck"}) // A fake; the tests' waits are bounded.
   private void send(FetchRequest request, ServerCallStreamObserver<FetchResponse> responses) {
     int count = request.getPartitionsCount();

@@ -22,7 +22,6 @@ final class FakeNode {
   private final Server server;
   private final int port;
 
-  /** How many produce requests have come here. */
   final AtomicInteger fetches = new AtomicInteger();
 
   final AtomicInteger produceRequests = new AtomicInteger();
@@ -37,7 +36,7 @@ final class FakeNode {
     return start(cluster, id, 0);
   }
 
-  /** As above, where an earlier one was. */
+  /** Starts a node on a given port. */
   static FakeNode start(FakeCluster cluster, int id, int port) throws IOException {
     ConcurrentHashMap<Integer, FakeNode> self = new ConcurrentHashMap<>();
     Server server =
@@ -79,7 +78,7 @@ final class FakeNode {
     }
   }
 
-  /** An error as nodes put it beside a status. */
+  /** Builds a gRPC status with the error detail that nodes attach. */
   static StatusRuntimeException status(Code status, ErrorCode code, String message) {
     return StatusProto.toStatusRuntimeException(
         com.google.rpc.Status.newBuilder()

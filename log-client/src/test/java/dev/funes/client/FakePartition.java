@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A partition in memory that tells duplicates and gaps of producers as a real one does. */
+/** An in-memory partition that detects duplicates and sequence gaps like a real one. */
 final class FakePartition {
   private static final int REMEMBERED_BATCHES = 5;
 
@@ -30,7 +30,7 @@ final class FakePartition {
     return append(bytes, ANYWHERE);
   }
 
-  /** Duplicates are judged first, then the sequence, then where the log ends. */
+  /** Checks for a duplicate first, then the sequence, then the expected offset. */
   synchronized Object append(ByteBuffer bytes, long expectedOffset) {
     RecordBatch batch = RecordBatch.at(bytes, 0);
     if (!batch.crcMatches() || batch.baseSequence() < 0) {

@@ -28,7 +28,7 @@ final class FakeTopicService extends TopicServiceGrpc.TopicServiceImplBase {
     }
     cluster.topic(request.getName(), request.getPartitionCount());
     if (cluster.unavailable.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
-      // It is done, but the answer is lost.
+      // The topic is created, but the response is lost.
       responses.onError(Status.UNAVAILABLE.withDescription("connection reset").asException());
       return;
     }

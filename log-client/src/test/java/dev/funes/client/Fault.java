@@ -3,22 +3,22 @@ package dev.funes.client;
 /** What a {@link FakeNode} does to one produce request. */
 enum Fault {
   NONE,
-  /** Nothing is written; the client shall wait and come again. */
+  /** Not written; the client must retry. */
   BUSY,
-  /** Written, but the answer says that nobody knows. */
+  /** Written, with the response UNKNOWN_OUTCOME. */
   WRITTEN_UNKNOWN,
-  /** Not written, and the answer says that nobody knows. */
+  /** Not written, with the response UNKNOWN_OUTCOME. */
   DROPPED_UNKNOWN,
-  /** Written, and the stream breaks before the answer. */
+  /** Written, and the stream breaks before the response. */
   WRITTEN_BREAK,
   /** The stream breaks before the write. */
   BREAK,
   /** Not written: another node leads. */
   NOT_LEADER,
-  /** Written, never answered. */
+  /** Written, without a response. */
   WRITTEN_SILENCE,
-  /** Refused for good. */
+  /** Rejected permanently. */
   CORRUPT,
-  /** The cluster has forgotten the producer. */
+  /** The producer's state has expired. */
   FORGET_PRODUCER
 }

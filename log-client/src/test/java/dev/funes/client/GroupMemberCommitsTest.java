@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What a member stores, and when. */
+/** Tests which offsets a group member commits, and when. */
 class GroupMemberCommitsTest extends FakeGroupMembers {
   @Test
   void commitsWhatEarlierPollsReturnedAndNotTheLast() {
@@ -20,30 +20,30 @@ class GroupMemberCommitsTest extends FakeGroupMembers {
     try (Consumer consumer = open(eager())) {
       group.push(group.link(0), FakeGroup.assignment(3, "orders-0@3=0"));
       assertThat(consumer.poll(LONG)).hasSize(1);
-      assertThat(group.said).isEmpty();
+      assertThat(group.received).isEmpty();
 
-      pollUntil(consumer, () -> group.said.contains("commit orders-0=1 in 3"));
+      pollUntil(consumer, () -> group.received.contains("commit orders-0=1 in 3"));
 
       write(P0, 1);
       assertThat(consumer.poll(LONG)).hasSize(1);
     }
-    assertThat(group.said).containsExactly("commit orders-0=1 in 3", "leave");
-    assertThat(heard.all).containsExactly("assigned [orders-0]", "revoked [orders-0]");
+    assertThat(group.received).containsExactly("commit orders-0=1 in 3", "leave");
+    assertThat(callbacks.all).containsExactly("assigned [orders-0]", "revoked [orders-0]");
   }
 
   @Test
-  void storesWhatIsDoneWhenItIsClosed() {
+  void commitsProcessedRecordsOnClose() {
     write(P0, 3);
     try (Consumer consumer = open(lazy())) {
       group.push(group.link(0), FakeGroup.assignment(1, "orders-0@1=0"));
       read(consumer, 3);
       consumer.commit();
-      assertThat(group.said).containsExactly("commit orders-0=3 in 1");
+      assertThat(group.received).containsExactly("commit orders-0=3 in 1");
       write(P0, 2);
       read(consumer, 2);
-      assertThat(consumer.poll(SHORT)).isEmpty(); // So those two are done.
+      assertThat(consumer.poll(SHORT)).isEmpty(); // Marks those two as processed.
     }
-    assertThat(group.said)
+    assertThat(group.received)
         .containsExactly("commit orders-0=3 in 1", "commit orders-0=5 in 1", "leave");
   }
 
@@ -66,7 +66,7 @@ class GroupMemberCommitsTest extends FakeGroupMembers {
   }
 
   @Test
-  void commitsBeforeItReleasesAndReadsTheOthersOn() {
+  void commitsBeforeAReleaseAndKeepsReadingOtherPartitions() {
     write(P0, 5);
     write(P1, 5);
     try (Consumer consumer = open(lazy())) {
@@ -76,10 +76,11 @@ class GroupMemberCommitsTest extends FakeGroupMembers {
       int streams = cluster.fetchesStarted.get();
 
       group.push(link, FakeGroup.revoke(FakeGroup.assignment(2, "orders-1@1=0"), P0));
-      pollUntil(consumer, () -> group.said.contains("release orders-0"));
+      pollUntil(consumer, () -> group.received.contains("release orders-0"));
 
-      assertThat(group.said).containsExactly("commit orders-0=5 in 1", "release orders-0");
-      assertThat(heard.all).containsExactly("assigned [orders-0, orders-1]", "revoked [orders-0]");
+      assertThat(group.received).containsExactly("commit orders-0=5 in 1", "release orders-0");
+      assertThat(callbacks.all)
+          .containsExactly("assigned [orders-0, orders-1]", "revoked [orders-0]");
       group.push(link, FakeGroup.assignment(3, "orders-1@1=0"));
       write(P0, 1);
       write(P1, 1);
@@ -92,7 +93,7 @@ class GroupMemberCommitsTest extends FakeGroupMembers {
   }
 
   @Test
-  void readsWhatItKeepsWhileItStoresWhatItGivesAway() {
+  void readsRetainedPartitionsWhileCommittingRevokedOnes() {
     write(P0, 5);
     write(P1, 5);
     CompletableFuture<Void> asked = new CompletableFuture<>();
@@ -114,16 +115,17 @@ class GroupMemberCommitsTest extends FakeGroupMembers {
       write(P1, 3);
       assertThat(read(consumer, 3)).as("of what stays").isEqualTo(3);
       assertThat(consumer.poll(SHORT)).as("of what goes").isEmpty();
-      assertThat(heard.all).containsExactly("assigned [orders-0, orders-1]");
+      assertThat(callbacks.all).containsExactly("assigned [orders-0, orders-1]");
 
       stored.complete(null);
-      pollUntil(consumer, () -> group.said.contains("release orders-0"));
-      assertThat(heard.all).containsExactly("assigned [orders-0, orders-1]", "revoked [orders-0]");
+      pollUntil(consumer, () -> group.received.contains("release orders-0"));
+      assertThat(callbacks.all)
+          .containsExactly("assigned [orders-0, orders-1]", "revoked [orders-0]");
     }
   }
 
   @Test
-  void readsOnWhatItMayKeepAfterAll() {
+  void resumesAPartitionWhoseRevocationIsWithdrawn() {
     write(P0, 5);
     CompletableFuture<Void> asked = new CompletableFuture<>();
     CompletableFuture<Void> stored = new CompletableFuture<>();
@@ -145,7 +147,7 @@ class GroupMemberCommitsTest extends FakeGroupMembers {
       assertThat(read(consumer, 2)).isEqualTo(2);
 
       stored.complete(null);
-      assertThat(heard.all).containsExactly("assigned [orders-0]");
+      assertThat(callbacks.all).containsExactly("assigned [orders-0]");
     }
   }
 
@@ -157,7 +159,7 @@ class GroupMemberCommitsTest extends FakeGroupMembers {
       int read = 0;
       while (read < 3) {
         read += consumer.poll(LONG).size();
-        assertThat(group.said).last().isEqualTo("commit orders-0=" + read + " in 1");
+        assertThat(group.received).last().isEqualTo("commit orders-0=" + read + " in 1");
       }
       group.commits = commit -> error(ErrorCode.NOT_OWNER);
       write(P0, 1);
@@ -166,7 +168,7 @@ class GroupMemberCommitsTest extends FakeGroupMembers {
   }
 
   @Test
-  void returnsLaterWhatCouldNotBeCommittedBeforeItWasReturnedAtMostOnce() {
+  void atMostOnceFetchesRecordsAgainAfterAFailedCommit() {
     write(P0, 10);
     try (Consumer consumer = open(eager().delivery(Delivery.AT_MOST_ONCE))) {
       group.push(group.link(0), FakeGroup.assignment(1, "orders-0@1=0"));
@@ -180,41 +182,41 @@ class GroupMemberCommitsTest extends FakeGroupMembers {
     }
   }
 
-  /** The coordinator hears of it as well, and gives the others another assignment. */
+  /** The coordinator also learns of the deletion, and changes the assignment. */
   @Test
-  void readsOnWhenATopicOfACommitIsGone() {
+  void continuesWhenACommitNamesADeletedTopic() {
     write(P0, 3);
     try (Consumer consumer = open(eager())) {
       group.push(group.link(0), FakeGroup.assignment(1, "orders-0@1=0"));
-      AtomicInteger refused = new AtomicInteger();
+      AtomicInteger rejected = new AtomicInteger();
       group.commits =
-          commit -> refused.getAndIncrement() == 0 ? error(ErrorCode.UNKNOWN_TOPIC) : null;
+          commit -> rejected.getAndIncrement() == 0 ? error(ErrorCode.UNKNOWN_TOPIC) : null;
       read(consumer, 3);
 
-      pollUntil(consumer, () -> group.said.contains("commit orders-0=3 in 1"));
+      pollUntil(consumer, () -> group.received.contains("commit orders-0=3 in 1"));
 
-      assertThat(refused.get()).isGreaterThan(1);
+      assertThat(rejected.get()).isGreaterThan(1);
     }
   }
 
   @Test
-  void commitsNothingByItselfWhenItIsDoneByHand() {
+  void manualDeliveryNeverCommitsAutomatically() {
     write(P0, 5);
     try (Consumer consumer = open(eager().delivery(Delivery.MANUAL))) {
       group.push(group.link(0), FakeGroup.assignment(1, "orders-0@1=0"));
       read(consumer, 5);
       assertThat(consumer.poll(SHORT)).isEmpty();
-      assertThat(group.said).isEmpty();
+      assertThat(group.received).isEmpty();
       consumer.commit(Map.of(P0, 2L));
     }
-    assertThat(group.said).containsExactly("commit orders-0=2 in 1", "leave");
+    assertThat(group.received).containsExactly("commit orders-0=2 in 1", "leave");
   }
 
   @Test
-  void aFencedCommitIsAnExceptionOfItsOwn() {
+  void aFencedCommitThrowsCommitFencedException() {
     try (Consumer consumer = open(lazy().delivery(Delivery.MANUAL))) {
       group.push(group.link(0), FakeGroup.assignment(1, "orders-0@1=0"));
-      pollUntil(consumer, () -> !heard.all.isEmpty());
+      pollUntil(consumer, () -> !callbacks.all.isEmpty());
       group.commits = commit -> error(ErrorCode.NOT_OWNER);
 
       assertThatExceptionOfType(CommitFencedException.class)
@@ -226,7 +228,7 @@ class GroupMemberCommitsTest extends FakeGroupMembers {
   }
 
   @Test
-  void commitsAsAMemberWhenItGivesEverythingBackAtItsEnd() {
+  void aListenerCommitsAsAMemberDuringClose() {
     write(P0, 2);
     try (Consumer consumer =
         Consumer.open(
@@ -242,6 +244,6 @@ class GroupMemberCommitsTest extends FakeGroupMembers {
       group.push(group.link(0), FakeGroup.assignment(1, "orders-0@1=0"));
       read(consumer, 2);
     }
-    assertThat(group.said).containsExactly("commit orders-0=2 in 1", "leave");
+    assertThat(group.received).containsExactly("commit orders-0=2 in 1", "leave");
   }
 }

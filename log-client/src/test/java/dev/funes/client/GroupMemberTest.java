@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** A member joins, hears what it is given and what it has lost, and comes back. */
+/** Tests joining, assignment changes, removal and rejoining. */
 class GroupMemberTest extends FakeGroupMembers {
   @Test
-  void findsTheCoordinatorAndReadsWhatItIsGiven() {
+  void findsTheCoordinatorAndReadsItsAssignment() {
     write(P1, 10);
     group.node = 1;
     try (Consumer consumer = open(eager())) {
@@ -27,7 +27,7 @@ class GroupMemberTest extends FakeGroupMembers {
       group.push(link, FakeGroup.assignment(1, "orders-1@1=4"));
 
       assertThat(read(consumer, 6)).isEqualTo(6);
-      assertThat(heard.all).containsExactly("assigned [orders-1]");
+      assertThat(callbacks.all).containsExactly("assigned [orders-1]");
       assertThat(consumer.assignment()).containsExactly(P1);
       assertThat(consumer.generation()).isEqualTo(1);
       assertThat(consumer.memberId()).isEqualTo("m0");
@@ -36,7 +36,7 @@ class GroupMemberTest extends FakeGroupMembers {
   }
 
   @Test
-  void dropsItsPositionWhenAPartitionWasAwayMeanwhile() {
+  void dropsItsPositionWhenAPartitionHadAnotherOwner() {
     write(P0, 9);
     try (Consumer consumer = open(lazy())) {
       FakeGroup.Link link = group.link(0);
@@ -46,14 +46,14 @@ class GroupMemberTest extends FakeGroupMembers {
       group.push(link, FakeGroup.assignment(5, "orders-0@5=2"));
 
       assertThat(read(consumer, 7)).isEqualTo(7);
-      assertThat(heard.all)
+      assertThat(callbacks.all)
           .containsExactly("assigned [orders-0]", "lost [orders-0]", "assigned [orders-0]");
-      assertThat(group.said).as("what is not its own any more is not committed").isEmpty();
+      assertThat(group.received).as("what is not its own any more is not committed").isEmpty();
     }
   }
 
   @Test
-  void comesBackAsTheSameMemberWhenItsStreamBreaksAndSendsItsCommitAgain() {
+  void reconnectsAsTheSameMemberAndResendsItsCommit() {
     write(P0, 5);
     try (Consumer consumer = open(eager())) {
       FakeGroup.Link link = group.link(0);
@@ -68,14 +68,14 @@ class GroupMemberTest extends FakeGroupMembers {
       group.node = 1;
       group.breakStream(link);
 
-      pollUntil(consumer, () -> group.said.contains("commit orders-0=5 in 1"));
+      pollUntil(consumer, () -> group.received.contains("commit orders-0=5 in 1"));
 
       FakeGroup.Link second = group.link(1);
       assertThat(second.memberId()).isEqualTo("m0");
       assertThat(second.join().getMemberId()).isEqualTo("m0");
       write(P0, 1);
       assertThat(consumer.poll(LONG)).as("read on without an assignment").hasSize(1);
-      assertThat(heard.all).containsExactly("assigned [orders-0]");
+      assertThat(callbacks.all).containsExactly("assigned [orders-0]");
     }
   }
 
@@ -91,14 +91,14 @@ class GroupMemberTest extends FakeGroupMembers {
       pollUntil(consumer, () -> group.links.size() == 2);
 
       assertThat(group.link(1).join().getMemberId()).isEmpty();
-      assertThat(heard.all).containsExactly("assigned [orders-0]", "lost [orders-0]");
+      assertThat(callbacks.all).containsExactly("assigned [orders-0]", "lost [orders-0]");
       group.push(group.link(1), FakeGroup.assignment(4, "orders-0@4=1"));
       assertThat(read(consumer, 4)).isEqualTo(4);
     }
   }
 
   @Test
-  void saysThatItHasLostWhatItHeldWhenItIsClosedAfterItsSessionHasEnded() {
+  void closeReportsLostPartitionsAfterTheSessionHasExpired() {
     write(P0, 5);
     try (Consumer consumer = open(lazy())) {
       FakeGroup.Link link = group.link(0);
@@ -112,24 +112,24 @@ class GroupMemberTest extends FakeGroupMembers {
                   assertThatExceptionOfType(CommitFencedException.class)
                       .isThrownBy(consumer::commit));
     }
-    assertThat(heard.all).containsExactly("assigned [orders-0]", "lost [orders-0]");
+    assertThat(callbacks.all).containsExactly("assigned [orders-0]", "lost [orders-0]");
   }
 
   @Test
-  void throwsWhenItWasSentAway() {
+  void throwsWhenKickedOrReplaced() {
     for (ErrorCode code : List.of(ErrorCode.MEMBER_KICKED, ErrorCode.MEMBER_REPLACED)) {
       int number = group.links.size();
-      heard.all.clear();
+      callbacks.all.clear();
       try (Consumer consumer = open(lazy())) {
         FakeGroup.Link link = group.link(number);
         group.push(link, FakeGroup.assignment(1, "orders-0@1=0"));
-        pollUntil(consumer, () -> !heard.all.isEmpty());
+        pollUntil(consumer, () -> !callbacks.all.isEmpty());
         group.remove(link, code);
         assertThatExceptionOfType(FunesException.class)
             .isThrownBy(() -> pollUntil(consumer, () -> false))
             .satisfies(e -> assertThat(e.code().name()).isEqualTo(code.name()));
         assertThatExceptionOfType(FunesException.class).isThrownBy(() -> consumer.poll(SHORT));
-        assertThat(heard.all).containsExactly("assigned [orders-0]", "lost [orders-0]");
+        assertThat(callbacks.all).containsExactly("assigned [orders-0]", "lost [orders-0]");
       }
       assertThat(group.links).hasSize(number + 1);
     }
@@ -152,7 +152,7 @@ class GroupMemberTest extends FakeGroupMembers {
   }
 
   @Test
-  void waitsUntilItHasLeftAlsoWhenThatTakesAWhile() {
+  void closeWaitsForASlowLeave() {
     group.leavingMillis = 1_500;
     Consumer consumer = open(eager());
     pollUntil(consumer, () -> !group.links.isEmpty());
@@ -160,18 +160,18 @@ class GroupMemberTest extends FakeGroupMembers {
 
     consumer.close();
 
-    assertThat(group.said).containsExactly("leave");
+    assertThat(group.received).containsExactly("leave");
   }
 
   @Test
-  void tellsTheNextCoordinatorThatItLeavesWhenTheFirstOneGoes() {
-    group.goesWhenLeft.set(true);
+  void resendsItsLeaveAfterACoordinatorFailure() {
+    group.failsOnLeave.set(true);
     Consumer consumer = open(eager());
     pollUntil(consumer, () -> group.heartbeats.get() > 0);
 
     consumer.close();
 
-    assertThat(group.said).containsExactly("leave");
+    assertThat(group.received).containsExactly("leave");
     assertThat(group.link(1).join().getMemberId()).isEqualTo(group.link(0).memberId());
   }
 
@@ -179,14 +179,14 @@ class GroupMemberTest extends FakeGroupMembers {
   void doesNotLeaveWhenItHasAnInstanceId() {
     try (Consumer consumer = open(lazy().instanceId("one"))) {
       group.push(group.link(0), FakeGroup.assignment(1, "orders-0@1=0"));
-      pollUntil(consumer, () -> !heard.all.isEmpty());
+      pollUntil(consumer, () -> !callbacks.all.isEmpty());
     }
     assertThat(group.link(0).join().getInstanceId()).isEqualTo("one");
-    assertThat(group.said).doesNotContain("leave");
+    assertThat(group.received).doesNotContain("leave");
   }
 
   @Test
-  void isNotHeardOfWhenNobodyPolls() {
+  void stopsHeartbeatsAfterThePollInterval() {
     try (Consumer consumer = open(lazy().pollIntervalMax(Duration.ofSeconds(1)))) {
       FakeGroup.Link link = group.link(0);
       assertThat(consumer.poll(SHORT)).isEmpty();
@@ -204,7 +204,7 @@ class GroupMemberTest extends FakeGroupMembers {
   }
 
   @Test
-  void actsOnNothingFromBeforeItWasStuckUntilTheCoordinatorHasSpoken() {
+  void distrustsItsAssignmentAfterAStallUntilItIsConfirmed() {
     write(P0, 3);
     write(P1, 3);
     try (Consumer consumer = open(lazy().pollIntervalMax(Duration.ofSeconds(1)))) {
@@ -217,22 +217,22 @@ class GroupMemberTest extends FakeGroupMembers {
           .pollInterval(Duration.ofMillis(400))
           .atMost(LONG)
           .until(() -> last.getAndSet(group.heartbeats.get()) == group.heartbeats.get());
-      // Stale by the time it is taken: the session ends at once after it.
+      // This assignment is stale at the next poll, because the session ends right after it.
       group.push(link, FakeGroup.assignment(2, "orders-0@1=0", "orders-1@2=0"));
-      group.answersHeartbeats = false;
+      group.acknowledgesHeartbeats = false;
 
       assertThat(consumer.poll(Duration.ofMillis(300))).isEmpty();
       group.remove(link, ErrorCode.UNKNOWN_MEMBER);
       pollUntil(consumer, () -> group.links.size() == 2);
 
-      assertThat(heard.all).containsExactly("assigned [orders-0]", "lost [orders-0]");
+      assertThat(callbacks.all).containsExactly("assigned [orders-0]", "lost [orders-0]");
       group.push(group.link(1), FakeGroup.assignment(3, "orders-1@3=1"));
       assertThat(read(consumer, 2)).isEqualTo(2);
     }
   }
 
   @Test
-  void comesBackAfterItWasStuckForLongerThanACoordinatorIsLookedFor() {
+  void reconnectsAfterAStallLongerThanTheDiscoveryTimeout() {
     write(P0, 3);
     Duration giveUp = Duration.ofSeconds(2);
     try (Consumer consumer =
@@ -240,7 +240,7 @@ class GroupMemberTest extends FakeGroupMembers {
             cluster.config().deliveryTimeout(giveUp).build(),
             "shipping",
             lazy().pollIntervalMax(Duration.ofSeconds(1)).build())) {
-      consumer.subscribe(Subscription.to("orders"), heard);
+      consumer.subscribe(Subscription.to("orders"), callbacks);
       FakeGroup.Link link = group.link(0);
       group.push(link, FakeGroup.assignment(1, "orders-0@1=0"));
       read(consumer, 3);
@@ -256,12 +256,12 @@ class GroupMemberTest extends FakeGroupMembers {
       pollUntil(consumer, () -> group.links.size() == 2);
 
       assertThat(group.link(1).join().getMemberId()).isEqualTo("m0");
-      assertThat(heard.all).containsExactly("assigned [orders-0]");
+      assertThat(callbacks.all).containsExactly("assigned [orders-0]");
     }
   }
 
   @Test
-  void hearsOfAnAssignmentAgainWhenItThrew() {
+  void repeatsOnAssignedAfterTheListenerThrows() {
     write(P0, 3);
     AtomicInteger calls = new AtomicInteger();
     try (Consumer consumer = Consumer.open(cluster.config().build(), "shipping")) {
@@ -309,7 +309,7 @@ class GroupMemberTest extends FakeGroupMembers {
   }
 
   @Test
-  void changesWhatItWants() {
+  void changesItsSubscription() {
     try (Consumer consumer = open(lazy())) {
       FakeGroup.Link first = group.link(0);
       assertThat(consumer.poll(SHORT)).isEmpty();

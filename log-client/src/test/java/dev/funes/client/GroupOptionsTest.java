@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** The ranges of the options of a member. */
 class GroupOptionsTest {
   @Test
   void namesTheSettingThatIsOutOfItsRange() {

@@ -17,7 +17,7 @@ class HeartbeatStateTest {
   }
 
   @Test
-  void isSureWhenAHeartbeatIsAnsweredThatWasSentAfterIt() {
+  void onlyAHeartbeatSentAfterAStallConfirmsTheMembership() {
     heartbeats.opened();
     heartbeats.joined();
     heartbeats.sent();
@@ -26,14 +26,14 @@ class HeartbeatStateTest {
     heartbeats.sent();
     assertThat(heartbeats.isUnconfirmed()).isTrue();
 
-    heartbeats.acknowledged(); // the first, of before
+    heartbeats.acknowledged(); // the heartbeat from before the stall
     assertThat(heartbeats.isUnconfirmed()).isTrue();
     heartbeats.acknowledged();
     assertThat(heartbeats.isUnconfirmed()).isFalse();
   }
 
   @Test
-  void hasToAskEachTimeItWasStuckUntilItHasJoined() {
+  void needsConfirmationAfterEachStallUntilItHasJoined() {
     heartbeats.opened();
     for (int i = 0; i < 2; i++) {
       beStuck();

@@ -80,7 +80,7 @@ class HeldLeasesTest {
   }
 
   @Test
-  void givesBackWhatIsNotPolledInHalfALeaseAndWantsNoMoreBeforeTheNextPoll() throws Exception {
+  void releasesUnpolledRecordsAfterHalfALeaseAndPausesUntilTheNextPoll() throws Exception {
     deliver(OPTIONS, 2, LEASE_MILLIS);
     leases.poll(1, 0);
 

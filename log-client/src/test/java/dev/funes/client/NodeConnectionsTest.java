@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Which node is asked next, by a clock of the test's. */
+/** Tests node selection with a manual clock. */
 class NodeConnectionsTest {
   private final AtomicLong nanos = new AtomicLong();
   private final NodeConnections connections =
@@ -23,7 +23,7 @@ class NodeConnectionsTest {
   }
 
   @Test
-  void asksTheSameNodeWhileItAnswers() {
+  void staysOnANodeWhileItResponds() {
     ServerAddress first = connections.next();
     connections.succeeded(first);
 
@@ -31,7 +31,7 @@ class NodeConnectionsTest {
   }
 
   @Test
-  void asksTheOthersBeforeANodeThatAnswersAndCannotHelp() {
+  void triesADeprioritizedNodeLast() {
     ServerAddress first = connections.next();
     connections.succeeded(first);
     connections.deprioritize(first);
@@ -58,7 +58,7 @@ class NodeConnectionsTest {
   }
 
   @Test
-  void forgetsNodesThatWereLearnedAndAreGone() {
+  void removesDiscoveredNodesThatHaveLeft() {
     ServerAddress d = new ServerAddress("d", 1);
     ServerAddress e = new ServerAddress("e", 1);
     connections.learn(Set.of(d, e));
@@ -73,7 +73,7 @@ class NodeConnectionsTest {
   }
 
   @Test
-  void isToLearnTwiceAMinute() {
+  void discoveryIsDueTwiceAMinute() {
     assertThat(connections.isDiscoveryDue()).isFalse();
     pass(30_000);
     assertThat(connections.isDiscoveryDue()).isTrue();
@@ -83,7 +83,7 @@ class NodeConnectionsTest {
   }
 
   @Test
-  void asksTheOneToTrySoonestWhenAllHaveFailedOfLate() {
+  void choosesTheNodeWhoseBackoffEndsFirst() {
     ServerAddress first = connections.next();
     connections.failed(first);
     pass(50);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of the batches of one partition, answer by answer. */
+/** Tests the state of one partition's batches after each response. */
 class PartitionSenderTest {
   private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
   private static final ServerAddress NODE = new ServerAddress("localhost", 7070);
@@ -54,10 +54,10 @@ class PartitionSenderTest {
     return CallFailure.of(Error.newBuilder().setCode(code).setMessage("by the test").build());
   }
 
-  /** What is sent now, each as producer id and number. */
+  /** Sends all ready batches, and returns their producer ids and sequence numbers. */
   private List<String> resend() {
     List<String> sent = new ArrayList<>();
-    now += 2 * SECOND_NANOS; // longer than any pause between tries
+    now += 2 * SECOND_NANOS; // longer than any backoff
     if (sender.pauseNanos(now) > 0) {
       return sent;
     }
@@ -75,13 +75,13 @@ class PartitionSenderTest {
   }
 
   @Test
-  void sendsAgainUnderTheSameNumbersOnceEverythingIsAnswered() {
+  void resendsWithTheSameSequencesOnceNothingIsInFlight() {
     ProducerBatch a = send();
     ProducerBatch b = send();
     ProducerBatch c = send();
 
     sender.failed(a, failure(ErrorCode.RETRY), now);
-    assertThat(resend()).isEmpty(); // two are under way
+    assertThat(resend()).isEmpty(); // two are in flight
     sender.failed(b, failure(ErrorCode.OUT_OF_ORDER_SEQUENCE), now);
     sender.failed(c, failure(ErrorCode.OUT_OF_ORDER_SEQUENCE), now);
 
@@ -90,7 +90,7 @@ class PartitionSenderTest {
   }
 
   @Test
-  void completesInOrderAlthoughTheAnswersAreNot() {
+  void completesInOrderDespiteReorderedResponses() {
     ProducerBatch a = send();
     ProducerBatch b = send();
 
@@ -105,7 +105,7 @@ class PartitionSenderTest {
   }
 
   @Test
-  void numbersAnewWhatIsBehindABatchThatIsSurelyNotWritten() {
+  void renumbersTheBatchesAfterARejectedOne() {
     ProducerBatch a = send();
     ProducerBatch b = send();
     ProducerBatch c = send();
@@ -120,7 +120,7 @@ class PartitionSenderTest {
   }
 
   @Test
-  void reusesTheNumberOfTheLastBatchWhenItWasRefused() {
+  void reusesTheSequenceOfARejectedLastBatch() {
     ProducerBatch a = send();
     sender.failed(a, failure(ErrorCode.CORRUPT_BATCH), now);
 
@@ -132,7 +132,7 @@ class PartitionSenderTest {
   }
 
   @Test
-  void failsWhatIsUnknownBehindABatchThatMayBeWritten() {
+  void failsAmbiguousBatchesAfterOneThatMayBeWritten() {
     ProducerBatch a = send();
     now += 5 * SECOND_NANOS;
     ProducerBatch b = send();
@@ -149,7 +149,7 @@ class PartitionSenderTest {
   }
 
   @Test
-  void keepsTheNumbersOfWhatIsBeforeTheGapAndSendsItFirst() {
+  void batchesBeforeAGapKeepTheirSequencesAndAreSentFirst() {
     ProducerBatch a = send();
     ProducerBatch b = send();
     ProducerBatch c = send();
@@ -164,7 +164,7 @@ class PartitionSenderTest {
   }
 
   @Test
-  void takesANewNameWhenItIsUnknownButNotWhenTheBatchMayBeWritten() {
+  void replacesItsProducerIdUnlessTheBatchMayBeWritten() {
     ProducerBatch a = send();
     sender.appended(a, 0);
     ProducerBatch b = send();
@@ -179,7 +179,7 @@ class PartitionSenderTest {
   }
 
   @Test
-  void allowsANodeAMomentToHearOfANewTopic() {
+  void retriesAnUnknownTopicDuringTheGracePeriod() {
     ProducerBatch a = send();
     sender.failed(a, failure(ErrorCode.UNKNOWN_TOPIC), now);
     assertThat(resend()).containsExactly("1:0");

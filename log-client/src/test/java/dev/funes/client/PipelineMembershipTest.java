@@ -38,7 +38,9 @@ class PipelineMembershipTest extends FakeGroupMembers {
         running.join();
       }
     }
-    assertThat(group.said).as("plain commits").noneMatch(said -> said.startsWith("commit"));
+    assertThat(group.received)
+        .as("plain commits")
+        .noneMatch(received -> received.startsWith("commit"));
     return cluster.transactions.distinctRequests();
   }
 
@@ -62,7 +64,7 @@ class PipelineMembershipTest extends FakeGroupMembers {
               group.push(group.link(0), FakeGroup.assignment(1, "orders-0@1=0"));
               awaitRead(2);
               group.push(group.link(0), FakeGroup.revoke(FakeGroup.assignment(2), P0));
-              await().atMost(LONG).until(() -> group.said.contains("release orders-0"));
+              await().atMost(LONG).until(() -> group.received.contains("release orders-0"));
               assertThat(cluster.transactions.requests).contains("commit 100");
             });
     assertThat(requests).containsExactly("init", "stage orders-0=2 in 1", "commit 100");

@@ -16,16 +16,16 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * Sends records through nodes that lose answers, break streams, move leadership and forget, and
- * checks that every acknowledged record is in the log once, at its offset and in order.
+ * Sends records through nodes that lose responses, break streams and move leadership. Every
+ * acknowledged record must be in the log once, at its offset and in order.
  *
- * <p>The nodes tell duplicates and gaps from the numbers of the batches only, so a batch that came
- * again under another number, or out of turn, shows in the log.
+ * <p>The nodes detect duplicates and gaps only by sequence number, so a wrongly renumbered or
+ * reordered batch shows in the log.
  */
 class ProducerFaultsTest {
   private static final int PARTITIONS = 3;
   private static final int RECORDS = 10_000;
-  private static final List<Fault> PASSING =
+  private static final List<Fault> TRANSIENT =
       List.of(
           Fault.BUSY,
           Fault.WRITTEN_UNKNOWN,
@@ -43,16 +43,16 @@ class ProducerFaultsTest {
   }
 
   @Test
-  void writesEveryRecordOnceAndInOrderWhateverPasses() throws Exception {
-    List<Sent> sent = run(seed(), PASSING, 10, Duration.ofMinutes(2), Duration.ofSeconds(10));
+  void writesEveryRecordOnceAndInOrderDespiteTransientFaults() throws Exception {
+    List<Sent> sent = run(seed(), TRANSIENT, 10, Duration.ofMinutes(2), Duration.ofSeconds(10));
 
     assertThat(failures(sent)).isZero();
   }
 
   @Test
-  void neverWritesARecordTwiceWhenOthersFailForGood() throws Exception {
-    List<Fault> faults = new ArrayList<>(PASSING);
-    faults.addAll(Collections.nCopies(PASSING.size(), Fault.CORRUPT));
+  void neverWritesARecordTwiceWhenOthersFailPermanently() throws Exception {
+    List<Fault> faults = new ArrayList<>(TRANSIENT);
+    faults.addAll(Collections.nCopies(TRANSIENT.size(), Fault.CORRUPT));
 
     List<Sent> sent = run(seed(), faults, 4, Duration.ofMinutes(2), Duration.ofSeconds(10));
 
@@ -60,7 +60,7 @@ class ProducerFaultsTest {
   }
 
   @Test
-  void survivesAnswersThatNeverComeAndBatchesThatRunOutOfTime() throws Exception {
+  void survivesLostResponsesAndExpiredBatches() throws Exception {
     List<Fault> faults =
         List.of(Fault.WRITTEN_SILENCE, Fault.BUSY, Fault.DROPPED_UNKNOWN, Fault.WRITTEN_BREAK);
 
@@ -148,18 +148,16 @@ class ProducerFaultsTest {
   }
 
   @Test
-  void keepsTheOrderWhenLeadershipMovesWithBatchesUnderWay() throws Exception {
+  void keepsTheOrderWhenLeadershipMovesWithBatchesInFlight() throws Exception {
     List<Sent> sent =
         run(seed(), List.of(Fault.NOT_LEADER), 4, Duration.ofMinutes(2), Duration.ofSeconds(10));
 
     assertThat(failures(sent)).isZero();
   }
 
-  /**
-   * Each producer has an order of its own in which it asks the nodes; this one is first in some.
-   */
+  /** Each producer shuffles the nodes, so the partitioned one comes first in only some rounds. */
   @Test
-  void aNodeThatKnowsNoLeaderIsNotAskedAgainAndAgain() throws Exception {
+  void failsOverFromANodeThatKnowsNoLeader() throws Exception {
     for (int i = 0; i < 12; i++) {
       try (FakeCluster cluster = FakeCluster.start(3).topic("orders", 1);
           Producer producer = Producer.open(cluster.config().build())) {

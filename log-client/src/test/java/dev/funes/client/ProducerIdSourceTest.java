@@ -20,39 +20,39 @@ class ProducerIdSourceTest {
   private final BlockingQueue<CompletableFuture<ProducerIdentity>> asked =
       new LinkedBlockingQueue<>();
   private final BlockingQueue<Runnable> sender = new LinkedBlockingQueue<>();
-  private final List<String> heard = new ArrayList<>();
+  private final List<String> events = new ArrayList<>();
   private final ProducerIdSource ids =
       new ProducerIdSource(
           this::allocate,
           sender::add,
-          () -> heard.add("given"),
-          why -> heard.add(String.valueOf(why.getMessage())));
+          () -> events.add("given"),
+          why -> events.add(String.valueOf(why.getMessage())));
 
   private ProducerIdentity allocate() {
-    CompletableFuture<ProducerIdentity> answer = new CompletableFuture<>();
-    asked.add(answer);
+    CompletableFuture<ProducerIdentity> result = new CompletableFuture<>();
+    asked.add(result);
     try {
-      return answer.join();
+      return result.join();
     } catch (CompletionException e) {
       throw (FunesException) e.getCause();
     }
   }
 
   @Test
-  void asksOnceForAllWhoNeedOne() throws Exception {
+  void callersShareOneAllocation() throws Exception {
     assertThat(ids.otherThan(null, 0)).isNull();
     assertThat(ids.otherThan(null, 1)).isNull();
 
     asked.take().complete(FIRST);
     sender.take().run();
 
-    assertThat(heard).containsExactly("given");
+    assertThat(events).containsExactly("given");
     assertThat(ids.otherThan(null, 2)).isEqualTo(FIRST);
     assertThat(asked).isEmpty();
   }
 
   @Test
-  void givesAnotherToWhoHasAbandonedTheOneThereIs() throws Exception {
+  void replacesAnAbandonedId() throws Exception {
     ids.otherThan(null, 0);
     asked.take().complete(FIRST);
     sender.take().run();
@@ -66,11 +66,11 @@ class ProducerIdSourceTest {
   }
 
   @Test
-  void asksAgainAfterAPauseWhenItWasRefused() throws Exception {
+  void retriesAFailedAllocationAfterAPause() throws Exception {
     ids.otherThan(null, 0);
     asked.take().completeExceptionally(new FunesException(ErrorCode.UNREACHABLE, "nobody there"));
     sender.take().run();
-    assertThat(heard).containsExactly("nobody there");
+    assertThat(events).containsExactly("nobody there");
 
     ids.otherThan(null, 1);
     assertThat(ids.silentNanos(1)).isZero();

@@ -47,8 +47,11 @@ class ProducerTest {
     return text.getBytes(UTF_8);
   }
 
-  /** A first connection can take longer than a short timeout, and nodes never met are given up. */
-  private void meet(Producer producer) {
+  /**
+   * Connects once. The first connection can exceed a short timeout, and a client that has never
+   * reached a node fails fast.
+   */
+  private void connect(Producer producer) {
     cluster.topic("met", 1);
     await()
         .until(
@@ -61,7 +64,7 @@ class ProducerTest {
 
   @ParameterizedTest
   @EnumSource(Compression.class)
-  void writesWhatItIsGivenAndTellsWhere(Compression compression) throws Exception {
+  void writesRecordsAndReturnsTheirPositions(Compression compression) throws Exception {
     List<Header> headers = List.of(new Header("source", bytes("test")), new Header("none", null));
 
     RecordPosition position;
@@ -81,7 +84,7 @@ class ProducerTest {
   }
 
   @Test
-  void sendsAKeyWhereItsHashSays() throws Exception {
+  void partitionsByKeyHash() throws Exception {
     try (Producer producer = Producer.open(cluster.config().build())) {
       for (int i = 0; i < 100; i++) {
         byte[] key = bytes("customer-" + i);
@@ -94,7 +97,7 @@ class ProducerTest {
   }
 
   @Test
-  void gathersRecordsWithoutAKeyIntoFewBatchesAndStillUsesManyPartitions() {
+  void batchesKeylessRecordsAndStillUsesSeveralPartitions() {
     try (Producer producer =
         Producer.open(cluster.config().linger(Duration.ofMillis(50)).batchBytes(2048).build())) {
       for (int i = 0; i < 6_000; i++) {
@@ -128,7 +131,7 @@ class ProducerTest {
   }
 
   @Test
-  void saysOfBatchesThatLeaveTogetherThatOneFollows() {
+  void setsOneFollowsOnBatchesThatAreSentTogether() {
     List<Boolean> follows = new CopyOnWriteArrayList<>();
     cluster.faults =
         request -> {
@@ -164,7 +167,7 @@ class ProducerTest {
   }
 
   @Test
-  void goesOnThroughTheOtherNodeWhenTheLeaderIsLost() throws Exception {
+  void failsOverWhenTheLeaderIsLost() throws Exception {
     try (Producer producer = Producer.open(cluster.config().build())) {
       producer.send(ProducerRecord.of("orders", bytes("a"), bytes("1"))).get();
       cluster.leader().stop();
@@ -176,7 +179,7 @@ class ProducerTest {
   }
 
   @Test
-  void outlivesTheOnlyNodeThatItWasToldOf() throws Exception {
+  void outlivesItsOnlyBootstrapNode() throws Exception {
     String told = cluster.leader().address().toString();
     try (Producer producer = Producer.open(cluster.config().servers(told).build())) {
       producer.send(ProducerRecord.of("orders", bytes("a"), bytes("1"))).get();
@@ -208,7 +211,7 @@ class ProducerTest {
   }
 
   @Test
-  void tellsCallbacksInTheOrderOfTheLogAndOutlivesOneThatFails() {
+  void runsCallbacksInOffsetOrderAndSurvivesOneThatThrows() {
     List<String> told = new ArrayList<>();
     SendCallback note =
         (position, failure) ->
@@ -247,7 +250,7 @@ class ProducerTest {
   }
 
   @Test
-  void doesNotLetABatchThatFailsForGoodHoldUpTheOthers() throws Exception {
+  void aPermanentFailureDoesNotBlockLaterBatches() throws Exception {
     cluster.faults =
         request ->
             request.getBatch().toStringUtf8().contains("poison") ? Fault.CORRUPT : Fault.NONE;
@@ -277,7 +280,7 @@ class ProducerTest {
   }
 
   @Test
-  void takesANewProducerIdWhenTheClusterHasForgottenIts() throws Exception {
+  void replacesAnExpiredProducerId() throws Exception {
     AtomicInteger requests = new AtomicInteger();
     cluster.faults =
         request -> requests.incrementAndGet() == 3 ? Fault.FORGET_PRODUCER : Fault.NONE;
@@ -293,7 +296,7 @@ class ProducerTest {
   }
 
   @Test
-  void failsWhenThereIsNoRoomInTimeAndGoesOnWhenThereIs() throws Exception {
+  void timesOutWhileTheBufferIsFullAndThenRecovers() throws Exception {
     cluster.faults = request -> Fault.BUSY;
     ClientConfig config =
         cluster
@@ -323,7 +326,7 @@ class ProducerTest {
   }
 
   @Test
-  void tellsWhyRecordsWaitWhileTheyDo() throws Exception {
+  void reportsTheFailureThatDelaysRecords() throws Exception {
     cluster.faults = request -> Fault.BUSY;
 
     try (Producer producer = Producer.open(cluster.config().build())) {
@@ -347,9 +350,9 @@ class ProducerTest {
   }
 
   @Test
-  void tellsWhyRecordsWaitThatCouldNotEvenBeSent() throws Exception {
+  void reportsWhyRecordsCannotBeSent() throws Exception {
     try (Producer producer = Producer.open(cluster.config().build())) {
-      meet(producer);
+      connect(producer);
       assertThat(producer.trouble()).isEmpty();
       cluster.close();
 
@@ -362,7 +365,7 @@ class ProducerTest {
   }
 
   @Test
-  void tellsWhoIsSilentLongBeforeItGivesARequestUp() throws Exception {
+  void reportsAnUnresponsiveNodeBeforeTheRequestTimeout() throws Exception {
     cluster.faults = request -> Fault.WRITTEN_SILENCE;
     ClientConfig config = cluster.config().requestTimeout(Duration.ofMinutes(1)).build();
 
@@ -379,7 +382,7 @@ class ProducerTest {
   }
 
   @Test
-  void speaksNoMoreOfAProducerIdThatHasComeLate() throws Exception {
+  void stopsReportingAMissingProducerIdOnceItArrives() throws Exception {
     cluster.producerIdMillis = 4_000;
     cluster.faults = request -> Fault.WRITTEN_SILENCE;
     ClientConfig config = cluster.config().requestTimeout(Duration.ofMinutes(1)).build();
@@ -402,7 +405,7 @@ class ProducerTest {
   @Timeout(60)
   void givesUpAfterTheDeliveryTimeoutAndSaysWhy() throws Exception {
     try (Producer warmUp = Producer.open(cluster.config().build())) {
-      meet(warmUp); // The first of a process takes longer than the timeout below.
+      connect(warmUp); // A JVM's first connection takes longer than the timeout below.
     }
     cluster.faults = request -> Fault.BUSY;
     ClientConfig config = cluster.config().deliveryTimeout(Duration.ofMillis(300)).build();
@@ -436,10 +439,10 @@ class ProducerTest {
     }
   }
 
-  /** They are busy: a new producer is as patient with them as an old one. */
+  /** Such nodes may only be busy, so even a new producer retries for the delivery timeout. */
   @Test
   @Timeout(60)
-  void isPatientWithNodesThatWereNeverMetAndDoNotAnswerInTime() throws Exception {
+  void keepsRetryingBootstrapNodesThatTimeOut() throws Exception {
     Duration requestTimeout = Duration.ofMillis(100);
     Duration deliveryTimeout = requestTimeout.multipliedBy(20);
     cluster.close();
@@ -469,17 +472,17 @@ class ProducerTest {
   void findsATopicAfterTheClusterWasWithoutALeaderForLongerThanARequest() throws Exception {
     Duration requestTimeout = Duration.ofMillis(100);
     ClientConfig config = cluster.config().requestTimeout(requestTimeout).build();
-    int refusals = 1_000_000;
+    int rejections = 1_000_000;
 
     try (Producer producer = Producer.open(config)) {
-      meet(producer);
-      cluster.unavailable.set(refusals);
+      connect(producer);
+      cluster.unavailable.set(rejections);
       long started = System.nanoTime();
       CompletableFuture<RecordPosition> sent = sendOnAnotherThread(producer);
       await()
           .until(
               () ->
-                  cluster.unavailable.get() < refusals
+                  cluster.unavailable.get() < rejections
                       && System.nanoTime() - started > 4 * requestTimeout.toNanos());
       assertThat(sent).isNotDone();
       cluster.unavailable.set(0);
@@ -503,12 +506,12 @@ class ProducerTest {
 
   @Test
   @Timeout(60)
-  void findsANewTopicAfterAllNodesWereAwayForLongerThanARequest() throws Exception {
+  void findsANewTopicAfterAnOutageLongerThanTheRequestTimeout() throws Exception {
     Duration requestTimeout = Duration.ofMillis(200);
     ClientConfig config = cluster.config().requestTimeout(requestTimeout).build();
 
     try (Producer producer = Producer.open(config)) {
-      meet(producer);
+      connect(producer);
       cluster.stopNodes();
       long started = System.nanoTime();
       CompletableFuture<RecordPosition> sent = sendOnAnotherThread(producer);
@@ -530,19 +533,19 @@ class ProducerTest {
             .build();
 
     try (Producer producer = Producer.open(config)) {
-      meet(producer);
+      connect(producer);
       cluster.unavailable.set(1_000_000);
       long started = System.nanoTime();
       FunesException failure = failure(producer.send(ProducerRecord.of("orders", null, null)));
 
       assertThat(CallFailure.isTransient(failure.code())).as(failure.toString()).isTrue();
-      // Not after one request only; a tenth is left when there is no use in asking again.
+      // It retries, except in the last tenth of the timeout.
       assertThat(System.nanoTime() - started).isGreaterThan(Duration.ofMillis(200).toNanos());
     }
   }
 
   @Test
-  void saysWhyARecordWasNotDeliveredAlsoWhenItIsClosedMeanwhile() throws Exception {
+  void reportsTheCauseOfAFailureDuringClose() throws Exception {
     cluster.faults = request -> Fault.BUSY;
     ClientConfig config = cluster.config().deliveryTimeout(Duration.ofMillis(300)).build();
     Producer producer = Producer.open(config);
@@ -588,9 +591,9 @@ class ProducerTest {
     }
   }
 
-  /** Who goes on as if all were stored commits what it was made of. */
+  /** Otherwise the caller could commit input offsets whose output was never written. */
   @Test
-  void doesNotTakeAnInterruptedFlushForAFinishedOne() {
+  void anInterruptedFlushThrows() {
     cluster.faults = request -> Fault.WRITTEN_SILENCE;
     Producer producer = Producer.open(cluster.config().build());
     var _ = producer.send(ProducerRecord.of("orders", bytes("a"), null));

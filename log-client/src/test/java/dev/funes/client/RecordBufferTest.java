@@ -13,7 +13,7 @@ class RecordBufferTest {
   private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
 
   @Test
-  void aBatchWaitsWhileOthersAreUnderWay() {
+  void aBatchLingersWhileOthersAreInFlight() {
     RecordBuffer buffer = new RecordBuffer(ClientConfig.builder().build(), () -> 0, () -> {});
     PendingBatches lane = laneWithOneRecord(buffer);
 
@@ -25,7 +25,7 @@ class RecordBufferTest {
   }
 
   @Test
-  void aBatchWaitsForTheOnesBeforeItOfItsNode() {
+  void aBatchLingersLongerBehindBatchesForTheSameNode() {
     RecordBuffer buffer = new RecordBuffer(ClientConfig.builder().build(), () -> 0, () -> {});
     PendingBatches lane = laneWithOneRecord(buffer);
 
@@ -35,7 +35,7 @@ class RecordBufferTest {
   }
 
   @Test
-  void aLingerThatWasGivenIsKept() {
+  void anExplicitLingerDoesNotAdapt() {
     ClientConfig config = ClientConfig.builder().linger(Duration.ofMillis(100)).build();
     RecordBuffer buffer = new RecordBuffer(config, () -> 0, () -> {});
     PendingBatches lane = laneWithOneRecord(buffer);
@@ -45,7 +45,7 @@ class RecordBufferTest {
   }
 
   @Test
-  void batchesGrowWhileHalfOfTheBufferIsUnderWay() {
+  void batchesGrowWhileHalfOfTheBufferIsInUse() {
     ClientConfig config =
         ClientConfig.builder()
             .linger(Duration.ofMillis(5))
@@ -94,7 +94,7 @@ class RecordBufferTest {
   }
 
   @Test
-  void aBatchEndsBeforeARecordHasNoRoomInIt() {
+  void aBatchIsSealedOnceAnotherRecordWouldNotFit() {
     RecordBuffer buffer = halfFull();
     byte[] value = new byte[1 << 10];
     long bytes = RecordSize.bytes(null, value, List.of());
@@ -113,7 +113,7 @@ class RecordBufferTest {
   }
 
   @Test
-  void saysOfARecordThatFillsABatchByItselfThatOneWasSealed() {
+  void reportsASealedBatchWhenOneRecordFillsIt() {
     RecordBuffer buffer = halfFull();
     byte[] value = new byte[600 << 10];
     long bytes = RecordSize.bytes(null, value, List.of());

@@ -51,7 +51,7 @@ class TopicLookupTest {
   }
 
   @Test
-  void asksAgainWhileNobodyCanTell() {
+  void retriesTransientFailures() {
     TopicLookup lookup =
         lookup(
             (name, timeout) -> {
@@ -66,7 +66,7 @@ class TopicLookupTest {
   }
 
   @Test
-  void saysAtOnceWhatDoesNotPass() {
+  void throwsAPermanentFailureImmediately() {
     TopicLookup lookup =
         lookup(
             (name, timeout) -> {
@@ -81,7 +81,7 @@ class TopicLookupTest {
   }
 
   @Test
-  void givesUpWhenItsPatienceIsOverAndAsksNoLongerThanThat() {
+  void theRetryTimeoutBoundsTheLookupAndEachRequest() {
     TopicLookup lookup =
         lookup(
             (name, timeout) -> {
@@ -97,7 +97,7 @@ class TopicLookupTest {
   }
 
   @Test
-  void asksOnceForAllWhoWantATopicAndDoesNotHoldUpAnotherOne() throws Exception {
+  void sharesALookupWithoutBlockingOtherTopics() throws Exception {
     CountDownLatch respond = new CountDownLatch(1);
     TopicLookup lookup =
         lookup(

@@ -1,7 +1,7 @@
 package dev.funes.filter;
 
-import static dev.funes.filter.Records.judge;
 import static dev.funes.filter.Records.keyed;
+import static dev.funes.filter.Records.matches;
 import static dev.funes.filter.Records.valued;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -54,14 +54,14 @@ class FilterLimitsTest {
         "json.l.exists(x, [[x, x]].exists(y, true)) | 1:20: the loop variable 'x' cannot be used in a list or map literal",
         "json.l.exists(x, {'a': x} == json) | 1:24: the loop variable 'x' cannot be used in a list or map literal",
       })
-  void whatIsWrongIsSaidInOneLineWithItsPlace(String expression, String message) {
+  void anErrorIsOneLineWithItsLocation(String expression, String message) {
     assertThatThrownBy(() -> Filter.compile(expression))
         .isInstanceOf(InvalidFilterException.class)
         .hasMessage(message);
   }
 
   @Test
-  void thePlaceCountsLines() {
+  void theLocationCountsLines() {
     assertThatThrownBy(() -> Filter.compile("key == 'a' &&\n  nobody(1)"))
         .isInstanceOfSatisfying(
             InvalidFilterException.class,
@@ -72,15 +72,15 @@ class FilterLimitsTest {
   }
 
   @Test
-  void anExpressionHasAtMostSoManyCharacters() {
+  void expressionLengthIsLimited() {
     String fits = "key == '" + "😀".repeat(Filter.EXPRESSION_CHARS_MAX - 9) + "'";
-    assertThat(judge(fits, keyed("a"))).isFalse();
+    assertThat(matches(fits, keyed("a"))).isFalse();
     assertThatThrownBy(() -> Filter.compile(fits + " "))
         .hasMessage("1:1: the expression has 4097 characters; the limit is 4096");
   }
 
   @Test
-  void anExpressionIsNestedOnlySoDeeply() {
+  void nestingDepthIsLimited() {
     String nested = "(".repeat(500) + "true" + ")".repeat(500);
     assertThatThrownBy(() -> Filter.compile(nested))
         .isInstanceOf(InvalidFilterException.class)
@@ -90,27 +90,27 @@ class FilterLimitsTest {
   @Test
   void manyAlternativesAreNotNested() {
     String many = "key == 'a' || ".repeat(200) + "key == 'b'";
-    assertThat(judge(many, keyed("b"))).isTrue();
+    assertThat(matches(many, keyed("b"))).isTrue();
   }
 
   @Test
-  void loopsHaveOnlySoManySteps() {
+  void loopIterationsAreLimited() {
     String list = "[" + "1,".repeat(199) + "1]";
     String loops = "json.all(a, json.all(b, a == b))";
-    assertThatThrownBy(() -> judge(loops, valued(list)))
+    assertThatThrownBy(() -> matches(loops, valued(list)))
         .isInstanceOf(FilterCostException.class)
         .hasMessage(
             "the filter exceeds the limit of 10000 loop iterations for the record at offset 7 of"
                 + " orders-3");
-    assertThat(judge(loops, valued("[1, 1]"))).isTrue();
+    assertThat(matches(loops, valued("[1, 1]"))).isTrue();
   }
 
   @Test
-  void aRecordCostsOnlySoMuch() {
+  void theCostPerRecordIsLimited() {
     String large = "[\"" + "x".repeat(1 << 20) + "\"" + ",1".repeat(500) + "]";
     String again = "json.all(each, value.matches('y*z'))";
-    assertThat(judge(again, valued("[1]"))).isFalse();
-    assertThatThrownBy(() -> judge("json.all(each, !value.contains('y'))", valued(large)))
+    assertThat(matches(again, valued("[1]"))).isFalse();
+    assertThatThrownBy(() -> matches("json.all(each, !value.contains('y'))", valued(large)))
         .isInstanceOf(FilterCostException.class)
         .hasMessage(
             "the filter exceeds the limit of 128 MiB of data processed for the record at offset 7 of orders-3");
@@ -119,20 +119,20 @@ class FilterLimitsTest {
   @Test
   void arithmeticOnLargeIntegersIsBounded() {
     String value = "{\"n\":" + "9".repeat(600) + ",\"l\":[" + "1,".repeat(5_000) + "1]}";
-    assertThat(judge("json.n * json.n > 0", valued(value))).isTrue();
-    assertThat(judge("json.n * json.n * json.n > 0", valued(value))).isFalse();
+    assertThat(matches("json.n * json.n > 0", valued(value))).isTrue();
+    assertThat(matches("json.n * json.n * json.n > 0", valued(value))).isFalse();
     String large = "9".repeat(600);
     assertThatThrownBy(
-            () -> judge("json.l.all(x, " + large + " * " + large + " > x)", valued(value)))
+            () -> matches("json.l.all(x, " + large + " * " + large + " > x)", valued(value)))
         .isInstanceOf(FilterCostException.class)
         .hasMessageContaining("128 MiB");
   }
 
   @Test
-  void whatAnExpressionMakesOfItsEndDoesNotCount() {
+  void anExpressionCannotAbsorbACostError() {
     String large = "[\"" + "x".repeat(1 << 20) + "\"" + ",1".repeat(500) + "]";
     assertThatThrownBy(
-            () -> judge("json.all(each, !value.contains('y')) || key == 'k'", valued(large)))
+            () -> matches("json.all(each, !value.contains('y')) || key == 'k'", valued(large)))
         .isInstanceOf(FilterCostException.class);
   }
 
@@ -162,9 +162,9 @@ class FilterLimitsTest {
   @Test
   void aPatternFromTheRecordIsBoundedToo() {
     String value = "{\"text\": \"aaa\", \"pattern\": \"((a{50}){50}){50}\"}";
-    assertThat(judge("json.text.matches(json.pattern)", valued(value))).isFalse();
+    assertThat(matches("json.text.matches(json.pattern)", valued(value))).isFalse();
     assertThat(
-            judge(
+            matches(
                 "json.text.matches(json.pattern)", valued("{\"text\":\"aaa\",\"pattern\":\"a+\"}")))
         .isTrue();
   }

@@ -2,8 +2,8 @@ package dev.funes.filter;
 
 import static dev.funes.filter.Records.TIME;
 import static dev.funes.filter.Records.bytes;
-import static dev.funes.filter.Records.judge;
 import static dev.funes.filter.Records.keyed;
+import static dev.funes.filter.Records.matches;
 import static dev.funes.filter.Records.valued;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,7 +52,7 @@ class FilterTest {
         "key in ['a', 'k'] ? json.id % 2 == 1 : false",
       })
   void matchesWhatIsTrue(String expression) {
-    assertThat(judge(expression, ORDER)).isTrue();
+    assertThat(matches(expression, ORDER)).isTrue();
   }
 
   @ParameterizedTest
@@ -72,58 +72,58 @@ class FilterTest {
         "int(key) == 1",
         "json.city.matches(json.id)",
       })
-  void whatIsFalseOrCannotBeSaidDoesNotMatch(String expression) {
-    assertThat(judge(expression, ORDER)).isFalse();
+  void aFalseOrFailingExpressionDoesNotMatch(String expression) {
+    assertThat(matches(expression, ORDER)).isFalse();
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"", "{", "{\"id\": 5} {\"id\": 5}", "{\"id\": 5,}", "plain text", "{'id': 5}"})
-  void aValueThatIsNoJsonDoesNotMatch(String value) {
-    assertThat(judge("json.id == 5", valued(value))).isFalse();
-    assertThat(judge("!has(json.id)", valued(value))).isFalse();
-    assertThat(judge("json.id == 5 || key == 'k'", valued(value))).isTrue();
+  void invalidJsonDoesNotMatch(String value) {
+    assertThat(matches("json.id == 5", valued(value))).isFalse();
+    assertThat(matches("!has(json.id)", valued(value))).isFalse();
+    assertThat(matches("json.id == 5 || key == 'k'", valued(value))).isTrue();
   }
 
   @Test
   void jsonNeedNotBeAnObject() {
-    assertThat(judge("json == 5", valued("5"))).isTrue();
-    assertThat(judge("json.exists(each, each == 'b')", valued("[\"a\", \"b\"]"))).isTrue();
-    assertThat(judge("json.id == 5", valued("[5]"))).isFalse();
-    assertThat(judge("json == null", valued("null"))).isTrue();
+    assertThat(matches("json == 5", valued("5"))).isTrue();
+    assertThat(matches("json.exists(each, each == 'b')", valued("[\"a\", \"b\"]"))).isTrue();
+    assertThat(matches("json.id == 5", valued("[5]"))).isFalse();
+    assertThat(matches("json == null", valued("null"))).isTrue();
   }
 
   @Test
   void numbersOfAnySizeCompare() {
     String value = "{\"big\": 123456789012345678901234567890, \"long\": 9223372036854775807}";
-    assertThat(judge("json.big > 1.0e29", valued(value))).isTrue();
-    assertThat(judge("json.long == 9223372036854775807", valued(value))).isTrue();
+    assertThat(matches("json.big > 1.0e29", valued(value))).isTrue();
+    assertThat(matches("json.long == 9223372036854775807", valued(value))).isTrue();
   }
 
   @Test
-  void nestedTooDeeplyIsNoJson() {
+  void jsonNestingIsLimited() {
     String deep = "[".repeat(1_000) + "]".repeat(1_000);
-    assertThat(judge("size(json) == 1", valued(deep))).isFalse();
+    assertThat(matches("size(json) == 1", valued(deep))).isFalse();
     String fits = "[".repeat(100) + "]".repeat(100);
-    assertThat(judge("size(json) == 1", valued(fits))).isTrue();
+    assertThat(matches("size(json) == 1", valued(fits))).isTrue();
   }
 
   @Test
   void keyAndValueMayBeMissingOrBinary() {
     LogRecord empty = new LogRecord(0, -1, null, null, List.of(new Header("h", null)));
-    assertThat(judge("key == '' && value == '' && headers.h == ''", empty)).isTrue();
-    assertThat(judge("timestamp < timestamp('1970-01-01T00:00:00Z')", empty)).isTrue();
+    assertThat(matches("key == '' && value == '' && headers.h == ''", empty)).isTrue();
+    assertThat(matches("timestamp < timestamp('1970-01-01T00:00:00Z')", empty)).isTrue();
     byte[] binary = {'a', (byte) 0xff};
     LogRecord record = new LogRecord(0, TIME, binary, binary, List.of());
-    assertThat(judge("key_bytes == b'a\\xff' && key.startsWith('a')", record)).isTrue();
-    assertThat(judge("key == 'a'", record)).isFalse();
+    assertThat(matches("key_bytes == b'a\\xff' && key.startsWith('a')", record)).isTrue();
+    assertThat(matches("key == 'a'", record)).isFalse();
   }
 
   @Test
   void aTimestampBeyondTheCalendarDoesNotMatch() {
     LogRecord late = new LogRecord(0, Long.MAX_VALUE, null, null, List.of());
-    assertThat(judge("timestamp > timestamp('2026-01-01T00:00:00Z')", late)).isFalse();
-    assertThat(judge("offset == 0", late)).isTrue();
+    assertThat(matches("timestamp > timestamp('2026-01-01T00:00:00Z')", late)).isFalse();
+    assertThat(matches("offset == 0", late)).isTrue();
   }
 
   @Test
@@ -131,7 +131,7 @@ class FilterTest {
     LogRecord record =
         new LogRecord(
             0, TIME, null, null, List.of(new Header("h", bytes("a")), new Header("h", bytes("b"))));
-    assertThat(judge("headers.h == 'b'", record)).isTrue();
+    assertThat(matches("headers.h == 'b'", record)).isTrue();
   }
 
   @ParameterizedTest
@@ -139,15 +139,15 @@ class FilterTest {
       strings = {"", "plain", "it's \"quoted\" \\ and\nso on\u0000", "Köln 😀", "\u2028{}$"})
   void aKeyIsFoundByItsExpression(String key) {
     String expression = Filter.keyIs(bytes(key));
-    assertThat(judge(expression, keyed(key))).isTrue();
-    assertThat(judge(expression, keyed(key + "x"))).isFalse();
+    assertThat(matches(expression, keyed(key))).isTrue();
+    assertThat(matches(expression, keyed(key + "x"))).isFalse();
   }
 
   @Test
   void aKeyOfBytesIsFoundByItsExpression() {
     byte[] key = {0, (byte) 0xff, '"', '\\'};
     LogRecord record = new LogRecord(0, TIME, key, null, List.of());
-    assertThat(judge(Filter.keyIs(key), record)).isTrue();
-    assertThat(judge(Filter.keyIs(key), keyed("k"))).isFalse();
+    assertThat(matches(Filter.keyIs(key), record)).isTrue();
+    assertThat(matches(Filter.keyIs(key), keyed("k"))).isFalse();
   }
 }

@@ -1,7 +1,7 @@
 package dev.funes.filter;
 
 import static dev.funes.filter.Records.TIME;
-import static dev.funes.filter.Records.judge;
+import static dev.funes.filter.Records.matches;
 import static dev.funes.filter.Records.valued;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,7 +40,7 @@ class NumbersAndNullsTest {
       })
   void integersAndDecimalsMix(String expression) {
     for (String price : List.of("450", "450.0", "450.5", "4.5e2")) {
-      assertThat(judge(expression, valued("{\"count\":3,\"price\":" + price + "}")))
+      assertThat(matches(expression, valued("{\"count\":3,\"price\":" + price + "}")))
           .as(price)
           .isTrue();
     }
@@ -71,8 +71,8 @@ class NumbersAndNullsTest {
         "type(json.odd) == int && type(1.5) == double && null in json.nulls",
       })
   void numbersAreExactAndOtherTypesKeepTheirOperators(String expression) {
-    assertThat(judge(expression, NUMBERS)).isTrue();
-    assertThat(judge("!(" + expression + "\n)", NUMBERS)).isFalse();
+    assertThat(matches(expression, NUMBERS)).isTrue();
+    assertThat(matches("!(" + expression + "\n)", NUMBERS)).isFalse();
   }
 
   @ParameterizedTest
@@ -85,8 +85,8 @@ class NumbersAndNullsTest {
         "json.big % 0 == 0"
       })
   void whatCannotBeComputedDoesNotMatch(String expression) {
-    assertThat(judge(expression, NUMBERS)).isFalse();
-    assertThat(judge("!(" + expression + ")", NUMBERS)).isFalse();
+    assertThat(matches(expression, NUMBERS)).isFalse();
+    assertThat(matches("!(" + expression + ")", NUMBERS)).isFalse();
   }
 
   @ParameterizedTest
@@ -96,16 +96,17 @@ class NumbersAndNullsTest {
     LogRecord empty = new LogRecord(0, TIME, none, none, List.of(new Header("h", none)));
     LogRecord nulls = new LogRecord(0, TIME, null, null, List.of(new Header("h", null)));
 
-    assertThat(judge(field + " == null && size(" + field + ") == 0", nulls)).isTrue();
-    assertThat(judge(field + " == null", empty)).isFalse();
-    assertThat(judge("null != " + field, nulls)).isFalse();
-    assertThat(judge("null != " + field + " && size(" + field + ") == 0", empty)).isTrue();
+    assertThat(matches(field + " == null && size(" + field + ") == 0", nulls)).isTrue();
+    assertThat(matches(field + " == null", empty)).isFalse();
+    assertThat(matches("null != " + field, nulls)).isFalse();
+    assertThat(matches("null != " + field + " && size(" + field + ") == 0", empty)).isTrue();
   }
 
   @Test
   void aMissingHeaderIsNotNullAndALoopVariableIsNotTheValue() {
-    assertThat(judge("headers.missing == null", NUMBERS)).isFalse();
-    assertThat(judge("json.nulls.exists(value, value == null) && value != null", NUMBERS)).isTrue();
-    assertThat(judge("headers.all(name, headers[name] != null)", NUMBERS)).isTrue();
+    assertThat(matches("headers.missing == null", NUMBERS)).isFalse();
+    assertThat(matches("json.nulls.exists(value, value == null) && value != null", NUMBERS))
+        .isTrue();
+    assertThat(matches("headers.all(name, headers[name] != null)", NUMBERS)).isTrue();
   }
 }

@@ -5,7 +5,7 @@ import dev.funes.record.LogRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Records to judge. */
+/** Test records for filters. */
 final class Records {
   /** 2026-01-17T12:00:00Z. */
   static final long TIME = 1_768_651_200_000L;
@@ -21,7 +21,7 @@ final class Records {
         7, TIME, bytes("k"), bytes(value), List.of(new Header("source", bytes("web"))));
   }
 
-  static boolean judge(String expression, LogRecord record) {
+  static boolean matches(String expression, LogRecord record) {
     return Filter.compile(expression).matches("orders", 3, record);
   }
 

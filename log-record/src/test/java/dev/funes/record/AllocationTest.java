@@ -44,7 +44,7 @@ class AllocationTest {
     return builder.build();
   }
 
-  /** On average, once the classes are there. */
+  /** Returns the average allocation after a warm-up run. */
   private static long allocatedBytes(Runnable work) {
     work.run();
     long before = THREADS.getCurrentThreadAllocatedBytes();

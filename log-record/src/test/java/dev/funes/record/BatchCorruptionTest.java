@@ -11,31 +11,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Damages a batch at every byte and checks that it is never taken for a whole one. */
+/** Corrupts a batch at every byte, and checks that it is never accepted. */
 class BatchCorruptionTest {
   private static final BatchValidator VALIDATOR = new BatchValidator(1 << 20, 1 << 20);
 
   @ParameterizedTest
   @EnumSource
-  void refusesAFlippedByteWhereverTheChecksumOrTheLengthCoversIt(Compression compression) {
-    byte[] whole = TestBatches.small(compression).array();
-    assertThat(VALIDATOR.validate(ByteBuffer.wrap(whole))).isInstanceOf(Validation.Valid.class);
+  void rejectsAFlippedByteWhereverTheChecksumOrTheLengthCoversIt(Compression compression) {
+    byte[] intact = TestBatches.small(compression).array();
+    assertThat(VALIDATOR.validate(ByteBuffer.wrap(intact))).isInstanceOf(Validation.Valid.class);
 
-    for (int i = BatchLayout.LENGTH; i < whole.length; i++) {
+    for (int i = BatchLayout.LENGTH; i < intact.length; i++) {
       boolean leaderEpoch = i >= BatchLayout.LEADER_EPOCH && i < BatchLayout.MAGIC;
       if (leaderEpoch) {
-        continue; // A node writes over it, so nothing covers it.
+        continue; // Nodes overwrite this field, so the checksum excludes it.
       }
       for (int bit = 0; bit < Byte.SIZE; bit++) {
-        byte[] damaged = whole.clone();
-        damaged[i] ^= (byte) (1 << bit);
+        byte[] corrupt = intact.clone();
+        corrupt[i] ^= (byte) (1 << bit);
 
-        assertThat(VALIDATOR.validate(ByteBuffer.wrap(damaged)))
+        assertThat(VALIDATOR.validate(ByteBuffer.wrap(corrupt)))
             .as("bit %d of byte %d", bit, i)
             .isInstanceOf(Validation.Invalid.class);
         assertThatExceptionOfType(InvalidBatchException.class)
             .as("bit %d of byte %d", bit, i)
-            .isThrownBy(() -> read(ByteBuffer.wrap(damaged)));
+            .isThrownBy(() -> read(ByteBuffer.wrap(corrupt)));
       }
     }
   }
@@ -58,11 +58,11 @@ class BatchCorruptionTest {
 
   @ParameterizedTest
   @EnumSource
-  void refusesABatchCutAnywhere(Compression compression) {
-    byte[] whole = TestBatches.small(compression).array();
+  void rejectsABatchTruncatedAnywhere(Compression compression) {
+    byte[] intact = TestBatches.small(compression).array();
 
-    for (int cut = 0; cut < whole.length; cut++) {
-      ByteBuffer torn = ByteBuffer.wrap(whole, 0, cut);
+    for (int cut = 0; cut < intact.length; cut++) {
+      ByteBuffer torn = ByteBuffer.wrap(intact, 0, cut);
 
       assertThat(VALIDATOR.validate(torn))
           .as("cut at %d", cut)
@@ -79,16 +79,16 @@ class BatchCorruptionTest {
    */
   @ParameterizedTest
   @EnumSource
-  void refusesRecordsCutAnywhereBehindAValidChecksum(Compression compression) {
-    byte[] whole = TestBatches.small(compression).array();
+  void rejectsTruncatedRecordsWithAValidChecksum(Compression compression) {
+    byte[] intact = TestBatches.small(compression).array();
 
-    for (int size = RecordBatch.HEADER_BYTES; size < whole.length; size++) {
-      ByteBuffer shortened = ByteBuffer.wrap(Arrays.copyOf(whole, size));
+    for (int size = RecordBatch.HEADER_BYTES; size < intact.length; size++) {
+      ByteBuffer shortened = ByteBuffer.wrap(Arrays.copyOf(intact, size));
       shortened.putInt(BatchLayout.LENGTH, size - 12);
       TestBatches.withCrc(shortened);
 
       assertThat(VALIDATOR.validate(shortened))
-          .as("cut at %d of %d", size, whole.length)
+          .as("cut at %d of %d", size, intact.length)
           .isInstanceOf(Validation.Invalid.class);
     }
   }

@@ -9,18 +9,15 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/**
- * Feeds garbage and half-right batches: they are refused in the two agreed ways, or they are
- * consistent.
- */
+/** Tests random and partly valid batches. Each must be rejected cleanly or decode consistently. */
 class BatchFuzzTest {
   private static final int ROUNDS = 20_000;
   private static final int RECORD_BYTES_MAX = 4096;
   private static final BatchValidator VALIDATOR = new BatchValidator(RECORD_BYTES_MAX, 1 << 16);
 
   @Test
-  void refusesGarbage() {
-    Random random = Seed.random("refusesGarbage");
+  void rejectsGarbage() {
+    Random random = Seed.random("rejectsGarbage");
     for (int round = 0; round < ROUNDS; round++) {
       byte[] garbage = new byte[random.nextInt(300)];
       random.nextBytes(garbage);
@@ -34,19 +31,16 @@ class BatchFuzzTest {
     }
   }
 
-  /**
-   * The interesting half: the checksum is right, so damage gets through to the codecs and to the
-   * record walk.
-   */
+  /** With a valid checksum, the corruption reaches the codecs and the record parser. */
   @Test
-  void refusesOrUnderstandsDamagedRecordsBehindAValidChecksum() {
-    Random random = Seed.random("refusesOrUnderstandsDamagedRecordsBehindAValidChecksum");
-    int refused = 0;
+  void rejectsOrDecodesCorruptRecordsWithAValidChecksum() {
+    Random random = Seed.random("rejectsOrDecodesCorruptRecordsWithAValidChecksum");
+    int rejected = 0;
     for (int round = 0; round < ROUNDS; round++) {
       Compression compression = Compression.ofId(random.nextInt(5));
       byte[] bytes = TestBatches.small(compression).array();
-      int damages = 1 + random.nextInt(4);
-      for (int i = 0; i < damages; i++) {
+      int corruptions = 1 + random.nextInt(4);
+      for (int i = 0; i < corruptions; i++) {
         int at = random.nextInt(BatchLayout.ATTRIBUTES, bytes.length);
         bytes[at] =
             (byte) (random.nextBoolean() ? random.nextInt() : bytes[at] ^ (1 << random.nextInt(8)));
@@ -56,14 +50,14 @@ class BatchFuzzTest {
       }
       ByteBuffer batch = ByteBuffer.wrap(bytes).putInt(BatchLayout.LENGTH, bytes.length - 12);
 
-      refused += check(TestBatches.withCrc(batch)) ? 0 : 1;
+      rejected += check(TestBatches.withCrc(batch)) ? 0 : 1;
     }
-    assertThat(refused).isGreaterThan(ROUNDS / 2);
+    assertThat(rejected).isGreaterThan(ROUNDS / 2);
   }
 
   @Test
-  void refusesGarbageInPlaceOfTheRecords() {
-    Random random = Seed.random("refusesGarbageInPlaceOfTheRecords");
+  void rejectsGarbageInPlaceOfTheRecords() {
+    Random random = Seed.random("rejectsGarbageInPlaceOfTheRecords");
     for (int round = 0; round < ROUNDS; round++) {
       byte[] payload = new byte[random.nextInt(200)];
       random.nextBytes(payload);
@@ -73,10 +67,7 @@ class BatchFuzzTest {
     }
   }
 
-  /**
-   * Whatever is valid can be read, whole and within the limits; whatever is not throws only the one
-   * exception.
-   */
+  /** Checks that a valid batch decodes fully, and that others throw only InvalidBatchException. */
   private static boolean check(ByteBuffer bytes) {
     boolean valid = VALIDATOR.validate(bytes) instanceof Validation.Valid;
     try {

@@ -18,7 +18,7 @@ class BatchValidatorTest {
 
   @ParameterizedTest
   @EnumSource
-  void takesAWholeBatchWhereverItLies(Compression compression) {
+  void acceptsAValidBatchAtAnyBufferPosition(Compression compression) {
     ByteBuffer batch = TestBatches.small(compression);
     for (ByteBuffer around : List.of(ByteBuffer.allocate(3000), ByteBuffer.allocateDirect(3000))) {
       around.position(17).put(batch.duplicate());
@@ -34,12 +34,12 @@ class BatchValidatorTest {
   }
 
   @Test
-  void refusesOtherVersionsOfTheFormat() {
+  void rejectsOtherVersionsOfTheFormat() {
     expect(Reason.UNSUPPORTED, "batch.magic", b -> b.put(BatchLayout.MAGIC, (byte) 1));
   }
 
   @Test
-  void refusesWhatOnlyNodesAndTransactionsMayWrite() {
+  void rejectsWhatOnlyNodesAndTransactionsMayWrite() {
     expect(
         Reason.UNSUPPORTED,
         "batch.attributes",
@@ -63,7 +63,7 @@ class BatchValidatorTest {
   }
 
   @Test
-  void refusesCodecsThatDoNotExist() {
+  void rejectsCodecsThatDoNotExist() {
     for (short codec = 5; codec < 8; codec++) {
       short id = codec;
       expect(Reason.UNSUPPORTED, "batch.attributes", b -> b.putShort(BatchLayout.ATTRIBUTES, id));
@@ -71,7 +71,7 @@ class BatchValidatorTest {
   }
 
   @Test
-  void refusesCountsThatDoNotAgree() {
+  void rejectsCountsThatDoNotAgree() {
     expect(Reason.CORRUPT, "batch.recordCount", b -> b.putInt(BatchLayout.RECORD_COUNT, 4));
     expect(Reason.CORRUPT, "batch.recordCount", b -> b.putInt(BatchLayout.LAST_OFFSET_DELTA, 5));
     expect(Reason.CORRUPT, "batch.recordCount", b -> counts(b, 0));
@@ -82,7 +82,7 @@ class BatchValidatorTest {
   }
 
   @Test
-  void refusesAProducerWithoutEpochOrSequence() {
+  void rejectsAProducerWithoutEpochOrSequence() {
     expect(Reason.CORRUPT, "batch.producerEpoch", b -> b.putLong(BatchLayout.PRODUCER_ID, 1));
     expect(
         Reason.CORRUPT,
@@ -92,7 +92,7 @@ class BatchValidatorTest {
   }
 
   @Test
-  void refusesAGreatestTimestampThatIsNotOneOfTheRecords() {
+  void rejectsAWrongMaxTimestamp() {
     expect(
         Reason.CORRUPT,
         "batch.maxTimestamp",
@@ -101,14 +101,14 @@ class BatchValidatorTest {
   }
 
   @Test
-  void refusesBytesBehindTheBatch() {
+  void rejectsTrailingBytes() {
     byte[] longer = Arrays.copyOf(TestBatches.small(Compression.NONE).array(), 1000);
 
     assertInvalid(validator.validate(ByteBuffer.wrap(longer)), Reason.CORRUPT, "batch.length");
   }
 
   @Test
-  void refusesABatchAboveTheLimitAndSaysTheLimit() {
+  void rejectsABatchAboveTheLimitAndSaysTheLimit() {
     ByteBuffer batch = TestBatches.small(Compression.NONE);
     int size = batch.remaining();
 
@@ -121,7 +121,7 @@ class BatchValidatorTest {
 
   @ParameterizedTest
   @EnumSource
-  void refusesARecordAboveTheLimitAndSaysTheLimit(Compression compression) {
+  void rejectsARecordAboveTheLimitAndSaysTheLimit(Compression compression) {
     RecordBatchBuilder builder = new RecordBatchBuilder(compression, 4000);
     builder.append(1, null, new byte[10], List.of());
     builder.append(1, null, new byte[993], List.of());
@@ -137,7 +137,7 @@ class BatchValidatorTest {
   }
 
   @Test
-  void refusesLimitsThatAdmitNothing() {
+  void rejectsLimitsThatAdmitNothing() {
     assertThatIllegalArgumentException().isThrownBy(() -> new BatchValidator(0, 1000));
     assertThatIllegalArgumentException().isThrownBy(() -> new BatchValidator(1, 61));
     assertThatIllegalArgumentException()

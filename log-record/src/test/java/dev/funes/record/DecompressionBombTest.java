@@ -20,9 +20,9 @@ class DecompressionBombTest {
   private static final int UNCOMPRESSED_BYTES = 2 * RecordBatch.UNCOMPRESSED_BYTES_MAX;
   private static final BatchValidator GENEROUS = new BatchValidator(Integer.MAX_VALUE, 1 << 24);
 
-  /** The JDK goes one level deeper for each empty member, until the stack is full. */
+  /** The JDK recurses for each empty gzip member, until the stack overflows. */
   @Test
-  void manyEmptyStreamsOneAfterTheOtherAreDamage() throws IOException {
+  void rejectsManyEmptyGzipMembers() throws IOException {
     ByteArrayOutputStream empty = new ByteArrayOutputStream();
     new GZIPOutputStream(empty).close();
     ByteArrayOutputStream many = new ByteArrayOutputStream();
@@ -36,7 +36,7 @@ class DecompressionBombTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void refusesFewBytesThatBecomeMany(Compression compression) {
+  void rejectsADecompressionBomb(Compression compression) {
     ByteBuffer bomb = TestBatches.around(compression, 1, compressed(compression, manyBytes()));
     assertThat(bomb.capacity()).isLessThan(UNCOMPRESSED_BYTES / 10);
 
@@ -46,7 +46,7 @@ class DecompressionBombTest {
         .matches(e -> e.field().equals("batch.records") || e.field().equals("record.length"));
   }
 
-  /** Many records that are each small: only the sum passes the limit. */
+  /** Each record is small, and only their total exceeds the limit. */
   @ParameterizedTest
   @EnumSource
   void stopsAtTheLimitOfTheReader(Compression compression) {
@@ -62,16 +62,16 @@ class DecompressionBombTest {
   }
 
   @Test
-  void refusesASnappyBlockThatClaimsTwoGigabytes() {
+  void rejectsASnappyBlockThatClaimsTwoGigabytes() {
     byte[] claim = {(byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 0x07, 0, 0};
 
     assertThat(GENEROUS.validate(TestBatches.around(Compression.SNAPPY, 1, claim)))
         .isInstanceOf(Validation.Invalid.class);
   }
 
-  /** Such a frame makes its reader take 128 MiB of native memory before the first byte is out. */
+  /** Such a frame can make the decoder allocate 128 MiB of native memory before any output. */
   @Test
-  void refusesAZstdFrameThatRefersFarBack() throws IOException {
+  void rejectsAZstdFrameWithALargeWindow() throws IOException {
     byte[] payload =
         TestBatches.bytesOf(RecordBatch.at(TestBatches.small(Compression.NONE), 0).payload());
 
@@ -104,7 +104,7 @@ class DecompressionBombTest {
         .isEqualTo(RecordBatch.at(plain, 0).records(1 << 20));
   }
 
-  /** One record, rightly encoded, with a value of zeros. */
+  /** Returns one valid record whose value is all zeros. */
   private static byte[] manyBytes() {
     GrowingBuffer record = new GrowingBuffer(UNCOMPRESSED_BYTES + 64);
     record.writeVarint(

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Holds our batches against Kafka's own record classes, in both directions. */
+/** Checks batches against Kafka's own record classes, in both directions. */
 class KafkaCompatibilityTest {
   private static final int ROUNDS = 60;
   private static final BatchValidator VALIDATOR = new BatchValidator(1 << 20, 1 << 20);
@@ -118,7 +118,7 @@ class KafkaCompatibilityTest {
   }
 
   @Test
-  void refusesTransactionalBatches() {
+  void rejectsTransactionalBatches() {
     ByteBuffer batch =
         writtenByKafka(
             Compression.NONE,

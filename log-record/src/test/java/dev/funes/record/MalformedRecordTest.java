@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 
 /** Records that are wrong in one way each, in batches whose header and checksum are right. */
 class MalformedRecordTest {
-  /** Makes the greatest timestamp that {@link TestBatches#around} claims. */
+  /** The delta that gives the maximum timestamp in the header of {@link TestBatches#around}. */
   private static final int DELTA_OF_GREATEST = 4;
 
   private static final BatchValidator VALIDATOR = new BatchValidator(1 << 20, 1 << 20);
 
   @Test
-  void takesTheRecordThatTheOthersDifferFrom() {
+  void acceptsTheBaselineRecord() {
     ByteBuffer batch = batch(record(body -> fields(body, 0, 1, 1, 0)));
 
     assertThat(VALIDATOR.validate(batch)).isInstanceOf(Validation.Valid.class);
@@ -25,29 +25,29 @@ class MalformedRecordTest {
   }
 
   @Test
-  void refusesAnOffsetThatIsNotTheNext() {
-    refused("record.offsetDelta", record(body -> fields(body, 1, 1, 1, 0)));
-    refused("record.offsetDelta", record(body -> fields(body, -1, 1, 1, 0)));
+  void rejectsAnOffsetThatIsNotTheNext() {
+    assertRejected("record.offsetDelta", record(body -> fields(body, 1, 1, 1, 0)));
+    assertRejected("record.offsetDelta", record(body -> fields(body, -1, 1, 1, 0)));
   }
 
   @Test
-  void refusesLengthsThatPassTheRecord() {
-    refused("record.key", record(body -> fields(body, 0, 100, 1, 0)));
-    refused("record.key", record(body -> fields(body, 0, -2, 1, 0)));
-    refused("record.value", record(body -> fields(body, 0, 1, 100, 0)));
-    refused("record.value", record(body -> fields(body, 0, 1, Integer.MIN_VALUE, 0)));
+  void rejectsLengthsThatExceedTheRecord() {
+    assertRejected("record.key", record(body -> fields(body, 0, 100, 1, 0)));
+    assertRejected("record.key", record(body -> fields(body, 0, -2, 1, 0)));
+    assertRejected("record.value", record(body -> fields(body, 0, 1, 100, 0)));
+    assertRejected("record.value", record(body -> fields(body, 0, 1, Integer.MIN_VALUE, 0)));
   }
 
   @Test
-  void refusesHeaderCountsThatPassTheRecord() {
-    refused("record.headers", record(body -> fields(body, 0, 1, 1, 1)));
-    refused("record.headers", record(body -> fields(body, 0, 1, 1, Integer.MAX_VALUE)));
-    refused("record.headers", record(body -> fields(body, 0, 1, 1, -1)));
+  void rejectsHeaderCountsThatExceedTheRecord() {
+    assertRejected("record.headers", record(body -> fields(body, 0, 1, 1, 1)));
+    assertRejected("record.headers", record(body -> fields(body, 0, 1, 1, Integer.MAX_VALUE)));
+    assertRejected("record.headers", record(body -> fields(body, 0, 1, 1, -1)));
   }
 
   @Test
-  void refusesAHeaderWithoutAName() {
-    refused(
+  void rejectsAHeaderWithoutAName() {
+    assertRejected(
         "record.headerName",
         record(
             body -> {
@@ -55,7 +55,7 @@ class MalformedRecordTest {
               body.writeVarint(-1);
               body.writeVarint(-1);
             }));
-    refused(
+    assertRejected(
         "record.headerValue",
         record(
             body -> {
@@ -66,8 +66,8 @@ class MalformedRecordTest {
   }
 
   @Test
-  void refusesARecordThatIsLongerThanItsFields() {
-    refused(
+  void rejectsARecordThatIsLongerThanItsFields() {
+    assertRejected(
         "record.length",
         record(
             body -> {
@@ -77,26 +77,26 @@ class MalformedRecordTest {
   }
 
   @Test
-  void refusesARecordThatPassesTheBatch() {
+  void rejectsARecordThatExceedsTheBatch() {
     byte[] whole = record(body -> fields(body, 0, 1, 1, 0));
 
-    refused("record.length", Arrays.copyOf(whole, whole.length - 1));
-    refused("record.length", new byte[] {0});
-    refused("record.length", new byte[] {1});
-    refused("batch.records", new byte[0]);
+    assertRejected("record.length", Arrays.copyOf(whole, whole.length - 1));
+    assertRejected("record.length", new byte[] {0});
+    assertRejected("record.length", new byte[] {1});
+    assertRejected("batch.records", new byte[0]);
   }
 
   @Test
-  void refusesBytesBehindTheLastRecord() {
+  void rejectsBytesBehindTheLastRecord() {
     byte[] whole = record(body -> fields(body, 0, 1, 1, 0));
 
-    refused("batch.records", Arrays.copyOf(whole, whole.length + 1));
+    assertRejected("batch.records", Arrays.copyOf(whole, whole.length + 1));
   }
 
   @Test
-  void refusesNumbersThatAreTooLong() {
-    refused("batch.records", new byte[] {-1, -1, -1, -1, 0x1f, 0});
-    refused(
+  void rejectsNumbersThatAreTooLong() {
+    assertRejected("batch.records", new byte[] {-1, -1, -1, -1, 0x1f, 0});
+    assertRejected(
         "batch.records",
         record(
             body -> {
@@ -131,7 +131,7 @@ class MalformedRecordTest {
     return TestBatches.around(Compression.NONE, 1, payload);
   }
 
-  private static void refused(String field, byte[] payload) {
+  private static void assertRejected(String field, byte[] payload) {
     ByteBuffer batch = batch(payload);
     assertThat(VALIDATOR.validate(batch))
         .isInstanceOfSatisfying(

@@ -23,7 +23,7 @@ class Murmur2Test {
   }
 
   @Test
-  void refusesATopicWithoutPartitions() {
+  void rejectsATopicWithoutPartitions() {
     assertThatIllegalArgumentException().isThrownBy(() -> Murmur2.partition(new byte[1], 0));
   }
 }

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RecordBatchBuilderTest {
   @ParameterizedTest
   @EnumSource
-  void neverPassesItsGreatestSizeAndFillsIt(Compression compression) {
-    Random random = Seed.random("neverPassesItsGreatestSizeAndFillsIt");
+  void fillsItsSizeLimitWithoutExceedingIt(Compression compression) {
+    Random random = Seed.random("fillsItsSizeLimitWithoutExceedingIt");
     byte[] noise = new byte[50];
     RecordBatchBuilder builder = new RecordBatchBuilder(compression, 5000);
     int taken = 0;
@@ -46,7 +46,7 @@ class RecordBatchBuilderTest {
   }
 
   @Test
-  void startsAfreshAfterEachBatchAndLeavesTheLastOneAlone() {
+  void resetsAfterEachBatchWithoutModifyingIt() {
     RecordBatchBuilder builder = new RecordBatchBuilder(Compression.ZSTD, 1 << 16);
     builder.producer(9, (short) 1, 4).append(5, null, new byte[500], List.of());
     ByteBuffer first = builder.build();
@@ -73,7 +73,7 @@ class RecordBatchBuilderTest {
   }
 
   @Test
-  void leavesTheCodecAloneForAWhileAfterWhatCannotBeCompressed() {
+  void pausesCompressionAfterAnIncompressibleBatch() {
     byte[] noise = new byte[8192];
     new Random(1).nextBytes(noise);
     byte[] text = new byte[8192];
@@ -111,7 +111,7 @@ class RecordBatchBuilderTest {
   }
 
   @Test
-  void refusesWhatIsNoBatch() {
+  void rejectsEmptyBatchesAndInvalidArguments() {
     RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE, 1 << 16);
     assertThatIllegalStateException().isThrownBy(builder::build);
     assertThatIllegalArgumentException()

@@ -29,6 +29,7 @@ class InPlaceTest {
   }
 
   @Test
+  @SuppressWarnings("ByteBufferBackingArray") // The entire backing array is under test.
   void leavesTheBatchInTheArrayOfItsMessage() {
     ProduceRequest parsed = marshaller.parse(new Received(REQUEST.toByteString()));
 
@@ -39,7 +40,7 @@ class InPlaceTest {
   }
 
   @Test
-  void keepsNoMoreThanTheMessageSeemsToHave() {
+  void retainsNoMoreThanTheSerializedSize() {
     ByteString overwritten =
         ProduceRequest.newBuilder().setTopic("x".repeat(100_000)).build().toByteString();
 
@@ -51,13 +52,13 @@ class InPlaceTest {
   }
 
   @Test
-  void readsWhatDoesNotSayItsLength() {
+  void readsAStreamOfUnknownLength() {
     assertThat(marshaller.parse(new ByteArrayInputStream(REQUEST.toByteArray())))
         .isEqualTo(REQUEST);
   }
 
   @Test
-  void refusesAMessageThatEndsWithinItsBatch() {
+  void rejectsAMessageThatEndsWithinItsBatch() {
     Received cut = new Received(REQUEST.toByteString().substring(0, 100));
 
     assertThatExceptionOfType(StatusRuntimeException.class)
@@ -66,7 +67,7 @@ class InPlaceTest {
   }
 
   @Test
-  void aViewHasAllBytesAlsoOfNoneAndOfSeveralPieces() {
+  void aViewCoversEmptyAndConcatenatedByteStrings() {
     ByteString twice = BATCH.concat(BATCH);
 
     assertThat(ByteViews.of(twice)).isEqualTo(ByteBuffer.wrap(twice.toByteArray()));
