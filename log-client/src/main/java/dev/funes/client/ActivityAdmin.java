@@ -25,8 +25,8 @@ public final class ActivityAdmin {
   /** Returns the latest sample, limited to what the principal may describe. */
   public Activity latest() {
     if (!used.getAndSet(true)) {
-      connections
-          .requestDiscovery(); // A monitor must survive the loss of the one node that it was given.
+      // A monitor must survive the loss of its only bootstrap node.
+      connections.requestDiscovery();
     }
     return new Activity(
         calls.call(

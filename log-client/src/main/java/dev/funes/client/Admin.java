@@ -649,7 +649,7 @@ public final class Admin implements AutoCloseable {
    * Starts a backup in the object store of the nodes. If one is running, returns that one instead,
    * and ignores the arguments.
    *
-   * @param full true to upload also what the store already has, which replaces damaged chunks
+   * @param full true to also upload chunks that the store has, which replaces corrupt ones
    * @param bytesPerSecond the upload rate of each node, at least 1,024; 0 for no limit
    * @throws FunesException INVALID_ARGUMENT if the node has no object store, or the cluster is
    *     below feature level 5
