@@ -18,7 +18,7 @@ public final class FileSystemSync implements AutoCloseable {
   private static final int KERNEL_MINOR = 8;
 
   private static final @Nullable SystemCalls CALLS =
-      tellsOfFailures() ? SystemCalls.linked() : null;
+      reportsWriteErrors() ? SystemCalls.linked() : null;
 
   private final Path directory;
   private int descriptor;
@@ -65,7 +65,7 @@ public final class FileSystemSync implements AutoCloseable {
     }
   }
 
-  private static boolean tellsOfFailures() {
+  private static boolean reportsWriteErrors() {
     Matcher version =
         Pattern.compile("(\\d+)\\.(\\d+).*").matcher(System.getProperty("os.version", ""));
     if (!version.matches()) {

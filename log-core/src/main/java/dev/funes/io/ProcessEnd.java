@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProcessEnd {
   private final int status;
   private final @Nullable MethodHandle exit;
-  private final CountDownLatch near = new CountDownLatch(1);
+  private final CountDownLatch exiting = new CountDownLatch(1);
 
   private ProcessEnd(int status, @Nullable MethodHandle exit) {
     this.status = status;
@@ -30,10 +30,9 @@ public final class ProcessEnd {
   /**
    * Links the native call and starts a watchdog thread.
    *
-   * @param lastWordsMillisMax the time after {@link #begin} at which the process exits
-   *     unconditionally
+   * @param graceMillis the time after {@link #begin} at which the process exits unconditionally
    */
-  public static ProcessEnd prepare(int status, long lastWordsMillisMax) {
+  public static ProcessEnd prepare(int status, long graceMillis) {
     ProcessEnd end = new ProcessEnd(status, link());
     Thread.ofPlatform()
         .daemon()
@@ -41,8 +40,8 @@ public final class ProcessEnd {
         .start(
             () -> {
               try {
-                end.near.await();
-                TimeUnit.MILLISECONDS.sleep(lastWordsMillisMax);
+                end.exiting.await();
+                TimeUnit.MILLISECONDS.sleep(graceMillis);
               } catch (InterruptedException e) {
                 return; // Nothing interrupts this thread.
               }
@@ -53,7 +52,7 @@ public final class ProcessEnd {
 
   /** Starts the grace period in which the process can log why it exits. */
   public void begin() {
-    near.countDown();
+    exiting.countDown();
   }
 
   /** Exits the process, and does not return. */

@@ -29,7 +29,7 @@ public final class SystemCalls {
   private static final int COLLAPSE = 25; // Since Linux 6.1.
 
   /** The errors that mean dirty pages were lost: EIO, ENOSPC, EROFS, EUCLEAN and EDQUOT. */
-  private static final Set<Integer> LOST = Set.of(5, 28, 30, 117, 122);
+  private static final Set<Integer> DATA_LOSS_ERRORS = Set.of(5, 28, 30, 117, 122);
 
   private static final StructLayout CALL_STATE = Linker.Option.captureStateLayout();
   private static final VarHandle ERRNO =
@@ -110,7 +110,7 @@ public final class SystemCalls {
         return true;
       }
       int error = (int) ERRNO.get(state, 0L);
-      return !LOST.contains(error);
+      return !DATA_LOSS_ERRORS.contains(error);
     } catch (Throwable e) {
       throw unexpected(e);
     }

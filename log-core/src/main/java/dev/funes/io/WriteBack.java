@@ -54,7 +54,7 @@ public final class WriteBack {
   }
 
   /** Requests write-back of a range. Thread-safe; does not block. */
-  public static void ask(Path file, int from, int to) {
+  public static void request(Path file, int from, int to) {
     WriteBack running = RUNNING;
     if (running != null) {
       var _ = running.chunks.offer(new Chunk(file, from, to));

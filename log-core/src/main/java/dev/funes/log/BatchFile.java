@@ -23,7 +23,7 @@ final class BatchFile implements AutoCloseable {
 
   private static final int WINDOW_BYTES = 256 << 10;
   private static final int HEADERS_WINDOW_BYTES = 16 << 10;
-  private static final int AT_ANY_BYTE = 1;
+  private static final int UNALIGNED = 1;
   private static final int MAGIC = 2;
 
   private final Path file;
@@ -42,9 +42,9 @@ final class BatchFile implements AutoCloseable {
   /** Opens the file through the page cache. If it is missing, every batch reports that problem. */
   static BatchFile open(Path file) throws IOException {
     try {
-      return new BatchFile(file, FileChannel.open(file, StandardOpenOption.READ), AT_ANY_BYTE);
+      return new BatchFile(file, FileChannel.open(file, StandardOpenOption.READ), UNALIGNED);
     } catch (NoSuchFileException e) {
-      return new BatchFile(file, null, AT_ANY_BYTE);
+      return new BatchFile(file, null, UNALIGNED);
     }
   }
 
@@ -87,15 +87,15 @@ final class BatchFile implements AutoCloseable {
   /**
    * Validates the batch at a position, except for its leader epoch.
    *
-   * @param whole false to read only the header, which is then all that {@link #batch} holds
+   * @param verifyCrc false to read only the header, which is then all that {@link #batch} holds
    */
-  @Nullable String problem(int position, int limit, long expectedOffset, boolean whole)
+  @Nullable String problem(int position, int limit, long expectedOffset, boolean verifyCrc)
       throws ClosedChannelException {
     batch = null;
     if (limit - position < RecordBatch.HEADER_BYTES) {
       return "incomplete batch: only " + (limit - position) + " bytes remain";
     }
-    int windowBytes = Math.min(limit - position, whole ? WINDOW_BYTES : HEADERS_WINDOW_BYTES);
+    int windowBytes = Math.min(limit - position, verifyCrc ? WINDOW_BYTES : HEADERS_WINDOW_BYTES);
     String problem = load(position, RecordBatch.HEADER_BYTES, windowBytes);
     if (problem != null) {
       return problem;
@@ -112,13 +112,13 @@ final class BatchFile implements AutoCloseable {
           + " bytes, but the remaining length is "
           + (limit - position);
     }
-    problem = whole ? load(position, size, windowBytes) : null;
+    problem = verifyCrc ? load(position, size, windowBytes) : null;
     if (problem != null) {
       return problem;
     }
     int at = (int) (position - windowStart);
-    RecordBatch found = whole ? RecordBatch.at(window, at) : RecordBatch.headerAt(window, at);
-    problem = problem(found, expectedOffset, whole);
+    RecordBatch found = verifyCrc ? RecordBatch.at(window, at) : RecordBatch.headerAt(window, at);
+    problem = problem(found, expectedOffset, verifyCrc);
     batch = problem == null ? found : null;
     return problem;
   }
@@ -137,7 +137,7 @@ final class BatchFile implements AutoCloseable {
         : "expected leader epoch " + expected + ", was " + found.leaderEpoch();
   }
 
-  static @Nullable String problem(RecordBatch found, long expectedOffset, boolean whole) {
+  static @Nullable String problem(RecordBatch found, long expectedOffset, boolean verifyCrc) {
     if (found.baseOffset() != expectedOffset) {
       return "expected base offset " + expectedOffset + ", was " + found.baseOffset();
     }
@@ -147,7 +147,7 @@ final class BatchFile implements AutoCloseable {
     if (found.lastOffsetDelta() < 0) {
       return "expected a last offset delta from 0, was " + found.lastOffsetDelta();
     }
-    if (whole && !found.crcMatches()) {
+    if (verifyCrc && !found.crcMatches()) {
       return "batch checksum mismatch";
     }
     return null;
@@ -219,7 +219,7 @@ final class BatchFile implements AutoCloseable {
     int size = (int) ((bytes + blockBytes - 1) / blockBytes * blockBytes);
     if (window.capacity() < size) {
       window =
-          blockBytes == AT_ANY_BYTE
+          blockBytes == UNALIGNED
               ? ByteBuffer.allocate(size)
               : ByteBuffer.allocateDirect(size + blockBytes).alignedSlice(blockBytes);
     }

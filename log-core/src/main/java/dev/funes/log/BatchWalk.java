@@ -40,7 +40,7 @@ final class BatchWalk {
     this.gaps = new OffsetGaps(baseOffset);
   }
 
-  static BatchWalk ofNothing(long baseOffset) {
+  static BatchWalk empty(long baseOffset) {
     return new BatchWalk(null, 0, baseOffset, false);
   }
 

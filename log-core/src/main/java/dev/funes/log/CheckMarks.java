@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
  * entries of the {@link OffsetIndex}. A recently marked unit is assumed to be in the page cache,
  * and is served unverified. Any other may have been corrupted on disk.
  *
- * <p>Only the appending thread calls {@link #written} and {@link #doubted}. Concurrent updates can
- * lose a mark, which only causes an extra verification.
+ * <p>Only the appending thread calls {@link #written} and {@link #invalidate}. Concurrent updates
+ * can lose a mark, which only causes an extra verification.
  */
 final class CheckMarks {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -21,16 +21,16 @@ final class CheckMarks {
   static final long AGE_MILLIS_MAX = 100L * FIRST_TICK;
 
   private static final long STARTED_NANOS = System.nanoTime();
-  private static final int[] NOTHING = {};
+  private static final int[] EMPTY = {};
 
-  private volatile int[] ticks = NOTHING;
+  private volatile int[] ticks = EMPTY;
   private int writtenUnit; // Appending thread only.
 
   /**
-   * @param begunUnit the partly filled unit in which appends continue; it counts as expired
+   * @param activeUnit the partly filled unit in which appends continue; it counts as expired
    */
-  CheckMarks(int begunUnit) {
-    this.writtenUnit = begunUnit;
+  CheckMarks(int activeUnit) {
+    this.writtenUnit = activeUnit;
   }
 
   /** Returns the current time in ticks. */
@@ -47,7 +47,7 @@ final class CheckMarks {
   }
 
   /** Expires a unit's mark, because an unverified batch was added to it. */
-  void doubted(int unit) {
+  void invalidate(int unit) {
     writtenUnit = unit;
     checked(unit, 0);
   }
@@ -65,7 +65,7 @@ final class CheckMarks {
   }
 
   /** Returns the first expired unit from {@code first} to {@code last}, or {@code last + 1}. */
-  int firstOld(int first, int last, int now, long ageMillis) {
+  int firstExpired(int first, int last, int now, long ageMillis) {
     int[] current = ticks;
     long oldest = now - TimeUnit.MILLISECONDS.toNanos(ageMillis) / TICK_NANOS;
     int unit = first;
@@ -77,6 +77,6 @@ final class CheckMarks {
   }
 
   void clear() {
-    ticks = NOTHING;
+    ticks = EMPTY;
   }
 }

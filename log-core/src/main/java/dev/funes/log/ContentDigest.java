@@ -9,8 +9,8 @@ import java.util.HexFormat;
  * @param hex 64 lower-case hexadecimal digits
  */
 public record ContentDigest(String hex) {
-  public static ContentDigest of(MessageDigest collected) {
-    return new ContentDigest(HexFormat.of().formatHex(collected.digest()));
+  public static ContentDigest of(MessageDigest digest) {
+    return new ContentDigest(HexFormat.of().formatHex(digest.digest()));
   }
 
   @Override

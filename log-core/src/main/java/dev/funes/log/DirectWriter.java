@@ -31,7 +31,7 @@ public final class DirectWriter implements AutoCloseable {
   private static final int NOT_KNOWN = -1;
 
   /** The files to fsync. Each write reopens its file, because a repair may have replaced it. */
-  private final Map<Path, FileChannel> unforced = new LinkedHashMap<>();
+  private final Map<Path, FileChannel> unsynced = new LinkedHashMap<>();
 
   private final SegmentNames names = new SegmentNames(Directories::sync);
   private final List<Range> toEvict = new ArrayList<>();
@@ -120,7 +120,7 @@ public final class DirectWriter implements AutoCloseable {
   /** Opens a segment file, and registers it and its directory entry for the next fsync. */
   private FileChannel begin(Path partition, AppendPlace place, Path file) throws IOException {
     FileChannel channel = open(partition, file);
-    FileChannel before = unforced.put(file, channel);
+    FileChannel before = unsynced.put(file, channel);
     if (before != null) {
       before.close();
     }
@@ -143,14 +143,14 @@ public final class DirectWriter implements AutoCloseable {
    * @throws IOException if the disk fails. The node must stop, because a retry may falsely succeed
    */
   public void force() throws IOException {
-    for (Map.Entry<Path, FileChannel> each : unforced.entrySet()) {
+    for (Map.Entry<Path, FileChannel> each : unsynced.entrySet()) {
       try (FileChannel channel = each.getValue()) {
         channel.force(false);
       }
       WriteBack.requireWritten(each.getKey());
     }
     names.await();
-    unforced.clear();
+    unsynced.clear();
     SystemCalls calls = SystemCalls.linked();
     if (calls != null) {
       toEvict.forEach(each -> calls.evict(each.file, each.position, each.bytes));
@@ -193,9 +193,9 @@ public final class DirectWriter implements AutoCloseable {
   /** Closes the files without an fsync. */
   @Override
   public void close() throws IOException {
-    for (FileChannel channel : unforced.values()) {
+    for (FileChannel channel : unsynced.values()) {
       channel.close();
     }
-    unforced.clear();
+    unsynced.clear();
   }
 }

@@ -41,7 +41,7 @@ final class GradualDeletion {
 
   private static final Logger LOG = LoggerFactory.getLogger(GradualDeletion.class);
 
-  private static final BlockingQueue<FileChannel> NAMELESS = new ArrayBlockingQueue<>(FILES_MAX);
+  private static final BlockingQueue<FileChannel> UNLINKED = new ArrayBlockingQueue<>(FILES_MAX);
   private static final AtomicLong LEFT_BYTES = new AtomicLong();
 
   static {
@@ -57,18 +57,21 @@ final class GradualDeletion {
    */
   static void delete(Path log) throws IOException {
     // Rename first, so that no new hard link can be made. Recovery deletes an orphaned index.
-    Path last = SegmentFiles.indexOf(log);
+    Path renamed = SegmentFiles.indexOf(log);
     try {
-      Files.move(log, last, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(log, renamed, StandardCopyOption.REPLACE_EXISTING);
     } catch (NoSuchFileException e) {
-      Files.deleteIfExists(last);
+      Files.deleteIfExists(renamed);
       return;
     }
-    FileChannel content = isWorthIt(last) ? FileChannel.open(last, StandardOpenOption.WRITE) : null;
-    Files.delete(last);
+    FileChannel content =
+        shouldTruncateGradually(renamed)
+            ? FileChannel.open(renamed, StandardOpenOption.WRITE)
+            : null;
+    Files.delete(renamed);
     if (content != null) {
       LEFT_BYTES.addAndGet(content.size());
-      if (!NAMELESS.offer(content)) {
+      if (!UNLINKED.offer(content)) {
         LEFT_BYTES.addAndGet(-content.size());
         content.close();
       }
@@ -76,7 +79,7 @@ final class GradualDeletion {
   }
 
   /** A file with another hard link, such as from a checkpoint copy, must not be truncated. */
-  private static boolean isWorthIt(Path file) throws IOException {
+  private static boolean shouldTruncateGradually(Path file) throws IOException {
     return Files.size(file) > STEP_BYTES
         && file.toFile().getUsableSpace() >= FREE_BYTES_MIN
         && file.getFileSystem().supportedFileAttributeViews().contains("unix")
@@ -90,8 +93,8 @@ final class GradualDeletion {
 
   private static void run() {
     while (true) {
-      try (FileChannel content = NAMELESS.take()) {
-        cutOff(content);
+      try (FileChannel content = UNLINKED.take()) {
+        truncateGradually(content);
       } catch (InterruptedException e) {
         return;
       } catch (IOException e) {
@@ -108,7 +111,8 @@ final class GradualDeletion {
     return Math.max(0, bytes - Math.max(1, leftBytes / STEPS)) / STEP_BYTES * STEP_BYTES;
   }
 
-  private static void cutOff(FileChannel content) throws IOException, InterruptedException {
+  private static void truncateGradually(FileChannel content)
+      throws IOException, InterruptedException {
     long bytes = content.size();
     try {
       while (bytes > 0) {

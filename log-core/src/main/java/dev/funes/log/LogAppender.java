@@ -76,7 +76,7 @@ final class LogAppender {
       AppendPlace place,
       RecordBatch header,
       long nowMillis,
-      boolean isWhole)
+      boolean isVerified)
       throws IOException {
     Segment active = view.last();
     List<Segment> segments = view.segments();
@@ -89,7 +89,7 @@ final class LogAppender {
         || !place.equals(new AppendPlace(active.baseOffset(), view.lastPosition()))) {
       return null;
     }
-    segments.getLast().appendWritten(header, nowMillis, isWhole);
+    segments.getLast().appendWritten(header, nowMillis, isVerified);
     return endingAt(view, header.nextOffset(), segments);
   }
 

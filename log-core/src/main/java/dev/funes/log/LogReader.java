@@ -38,12 +38,13 @@ final class LogReader {
    * corrupt. The retry then verifies the batches first.
    */
   @SuppressWarnings("ReferenceEquality") // Detects whether a new view was published.
-  static <T extends @Nullable Object> T ask(PartitionLog log, Function<LogReader, T> question) {
+  static <T extends @Nullable Object> T readWithRetry(
+      PartitionLog log, Function<LogReader, T> operation) {
     int triesOfOneView = 0;
     while (true) {
       LogView now = log.view();
       try {
-        return question.apply(new LogReader(now, log.files().checkAgeMillis()));
+        return operation.apply(new LogReader(now, log.files().checkAgeMillis()));
       } catch (IllegalStateException | InvalidBatchException | InternalError e) {
         if (e instanceof IllegalStateException) {
           UnmappedRead.recover();
@@ -92,29 +93,29 @@ final class LogReader {
       return new Fetch.BelowStart(view.startOffset());
     }
     int segment = view.segmentOf(offset);
-    Segment holder = view.segments().get(segment);
+    Segment owner = view.segments().get(segment);
     ReadCheck check = new ReadCheck(view, segment, checkAgeMillis);
-    int unit = check.index().unitAtOffset(offset - holder.baseOffset());
+    int unit = check.index().unitAtOffset(offset - owner.baseOffset());
     int start = check.index().start(unit);
     int readable = check.readableEnd(unit, (long) start + bytesMax);
     if (offset >= check.readableOffset()) {
       return corrupt(check);
     }
-    ByteBuffer bytes = holder.bytes();
+    ByteBuffer bytes = owner.bytes();
     int from = positionOf(bytes, start, offset);
     if (check.corruption() == null && (long) from + bytesMax >= readable) {
       readable = check.readableEnd(unit, (long) from + bytesMax);
     }
-    ByteBuffer whole = bytes.slice(0, readable);
-    long firstOffset = RecordBatch.at(whole, from).baseOffset();
-    int to = endWithin(check.index(), whole, from, bytesMax);
+    ByteBuffer verified = bytes.slice(0, readable);
+    long firstOffset = RecordBatch.at(verified, from).baseOffset();
+    int to = endWithin(check.index(), verified, from, bytesMax);
     long nextOffset =
-        to == readable ? check.readableOffset() : RecordBatch.at(whole, to).baseOffset();
+        to == readable ? check.readableOffset() : RecordBatch.at(verified, to).baseOffset();
     return new Fetch.Batches(
         firstOffset,
-        whole.slice(from, to - from),
+        verified.slice(from, to - from),
         nextOffset,
-        new BatchLocation(holder, from, view.startOffset()));
+        new BatchLocation(owner, from, view.startOffset()));
   }
 
   private static Fetch corrupt(ReadCheck check) {
@@ -214,9 +215,9 @@ final class LogReader {
   }
 
   private int startPosition(int segment, ByteBuffer bytes) {
-    Segment holder = view.segments().get(segment);
-    OffsetIndex index = holder.index();
-    int unit = index.unitAtOffset(view.startOffset() - holder.baseOffset());
+    Segment owner = view.segments().get(segment);
+    OffsetIndex index = owner.index();
+    int unit = index.unitAtOffset(view.startOffset() - owner.baseOffset());
     return positionOf(bytes, index.start(unit), view.startOffset());
   }
 

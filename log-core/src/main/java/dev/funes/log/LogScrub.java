@@ -33,7 +33,7 @@ public final class LogScrub {
 
   /** Base offsets of the segments that had records when the log was opened. */
   public List<Long> foundSegments() {
-    return segments().stream().filter(base -> base < log.foundEndOffset()).toList();
+    return segments().stream().filter(base -> base < log.initialEndOffset()).toList();
   }
 
   /** The base offset of the segment that holds an offset; below 0 when there is none. */

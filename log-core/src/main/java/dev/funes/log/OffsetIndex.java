@@ -193,11 +193,11 @@ final class OffsetIndex {
       return null;
     }
     int at = buffer.limit() - FOOTER_BYTES;
-    boolean whole =
+    boolean intact =
         buffer.getInt(at) == MAGIC
             && (long) buffer.getInt(at + 4) * ENTRY_BYTES == at
             && buffer.getInt(buffer.limit() - 4) == checksum(buffer.slice(0, buffer.limit() - 4));
-    if (!whole
+    if (!intact
         || buffer.getInt(at + 8) != expected.logBytes
         || buffer.getInt(at + 12) != expected.headersCrc) {
       return null;

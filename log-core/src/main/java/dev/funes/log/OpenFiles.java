@@ -76,7 +76,7 @@ public final class OpenFiles {
       eldest.next().close(); // Does not block: the data is in the page cache.
       eldest.remove();
     }
-    FileChannel channel = openOrMake(segment);
+    FileChannel channel = openOrRecreate(segment);
     channel.position(segment.position());
     open.put(segment, channel);
     return channel;
@@ -86,7 +86,7 @@ public final class OpenFiles {
    * Recreates a file that was deleted externally, leaving a hole where its batches were. That
    * corruption can be repaired, whereas a failed append would stop the node.
    */
-  private static FileChannel openOrMake(Segment segment) throws IOException {
+  private static FileChannel openOrRecreate(Segment segment) throws IOException {
     try {
       return FileChannel.open(segment.file(), StandardOpenOption.READ, StandardOpenOption.WRITE);
     } catch (NoSuchFileException e) {

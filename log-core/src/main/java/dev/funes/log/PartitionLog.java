@@ -32,7 +32,7 @@ public final class PartitionLog implements AutoCloseable {
   private final SegmentSync sync;
   private final LogAppender appender;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-  private final long foundEndOffset;
+  private final long initialEndOffset;
 
   private volatile LogView view;
   private volatile PartitionTier tier = PartitionTier.EMPTY;
@@ -48,7 +48,7 @@ public final class PartitionLog implements AutoCloseable {
     this.files = files;
     this.sync = new SegmentSync(directory, this::view, files);
     this.appender = new LogAppender(directory, writer, files, sync);
-    this.foundEndOffset = view.endOffset();
+    this.initialEndOffset = view.endOffset();
   }
 
   /** The result of a fetch. */
@@ -173,15 +173,16 @@ public final class PartitionLog implements AutoCloseable {
    * header. Rolls the log if the batch starts a new segment. Apply thread only.
    *
    * @param header the header as written; its base offset must be the log's end offset
-   * @param isWhole true if the batch was just written or verified; otherwise it is verified before
-   *     it is served
+   * @param isVerified true if the batch was just written or verified; otherwise it is verified
+   *     before it is served
    * @return false if the log ends at another position, so the caller must copy the batch with
    *     {@link #append}
    * @throws IOException if the disk is full or fails, in which case nothing is published
    */
   public boolean appendWritten(
-      AppendPlace place, RecordBatch header, long nowMillis, boolean isWhole) throws IOException {
-    LogView next = appender.appendWritten(view, settings, place, header, nowMillis, isWhole);
+      AppendPlace place, RecordBatch header, long nowMillis, boolean isVerified)
+      throws IOException {
+    LogView next = appender.appendWritten(view, settings, place, header, nowMillis, isVerified);
     if (next != null) {
       publish(next);
     }
@@ -303,8 +304,8 @@ public final class PartitionLog implements AutoCloseable {
     return read(LogReader::digest);
   }
 
-  <T extends @Nullable Object> T read(Function<LogReader, T> question) {
-    return LogReader.ask(this, question);
+  <T extends @Nullable Object> T read(Function<LogReader, T> operation) {
+    return LogReader.readWithRetry(this, operation);
   }
 
   LogView view() {
@@ -312,8 +313,8 @@ public final class PartitionLog implements AutoCloseable {
   }
 
   /** Returns the end offset at the time the log was opened. */
-  long foundEndOffset() {
-    return foundEndOffset;
+  long initialEndOffset() {
+    return initialEndOffset;
   }
 
   OpenFiles files() {
@@ -404,13 +405,13 @@ public final class PartitionLog implements AutoCloseable {
     if (start <= now.startOffset()) {
       return;
     }
-    int gone = 0;
-    while (gone < now.segments().size() && now.nextOffset(gone) <= start) {
-      gone++;
+    int trimmed = 0;
+    while (trimmed < now.segments().size() && now.nextOffset(trimmed) <= start) {
+      trimmed++;
     }
     // Retire before publishing the view. force() reads the view first, and would miss them.
-    sync.retire(now.segments().subList(0, gone));
-    List<Segment> left = List.copyOf(now.segments().subList(gone, now.segments().size()));
+    sync.retire(now.segments().subList(0, trimmed));
+    List<Segment> left = List.copyOf(now.segments().subList(trimmed, now.segments().size()));
     view = new LogView(start, now.endOffset(), left, left.isEmpty() ? 0 : now.lastPosition());
   }
 

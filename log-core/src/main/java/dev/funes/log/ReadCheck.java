@@ -51,7 +51,7 @@ final class ReadCheck {
   int readableEnd(int first, long position) {
     int last = Math.max(first, index.unitAtPosition(Math.min(position, end - 1L)));
     int now = CheckMarks.now();
-    int old = segment.marks().firstOld(first, last, now, ageMillis);
+    int old = segment.marks().firstExpired(first, last, now, ageMillis);
     if (old <= last) {
       check(old, last, now);
     }
@@ -66,7 +66,7 @@ final class ReadCheck {
   private void check(int first, int last, int now) {
     try (BatchFile file = segment.openToCheck()) {
       for (int unit = first; unit <= last; unit++) {
-        if (segment.marks().firstOld(unit, unit, now, ageMillis) == unit) {
+        if (segment.marks().firstExpired(unit, unit, now, ageMillis) == unit) {
           corruption = check(file, unit);
           if (corruption != null) {
             return;

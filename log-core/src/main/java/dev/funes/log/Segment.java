@@ -55,8 +55,8 @@ final class Segment {
   private long maxTimestampMillis;
   private long firstAppendMillis;
   private long lastAppendMillis; // Other threads may read a stale value.
-  private volatile int forcedBytes;
-  private int askedBytes; // Write-back was requested or done up to here.
+  private volatile int fsyncedBytes;
+  private int writeBackPosition; // Write-back was requested or done up to here.
   private int unreadRounds; // Under the lock of SegmentSync.
 
   private Segment(Path file, int capacityBytes, boolean growing, BatchWalk found) {
@@ -71,8 +71,8 @@ final class Segment {
     this.index = found.index();
     this.position = found.position();
     this.maxTimestampMillis = found.maxTimestampMillis();
-    this.forcedBytes = found.position();
-    this.askedBytes = found.position();
+    this.fsyncedBytes = found.position();
+    this.writeBackPosition = found.position();
   }
 
   /**
@@ -86,8 +86,8 @@ final class Segment {
     } catch (FileAlreadyExistsException _) {
       // A DirectWriter can create it at any moment, so checking first would be a race.
     }
-    BatchWalk nothing = BatchWalk.ofNothing(SegmentFiles.baseOffset(file));
-    return unforced(file, Math.max(segmentBytes, bytesNeeded), nothing, nowMillis, nowMillis);
+    BatchWalk walk = BatchWalk.empty(SegmentFiles.baseOffset(file));
+    return unsynced(file, Math.max(segmentBytes, bytesNeeded), walk, nowMillis, nowMillis);
   }
 
   /**
@@ -95,13 +95,13 @@ final class Segment {
    *
    * @param segmentBytes the size that appends may reach; 0 if it gets none
    */
-  static Segment unforced(
+  static Segment unsynced(
       Path file, int segmentBytes, BatchWalk found, long firstAppendMillis, long lastAppendMillis) {
     Segment segment =
         new Segment(file, Math.max(segmentBytes, found.position()), segmentBytes > 0, found);
     segment.firstAppendMillis = firstAppendMillis;
     segment.lastAppendMillis = lastAppendMillis;
-    segment.forcedBytes = 0;
+    segment.fsyncedBytes = 0;
     return segment;
   }
 
@@ -190,7 +190,7 @@ final class Segment {
   }
 
   /** As {@link PartitionLog#appendWritten}, at the segment's end. */
-  void appendWritten(RecordBatch header, long nowMillis, boolean isWhole) {
+  void appendWritten(RecordBatch header, long nowMillis, boolean isVerified) {
     OffsetIndex growing = Objects.requireNonNull(index, "expected a segment that is not sealed");
     synchronized (mapping) {
       writeBack(1); // For earlier appends; this batch is already on disk.
@@ -199,13 +199,13 @@ final class Segment {
       gaps.add(header, header.baseOffset());
       headersCrc.update(header.bytes().limit(BatchWalk.PREFIX_BYTES));
       position += header.sizeBytes();
-      askedBytes = position;
+      writeBackPosition = position;
       mapping.cover(position); // The position is committed, even beyond the size limit.
     }
-    if (isWhole) {
+    if (isVerified) {
       marks.written(growing.count());
     } else {
-      marks.doubted(growing.count());
+      marks.invalidate(growing.count());
     }
     maxTimestampMillis = Math.max(maxTimestampMillis, OffsetIndex.maxTimestamp(header));
     lastAppendMillis = Math.max(lastAppendMillis, nowMillis);
@@ -213,9 +213,9 @@ final class Segment {
 
   /** Requests write-back once at least {@code bytesMin} are pending. Apply thread only. */
   private void writeBack(int bytesMin) {
-    if (position - askedBytes >= bytesMin) {
-      WriteBack.ask(file, askedBytes, position);
-      askedBytes = position;
+    if (position - writeBackPosition >= bytesMin) {
+      WriteBack.request(file, writeBackPosition, position);
+      writeBackPosition = position;
     }
   }
 
@@ -240,7 +240,7 @@ final class Segment {
 
   /** Fsyncs the bytes below a published position, unless the segment is closed. */
   void force(int end) throws IOException {
-    if (unforcedBytes(end) == 0 || mapping.isClosed()) {
+    if (unsyncedBytes(end) == 0 || mapping.isClosed()) {
       return;
     }
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
@@ -249,7 +249,7 @@ final class Segment {
     } catch (IOException e) {
       throw new IOException(file + ": writeback failed", e);
     }
-    forced(end);
+    markFsynced(end);
   }
 
   /** Throws if write-back of the file has failed, also under its name before a swap. */
@@ -260,13 +260,13 @@ final class Segment {
     }
   }
 
-  int unforcedBytes(int end) {
-    return Math.max(0, end - forcedBytes);
+  int unsyncedBytes(int end) {
+    return Math.max(0, end - fsyncedBytes);
   }
 
   /** Records that the bytes below a published position are durable. */
-  void forced(int end) {
-    forcedBytes = Math.max(forcedBytes, end);
+  void markFsynced(int end) {
+    fsyncedBytes = Math.max(fsyncedBytes, end);
   }
 
   /**
@@ -425,16 +425,16 @@ final class Segment {
    * @return false if the segment was closed or the copy has different batches
    * @throws UncheckedIOException if an fsync fails, after which the node must stop
    */
-  boolean replaceFile(SegmentRewrite whole, OpenFiles files) throws IOException {
+  boolean replaceFile(SegmentRewrite rewrite, OpenFiles files) throws IOException {
     synchronized (mapping) {
       if (mapping.isClosed()
-          || (position > whole.position() && !whole.addTail(files.of(this), position))
-          || whole.headersCrc() != (int) headersCrc.getValue()) {
+          || (position > rewrite.position() && !rewrite.addTail(files.of(this), position))
+          || rewrite.headersCrc() != (int) headersCrc.getValue()) {
         return false;
       }
       synchronized (SegmentFiles.lengthLock(file)) {
-        whole.addUncommitted(files.of(this));
-        moveHere(whole);
+        rewrite.addUncommitted(files.of(this));
+        install(rewrite);
       }
       files.close(this);
       mapping.fileChanged();
@@ -444,10 +444,10 @@ final class Segment {
     }
   }
 
-  private void moveHere(SegmentRewrite whole) {
+  private void install(SegmentRewrite rewrite) {
     try {
-      whole.force();
-      Files.move(whole.path(), file, StandardCopyOption.ATOMIC_MOVE);
+      rewrite.force();
+      Files.move(rewrite.path(), file, StandardCopyOption.ATOMIC_MOVE);
       Path directory = file.toAbsolutePath().getParent();
       if (directory != null) {
         Directories.sync(directory);

@@ -18,7 +18,7 @@ import java.util.concurrent.Executors;
 final class SegmentNames {
 
   /** At this size the map is cleared, which also drops deleted partitions. */
-  private static final int NAMED_MAX = 16_384;
+  private static final int PARTITIONS_MAX = 16_384;
 
   /** Each instance uses at most one thread at a time. */
   private static final Executor THREADS =
@@ -33,7 +33,7 @@ final class SegmentNames {
   private final DirectorySync directories;
 
   /** The most recently added segment of each partition directory. */
-  private final Map<Path, Long> named = new HashMap<>();
+  private final Map<Path, Long> lastSegments = new HashMap<>();
 
   private CompletableFuture<Void> durable = CompletableFuture.completedFuture(null);
 
@@ -43,10 +43,10 @@ final class SegmentNames {
 
   /** Starts the fsync for a segment if it is new. Its file must exist. Does not block. */
   void add(Path partition, AppendPlace place) {
-    if (named.size() >= NAMED_MAX) {
-      named.clear();
+    if (lastSegments.size() >= PARTITIONS_MAX) {
+      lastSegments.clear();
     }
-    Long before = named.put(partition, place.segment());
+    Long before = lastSegments.put(partition, place.segment());
     // A write at position 0 may have recreated a known file.
     if (before == null || before != place.segment() || place.position() == 0) {
       durable = durable.thenRunAsync(() -> sync(partition.toAbsolutePath()), THREADS);
@@ -56,9 +56,9 @@ final class SegmentNames {
   private void sync(Path partition) {
     try {
       directories.sync(partition);
-      Path all = partition.getParent();
-      if (all != null) {
-        directories.sync(all);
+      Path parent = partition.getParent();
+      if (parent != null) {
+        directories.sync(parent);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -27,7 +27,7 @@ final class SegmentRewrite implements AutoCloseable {
   private final CRC32C headers = new CRC32C();
 
   /** Fetched batches that are not used yet. They are kept because more corruption may follow. */
-  private final Deque<RecordBatch> others = new ArrayDeque<>();
+  private final Deque<RecordBatch> prefetched = new ArrayDeque<>();
 
   private int position;
   private long offset;
@@ -82,7 +82,7 @@ final class SegmentRewrite implements AutoCloseable {
   /** Copies or fetches batches up to the end position. */
   void fill(BatchFile old, BatchSource source) throws IOException, InterruptedException {
     while (position < end) {
-      if (isWhole(old)) {
+      if (isIntact(old)) {
         add(old.batch());
       } else {
         add(fetch(source));
@@ -91,7 +91,7 @@ final class SegmentRewrite implements AutoCloseable {
     }
   }
 
-  private boolean isWhole(BatchFile old) throws IOException {
+  private boolean isIntact(BatchFile old) throws IOException {
     return old.problem(position, end, offset, epochs) == null;
   }
 
@@ -106,13 +106,13 @@ final class SegmentRewrite implements AutoCloseable {
 
   /** Returns another replica's batch at the current offset. */
   private RecordBatch fetch(BatchSource source) throws IOException, InterruptedException {
-    while (!others.isEmpty() && others.getFirst().baseOffset() < offset) {
-      others.removeFirst();
+    while (!prefetched.isEmpty() && prefetched.getFirst().baseOffset() < offset) {
+      prefetched.removeFirst();
     }
-    if (others.isEmpty()) {
-      others.addAll(split(source.batchesFrom(offset, generation)));
+    if (prefetched.isEmpty()) {
+      prefetched.addAll(split(source.batchesFrom(offset, generation)));
     }
-    RecordBatch batch = others.removeFirst();
+    RecordBatch batch = prefetched.removeFirst();
     String problem =
         batch.sizeBytes() > end - position
             ? "it is larger than the range to repair"

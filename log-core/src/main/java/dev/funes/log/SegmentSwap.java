@@ -113,7 +113,7 @@ final class SegmentSwap {
       if (problem != null) {
         throw new CorruptLogException(path, walk.position(), problem);
       }
-      return Segment.unforced(
+      return Segment.unsynced(
           path, segmentBytes, walk, old.firstAppendMillis(), old.lastAppendMillis());
     }
   }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SegmentSync {
   /** With more dirty logs than this, the whole file system is synced instead of each file. */
-  private static final int FORCED_SINGLY_MAX = 16;
+  private static final int INDIVIDUAL_FSYNCS_MAX = 16;
 
   private static final int CLOSE_TRIES_MAX = 100;
   private static final long CLOSE_PAUSE_NANOS = 1_000_000;
@@ -77,21 +77,21 @@ final class SegmentSync {
   /** See {@link PartitionLog#forceAll}. */
   static void forceAll(Collection<SegmentSync> logs, FileSystemSync fileSystem) throws IOException {
     if (fileSystem.isSupported()
-        && logs.stream().filter(SegmentSync::isUnforced).count() > FORCED_SINGLY_MAX) {
-      List<Promise> promises = new ArrayList<>(logs.size());
+        && logs.stream().filter(SegmentSync::isDirty).count() > INDIVIDUAL_FSYNCS_MAX) {
+      List<PendingSync> pendingSyncs = new ArrayList<>(logs.size());
       for (SegmentSync log : logs) {
-        promises.add(log.promise());
+        pendingSyncs.add(log.pendingSync());
       }
       try {
         fileSystem.sync();
-        for (Promise promise : promises) {
-          promise.requireWritten();
+        for (PendingSync pendingSync : pendingSyncs) {
+          pendingSync.requireWritten();
         }
       } catch (IOException e) {
-        promises.forEach(promise -> promise.giveUp(e));
+        pendingSyncs.forEach(pendingSync -> pendingSync.failed(e));
         throw e;
       }
-      promises.forEach(Promise::keep);
+      pendingSyncs.forEach(PendingSync::succeeded);
     } else {
       for (SegmentSync log : logs) {
         log.force();
@@ -118,60 +118,60 @@ final class SegmentSync {
     }
   }
 
-  private boolean isUnforced() {
+  private boolean isDirty() {
     if (directoryChanged) {
       return true;
     }
     LogView view = views.get();
     for (int i = 0; i < view.segments().size(); i++) {
-      if (view.segments().get(i).unforcedBytes(view.endPosition(i)) > 0) {
+      if (view.segments().get(i).unsyncedBytes(view.endPosition(i)) > 0) {
         return true;
       }
     }
-    return retired.stream().anyMatch(each -> each.unforcedBytes(each.position()) > 0);
+    return retired.stream().anyMatch(each -> each.unsyncedBytes(each.position()) > 0);
   }
 
   /** A segment and its end position when the file system sync began. */
-  private record Reached(Segment segment, int end) {}
+  private record Extent(Segment segment, int end) {}
 
   /** Captures the data that a file system sync will make durable if it starts now. */
-  private Promise promise() throws IOException {
+  private PendingSync pendingSync() throws IOException {
     requireNoFailure();
     directoryChanged = false; // First: a file that is created meanwhile sets it again.
     LogView view = views.get();
-    List<Reached> reached = new ArrayList<>(view.segments().size() + retired.size());
+    List<Extent> extents = new ArrayList<>(view.segments().size() + retired.size());
     for (Segment segment : retired) {
-      reached.add(new Reached(segment, segment.position()));
+      extents.add(new Extent(segment, segment.position()));
     }
     for (int i = 0; i < view.segments().size(); i++) {
-      reached.add(new Reached(view.segments().get(i), view.endPosition(i)));
+      extents.add(new Extent(view.segments().get(i), view.endPosition(i)));
     }
-    return new Promise(reached);
+    return new PendingSync(extents);
   }
 
-  private final class Promise {
-    private final List<Reached> reached;
+  private final class PendingSync {
+    private final List<Extent> extents;
 
-    Promise(List<Reached> reached) {
-      this.reached = reached;
+    PendingSync(List<Extent> extents) {
+      this.extents = extents;
     }
 
     /** Throws if the kernel reported a write error to the write-back thread instead of the sync. */
     void requireWritten() throws IOException {
-      for (Reached each : reached) {
-        if (each.segment.unforcedBytes(each.end) > 0) {
+      for (Extent each : extents) {
+        if (each.segment.unsyncedBytes(each.end) > 0) {
           each.segment.requireWritten();
         }
       }
     }
 
-    void keep() {
+    void succeeded() {
       synchronized (SegmentSync.this) {
-        reached.forEach(each -> each.segment.forced(each.end));
+        extents.forEach(each -> each.segment.markFsynced(each.end));
       }
     }
 
-    void giveUp(IOException cause) {
+    void failed(IOException cause) {
       synchronized (SegmentSync.this) {
         failure = cause;
       }
@@ -248,13 +248,13 @@ final class SegmentSync {
 
   /** Closes these segments and the retired ones. */
   void closeAll(List<Segment> segments) {
-    segments.forEach(this::closeForGood);
-    retired.forEach(this::closeForGood);
+    segments.forEach(this::closeWithRetry);
+    retired.forEach(this::closeWithRetry);
     retired.clear();
   }
 
   /** Waits briefly for a reader's I/O call to finish, because there will be no later retry. */
-  private void closeForGood(Segment segment) {
+  private void closeWithRetry(Segment segment) {
     for (int tries = 0; !close(segment) && tries < CLOSE_TRIES_MAX; tries++) {
       LockSupport.parkNanos(CLOSE_PAUSE_NANOS);
     }

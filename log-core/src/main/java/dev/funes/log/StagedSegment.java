@@ -29,7 +29,7 @@ public final class StagedSegment {
   StagedSegment(Path directory, long baseOffset) throws IOException {
     this.file = SegmentFiles.staging(directory, baseOffset);
     this.baseOffset = baseOffset;
-    this.walk = BatchWalk.ofNothing(baseOffset);
+    this.walk = BatchWalk.empty(baseOffset);
     Files.write(file, new byte[0]);
   }
 
@@ -38,22 +38,22 @@ public final class StagedSegment {
    * are not a chain of batches are accepted, but the segment is then never {@link #isComplete
    * complete}.
    *
-   * @param piece from position to limit; not modified
+   * @param chunk from position to limit; not modified
    */
-  public void append(ByteBuffer piece) throws IOException {
-    if (invalid || piece.remaining() > Integer.MAX_VALUE - sizeBytes) {
+  public void append(ByteBuffer chunk) throws IOException {
+    if (invalid || chunk.remaining() > Integer.MAX_VALUE - sizeBytes) {
       invalid = true;
       return;
     }
     int start = sizeBytes;
-    ByteBuffer bytes = piece.slice();
+    ByteBuffer bytes = chunk.slice();
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       while (bytes.hasRemaining()) {
         channel.write(bytes, (long) start + bytes.position());
       }
     }
     sizeBytes += bytes.limit();
-    WriteBack.ask(file, start, sizeBytes);
+    WriteBack.request(file, start, sizeBytes);
     while (!invalid && walk.position() + header.position() < sizeBytes) {
       int at = walk.position() + header.position() - start;
       header.put(bytes.slice(at, Math.min(header.remaining(), bytes.limit() - at)));
@@ -114,7 +114,7 @@ public final class StagedSegment {
     Path target = file.resolveSibling(SegmentFiles.name(baseOffset, generation));
     Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
     invalid = true;
-    Segment segment = Segment.unforced(target, 0, walk, firstAppendMillis, lastAppendMillis);
+    Segment segment = Segment.unsynced(target, 0, walk, firstAppendMillis, lastAppendMillis);
     segment.seal();
     return segment;
   }

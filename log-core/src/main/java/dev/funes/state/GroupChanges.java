@@ -22,7 +22,7 @@ final class GroupChanges {
   private final Map<OffsetKey, Optional<CommittedOffset>> offsets = new HashMap<>();
   private final Map<String, HistoryBounds> bounds = new HashMap<>();
   private final Set<String> deleted = new HashSet<>();
-  private final Set<String> collected = new HashSet<>();
+  private final Set<String> groupsWithPuts = new HashSet<>();
   private final Set<String> changedGroups = new HashSet<>();
   private int offsetWrites;
 
@@ -130,7 +130,7 @@ final class GroupChanges {
    * deletion is needed only if the batch has puts for the group, which a scan cannot see.
    */
   private void delete(String group, byte[] from, byte[] end) throws RocksDBException {
-    if (collected.contains(group)) {
+    if (groupsWithPuts.contains(group)) {
       batch.deleteRange(from, end);
       return;
     }
@@ -141,7 +141,7 @@ final class GroupChanges {
 
   private void collect(String group, byte[] key, byte[] value) throws RocksDBException {
     batch.put(key, value);
-    collected.add(group);
+    groupsWithPuts.add(group);
     changedGroups.add(group);
   }
 

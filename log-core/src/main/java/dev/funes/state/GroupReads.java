@@ -139,11 +139,11 @@ final class GroupReads {
         StateKeys.history(StateKeys.COMMITS, group, Long.MAX_VALUE),
         (key, value) -> {
           long id = StateKeys.idOf(key);
-          boolean goes = id < beyondCount || GroupValues.timeMillis(value) < beforeMillis;
-          if (goes) {
+          boolean trimmed = id < beyondCount || GroupValues.timeMillis(value) < beforeMillis;
+          if (trimmed) {
             end[0] = id + 1;
           }
-          return goes;
+          return trimmed;
         });
     return end[0];
   }
@@ -155,11 +155,11 @@ final class GroupReads {
         StateKeys.group(StateKeys.RESETS, group),
         StateKeys.history(StateKeys.RESETS, group, Long.MAX_VALUE),
         (key, value) -> {
-          boolean goes = kept[0]++ >= countMax || GroupValues.timeMillis(value) < beforeMillis;
-          if (goes) {
+          boolean trimmed = kept[0]++ >= countMax || GroupValues.timeMillis(value) < beforeMillis;
+          if (trimmed) {
             end[0] = StateKeys.idOf(key) + 1;
           }
-          return !goes;
+          return !trimmed;
         });
     return end[0];
   }

@@ -125,8 +125,8 @@ final class GroupValues {
     return new HistoryBounds(in.getLong(), in.getLong());
   }
 
-  private static @Nullable Long orNull(long value, boolean there) {
-    return there ? Long.valueOf(value) : null;
+  private static @Nullable Long orNull(long value, boolean present) {
+    return present ? Long.valueOf(value) : null;
   }
 
   private static byte[] text(String text) {

@@ -23,7 +23,7 @@ final class GuardedDatabase implements AutoCloseable {
   private final RocksDB database;
 
   /** Every database call holds the read lock, and close takes the write lock. */
-  private final ReadWriteLock open = new ReentrantReadWriteLock();
+  private final ReadWriteLock closeLock = new ReentrantReadWriteLock();
 
   private boolean closed;
 
@@ -37,11 +37,11 @@ final class GuardedDatabase implements AutoCloseable {
     T run(RocksDB database) throws RocksDBException;
   }
 
-  interface Entries {
+  interface EntryVisitor {
     void entry(byte[] key, byte[] value);
   }
 
-  interface SomeEntries {
+  interface StoppableVisitor {
     /** Returns false to end the scan. */
     boolean entry(byte[] key, byte[] value);
   }
@@ -51,7 +51,7 @@ final class GuardedDatabase implements AutoCloseable {
   }
 
   /** Visits the keys that start with the prefix, in order. */
-  void scan(byte[] prefix, Entries visitor) {
+  void scan(byte[] prefix, EntryVisitor visitor) {
     scan(
         prefix,
         StateKeys.after(prefix),
@@ -62,7 +62,7 @@ final class GuardedDatabase implements AutoCloseable {
   }
 
   /** Visits the range [from, end) in order. */
-  void scan(byte[] from, byte[] end, SomeEntries visitor) {
+  void scan(byte[] from, byte[] end, StoppableVisitor visitor) {
     within(
         from,
         end,
@@ -75,7 +75,7 @@ final class GuardedDatabase implements AutoCloseable {
   }
 
   /** Visits the range [from, end) in reverse order. */
-  void scanBack(byte[] from, byte[] end, SomeEntries visitor) {
+  void scanBack(byte[] from, byte[] end, StoppableVisitor visitor) {
     within(
         from,
         end,
@@ -120,7 +120,7 @@ final class GuardedDatabase implements AutoCloseable {
 
   /** Runs a call. If it fails, the message has the directory followed by {@code failure}. */
   <T extends @Nullable Object> T using(String failure, Call<T> call) throws IOException {
-    open.readLock().lock();
+    closeLock.readLock().lock();
     try {
       if (closed) {
         throw new StateClosedException(directory + " is closed");
@@ -129,14 +129,14 @@ final class GuardedDatabase implements AutoCloseable {
     } catch (RocksDBException e) {
       throw StateDatabase.failure(directory, failure, e);
     } finally {
-      open.readLock().unlock();
+      closeLock.readLock().unlock();
     }
   }
 
   /** Waits for running calls, and closes the database. */
   @Override
   public void close() {
-    open.writeLock().lock();
+    closeLock.writeLock().lock();
     try {
       if (!closed) {
         closed = true;
@@ -144,7 +144,7 @@ final class GuardedDatabase implements AutoCloseable {
         opened.options().close();
       }
     } finally {
-      open.writeLock().unlock();
+      closeLock.writeLock().unlock();
     }
   }
 }

@@ -29,7 +29,7 @@ public final class KeyedState implements AutoCloseable {
   /** The applied index before the first write. */
   public static final long NOTHING_APPLIED = -1;
 
-  private static final byte[] PARTS = {
+  private static final byte[] DIGEST_PREFIXES = {
     StateKeys.OFFSETS,
     StateKeys.PRODUCERS,
     StateKeys.RECORDS,
@@ -45,7 +45,7 @@ public final class KeyedState implements AutoCloseable {
   private final GuardedDatabase database;
   private final GroupReads groups;
   private final RowReader rows;
-  private final WriteOptions withoutLog = new WriteOptions().setDisableWAL(true);
+  private final WriteOptions withoutWal = new WriteOptions().setDisableWAL(true);
   private final ProducerCache producers = new ProducerCache();
   private final ChangedGroups changedGroups = new ChangedGroups();
   private volatile long appliedIndex;
@@ -176,7 +176,7 @@ public final class KeyedState implements AutoCloseable {
         opened -> {
           try (changes) {
             changes.batch().put(StateKeys.APPLIED_INDEX, StateValues.encode(appliedIndex));
-            opened.write(withoutLog, changes.batch());
+            opened.write(withoutWal, changes.batch());
           }
           producers.wrote(changes);
           changedGroups.add(changes.groups().changedGroups());
@@ -343,14 +343,14 @@ public final class KeyedState implements AutoCloseable {
   /** SHA-256 over everything but the applied index, to compare replicas. */
   public ContentDigest digest() {
     MessageDigest digest = sha256();
-    GuardedDatabase.Entries update =
+    GuardedDatabase.EntryVisitor update =
         (key, value) -> {
           digest.update(ByteBuffer.allocate(8).putInt(key.length).putInt(value.length).flip());
           digest.update(key);
           digest.update(value);
         };
-    for (byte part : PARTS) {
-      database.scan(new byte[] {part}, update);
+    for (byte prefix : DIGEST_PREFIXES) {
+      database.scan(new byte[] {prefix}, update);
     }
     for (StateTable table : StateTable.values()) {
       database.scan(table.key(new byte[0]), update);
@@ -362,7 +362,7 @@ public final class KeyedState implements AutoCloseable {
   @Override
   public void close() {
     database.close();
-    withoutLog.close();
+    withoutWal.close();
   }
 
   private static MessageDigest sha256() {

@@ -46,7 +46,7 @@ public final class RowReader {
     database.scanBack(first, StateKeys.after(first), withoutTable(visitor));
   }
 
-  private static GuardedDatabase.SomeEntries withoutTable(Visitor visitor) {
+  private static GuardedDatabase.StoppableVisitor withoutTable(Visitor visitor) {
     return (key, value) -> visitor.visit(Arrays.copyOfRange(key, 1, key.length), value);
   }
 }

@@ -28,7 +28,7 @@ final class StateDatabase {
   private static final long WRITE_BUFFER_BYTES = 4L << 20;
   private static final long INFO_LOG_BYTES_MAX = 1L << 20;
   private static final int OPEN_FILES_MAX = 128;
-  private static final double FILTER_BITS_A_KEY = 10;
+  private static final double FILTER_BITS_PER_KEY = 10;
 
   /**
    * One budget for all Raft groups of the node, however many there are; the buffers count against
@@ -83,7 +83,7 @@ final class StateDatabase {
   private static BlockBasedTableConfig tableFormat() {
     return new BlockBasedTableConfig()
         .setBlockCache(CACHE)
-        .setFilterPolicy(new BloomFilter(FILTER_BITS_A_KEY))
+        .setFilterPolicy(new BloomFilter(FILTER_BITS_PER_KEY))
         .setCacheIndexAndFilterBlocks(false);
   }
 

@@ -16,10 +16,10 @@ final class StateFiles {
    * Replaces a directory with a copy of another. Table files are immutable, so they are hard-linked
    * where possible. The other files are small and get appended to, so they are copied.
    */
-  static void replace(Path directory, Path by) throws IOException {
+  static void replace(Path directory, Path source) throws IOException {
     delete(directory);
     Files.createDirectories(directory);
-    for (Path file : list(by)) {
+    for (Path file : list(source)) {
       Path copy = directory.resolve(file.getFileName());
       if (!file.toString().endsWith(".sst") || !link(copy, file)) {
         Files.copy(file, copy);

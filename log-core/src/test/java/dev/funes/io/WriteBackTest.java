@@ -42,7 +42,7 @@ class WriteBackTest {
 
   @Test
   void goesOnAfterAFileThatIsGone() throws Exception {
-    WriteBack.ask(directory.resolve("gone"), 0, 1);
+    WriteBack.request(directory.resolve("gone"), 0, 1);
 
     awaitWrittenBack();
   }
@@ -59,7 +59,7 @@ class WriteBackTest {
     assumeThat(dirty).as("pages that the kernel takes for changed").isPositive();
     assertThat(dirty).isEqualTo(BYTES / PAGE_BYTES);
 
-    WriteBack.ask(file, 0, BYTES / 2);
+    WriteBack.request(file, 0, BYTES / 2);
 
     // The kernel would begin half a minute later.
     await().atMost(Duration.ofSeconds(10)).until(() -> dirtyPages(file) == BYTES / 2 / PAGE_BYTES);

@@ -101,8 +101,8 @@ public final class ClusterView {
 
   /** Returns the next version, in which this topic is added or replaces the one with its id. */
   public ClusterView with(Topic topic) {
-    Topic namesake = byName.get(topic.name());
-    if (namesake != null && namesake.topicId() != topic.topicId()) {
+    Topic sameName = byName.get(topic.name());
+    if (sameName != null && sameName.topicId() != topic.topicId()) {
       throw new IllegalArgumentException(
           "topic " + topic.name() + " already exists with a different id");
     }

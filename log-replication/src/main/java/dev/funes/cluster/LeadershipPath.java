@@ -25,11 +25,12 @@ final class LeadershipPath {
    * Returns the last transfer of the shortest chain, or null if there is no chain. Making that
    * transfer first shortens the chain, and never loads a node beyond the one at the chain's start.
    */
-  static @Nullable Move firstStep(Placement placement, Map<NodeId, Integer> leads, NodeId start) {
-    Map<NodeId, Step> cameBy = new HashMap<>();
+  static @Nullable Move firstStep(
+      Placement placement, Map<NodeId, Integer> leaderCounts, NodeId start) {
+    Map<NodeId, Step> reachedBy = new HashMap<>();
     Deque<NodeId> queue = new ArrayDeque<>(List.of(start));
-    int enough = leads.getOrDefault(start, 0) - 2;
-    if (leads.values().stream().noneMatch(led -> led <= enough)) {
+    int enough = leaderCounts.getOrDefault(start, 0) - 2;
+    if (leaderCounts.values().stream().noneMatch(led -> led <= enough)) {
       return null;
     }
     List<RaftGroupId> groups = placement.dataRaftGroups();
@@ -41,11 +42,11 @@ final class LeadershipPath {
           continue;
         }
         for (NodeId next : replicas) {
-          Integer led = leads.get(next);
-          if (led == null || next.equals(start) || cameBy.containsKey(next)) {
+          Integer led = leaderCounts.get(next);
+          if (led == null || next.equals(start) || reachedBy.containsKey(next)) {
             continue;
           }
-          cameBy.put(next, new Step(node, group));
+          reachedBy.put(next, new Step(node, group));
           if (led <= enough) {
             return lead(placement, group, next);
           }

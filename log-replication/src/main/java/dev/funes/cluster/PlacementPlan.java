@@ -73,7 +73,7 @@ public final class PlacementPlan {
   private final Map<NodeId, Integer> loads = new TreeMap<>();
 
   /** The number of Raft groups that prefer each active node as their leader. */
-  private final Map<NodeId, Integer> leads = new TreeMap<>();
+  private final Map<NodeId, Integer> leaderCounts = new TreeMap<>();
 
   private PlacementPlan(Placement placement, ClusterMembers members) {
     this.placement = placement;
@@ -87,13 +87,13 @@ public final class PlacementPlan {
     }
     for (NodeEndpoint node : active) {
       loads.put(node.id(), 0);
-      leads.put(node.id(), 0);
+      leaderCounts.put(node.id(), 0);
     }
     for (RaftGroupId group : groups) {
       List<NodeId> replicas = placement.replicas(group);
       replicas.forEach(node -> loads.computeIfPresent(node, (_, count) -> count + 1));
       replicas.forEach(node -> groupsOf.computeIfAbsent(node, _ -> new ArrayList<>()).add(group));
-      leads.computeIfPresent(replicas.getFirst(), (_, count) -> count + 1);
+      leaderCounts.computeIfPresent(replicas.getFirst(), (_, count) -> count + 1);
     }
   }
 
@@ -114,16 +114,16 @@ public final class PlacementPlan {
   /** Returns the next move, or null if none is needed or possible. */
   public static @Nullable Move next(Placement placement, ClusterMembers members) {
     PlacementPlan plan = new PlacementPlan(placement, members);
-    Move move = plan.emptying();
+    Move move = plan.draining();
     if (move == null && members.balancing()) {
       move = plan.spreadOverZones();
       move = move != null ? move : plan.spreadOverNodes();
     }
     move = move != null ? move : plan.adding();
-    return move == null && members.balancing() ? plan.spreadLeads() : move;
+    return move == null && members.balancing() ? plan.spreadLeadership() : move;
   }
 
-  private @Nullable Move emptying() {
+  private @Nullable Move draining() {
     for (RaftGroupId group : groups) {
       for (NodeId from : placement.replicas(group)) {
         NodeId to =
@@ -161,11 +161,11 @@ public final class PlacementPlan {
               .min(
                   Comparator.<NodeId, Boolean>comparing(node -> taken.contains(zoneOf.get(node)))
                       .thenComparingInt(this::load)
-                      .thenComparingInt(this::lead)
+                      .thenComparingInt(this::leaderCount)
                       .thenComparing(Comparator.naturalOrder()))
               .orElseThrow());
     }
-    founders.sort(Comparator.comparingInt(this::lead));
+    founders.sort(Comparator.comparingInt(this::leaderCount));
     return new Move(new RaftGroupId(count + 1), List.of(), founders);
   }
 
@@ -185,17 +185,17 @@ public final class PlacementPlan {
         .orElse(null);
   }
 
-  private Move replacing(RaftGroupId group, NodeId from, NodeId to, boolean keepsLead) {
+  private Move replacing(RaftGroupId group, NodeId from, NodeId to, boolean inheritsLeadership) {
     List<NodeId> before = placement.replicas(group);
     List<NodeId> after = new ArrayList<>(before);
     after.set(after.indexOf(from), to);
-    if (!keepsLead && before.getFirst().equals(from)) {
+    if (!inheritsLeadership && before.getFirst().equals(from)) {
       // Prefer the replica with the fewest leaderships, which need not be the new one.
       NodeId leader =
           after.stream()
               .min(
                   Comparator.<NodeId, Integer>comparing(
-                          node -> leads.getOrDefault(node, Integer.MAX_VALUE))
+                          node -> leaderCounts.getOrDefault(node, Integer.MAX_VALUE))
                       .thenComparing(Comparator.naturalOrder()))
               .orElse(to);
       after.remove(leader);
@@ -281,11 +281,11 @@ public final class PlacementPlan {
     return found;
   }
 
-  private @Nullable Move spreadLeads() {
-    List<NodeId> byLeads =
-        leads.keySet().stream().sorted(Comparator.comparingInt(this::lead)).toList();
-    for (NodeId from : byLeads.reversed()) {
-      Move move = LeadershipPath.firstStep(placement, leads, from);
+  private @Nullable Move spreadLeadership() {
+    List<NodeId> byLeaderCount =
+        leaderCounts.keySet().stream().sorted(Comparator.comparingInt(this::leaderCount)).toList();
+    for (NodeId from : byLeaderCount.reversed()) {
+      Move move = LeadershipPath.firstStep(placement, leaderCounts, from);
       if (move != null) {
         return move;
       }
@@ -297,8 +297,8 @@ public final class PlacementPlan {
     return loads.getOrDefault(node, 0);
   }
 
-  private int lead(NodeId node) {
-    return leads.getOrDefault(node, 0);
+  private int leaderCount(NodeId node) {
+    return leaderCounts.getOrDefault(node, 0);
   }
 
   private int zonesWith(RaftGroupId group, NodeId without, NodeId with) {

@@ -31,11 +31,11 @@ final class CompactInput {
     throw new IllegalArgumentException("varint exceeds 64 bits at position " + in.position());
   }
 
-  /** Reads a number from 0 to {@code greatest}. */
-  int range(int greatest) {
+  /** Reads a number from 0 to {@code max}. */
+  int range(int max) {
     long number = number();
-    if (number < 0 || number > greatest) {
-      throw new IllegalArgumentException("expected 0 to " + greatest + ", was " + number);
+    if (number < 0 || number > max) {
+      throw new IllegalArgumentException("expected 0 to " + max + ", was " + number);
     }
     return (int) number;
   }

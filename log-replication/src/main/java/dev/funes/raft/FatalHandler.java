@@ -34,9 +34,9 @@ public interface FatalHandler {
   }
 
   /** Like {@link #halt()}, with the given time limit for logging the message. */
-  static FatalHandler halt(long lastWordsMillisMax) {
+  static FatalHandler halt(long logMillisMax) {
     Logger log = LoggerFactory.getLogger(FatalHandler.class);
-    ProcessEnd end = ProcessEnd.prepare(EXIT_STATUS, lastWordsMillisMax);
+    ProcessEnd end = ProcessEnd.prepare(EXIT_STATUS, logMillisMax);
     return (message, cause) -> {
       end.begin();
       try {

@@ -17,22 +17,22 @@ import org.jspecify.annotations.Nullable;
 public final class FutureDeadlines<T> {
 
   /** The most completed futures that each insertion removes, so that they do not accumulate. */
-  private static final int DROPPED_AT_ONCE = 4;
+  private static final int REMOVALS_PER_INSERT = 4;
 
   private record Waiting<T>(CompletableFuture<T> future, long untilNanos) {}
 
   private final long nanos;
-  private final Supplier<T> late;
+  private final Supplier<T> fallback;
   private final ArrayDeque<Waiting<T>> waiting = new ArrayDeque<>();
-  private boolean timed;
+  private boolean timerSet;
 
   /**
-   * @param late supplies the fallback value. It runs on a shared thread, as do the futures'
+   * @param fallback supplies the fallback value. It runs on a shared thread, as do the futures'
    *     callbacks, so both must be fast
    */
-  public FutureDeadlines(long millis, Supplier<T> late) {
+  public FutureDeadlines(long millis, Supplier<T> fallback) {
     this.nanos = TimeUnit.MILLISECONDS.toNanos(millis);
-    this.late = late;
+    this.fallback = fallback;
   }
 
   /** Starts the future's timeout, and returns the same future. */
@@ -41,13 +41,13 @@ public final class FutureDeadlines<T> {
       return future;
     }
     synchronized (this) {
-      for (int i = 0; i < DROPPED_AT_ONCE && isDone(waiting.peek()); i++) {
+      for (int i = 0; i < REMOVALS_PER_INSERT && isDone(waiting.peek()); i++) {
         waiting.remove();
       }
       waiting.add(new Waiting<>(future, System.nanoTime() + nanos));
-      if (!timed) {
-        timed = true;
-        lookIn(nanos);
+      if (!timerSet) {
+        timerSet = true;
+        scheduleExpiry(nanos);
       }
     }
     return future;
@@ -57,11 +57,11 @@ public final class FutureDeadlines<T> {
     return first != null && first.future.isDone();
   }
 
-  private void lookIn(long delayNanos) {
-    CompletableFuture.delayedExecutor(delayNanos, TimeUnit.NANOSECONDS).execute(this::look);
+  private void scheduleExpiry(long delayNanos) {
+    CompletableFuture.delayedExecutor(delayNanos, TimeUnit.NANOSECONDS).execute(this::expire);
   }
 
-  private void look() {
+  private void expire() {
     List<CompletableFuture<T>> expired = new ArrayList<>();
     synchronized (this) {
       long now = System.nanoTime();
@@ -70,14 +70,14 @@ public final class FutureDeadlines<T> {
         expired.add(waiting.remove().future);
         first = waiting.peek();
       }
-      timed = first != null;
+      timerSet = first != null;
       if (first != null) {
-        lookIn(first.untilNanos - now);
+        scheduleExpiry(first.untilNanos - now);
       }
     }
     for (CompletableFuture<T> future : expired) {
       if (!future.isDone()) {
-        future.complete(late.get());
+        future.complete(fallback.get());
       }
     }
   }

@@ -32,7 +32,7 @@ public record RaftVoters(List<NodeId> nodes, List<NodeId> listeners, boolean set
   }
 
   /** Returns true if the configuration is settled and has exactly these voters, in any order. */
-  public boolean are(List<NodeId> wished) {
-    return settled && Set.copyOf(wished).equals(Set.copyOf(nodes));
+  public boolean are(List<NodeId> desired) {
+    return settled && Set.copyOf(desired).equals(Set.copyOf(nodes));
   }
 }

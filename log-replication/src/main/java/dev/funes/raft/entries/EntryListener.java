@@ -44,7 +44,7 @@ public final class EntryListener implements ServerInterceptor, Closeable {
   private final Deque<SocketChannel> unidentified = new ConcurrentLinkedDeque<>();
   private final int port;
   private final int messageBytesMax;
-  private final Map<UUID, FollowerCall> expected = new ConcurrentHashMap<>();
+  private final Map<UUID, FollowerCall> callsByTicket = new ConcurrentHashMap<>();
 
   private EntryListener(
       ServerSocketChannel listener, int port, int messageBytesMax, @Nullable EntryTls tls) {
@@ -100,24 +100,25 @@ public final class EntryListener implements ServerInterceptor, Closeable {
       return new ServerCall.Listener<>() {};
     }
     @SuppressWarnings("unchecked") // The method name was checked above.
-    ServerCall.Listener<Q> followed =
+    ServerCall.Listener<Q> followerCall =
         (ServerCall.Listener<Q>)
-            follow(
+            startFollowerCall(
                 (ServerCall<AppendEntriesRequestProto, AppendEntriesReplyProto>) call,
                 headers,
                 (ServerCallHandler<AppendEntriesRequestProto, AppendEntriesReplyProto>) next);
-    return followed;
+    return followerCall;
   }
 
-  private ServerCall.Listener<AppendEntriesRequestProto> follow(
+  private ServerCall.Listener<AppendEntriesRequestProto> startFollowerCall(
       ServerCall<AppendEntriesRequestProto, AppendEntriesReplyProto> call,
       Metadata headers,
       ServerCallHandler<AppendEntriesRequestProto, AppendEntriesReplyProto> next) {
-    EntryStreamHandshake greeting = new EntryStreamHandshake(port, UUID.randomUUID());
-    FollowerCall followed = new FollowerCall(call, () -> expected.remove(greeting.ticket()));
-    expected.put(greeting.ticket(), followed);
-    ServerCall.Listener<AppendEntriesRequestProto> listener = followed.start(next, headers);
-    call.sendHeaders(greeting.headers());
+    EntryStreamHandshake handshake = new EntryStreamHandshake(port, UUID.randomUUID());
+    FollowerCall followerCall =
+        new FollowerCall(call, () -> callsByTicket.remove(handshake.ticket()));
+    callsByTicket.put(handshake.ticket(), followerCall);
+    ServerCall.Listener<AppendEntriesRequestProto> listener = followerCall.start(next, headers);
+    call.sendHeaders(handshake.headers());
     return listener;
   }
 
@@ -153,8 +154,8 @@ public final class EntryListener implements ServerInterceptor, Closeable {
     boolean welcome = false;
     try {
       EntryStreamHandshake.Hello hello = EntryStreamHandshake.accept(channel, tls);
-      FollowerCall followed = expected.remove(hello.ticket());
-      if (followed == null) {
+      FollowerCall followerCall = callsByTicket.remove(hello.ticket());
+      if (followerCall == null) {
         LOG.info("{} presented an unknown or expired replication ticket", channel);
         return;
       }
@@ -162,7 +163,7 @@ public final class EntryListener implements ServerInterceptor, Closeable {
       Thread.ofPlatform()
           .daemon()
           .name("funes-entries-in-" + channel.socket().getPort())
-          .start(() -> followed.run(connection));
+          .start(() -> followerCall.run(connection));
       welcome = true;
     } catch (IOException e) {
       LOG.warn("{} is not a valid replication connection: {}", channel, e.toString());

@@ -56,12 +56,12 @@ public final class EntrySender implements ClientInterceptor {
       return call;
     }
     @SuppressWarnings("unchecked") // The method name was checked above.
-    ClientCall<Q, A> led =
+    ClientCall<Q, A> leaderCall =
         (ClientCall<Q, A>)
             new LeaderCall(
                 (ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto>) call,
                 EntryTls.CURRENT.get());
-    return led;
+    return leaderCall;
   }
 
   private static boolean is(MethodDescriptor<?, ?> method, MethodDescriptor<?, ?> other) {

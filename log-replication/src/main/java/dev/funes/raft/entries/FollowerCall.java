@@ -24,7 +24,7 @@ final class FollowerCall
   private final AtomicBoolean closed = new AtomicBoolean();
 
   /** Serializes the callbacks into Ratis, which come from gRPC's threads and the reader thread. */
-  private final ReentrantLock telling = new ReentrantLock();
+  private final ReentrantLock listenerLock = new ReentrantLock();
 
   private ServerCall.@Nullable Listener<AppendEntriesRequestProto> listener;
   private boolean ended; // Guarded by listenerLock.
@@ -43,13 +43,13 @@ final class FollowerCall
   ServerCall.Listener<AppendEntriesRequestProto> start(
       ServerCallHandler<AppendEntriesRequestProto, AppendEntriesReplyProto> next,
       Metadata headers) {
-    ServerCall.Listener<AppendEntriesRequestProto> told = next.startCall(this, headers);
-    listener = told;
-    return new SimpleForwardingServerCallListener<>(told) {
+    ServerCall.Listener<AppendEntriesRequestProto> ratisListener = next.startCall(this, headers);
+    listener = ratisListener;
+    return new SimpleForwardingServerCallListener<>(ratisListener) {
 
       @Override
       public void onHalfClose() {
-        tell(super::onHalfClose);
+        notifyListener(super::onHalfClose);
       }
 
       @Override
@@ -74,7 +74,7 @@ final class FollowerCall
         if (message == null) {
           break;
         }
-        tell(
+        notifyListener(
             () -> {
               if (listener != null) {
                 listener.onMessage(message);
@@ -95,28 +95,28 @@ final class FollowerCall
     return closed.get();
   }
 
-  private void tell(Runnable what) {
-    telling.lock();
+  private void notifyListener(Runnable callback) {
+    listenerLock.lock();
     try {
       if (!ended) {
-        what.run();
+        callback.run();
       }
     } finally {
-      telling.unlock();
+      listenerLock.unlock();
     }
   }
 
-  private void end(Runnable what) {
+  private void end(Runnable callback) {
     closed.set(true);
     disconnect();
-    telling.lock();
+    listenerLock.lock();
     try {
       if (!ended) {
         ended = true;
-        what.run();
+        callback.run();
       }
     } finally {
-      telling.unlock();
+      listenerLock.unlock();
     }
   }
 

@@ -35,7 +35,8 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
   private static final int REPLY_BYTES_MAX = 1 << 20;
 
   /** Identifies a stream. A Raft group has separate streams for heartbeats and entries. */
-  private record Stream(ByteString leader, ByteString follower, ByteString group, boolean beats) {}
+  private record Stream(
+      ByteString leader, ByteString follower, ByteString group, boolean heartbeats) {}
 
   /**
    * The newest call of each stream. When responses time out, Ratis abandons a call and starts
@@ -47,7 +48,7 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
   private final @Nullable EntryTls tls;
 
   /** Serializes the callbacks into Ratis, which come from gRPC's threads and the reader thread. */
-  private final ReentrantLock telling = new ReentrantLock();
+  private final ReentrantLock listenerLock = new ReentrantLock();
 
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile @Nullable MessageConnection connection;
@@ -67,63 +68,63 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
   @Override
   public void start(Listener<AppendEntriesReplyProto> listener, Metadata headers) {
     headers.put(EntryStreamHandshake.VERSION_KEY, Integer.toString(EntryStreamHandshake.VERSION));
-    carrier.start(new Carried(listener), headers);
+    carrier.start(new CarrierListener(listener), headers);
   }
 
-  private final class Carried extends Listener<AppendEntriesReplyProto> {
+  private final class CarrierListener extends Listener<AppendEntriesReplyProto> {
 
-    private final Listener<AppendEntriesReplyProto> told;
+    private final Listener<AppendEntriesReplyProto> ratisListener;
 
-    Carried(Listener<AppendEntriesReplyProto> told) {
-      this.told = told;
+    CarrierListener(Listener<AppendEntriesReplyProto> ratisListener) {
+      this.ratisListener = ratisListener;
     }
 
     @Override
     public void onHeaders(Metadata headers) {
-      connecting.set(() -> LeaderCall.this.run(headers, told));
+      connecting.set(() -> LeaderCall.this.run(headers, ratisListener));
     }
 
     @Override
     public void onClose(Status status, Metadata trailers) {
       ended = true;
       disconnect();
-      telling.lock();
+      listenerLock.lock();
       try {
         if (!replaced) {
           IOException cause = failure;
-          told.onClose(
+          ratisListener.onClose(
               cause == null
                   ? status
                   : Status.UNAVAILABLE.withCause(cause).withDescription(cause.toString()),
               trailers);
         }
       } finally {
-        telling.unlock();
+        listenerLock.unlock();
         closed.countDown();
       }
     }
   }
 
   /** Connects, and delivers responses until the connection closes. */
-  private void run(Metadata headers, Listener<AppendEntriesReplyProto> told) {
+  private void run(Metadata headers, Listener<AppendEntriesReplyProto> ratisListener) {
     try {
-      EntryStreamHandshake greeting = EntryStreamHandshake.of(headers);
+      EntryStreamHandshake handshake = EntryStreamHandshake.of(headers);
       if (!(carrier.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)
           instanceof InetSocketAddress follower)) {
         throw new IOException("the follower's address is unknown");
       }
       try (MessageConnection open =
-          new MessageConnection(greeting.connect(follower, tlsLikeCarrier()), REPLY_BYTES_MAX)) {
+          new MessageConnection(handshake.connect(follower, tlsLikeCarrier()), REPLY_BYTES_MAX)) {
         connection = open;
         Thread.currentThread().setName("funes-entries-out-" + follower.getPort());
-        receive(open, told);
+        receive(open, ratisListener);
       }
-      giveUp(new IOException("the replication stream has ended"));
+      connectionLost(new IOException("the replication stream has ended"));
     } catch (IOException e) {
-      giveUp(e);
+      connectionLost(e);
     } catch (RuntimeException e) {
       LOG.warn("failed to process an AppendEntries response", e);
-      giveUp(new IOException("failed to process an AppendEntries response", e));
+      connectionLost(new IOException("failed to process an AppendEntries response", e));
     }
   }
 
@@ -138,26 +139,26 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
     return tls;
   }
 
-  private void receive(MessageConnection open, Listener<AppendEntriesReplyProto> told)
+  private void receive(MessageConnection open, Listener<AppendEntriesReplyProto> ratisListener)
       throws IOException {
     while (!ended) {
       AppendEntriesReplyProto reply = open.receive(AppendEntriesReplyProto.parser());
       if (reply == null) {
         return;
       }
-      telling.lock();
+      listenerLock.lock();
       try {
         if (!ended) {
-          told.onMessage(reply);
+          ratisListener.onMessage(reply);
         }
       } finally {
-        telling.unlock();
+        listenerLock.unlock();
       }
     }
   }
 
   /** Handles a lost connection: waits briefly for the call's status, then cancels the call. */
-  private void giveUp(IOException cause) {
+  private void connectionLost(IOException cause) {
     try {
       if (closed.await(REASON_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
         return;
@@ -174,9 +175,9 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
     if (open != null) {
       open.close();
     }
-    Stream ofThis = stream;
-    if (ofThis != null) {
-      CURRENT.remove(ofThis, this);
+    Stream key = stream;
+    if (key != null) {
+      CURRENT.remove(key, this);
     }
   }
 

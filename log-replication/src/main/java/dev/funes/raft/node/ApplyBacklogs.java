@@ -23,8 +23,8 @@ final class ApplyBacklogs {
   private volatile @Nullable AppliedIndexes others;
 
   /** Sets the source of applied indexes. Until then, every backlog counts as short. */
-  void ask(AppliedIndexes reached) {
-    others = reached;
+  void ask(AppliedIndexes indexes) {
+    others = indexes;
   }
 
   /**
@@ -34,11 +34,11 @@ final class ApplyBacklogs {
    * @param committedIndex the leader's commit index
    */
   CompletableFuture<Void> demandShort(NodeId node, RaftGroupId id, long committedIndex) {
-    AppliedIndexes reached = others;
-    if (reached == null) {
+    AppliedIndexes indexes = others;
+    if (indexes == null) {
       return CompletableFuture.completedFuture(null);
     }
-    return ask(reached, node, id)
+    return ask(indexes, node, id)
         .handle(
             (applied, failure) -> {
               if (failure != null) {
@@ -58,9 +58,9 @@ final class ApplyBacklogs {
             });
   }
 
-  private static CompletableFuture<Long> ask(AppliedIndexes reached, NodeId node, RaftGroupId id) {
+  private static CompletableFuture<Long> ask(AppliedIndexes indexes, NodeId node, RaftGroupId id) {
     try {
-      return reached.ask(node, id);
+      return indexes.ask(node, id);
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }

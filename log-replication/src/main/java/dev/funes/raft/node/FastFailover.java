@@ -31,7 +31,7 @@ final class FastFailover {
   private static final Logger LOG = LoggerFactory.getLogger(FastFailover.class);
 
   /** A response normally takes a few milliseconds. Slower replicas are ignored. */
-  private static final int ANSWER_MILLIS_MAX = 200;
+  private static final int RESPONSE_MILLIS_MAX = 200;
 
   private final RaftGroupId id;
   private final RaftServer server;
@@ -57,12 +57,12 @@ final class FastFailover {
     if (own == null) {
       return false;
     }
-    List<CompletableFuture<@Nullable TermIndex>> answers =
+    List<CompletableFuture<@Nullable TermIndex>> responses =
         others.stream().map(node -> lastEntry(node, own)).toList();
-    for (int i = 0; i < answers.size(); i++) {
-      TermIndex theirs = answers.get(i).join();
-      int further = theirs == null ? -1 : theirs.compareTo(own);
-      if (further > 0 || (further == 0 && i < before)) {
+    for (int i = 0; i < responses.size(); i++) {
+      TermIndex theirs = responses.get(i).join();
+      int comparison = theirs == null ? -1 : theirs.compareTo(own);
+      if (comparison > 0 || (comparison == 0 && i < before)) {
         return false;
       }
     }
@@ -73,29 +73,29 @@ final class FastFailover {
   private CompletableFuture<@Nullable TermIndex> lastEntry(NodeId of, TermIndex own) {
     // Every vote response includes the last entry. A pre-vote has no effect on the replica except
     // that it resets the election timer.
-    RequestVoteRequestProto question =
+    RequestVoteRequestProto preVote =
         RequestVoteRequestProto.newBuilder()
             .setServerRequest(header(server.getId(), RatisIds.peerId(of)))
             .setCandidateTerm(division.getInfo().getCurrentTerm())
             .setCandidateLastEntry(proto(own))
             .setPreVote(true)
             .build();
-    CompletableFuture<@Nullable TermIndex> answer = new CompletableFuture<>();
+    CompletableFuture<@Nullable TermIndex> response = new CompletableFuture<>();
     Thread.ofPlatform()
         .daemon()
         .name("raft-question-" + id)
         .start(
             () -> {
               try {
-                RequestVoteReplyProto reply = server.getServerRpc().requestVote(question);
-                answer.complete(
+                RequestVoteReplyProto reply = server.getServerRpc().requestVote(preVote);
+                response.complete(
                     reply.hasLastEntry() ? TermIndex.valueOf(reply.getLastEntry()) : null);
               } catch (IOException | RuntimeException e) {
                 LOG.debug("raft group {}: node {} did not report its Raft log position", id, of, e);
-                answer.complete(null);
+                response.complete(null);
               }
             });
-    return answer.completeOnTimeout(null, ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    return response.completeOnTimeout(null, RESPONSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }
 
   /**
@@ -104,19 +104,19 @@ final class FastFailover {
    *
    * @return false if this replica knows another leader or cannot be a candidate
    */
-  boolean ask(NodeId gone) {
+  boolean startElection(NodeId lostLeader) {
     TermIndex last = lastEntry();
     if (last == null) {
       return false;
     }
     StartLeaderElectionRequestProto request =
         StartLeaderElectionRequestProto.newBuilder()
-            .setServerRequest(header(RatisIds.peerId(gone), server.getId()))
+            .setServerRequest(header(RatisIds.peerId(lostLeader), server.getId()))
             // Ratis requires the leader's last entry. Ours is the best known substitute.
             .setLeaderLastEntry(proto(last))
             .build();
     StateMachineAdapter adapter = (StateMachineAdapter) division.getStateMachine();
-    adapter.turn().lock();
+    adapter.appendLock().lock();
     try {
       if (RatisIds.isListener(division, server.getId())) {
         return false; // Ratis closes a candidate that is not a voter.
@@ -129,7 +129,7 @@ final class FastFailover {
       LOG.debug("raft group {}: could not start an election", id, e);
       return false;
     } finally {
-      adapter.turn().unlock();
+      adapter.appendLock().unlock();
     }
   }
 

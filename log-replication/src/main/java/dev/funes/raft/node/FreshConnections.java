@@ -21,7 +21,7 @@ import org.apache.ratis.server.RaftServer;
 final class FreshConnections {
 
   /** Longer than an election takes. */
-  static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
+  static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final RaftServer server;
   private final LongSupplier nanoTime;
@@ -44,19 +44,19 @@ final class FreshConnections {
     peers.remove(server.getId());
     // Keep healthy connections, because a reconnect would resend the entries in flight.
     for (LocalRaftGroup group : groups) {
-      peers.removeAll(group.answering(TimeUnit.NANOSECONDS.toMillis(EVERY_NANOS)));
+      peers.removeAll(group.responsiveFollowers(TimeUnit.NANOSECONDS.toMillis(INTERVAL_NANOS)));
     }
     long now = nanoTime.getAsLong();
     if (peers.isEmpty()) {
       sinceNanos = now;
-    } else if (now - sinceNanos >= EVERY_NANOS && closing.compareAndSet(false, true)) {
+    } else if (now - sinceNanos >= INTERVAL_NANOS && closing.compareAndSet(false, true)) {
       sinceNanos = now;
       // Closing the old connections can block for seconds.
-      Thread.ofPlatform().daemon().name("funes-fresh-connections").start(() -> renew(peers));
+      Thread.ofPlatform().daemon().name("funes-fresh-connections").start(() -> reconnect(peers));
     }
   }
 
-  private void renew(Set<RaftPeerId> peers) {
+  private void reconnect(Set<RaftPeerId> peers) {
     try {
       IOException reason = new IOException("the node is not responding");
       peers.forEach(peer -> server.getServerRpc().handleException(peer, reason, true));

@@ -22,11 +22,11 @@ final class GradualPurge {
     for (LocalRaftGroup group : groups) {
       all += group.purgeable().count();
     }
-    int now = Math.ceilDiv(all, STEPS);
+    int budget = Math.ceilDiv(all, STEPS);
     for (LocalRaftGroup group : groups) {
-      int files = Math.min(now, group.purgeable().count());
+      int files = Math.min(budget, group.purgeable().count());
       group.purgeable().purge(files);
-      now -= files;
+      budget -= files;
     }
   }
 }

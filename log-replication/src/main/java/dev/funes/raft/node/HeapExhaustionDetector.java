@@ -60,11 +60,11 @@ final class HeapExhaustionDetector {
     if (millis < WINDOW_MILLIS) {
       return false;
     }
-    boolean spent =
+    boolean exhausted =
         now.fullCount - before.fullCount >= FULL_COLLECTIONS_MIN
             && now.millis - before.millis >= millis * SHARE_MIN;
     sinceNanos = nanos;
     before = now;
-    return spent;
+    return exhausted;
   }
 }

@@ -35,7 +35,7 @@ final class LeaderLoss implements AutoCloseable {
 
   // The delays between probes. A killed process loses its connections and its port within
   // milliseconds, but a graceful shutdown may take a second.
-  private static final int[] LOOK_AFTER_MILLIS = {0, 20, 100, 300, 600, 1_000};
+  private static final int[] PROBE_DELAYS_MILLIS = {0, 20, 100, 300, 600, 1_000};
 
   // How long each candidate waits for the previous one, to avoid a split vote.
   private static final int TURN_MILLIS = 250;
@@ -45,7 +45,7 @@ final class LeaderLoss implements AutoCloseable {
 
   private final NodeId self;
   private final Supplier<Placement> placements;
-  private final Set<NodeId> underWay = ConcurrentHashMap.newKeySet();
+  private final Set<NodeId> probing = ConcurrentHashMap.newKeySet();
   private volatile @Nullable Iterable<LocalRaftGroup> groups;
   private volatile boolean closed;
 
@@ -61,7 +61,7 @@ final class LeaderLoss implements AutoCloseable {
 
   /** Reports that a connection from the given node has closed. Thread-safe; does not block. */
   void connectionEnded(NodeId node) {
-    if (!closed && !node.equals(self) && underWay.add(node)) {
+    if (!closed && !node.equals(self) && probing.add(node)) {
       var _ =
           Thread.ofPlatform()
               .daemon()
@@ -69,22 +69,22 @@ final class LeaderLoss implements AutoCloseable {
               .start(
                   () -> {
                     try {
-                      look(node);
+                      probe(node);
                     } catch (InterruptedException e) {
                       Thread.currentThread().interrupt();
                     } finally {
-                      underWay.remove(node);
+                      probing.remove(node);
                     }
                   });
     }
   }
 
-  private void look(NodeId node) throws InterruptedException {
+  private void probe(NodeId node) throws InterruptedException {
     NodeEndpoint endpoint = placements.get().node(node);
     if (endpoint == null) {
       return;
     }
-    for (int millis : LOOK_AFTER_MILLIS) {
+    for (int millis : PROBE_DELAYS_MILLIS) {
       Thread.sleep(millis);
       if (ledBy(node).isEmpty()) {
         return;
@@ -109,21 +109,21 @@ final class LeaderLoss implements AutoCloseable {
     }
   }
 
-  private void elect(NodeId gone) throws InterruptedException {
+  private void elect(NodeId lostLeader) throws InterruptedException {
     List<Thread> elections = new ArrayList<>();
-    for (LocalRaftGroup group : ledBy(gone)) {
+    for (LocalRaftGroup group : ledBy(lostLeader)) {
       elections.add(
           Thread.ofPlatform()
               .daemon()
               .name("election-" + group.id())
-              .start(() -> elect(group, gone)));
+              .start(() -> elect(group, lostLeader)));
     }
     for (Thread election : elections) {
       election.join();
     }
   }
 
-  private void elect(LocalRaftGroup group, NodeId gone) {
+  private void elect(LocalRaftGroup group, NodeId lostLeader) {
     // The replica after the lost leader goes first, which spreads that node's leaderships.
     List<NodeId> order = new ArrayList<>(placements.get().replicas(group.id()));
     List<NodeId> listeners = group.voters().listeners();
@@ -131,17 +131,19 @@ final class LeaderLoss implements AutoCloseable {
       return;
     }
     order.removeAll(listeners);
-    Collections.rotate(order, -1 - order.indexOf(gone));
-    order.remove(gone);
+    Collections.rotate(order, -1 - order.indexOf(lostLeader));
+    order.remove(lostLeader);
     // A replica that is being removed from the group goes last.
     int before = order.contains(self) ? order.indexOf(self) : order.size();
     order.remove(self);
     try {
-      for (int turn = 0; turn < TURNS_MAX && !closed && isLeaderless(group, gone); turn++) {
+      for (int turn = 0; turn < TURNS_MAX && !closed && isLeaderless(group, lostLeader); turn++) {
         if (group.failover().isOurTurn(order, before - turn)) {
-          if (group.failover().ask(gone)) {
+          if (group.failover().startElection(lostLeader)) {
             LOG.info(
-                "raft group {}: leader node {} is down; starting an election", group.id(), gone);
+                "raft group {}: leader node {} is down; starting an election",
+                group.id(),
+                lostLeader);
           }
           return;
         }
@@ -152,9 +154,9 @@ final class LeaderLoss implements AutoCloseable {
     }
   }
 
-  private static boolean isLeaderless(LocalRaftGroup group, NodeId gone) {
+  private static boolean isLeaderless(LocalRaftGroup group, NodeId lostLeader) {
     NodeId leader = group.leader();
-    return leader == null || leader.equals(gone);
+    return leader == null || leader.equals(lostLeader);
   }
 
   private List<LocalRaftGroup> ledBy(NodeId node) {

@@ -42,7 +42,7 @@ final class LeadershipTransfer {
   private final LeaderBalancer.Movable group;
   private final Predicate<NodeEndpoint> isGone;
   private final Set<NodeId> stopping = new HashSet<>();
-  private String obstacle = "no other voter has caught up";
+  private String failureReason = "no other voter has caught up";
 
   LeadershipTransfer(
       NodeId self,
@@ -94,13 +94,13 @@ final class LeadershipTransfer {
         LOG.info("raft group {}: keeping leadership; too few other voters run", status.group());
         return;
       }
-      List<NodeId> heirs = heirs(status, running);
+      List<NodeId> successors = successors(status, running);
       int stoppingBefore = stopping.size();
-      if (!heirs.isEmpty() && transferTo(heirs.get(attempt % heirs.size()))) {
+      if (!successors.isEmpty() && transferTo(successors.get(attempt % successors.size()))) {
         return;
       }
       if (stopping.size() == stoppingBefore && !pause(endNanos)) {
-        LOG.info("raft group {}: leadership transfer failed: {}", status.group(), obstacle);
+        LOG.info("raft group {}: leadership transfer failed: {}", status.group(), failureReason);
         return;
       }
     }
@@ -119,23 +119,24 @@ final class LeadershipTransfer {
   }
 
   /** Returns the replicas that could lead at once, beginning with the one after this node. */
-  private List<NodeId> heirs(RaftGroupStatus status, List<NodeId> running) {
-    List<NodeId> heirs = new ArrayList<>(placement.replicas(status.group()));
-    Collections.rotate(heirs, -1 - heirs.indexOf(self));
-    heirs.removeIf(node -> !running.contains(node) || !status.keepsUp(node, SILENT_MILLIS_MAX));
-    return heirs;
+  private List<NodeId> successors(RaftGroupStatus status, List<NodeId> running) {
+    List<NodeId> successors = new ArrayList<>(placement.replicas(status.group()));
+    Collections.rotate(successors, -1 - successors.indexOf(self));
+    successors.removeIf(
+        node -> !running.contains(node) || !status.keepsUp(node, SILENT_MILLIS_MAX));
+    return successors;
   }
 
-  private boolean transferTo(NodeId heir) {
+  private boolean transferTo(NodeId successor) {
     try {
-      group.transferLeadership(heir, ATTEMPT_MILLIS_MAX).join();
+      group.transferLeadership(successor, ATTEMPT_MILLIS_MAX).join();
       return true;
     } catch (CompletionException e) {
       Throwable failure = SubmissionOutcomes.unwrapped(e);
       if (failure.getCause() instanceof NodeStoppingException) {
-        stopping.add(heir);
+        stopping.add(successor);
       }
-      obstacle = SubmissionOutcomes.text(failure);
+      failureReason = SubmissionOutcomes.text(failure);
       return false;
     }
   }

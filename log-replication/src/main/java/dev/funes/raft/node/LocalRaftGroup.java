@@ -265,7 +265,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
   }
 
   /** Returns the followers that have responded recently; none if this node does not lead. */
-  Set<RaftPeerId> answering(long millisMax) {
+  Set<RaftPeerId> responsiveFollowers(long millisMax) {
     return FollowerStates.of(division).stream()
         .filter(follower -> follower.silentMillis() <= millisMax)
         .map(follower -> RatisIds.peerId(follower.node()))

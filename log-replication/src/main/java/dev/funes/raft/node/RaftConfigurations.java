@@ -29,7 +29,7 @@ final class RaftConfigurations {
   }
 
   /** The configuration of a new Raft group. */
-  static List<RaftPeer> founding(List<NodeEndpoint> voters, List<NodeEndpoint> listeners) {
+  static List<RaftPeer> initialPeers(List<NodeEndpoint> voters, List<NodeEndpoint> listeners) {
     List<RaftPeer> peers = new ArrayList<>(voters.stream().map(RatisIds::peer).toList());
     listeners.forEach(
         node ->
@@ -40,22 +40,23 @@ final class RaftConfigurations {
     return peers;
   }
 
-  static SetConfigurationRequest.Arguments withVoter(RaftConfiguration now, NodeEndpoint node) {
-    return change(now, node.id(), List.of(RatisIds.peer(node)), List.of());
+  static SetConfigurationRequest.Arguments withVoter(RaftConfiguration current, NodeEndpoint node) {
+    return change(current, node.id(), List.of(RatisIds.peer(node)), List.of());
   }
 
-  static SetConfigurationRequest.Arguments withListener(RaftConfiguration now, NodeEndpoint node) {
-    return change(now, node.id(), List.of(), List.of(RatisIds.peer(node)));
+  static SetConfigurationRequest.Arguments withListener(
+      RaftConfiguration current, NodeEndpoint node) {
+    return change(current, node.id(), List.of(), List.of(RatisIds.peer(node)));
   }
 
-  static SetConfigurationRequest.Arguments without(RaftConfiguration now, NodeId node) {
-    return change(now, node, List.of(), List.of());
+  static SetConfigurationRequest.Arguments without(RaftConfiguration current, NodeId node) {
+    return change(current, node, List.of(), List.of());
   }
 
   private static SetConfigurationRequest.Arguments change(
-      RaftConfiguration now, NodeId node, List<RaftPeer> asVoter, List<RaftPeer> asListener) {
-    List<RaftPeer> voters = List.copyOf(now.getCurrentPeers(RaftPeerRole.FOLLOWER));
-    List<RaftPeer> listeners = List.copyOf(now.getCurrentPeers(RaftPeerRole.LISTENER));
+      RaftConfiguration current, NodeId node, List<RaftPeer> asVoter, List<RaftPeer> asListener) {
+    List<RaftPeer> voters = List.copyOf(current.getCurrentPeers(RaftPeerRole.FOLLOWER));
+    List<RaftPeer> listeners = List.copyOf(current.getCurrentPeers(RaftPeerRole.LISTENER));
     return SetConfigurationRequest.Arguments.newBuilder()
         .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
         .setServersInCurrentConf(voters)

@@ -151,15 +151,16 @@ public final class RaftNode implements AutoCloseable {
    * start.
    *
    * @param state must be at its {@link GroupStateMachine#latestCheckpoint}
-   * @param founders the voters of a group that is new to the cluster, including this node. Empty
-   *     for an existing group, in which case the replica waits to be added. Ignored if the
+   * @param initialVoters the voters of a group that is new to the cluster, including this node.
+   *     Empty for an existing group, in which case the replica waits to be added. Ignored if the
    *     directory already has a configuration
    * @return completes when the replica runs, or fails with an {@link IOException}
    * @throws dev.funes.raft.CorruptRaftLogException if the group's files are corrupt
    */
   public CompletableFuture<Void> addRaftGroup(
-      RaftGroupId id, GroupStateMachine state, List<NodeEndpoint> founders) throws IOException {
-    return addRaftGroup(id, state, founders, List.of());
+      RaftGroupId id, GroupStateMachine state, List<NodeEndpoint> initialVoters)
+      throws IOException {
+    return addRaftGroup(id, state, initialVoters, List.of());
   }
 
   /**
@@ -168,7 +169,7 @@ public final class RaftNode implements AutoCloseable {
   public CompletableFuture<Void> addRaftGroup(
       RaftGroupId id,
       GroupStateMachine state,
-      List<NodeEndpoint> founders,
+      List<NodeEndpoint> initialVoters,
       List<NodeEndpoint> listeners)
       throws IOException {
     RaftGroupDirectory directory = directory(id);
@@ -184,7 +185,7 @@ public final class RaftNode implements AutoCloseable {
         throw new IllegalStateException("raft group " + id + " already exists on this node");
       }
       RaftGroup group =
-          RaftGroup.valueOf(ratisId, RaftConfigurations.founding(founders, listeners));
+          RaftGroup.valueOf(ratisId, RaftConfigurations.initialPeers(initialVoters, listeners));
       CompletableFuture<Void> added =
           server
               .groupManagementAsync(

@@ -29,7 +29,7 @@ final class AppendTimeouts implements TimeoutExecutor {
   private final TimeoutExecutor timer;
   private final LongSupplier nanos;
   private final Queue<Timeout> waiting = new ArrayDeque<>();
-  private boolean timed;
+  private boolean timerSet;
   private boolean nextHasEntries;
 
   AppendTimeouts(TimeoutExecutor timer, LongSupplier nanos) {
@@ -53,11 +53,11 @@ final class AppendTimeouts implements TimeoutExecutor {
   /**
    * Describes the request to which the next timeout belongs.
    *
-   * @param answered true if no earlier request with entries is in flight
+   * @param noneInFlight true if no earlier request with entries is in flight
    */
-  synchronized void sending(boolean hasEntries, boolean answered) {
+  synchronized void sending(boolean hasEntries, boolean noneInFlight) {
     nextHasEntries = hasEntries;
-    if (answered) {
+    if (noneInFlight) {
       waiting.clear();
     }
   }
@@ -70,14 +70,14 @@ final class AppendTimeouts implements TimeoutExecutor {
       return;
     }
     waiting.add(new Timeout(nanos.getAsLong() + timeout.toLong(TimeUnit.NANOSECONDS), task));
-    if (!timed) {
-      timeOldest();
+    if (!timerSet) {
+      scheduleOldest();
     }
   }
 
-  private synchronized void timeOldest() {
+  private synchronized void scheduleOldest() {
     Timeout oldest = waiting.peek();
-    timed = oldest != null;
+    timerSet = oldest != null;
     if (oldest != null) {
       long millis = Math.ceilDiv(Math.max(0, oldest.dueNanos - nanos.getAsLong()), 1_000_000);
       TimeDuration left = TimeDuration.valueOf(millis, TimeUnit.MILLISECONDS);
@@ -91,7 +91,7 @@ final class AppendTimeouts implements TimeoutExecutor {
         due.task.run();
       }
     } finally {
-      timeOldest();
+      scheduleOldest();
     }
   }
 

@@ -27,7 +27,7 @@ final class AppliedEntries {
 
   private long next = RaftLog.INVALID_LOG_INDEX; // the first index that is not evicted
   private long keptFrom;
-  private long readAgainTo; // the end of the files that were closed at startup
+  private long replayedFilesEnd; // the end of the files that were closed at startup
   private int newEntries;
   private long newBytes;
 
@@ -46,9 +46,9 @@ final class AppliedEntries {
     if (next == RaftLog.INVALID_LOG_INDEX) {
       next = CachedEntries.fileStart(log, index);
       keptFrom = next;
-      readAgainTo = CachedEntries.fileStart(log, log.getNextIndex() - 1);
+      replayedFilesEnd = CachedEntries.fileStart(log, log.getNextIndex() - 1);
     }
-    long to = Math.min(keptFrom, Math.max(readAgainTo, followersLack(raftGroup)));
+    long to = Math.min(keptFrom, Math.max(replayedFilesEnd, firstUnreplicatedIndex(raftGroup)));
     if (next < to) {
       // Entries that a copied checkpoint skipped were never in this log.
       CachedEntries.release(log, Math.max(next, log.getStartIndex()), to);
@@ -60,8 +60,10 @@ final class AppliedEntries {
   }
 
   /** Returns the first index that some follower has not acknowledged. */
-  private static long followersLack(RaftServer.Division raftGroup) {
-    long[] have = raftGroup.getInfo().getFollowerMatchIndices(); // null on a follower
-    return have == null ? Long.MAX_VALUE : 1 + Arrays.stream(have).min().orElse(Long.MAX_VALUE - 1);
+  private static long firstUnreplicatedIndex(RaftServer.Division raftGroup) {
+    long[] matchIndexes = raftGroup.getInfo().getFollowerMatchIndices(); // null on a follower
+    return matchIndexes == null
+        ? Long.MAX_VALUE
+        : 1 + Arrays.stream(matchIndexes).min().orElse(Long.MAX_VALUE - 1);
   }
 }

@@ -93,7 +93,7 @@ public final class AppliedMark implements AutoCloseable {
   private RandomAccessFile open() throws IOException {
     boolean isNew = !Files.exists(path);
     RandomAccessFile open = new RandomAccessFile(path.toFile(), "rw");
-    boolean whole = false;
+    boolean opened = false;
     try {
       byte[] bytes = new byte[(int) Math.min(open.length(), Long.BYTES + 1)];
       open.readFully(bytes);
@@ -102,18 +102,18 @@ public final class AppliedMark implements AutoCloseable {
         // Otherwise a power loss could leave an empty file, which would look corrupt.
         open.write(encode(0));
         open.getFD().sync();
-        forceDirectory();
+        fsyncDirectory();
       }
-      whole = true;
+      opened = true;
       return open;
     } finally {
-      if (!whole) {
+      if (!opened) {
         open.close();
       }
     }
   }
 
-  private void forceDirectory() throws IOException {
+  private void fsyncDirectory() throws IOException {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
     }

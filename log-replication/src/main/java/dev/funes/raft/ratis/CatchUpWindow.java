@@ -44,7 +44,7 @@ final class CatchUpWindow {
   }
 
   /** Blocks while too much is unapplied, for at most {@link #WAIT_NANOS_MAX}. */
-  void awaitRoom(LongSupplier appliedIndex) {
+  void awaitCapacity(LongSupplier appliedIndex) {
     if (unapplied.isEmpty()) {
       return;
     }

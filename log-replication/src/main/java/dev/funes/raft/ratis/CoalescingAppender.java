@@ -33,10 +33,10 @@ final class CoalescingAppender extends RetryingAppender {
   private final CommitWait commitWait = new CommitWait(System::nanoTime);
   private final AppendTimeouts timeouts = AppendTimeouts.of(this);
   private final Context calls;
-  private final boolean data;
+  private final boolean isDataGroup;
   private long votersIndex = Long.MIN_VALUE; // the configuration that spare was computed for
   private boolean spare;
-  private volatile long toldCommit;
+  private volatile long sentCommitIndex;
 
   /**
    * @param calls the gRPC context in which to start the calls to the follower
@@ -46,7 +46,7 @@ final class CoalescingAppender extends RetryingAppender {
     super(server, leader, follower);
     this.calls = calls;
     StateMachineAdapter adapter = (StateMachineAdapter) server.getStateMachine();
-    this.data = !adapter.group().equals(RaftGroupId.METADATA);
+    this.isDataGroup = !adapter.group().equals(RaftGroupId.METADATA);
     this.entries = new EntryCoalescer(adapter::proposedBytes, System::nanoTime);
     this.commits = new EntryCoalescer(adapter::proposedBytes, System::nanoTime);
     adapter.appenders().put(follower.getId(), this);
@@ -69,7 +69,7 @@ final class CoalescingAppender extends RetryingAppender {
 
   /** Returns the delay until the unsent entries must be checked again, or 0 to send them now. */
   private long leftNanos() {
-    if (!data || !isSpare() || getLeaderState().isFollowerBootstrapping(getFollower())) {
+    if (!isDataGroup || !isSpare() || getLeaderState().isFollowerBootstrapping(getFollower())) {
       return 0;
     }
     long committed = getRaftLog().getLastCommittedIndex();
@@ -108,7 +108,7 @@ final class CoalescingAppender extends RetryingAppender {
   public long getWaitTimeMs() {
     long millis = super.getWaitTimeMs();
     long left = super.hasAppendEntries() ? leftNanos() : 0;
-    if (left == 0 && data && getFollower().getNextIndex() - 1 > toldCommit) {
+    if (left == 0 && isDataGroup && getFollower().getNextIndex() - 1 > sentCommitIndex) {
       left = EntryCoalescer.NANOS_MAX; // The entries already sent should be committed by then.
     }
     return left == 0 ? millis : Math.min(millis, TimeUnit.NANOSECONDS.toMillis(left) + 1);
@@ -119,9 +119,9 @@ final class CoalescingAppender extends RetryingAppender {
    * or heartbeat, so the follower would apply the last entries almost a second late.
    */
   private boolean isCommitDue() {
-    return getRaftLog().getLastCommittedIndex() > toldCommit
+    return getRaftLog().getLastCommittedIndex() > sentCommitIndex
         && !hasPendingDataRequests() // else Ratis omits the previous entry, and nothing commits
-        && (!data || commits.leftNanos(false, 0) == 0);
+        && (!isDataGroup || commits.leftNanos(false, 0) == 0);
   }
 
   /**
@@ -133,7 +133,7 @@ final class CoalescingAppender extends RetryingAppender {
     if (shouldSendAppendEntries()
         || getLeaderState().isFollowerBootstrapping(getFollower())
         || (super.hasAppendEntries() && entries.beginTimer())
-        || (!data && isCommitDue())) {
+        || (!isDataGroup && isCommitDue())) {
       super.notifyLogAppender();
     }
   }
@@ -145,7 +145,7 @@ final class CoalescingAppender extends RetryingAppender {
     AppendEntriesRequestProto request = next(callId, heartbeat);
     if (request != null) {
       timeouts.sending(request.getEntriesCount() > 0, !hasPendingDataRequests());
-      if (!data) {
+      if (!isDataGroup) {
         // Ratis lists every replica's commit index in every request, which is quadratic in nodes.
         return request.toBuilder().clearCommitInfos().build();
       }
@@ -172,13 +172,13 @@ final class CoalescingAppender extends RetryingAppender {
     if (request.getEntriesCount() > 0) {
       long last = request.getEntries(request.getEntriesCount() - 1).getIndex();
       entries.sent(last + 1 == getRaftLog().getNextIndex());
-      if (data && commits.leftNanos(false, 0) > 0) {
-        return request.toBuilder().setLeaderCommit(toldCommit).build();
+      if (isDataGroup && commits.leftNanos(false, 0) > 0) {
+        return request.toBuilder().setLeaderCommit(sentCommitIndex).build();
       }
     }
     commits.sent(true);
     var _ = commits.leftNanos(false, 0); // Starts the delay now, not at the next entry.
-    toldCommit = request.getLeaderCommit();
+    sentCommitIndex = request.getLeaderCommit();
     return request;
   }
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class DataBesideLog implements StateMachine.DataApi {
 
   /** Queued writes share one fsync until they reach this size. */
-  private static final int TOGETHER_BYTES = 4 << 20;
+  private static final int FSYNC_BATCH_BYTES = 4 << 20;
 
   /** How long an entry with missing data may be withheld. Long enough for several elections. */
   static final long WITHHELD_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
@@ -51,7 +51,7 @@ final class DataBesideLog implements StateMachine.DataApi {
   /** The pending writes, in the order in which the Raft log writes its entries. */
   private final Queue<Write> queue = new ConcurrentLinkedQueue<>();
 
-  private volatile CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
+  private volatile CompletableFuture<Void> resumed = CompletableFuture.completedFuture(null);
 
   // The start and latest time of the current period of withholding entries. Guarded by this.
   private long withheldFirstNanos;
@@ -91,13 +91,13 @@ final class DataBesideLog implements StateMachine.DataApi {
     data.leaderCommitted(index);
   }
 
-  /** Blocks writes until {@link #goOn}, while the state machine's files are replaced. */
+  /** Blocks writes until {@link #resume}, while the state machine's files are replaced. */
   void pause() {
-    settled = new CompletableFuture<>();
+    resumed = new CompletableFuture<>();
   }
 
-  void goOn() {
-    settled.complete(null);
+  void resume() {
+    resumed.complete(null);
   }
 
   /**
@@ -117,12 +117,12 @@ final class DataBesideLog implements StateMachine.DataApi {
     while (queue.peek() != first) {
       queue.remove().done(); // Ratis dropped these entries when it installed a checkpoint.
     }
-    List<Write> together = new ArrayList<>();
+    List<Write> batch = new ArrayList<>();
     long bytes = 0;
-    for (Write next = first; next != null && bytes < TOGETHER_BYTES; next = queue.peek()) {
+    for (Write next = first; next != null && bytes < FSYNC_BATCH_BYTES; next = queue.peek()) {
       next.write();
       bytes += next.entry.getSerializedSize();
-      together.add(queue.remove());
+      batch.add(queue.remove());
     }
     try {
       long startNanos = System.nanoTime();
@@ -132,7 +132,7 @@ final class DataBesideLog implements StateMachine.DataApi {
       throw failures.stop("cannot fsync the data of index " + first.entry.getIndex(), e);
     }
     fileBytes.addAndGet(bytes);
-    together.forEach(Write::done);
+    batch.forEach(Write::done);
   }
 
   private final class Write extends CompletableFuture<Void> {
@@ -146,7 +146,7 @@ final class DataBesideLog implements StateMachine.DataApi {
     @Override
     public @Nullable Void get(long timeout, TimeUnit unit) {
       if (!isDone()) {
-        settled.join();
+        resumed.join();
         writeFrom(this);
       }
       return null;

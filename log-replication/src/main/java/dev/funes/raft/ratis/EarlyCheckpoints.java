@@ -35,22 +35,22 @@ public final class EarlyCheckpoints implements ServerInterceptor {
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-      private boolean refused;
+      private boolean rejected;
 
       @Override
       public void onMessage(Q message) {
         if (message instanceof InstallSnapshotRequestProto request && !isOpen(request)) {
-          refused = true;
+          rejected = true;
           call.close(
               Status.UNAVAILABLE.withDescription("the Raft log is not open yet"), new Metadata());
-        } else if (!refused) {
+        } else if (!rejected) {
           super.onMessage(message);
         }
       }
 
       @Override
       public void onHalfClose() {
-        if (!refused) {
+        if (!rejected) {
           super.onHalfClose();
         }
       }

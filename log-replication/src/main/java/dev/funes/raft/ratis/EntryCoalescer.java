@@ -16,26 +16,26 @@ final class EntryCoalescer {
   static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
   /** If a commit has waited this long, it is assumed to need the delayed entries. */
-  static final long AWAITED_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(4);
+  static final long COMMIT_WAIT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(4);
 
   /**
    * How long coalescing is suspended after a slow commit. It starts short, because the other
    * follower may only have paused briefly, and doubles each time a commit is slow again.
    */
-  static final long HURRY_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
+  static final long SUSPEND_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
 
-  static final long HURRY_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+  static final long SUSPEND_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
   private final LongSupplier bytes;
   private final LongSupplier nanoTime;
   private long sentBytes;
   private long sinceNanos;
-  private boolean begun;
-  private boolean timed;
+  private boolean delayStarted;
+  private boolean timerSet;
   private boolean behind = true;
-  private boolean hurried;
-  private long hurriedSinceNanos;
-  private long hurryNanos = HURRY_NANOS_MIN;
+  private boolean suspended;
+  private long suspendedSinceNanos;
+  private long suspendNanos = SUSPEND_NANOS_MIN;
 
   /**
    * @param bytes supplies the cumulative size of all proposed entries
@@ -51,37 +51,38 @@ final class EntryCoalescer {
    * starts with the first call after a send.
    *
    * @param needed true if none of the pending entries is known to be committed
-   * @param awaitedNanos how long a commit that may need them has been waiting
+   * @param commitWaitNanos how long a commit that may need them has been waiting
    */
-  synchronized long leftNanos(boolean needed, long awaitedNanos) {
+  synchronized long leftNanos(boolean needed, long commitWaitNanos) {
     long now = nanoTime.getAsLong();
-    if (!begun) {
-      begun = true;
-      timed = false;
+    if (!delayStarted) {
+      delayStarted = true;
+      timerSet = false;
       sinceNanos = now;
     }
-    if (hurried && now - hurriedSinceNanos >= hurryNanos) {
-      hurried = false;
-      hurryNanos = Math.min(2 * hurryNanos, HURRY_NANOS_MAX);
+    if (suspended && now - suspendedSinceNanos >= suspendNanos) {
+      suspended = false;
+      suspendNanos = Math.min(2 * suspendNanos, SUSPEND_NANOS_MAX);
     }
-    if (behind || hurried || bytes.getAsLong() - sentBytes >= BYTES_MAX) {
+    if (behind || suspended || bytes.getAsLong() - sentBytes >= BYTES_MAX) {
       return 0;
     }
     if (!needed) {
-      hurryNanos = HURRY_NANOS_MIN;
+      suspendNanos = SUSPEND_NANOS_MIN;
     }
-    if (awaitedNanos >= AWAITED_NANOS_MAX) {
-      hurried = true;
-      hurriedSinceNanos = now;
+    if (commitWaitNanos >= COMMIT_WAIT_NANOS_MAX) {
+      suspended = true;
+      suspendedSinceNanos = now;
       return 0;
     }
-    return Math.max(0, Math.min(NANOS_MAX - (now - sinceNanos), AWAITED_NANOS_MAX - awaitedNanos));
+    return Math.max(
+        0, Math.min(NANOS_MAX - (now - sinceNanos), COMMIT_WAIT_NANOS_MAX - commitWaitNanos));
   }
 
   /** Returns true once per delay, when the caller must set a timer. */
   synchronized boolean beginTimer() {
-    boolean first = !timed;
-    timed = true;
+    boolean first = !timerSet;
+    timerSet = true;
     return first;
   }
 
@@ -92,7 +93,7 @@ final class EntryCoalescer {
    */
   synchronized void sent(boolean all) {
     sentBytes = bytes.getAsLong();
-    begun = false;
+    delayStarted = false;
     behind = !all;
   }
 }

@@ -50,7 +50,7 @@ final class EntryIntake implements InvocationHandler {
   /**
    * Returns a proxy of the server for the transport, which intercepts requests from other nodes.
    */
-  static RaftServer before(RaftServer server) {
+  static RaftServer wrap(RaftServer server) {
     return (RaftServer)
         Proxy.newProxyInstance(
             RaftServer.class.getClassLoader(),
@@ -64,10 +64,11 @@ final class EntryIntake implements InvocationHandler {
     if (arguments != null && arguments.length == 1) {
       if (arguments[0] instanceof AppendEntriesRequestProto request
           && method.getName().equals("appendEntriesAsync")) {
-        return take(request);
+        return receive(request);
       }
       if (arguments[0] instanceof StartLeaderElectionRequestProto request) {
-        return inTurn(request.getServerRequest(), () -> server.startLeaderElection(request));
+        return withAppendLock(
+            request.getServerRequest(), () -> server.startLeaderElection(request));
       }
       if (arguments[0] instanceof RequestVoteRequestProto request) {
         return vote(request);
@@ -76,7 +77,7 @@ final class EntryIntake implements InvocationHandler {
         return readIndex(request);
       }
       if (arguments[0] instanceof InstallSnapshotRequestProto request) {
-        return inTurn(request.getServerRequest(), () -> server.installSnapshot(request));
+        return withAppendLock(request.getServerRequest(), () -> server.installSnapshot(request));
       }
     }
     try {
@@ -121,27 +122,27 @@ final class EntryIntake implements InvocationHandler {
     }
   }
 
-  private CompletableFuture<AppendEntriesReplyProto> take(AppendEntriesRequestProto request) {
+  private CompletableFuture<AppendEntriesReplyProto> receive(AppendEntriesRequestProto request) {
     try {
       RaftServer.Division division = division(request.getServerRequest());
       LeaderRequests requests = adapter(division).leaderRequests();
       requests.received(request);
       return request.getEntriesCount() == 0
           ? append(division, request)
-          : takeEntries(division, request).whenComplete((_, failure) -> requests.ended(failure));
+          : receiveEntries(division, request).whenComplete((_, failure) -> requests.ended(failure));
     } catch (IOException | RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private static CompletableFuture<AppendEntriesReplyProto> takeEntries(
+  private static CompletableFuture<AppendEntriesReplyProto> receiveEntries(
       RaftServer.Division division, AppendEntriesRequestProto request) {
     try {
       adapter(division).data().leaderCommitted(request.getLeaderCommit());
       CatchUpWindow window = adapter(division).catchUpWindow();
-      window.awaitRoom(division.getInfo()::getLastAppliedIndex);
-      Lock turn = turn(division);
-      turn.lock();
+      window.awaitCapacity(division.getInfo()::getLastAppliedIndex);
+      Lock appendLock = appendLock(division);
+      appendLock.lock();
       try {
         CompletableFuture<AppendEntriesReplyProto> appended =
             append(division, ReceivedEntries.detached(request));
@@ -151,9 +152,9 @@ final class EntryIntake implements InvocationHandler {
           window.received(lastIndex, request.getSerializedSize());
         }
         long leaderTerm = request.getLeaderTerm(); // The callback must not keep the message.
-        return appended.thenApply(reply -> confirmed(division, leaderTerm, reply));
+        return appended.thenApply(reply -> recheckTerm(division, leaderTerm, reply));
       } finally {
-        turn.unlock();
+        appendLock.unlock();
       }
     } catch (IOException | RuntimeException e) {
       return CompletableFuture.failedFuture(e);
@@ -161,14 +162,14 @@ final class EntryIntake implements InvocationHandler {
   }
 
   /** Handles a leadership transfer or a checkpoint notice while no entries are being added. */
-  private <T> T inTurn(RaftRpcRequestProto header, CheckedSupplier<T, IOException> call)
+  private <T> T withAppendLock(RaftRpcRequestProto header, CheckedSupplier<T, IOException> call)
       throws IOException {
-    Lock turn = turn(division(header));
-    turn.lock();
+    Lock appendLock = appendLock(division(header));
+    appendLock.lock();
     try {
       return call.get();
     } finally {
-      turn.unlock();
+      appendLock.unlock();
     }
   }
 
@@ -176,8 +177,8 @@ final class EntryIntake implements InvocationHandler {
     return server.getDivision(RaftGroupId.valueOf(header.getRaftGroupId().getId()));
   }
 
-  private static Lock turn(RaftServer.Division division) {
-    return adapter(division).turn();
+  private static Lock appendLock(RaftServer.Division division) {
+    return adapter(division).appendLock();
   }
 
   private static StateMachineAdapter adapter(RaftServer.Division division) {
@@ -208,12 +209,12 @@ final class EntryIntake implements InvocationHandler {
         .build();
   }
 
-  private static AppendEntriesReplyProto confirmed(
+  private static AppendEntriesReplyProto recheckTerm(
       RaftServer.Division division, long leaderTerm, AppendEntriesReplyProto reply) {
     if (reply.getResult() != AppendResult.SUCCESS) {
       return reply;
     }
-    long term = settledTerm(division);
+    long term = termUnderLock(division);
     return term == leaderTerm
         ? reply
         : reply.toBuilder()
@@ -225,7 +226,7 @@ final class EntryIntake implements InvocationHandler {
   }
 
   /** Reads the term under the lock in which a vote both compares the logs and updates the term. */
-  private static long settledTerm(RaftServer.Division division) {
+  private static long termUnderLock(RaftServer.Division division) {
     synchronized (division) {
       return division.getInfo().getCurrentTerm();
     }

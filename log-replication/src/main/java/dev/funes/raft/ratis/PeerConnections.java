@@ -44,13 +44,13 @@ public final class PeerConnections implements GrpcServices.Customizer {
       NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
     // The last interceptor is the outermost.
     return builder
-        .addTransportFilter(new Ends())
-        .intercept(new Names())
+        .addTransportFilter(new DisconnectFilter())
+        .intercept(new PeerIdentifier())
         .intercept(early)
         .intercept(entries);
   }
 
-  private final class Ends extends ServerTransportFilter {
+  private final class DisconnectFilter extends ServerTransportFilter {
 
     @Override
     public Attributes transportReady(Attributes transport) {
@@ -67,7 +67,7 @@ public final class PeerConnections implements GrpcServices.Customizer {
     }
   }
 
-  private static final class Names implements ServerInterceptor {
+  private static final class PeerIdentifier implements ServerInterceptor {
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(

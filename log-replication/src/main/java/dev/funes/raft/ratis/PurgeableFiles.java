@@ -23,7 +23,7 @@ public final class PurgeableFiles {
   private final Source source;
 
   /** The purge bound. Reset to the invalid index once no file is left below it. */
-  private final AtomicLong to = new AtomicLong(RaftLog.INVALID_LOG_INDEX);
+  private final AtomicLong bound = new AtomicLong(RaftLog.INVALID_LOG_INDEX);
 
   /**
    * @param where names the Raft group, for messages
@@ -34,8 +34,8 @@ public final class PurgeableFiles {
   }
 
   /** Sets the last index that may be purged. Thread-safe. */
-  void reach(long index) {
-    to.set(index);
+  void setBound(long index) {
+    bound.set(index);
   }
 
   /** Thread-safe. */
@@ -58,7 +58,7 @@ public final class PurgeableFiles {
 
   /** Returns the last index of each purgeable file. */
   private List<Long> ends() {
-    long last = to.get();
+    long last = bound.get();
     if (last == RaftLog.INVALID_LOG_INDEX) {
       return List.of();
     }
@@ -66,7 +66,7 @@ public final class PurgeableFiles {
       List<Long> ends = CachedEntries.ends(source.raftLog(), last);
       if (ends.isEmpty()) {
         // This is polled ten times a second, so skip the lookup until the bound is set again.
-        to.compareAndSet(last, RaftLog.INVALID_LOG_INDEX);
+        bound.compareAndSet(last, RaftLog.INVALID_LOG_INDEX);
       }
       return ends;
     } catch (IOException | RuntimeException e) {

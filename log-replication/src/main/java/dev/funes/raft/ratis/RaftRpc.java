@@ -44,7 +44,7 @@ public final class RaftRpc implements RpcType {
 
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
-      return super.newRaftServerRpc(EntryIntake.before(server));
+      return super.newRaftServerRpc(EntryIntake.wrap(server));
     }
 
     @Override

@@ -27,14 +27,15 @@ public final class RatisCalls {
   /**
    * Runs the call. Every failure, including a timeout, becomes a {@link RaftUnavailableException}.
    *
-   * @param what names the operation in error messages
+   * @param operation names the operation in error messages
    */
-  public CompletableFuture<Void> make(String what, int millisMax, Call call) {
+  public CompletableFuture<Void> make(String operation, int millisMax, Call call) {
     CompletableFuture<Void> result = new CompletableFuture<>();
     try {
-      var _ = call.make().whenComplete((reply, failure) -> finish(result, what, reply, failure));
+      var _ =
+          call.make().whenComplete((reply, failure) -> finish(result, operation, reply, failure));
     } catch (IOException | RuntimeException e) {
-      finish(result, what, null, e);
+      finish(result, operation, null, e);
     }
     return result
         .orTimeout(millisMax, MILLISECONDS)
@@ -43,13 +44,13 @@ public final class RatisCalls {
                 CompletableFuture.failedFuture(
                     failure instanceof TimeoutException
                         ? new RaftUnavailableException(
-                            message(what) + " timed out after " + millisMax + " ms")
+                            message(operation) + " timed out after " + millisMax + " ms")
                         : failure));
   }
 
   private void finish(
       CompletableFuture<Void> result,
-      String what,
+      String operation,
       @Nullable RaftClientReply reply,
       @Nullable Throwable failure) {
     if (reply != null && reply.isSuccess()) {
@@ -60,14 +61,14 @@ public final class RatisCalls {
     if (cause == null && reply != null) {
       cause = reply.getException();
     }
-    String message = message(what) + " failed: " + SubmissionOutcomes.text(cause);
+    String message = message(operation) + " failed: " + SubmissionOutcomes.text(cause);
     result.completeExceptionally(
         cause == null
             ? new RaftUnavailableException(message)
             : new RaftUnavailableException(message, cause));
   }
 
-  private String message(String what) {
-    return "raft group " + group + ": " + what;
+  private String message(String operation) {
+    return "raft group " + group + ": " + operation;
   }
 }

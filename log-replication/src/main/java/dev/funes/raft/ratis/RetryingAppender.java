@@ -53,19 +53,19 @@ public class RetryingAppender extends GrpcLogAppender {
   private static final int FAILURES_MAX = RatisSettings.OUTSTANDING_APPENDS_MAX / 2;
 
   /** Ratis' private buffer of the entries for the next request. */
-  private static final Field READ = read();
+  private static final Field BUFFER_FIELD = bufferField();
 
-  private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long REJECTION_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /**
    * The interval between notifications to a follower that is copying a checkpoint. Ratis would send
    * over a hundred a second, and the follower writes and fsyncs a file for each.
    */
-  private static final long TELL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long NOTIFY_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private @Nullable Rejection first;
   private long firstNanos;
-  private long toldNanos = System.nanoTime() - TELL_NANOS;
+  private long notifiedNanos = System.nanoTime() - NOTIFY_INTERVAL_NANOS;
   private volatile boolean needsCheckpoint;
   private final long term;
 
@@ -102,7 +102,7 @@ public class RetryingAppender extends GrpcLogAppender {
   @Override
   protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
     Rejection rejection = new Rejection(replyNextIndex, getFollower().getMatchIndex());
-    if (requestFirstIndex == RaftLog.INVALID_LOG_INDEX && lasts(rejection)) {
+    if (requestFirstIndex == RaftLog.INVALID_LOG_INDEX && isPersistentLoss(rejection)) {
       LOG.warn(
           "{}: the follower has lost acknowledged entries {} to {}; resending them",
           this,
@@ -115,14 +115,14 @@ public class RetryingAppender extends GrpcLogAppender {
 
   private record Rejection(long nextIndex, long acknowledged) {}
 
-  /** Returns true if the follower has reported the same loss for {@link #REFUSED_NANOS}. */
-  private synchronized boolean lasts(Rejection rejection) {
+  /** Returns true if the follower has reported the same loss for {@link #REJECTION_NANOS}. */
+  private synchronized boolean isPersistentLoss(Rejection rejection) {
     long now = System.nanoTime();
     if (!rejection.equals(first)) {
       first = rejection;
       firstNanos = now;
     }
-    return rejection.nextIndex() <= rejection.acknowledged() && now - firstNanos >= REFUSED_NANOS;
+    return rejection.nextIndex() <= rejection.acknowledged() && now - firstNanos >= REJECTION_NANOS;
   }
 
   /**
@@ -134,8 +134,8 @@ public class RetryingAppender extends GrpcLogAppender {
     TermIndex first = firstToSend();
     needsCheckpoint = first != null;
     if (first != null) {
-      LockSupport.parkNanos(toldNanos + TELL_NANOS - System.nanoTime());
-      toldNanos = System.nanoTime();
+      LockSupport.parkNanos(notifiedNanos + NOTIFY_INTERVAL_NANOS - System.nanoTime());
+      notifiedNanos = System.nanoTime();
     }
     return first;
   }
@@ -174,15 +174,15 @@ public class RetryingAppender extends GrpcLogAppender {
   }
 
   /** Discards the entries that were read before a failure. Ratis requires an empty buffer. */
-  private void forgetRead() {
+  private void clearBuffer() {
     try {
-      ((DataQueue<?>) READ.get(this)).clear();
+      ((DataQueue<?>) BUFFER_FIELD.get(this)).clear();
     } catch (IllegalAccessException e) {
-      throw new IllegalStateException("expected access to " + READ, e);
+      throw new IllegalStateException("expected access to " + BUFFER_FIELD, e);
     }
   }
 
-  private static Field read() {
+  private static Field bufferField() {
     try {
       Field field = LogAppenderBase.class.getDeclaredField("buffer");
       field.setAccessible(true);
@@ -203,7 +203,7 @@ public class RetryingAppender extends GrpcLogAppender {
           throw e;
         }
         LOG.warn("{}: retrying after a failure: {}", this, SubmissionOutcomes.text(e), e);
-        forgetRead();
+        clearBuffer();
       }
     }
   }

@@ -50,7 +50,7 @@ final class SnapshotInstall {
    * @param first the first log entry of the leader that requested the fetch
    * @param copied the last entry that the checkpoint includes
    */
-  void awaited(
+  void ensureInstalled(
       RaftServer server,
       org.apache.ratis.protocol.RaftGroupId ratisGroup,
       TermIndex first,
@@ -65,7 +65,7 @@ final class SnapshotInstall {
             () -> {
               try {
                 TimeUnit.MILLISECONDS.sleep(WAIT_MILLIS);
-                while (fetched == fetch && tell(server, ratisGroup, first)) {
+                while (fetched == fetch && notifySelf(server, ratisGroup, first)) {
                   TimeUnit.MILLISECONDS.sleep(WAIT_MILLIS);
                 }
               } catch (InterruptedException e) {
@@ -100,12 +100,12 @@ final class SnapshotInstall {
   }
 
   /** Stops the notifications, because the checkpoint is installed or the group is closed. */
-  void over() {
+  void finish() {
     fetched = 0;
   }
 
   /** Sends the notification to the local server. Returns false if the group is closed. */
-  private boolean tell(
+  private boolean notifySelf(
       RaftServer server, org.apache.ratis.protocol.RaftGroupId ratisGroup, TermIndex first) {
     DivisionInfo info;
     try {

@@ -66,13 +66,13 @@ public final class StateMachineAdapter extends BaseStateMachine {
   private final AppliedMark applied;
   private final AppliedEntries entries = new AppliedEntries();
   private final AtomicBoolean closed = new AtomicBoolean();
-  private final Object leadership = new Object();
+  private final Object leadershipLock = new Object();
   private boolean leading;
   private final SnapshotInstall snapshotInstall;
   // Caches the result of {@link #getLatestSnapshot}, which Ratis calls for every request.
   private volatile @Nullable Checkpoint checkpoint;
   private final AtomicLong proposedBytes = new AtomicLong();
-  private final Lock turn = new ReentrantLock(true);
+  private final Lock appendLock = new ReentrantLock(true);
   private final LeaderRequests leaderRequests = new LeaderRequests();
   private final AppendGate appendGate = new AppendGate();
   private final CatchUpWindow catchUpWindow = new CatchUpWindow(System::nanoTime);
@@ -115,8 +115,8 @@ public final class StateMachineAdapter extends BaseStateMachine {
    * Returns the lock that is held while this replica appends received entries or starts an
    * election.
    */
-  public Lock turn() {
-    return turn;
+  public Lock appendLock() {
+    return appendLock;
   }
 
   public LeaderRequests leaderRequests() {
@@ -291,7 +291,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
           new IllegalStateException(
               "expected a bound up to " + newest + ", the newest checkpoint, was " + bound));
     }
-    purgeable.reach(bound.index());
+    purgeable.setBound(bound.index());
   }
 
   public PurgeableFiles purgeable() {
@@ -300,24 +300,24 @@ public final class StateMachineAdapter extends BaseStateMachine {
 
   @Override
   public void notifyLeaderReady() {
-    leads(true);
+    setLeading(true);
     // A concurrent loss of leadership may have been reported before this call.
     try {
       if (!raftGroup().getInfo().isLeader()) {
-        leads(false);
+        setLeading(false);
       }
     } catch (IOException e) {
-      leads(false);
+      setLeading(false);
     }
   }
 
   @Override
   public void notifyNotLeader(Collection<TransactionContext> pending) {
-    leads(false);
+    setLeading(false);
   }
 
-  private void leads(boolean now) {
-    synchronized (leadership) {
+  private void setLeading(boolean now) {
+    synchronized (leadershipLock) {
       if (leading != now) {
         leading = now;
         state.leadershipChanged(now);
@@ -346,7 +346,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   @SuppressWarnings("NullAway") // Ratis accepts null here, but has no annotations.
   public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(
       RoleInfoProto role, TermIndex first) {
-    if (reaches(first)) {
+    if (canCatchUpFrom(first)) {
       return CompletableFuture.completedFuture(null);
     }
     NodeId leader =
@@ -360,7 +360,8 @@ public final class StateMachineAdapter extends BaseStateMachine {
                 throw new CompletionException(
                     new IOException("node " + leader + " has no usable checkpoint"));
               }
-              snapshotInstall.awaited(getServer().join(), getGroupId(), first, termIndex(fetched));
+              snapshotInstall.ensureInstalled(
+                  getServer().join(), getGroupId(), first, termIndex(fetched));
               return termIndex(fetched);
             });
   }
@@ -379,7 +380,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
    * because a leader that lacks an entry's predecessor repeats the notification instead of sending
    * the entry.
    */
-  private boolean reaches(TermIndex first) {
+  private boolean canCatchUpFrom(TermIndex first) {
     if (first.getIndex() <= Math.max(0, getLastAppliedTermIndex().getIndex())) {
       return true;
     }
@@ -419,8 +420,8 @@ public final class StateMachineAdapter extends BaseStateMachine {
     getLifeCycle().transition(LifeCycle.State.STARTING);
     try {
       state.reopen();
-      data.goOn();
-      snapshotInstall.over();
+      data.resume();
+      snapshotInstall.finish();
     } catch (Throwable e) {
       throw stop("cannot install the copied checkpoint", e);
     }
@@ -431,9 +432,9 @@ public final class StateMachineAdapter extends BaseStateMachine {
   @Override
   public void close() throws IOException {
     if (closed.compareAndSet(false, true)) {
-      leads(false);
-      snapshotInstall.over();
-      data.goOn();
+      setLeading(false);
+      snapshotInstall.finish();
+      data.resume();
       try (applied) {
         state.close();
       }
@@ -455,8 +456,8 @@ public final class StateMachineAdapter extends BaseStateMachine {
     return SubmissionOutcomes.text(cause);
   }
 
-  private static TermIndex termIndex(TermIndexed place) {
-    return TermIndex.valueOf(place.term(), place.index());
+  private static TermIndex termIndex(TermIndexed position) {
+    return TermIndex.valueOf(position.term(), position.index());
   }
 
   private record Checkpoint(TermIndex termIndex) implements SnapshotInfo {

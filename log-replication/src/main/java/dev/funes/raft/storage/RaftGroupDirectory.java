@@ -100,7 +100,7 @@ public final class RaftGroupDirectory {
       OldRaftLog.drop(current, log, checkpointIndex);
     }
     RaftLogTail.repair(path, checkpointIndex, applied);
-    long next = requireClosedFilesWhole(log);
+    long next = requireClosedFilesIntact(log);
     if (log.isEmpty() && used && !copied) {
       throw new CorruptRaftLogException(current, 0, "the Raft log is missing");
     }
@@ -124,7 +124,7 @@ public final class RaftGroupDirectory {
   }
 
   /** Validates the closed files. Returns the index after the last entry, or -1 without files. */
-  private static long requireClosedFilesWhole(SortedMap<Long, Path> log) throws IOException {
+  private static long requireClosedFilesIntact(SortedMap<Long, Path> log) throws IOException {
     long expected = -1;
     for (var each : log.entrySet()) {
       Path file = each.getValue();
@@ -139,13 +139,13 @@ public final class RaftGroupDirectory {
         return RaftLogScan.last(file, each.getKey()).index() + 1;
       }
       long last = Long.parseLong(name.group(2));
-      requireWhole(file, each.getKey(), last);
+      requireIntact(file, each.getKey(), last);
       expected = last + 1;
     }
     return expected;
   }
 
-  private static void requireWhole(Path file, long first, long last) throws IOException {
+  private static void requireIntact(Path file, long first, long last) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
         Arena arena = Arena.ofConfined()) {
       RaftLogScan scan = RaftLogScan.of(channel, arena, first);

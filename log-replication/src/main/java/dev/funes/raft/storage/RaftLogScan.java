@@ -48,7 +48,7 @@ final class RaftLogScan {
    */
   static RaftLogScan of(ByteBuffer file, long firstIndex) {
     RaftLogScan scan = new RaftLogScan(file, firstIndex);
-    scan.readWhole();
+    scan.readIntactRecords();
     return scan;
   }
 
@@ -109,7 +109,7 @@ final class RaftLogScan {
    * Returns the position of an intact record that follows the corruption or is out of sequence, or
    * -1 if there is none.
    */
-  int wholeRecordBehind() {
+  int nextIntactRecord() {
     if (recordAt(end, 0) != null) {
       return end;
     }
@@ -123,7 +123,7 @@ final class RaftLogScan {
 
   private record IntactRecord(long term, long index, int end) {}
 
-  private void readWhole() {
+  private void readIntactRecords() {
     if (file.limit() < headerBytes
         || file.slice(0, headerBytes).mismatch(SegmentedRaftLogFormat.getHeaderBytebuffer()) >= 0) {
       return;
@@ -155,15 +155,15 @@ final class RaftLogScan {
       return null;
     }
     // Check the index before the CRC: it is cheaper, and rules out almost every false match.
-    TermIndexed place = placeOf(file.slice(start, entryBytes));
-    long index = place.index();
+    TermIndexed position = termAndIndex(file.slice(start, entryBytes));
+    long index = position.index();
     int crcAt = start + entryBytes;
     if (index < indexMin
         || index > lastIndex + INDEX_AHEAD_MAX
         || file.getInt(crcAt) != crc(at, crcAt)) {
       return null;
     }
-    return new IntactRecord(place.term(), index, crcAt + CRC_BYTES);
+    return new IntactRecord(position.term(), index, crcAt + CRC_BYTES);
   }
 
   private int crc(int from, int to) {
@@ -173,7 +173,7 @@ final class RaftLogScan {
   }
 
   /** Parses the term and index that start every entry. Returns NONE if they are missing. */
-  private static TermIndexed placeOf(ByteBuffer entry) {
+  private static TermIndexed termAndIndex(ByteBuffer entry) {
     try {
       CodedInputStream in = CodedInputStream.newInstance(entry);
       if (in.readTag() != TERM_TAG) {

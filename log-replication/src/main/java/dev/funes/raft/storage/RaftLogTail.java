@@ -60,7 +60,7 @@ final class RaftLogTail {
 
   private static void repairFile(
       Path file, long firstIndex, long checkpointIndex, long appliedIndex) throws IOException {
-    long cutAt;
+    long truncateAt;
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       if (channel.size() == 0) {
@@ -72,17 +72,17 @@ final class RaftLogTail {
       force(channel);
       CachedEntries.forgetPages(file.toFile(), channel.size());
       try (Arena arena = Arena.ofConfined()) {
-        cutAt = corruption(file, channel, arena, firstIndex, checkpointIndex, appliedIndex);
+        truncateAt = findTornTail(file, channel, arena, firstIndex, checkpointIndex, appliedIndex);
       }
-      if (cutAt < 0) {
+      if (truncateAt < 0) {
         return;
       }
       LOG.warn(
           "truncating the torn tail of {}: {} bytes from position {}, none of which were applied",
           file,
-          channel.size() - cutAt,
-          cutAt);
-      channel.truncate(cutAt);
+          channel.size() - truncateAt,
+          truncateAt);
+      channel.truncate(truncateAt);
       channel.force(true);
     }
   }
@@ -101,7 +101,7 @@ final class RaftLogTail {
   }
 
   /** Returns the byte position at which to truncate, or -1 if the file is intact. */
-  private static long corruption(
+  private static long findTornTail(
       Path file,
       FileChannel channel,
       Arena arena,
@@ -115,10 +115,10 @@ final class RaftLogTail {
     }
     long needed = Math.max(checkpointIndex, appliedIndex);
     if (appliedIndex < 0 || scan.lastIndex() < needed) { // Otherwise later records do not matter.
-      int behind = scan.wholeRecordBehind();
-      if (behind >= 0) {
+      int next = scan.nextIntactRecord();
+      if (next >= 0) {
         throw new CorruptRaftLogException(
-            file, scan.end(), "a complete record follows at position " + behind);
+            file, scan.end(), "a complete record follows at position " + next);
       }
     }
     if (scan.lastIndex() < needed) {

@@ -18,7 +18,7 @@ class CatchUpWindowTest {
     }
     AtomicLong applied = new AtomicLong();
 
-    window.awaitRoom(applied::incrementAndGet);
+    window.awaitCapacity(applied::incrementAndGet);
 
     assertThat(applied).hasValue(20 - CatchUpWindow.BYTES_MAX / MIB);
   }
@@ -29,7 +29,7 @@ class CatchUpWindowTest {
       window.received(index, 1 << 10);
     }
 
-    window.awaitRoom(
+    window.awaitCapacity(
         () -> {
           nanos.addAndGet(CatchUpWindow.WAIT_NANOS_MAX / 4);
           return 0;

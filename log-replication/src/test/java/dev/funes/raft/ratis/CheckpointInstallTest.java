@@ -227,7 +227,7 @@ class CheckpointInstallTest {
   }
 
   private Lock intake(NodeId node) {
-    return ((StateMachineAdapter) cluster.division(node, GROUP).getStateMachine()).turn();
+    return ((StateMachineAdapter) cluster.division(node, GROUP).getStateMachine()).appendLock();
   }
 
   private RaftGroupStatus status(NodeId node) {

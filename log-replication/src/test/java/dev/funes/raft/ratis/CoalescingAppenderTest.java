@@ -61,7 +61,7 @@ class CoalescingAppenderTest {
       for (int i = 0; i < 3_000 && slowCommits < 300 && batches.get() < 10; i++) {
         long begun = System.nanoTime();
         cluster.commit(GROUP, leader, "value");
-        slowCommits += System.nanoTime() - begun >= EntryCoalescer.AWAITED_NANOS_MAX ? 1 : 0;
+        slowCommits += System.nanoTime() - begun >= EntryCoalescer.COMMIT_WAIT_NANOS_MAX ? 1 : 0;
       }
 
       assumeTrue(

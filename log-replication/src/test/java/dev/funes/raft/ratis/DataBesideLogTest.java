@@ -122,7 +122,7 @@ class DataBesideLogTest {
     TimeUnit.MILLISECONDS.sleep(100);
     assertThat(written).isEmpty();
 
-    beside.goOn();
+    beside.resume();
 
     waiter.get(10, TimeUnit.SECONDS);
     assertThat(written).hasSize(2);

@@ -1,10 +1,10 @@
 package dev.funes.raft.ratis;
 
-import static dev.funes.raft.ratis.EntryCoalescer.AWAITED_NANOS_MAX;
 import static dev.funes.raft.ratis.EntryCoalescer.BYTES_MAX;
-import static dev.funes.raft.ratis.EntryCoalescer.HURRY_NANOS_MAX;
-import static dev.funes.raft.ratis.EntryCoalescer.HURRY_NANOS_MIN;
+import static dev.funes.raft.ratis.EntryCoalescer.COMMIT_WAIT_NANOS_MAX;
 import static dev.funes.raft.ratis.EntryCoalescer.NANOS_MAX;
+import static dev.funes.raft.ratis.EntryCoalescer.SUSPEND_NANOS_MAX;
+import static dev.funes.raft.ratis.EntryCoalescer.SUSPEND_NANOS_MIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +24,7 @@ class EntryCoalescerTest {
   @Test
   void whatNobodyNeedsWaitsForMore() {
     bytes += 100;
-    assertThat(coalescer.leftNanos(false, 0)).isEqualTo(AWAITED_NANOS_MAX);
+    assertThat(coalescer.leftNanos(false, 0)).isEqualTo(COMMIT_WAIT_NANOS_MAX);
     now += NANOS_MAX - 1;
     bytes += 100;
     assertThat(coalescer.leftNanos(false, 0)).isEqualTo(1);
@@ -32,7 +32,7 @@ class EntryCoalescerTest {
     assertThat(coalescer.leftNanos(false, 0)).isZero();
 
     coalescer.sent(true);
-    assertThat(coalescer.leftNanos(false, 0)).isEqualTo(AWAITED_NANOS_MAX);
+    assertThat(coalescer.leftNanos(false, 0)).isEqualTo(COMMIT_WAIT_NANOS_MAX);
   }
 
   @Test
@@ -45,12 +45,12 @@ class EntryCoalescerTest {
 
   @Test
   void whatSomebodyWaitsForGoesSoonAndNothingIsHeldBackForAWhile() {
-    assertThat(coalescer.leftNanos(true, 0)).isEqualTo(AWAITED_NANOS_MAX);
-    assertThat(coalescer.leftNanos(true, AWAITED_NANOS_MAX - 1)).isEqualTo(1);
-    assertThat(coalescer.leftNanos(true, AWAITED_NANOS_MAX)).isZero();
+    assertThat(coalescer.leftNanos(true, 0)).isEqualTo(COMMIT_WAIT_NANOS_MAX);
+    assertThat(coalescer.leftNanos(true, COMMIT_WAIT_NANOS_MAX - 1)).isEqualTo(1);
+    assertThat(coalescer.leftNanos(true, COMMIT_WAIT_NANOS_MAX)).isZero();
     coalescer.sent(true);
 
-    now += HURRY_NANOS_MIN - 1;
+    now += SUSPEND_NANOS_MIN - 1;
     assertThat(coalescer.leftNanos(false, 0)).isZero();
     coalescer.sent(true);
     now += 1;
@@ -61,29 +61,29 @@ class EntryCoalescerTest {
   @Test
   void itGoesAlsoWhenOnlyTheLastOfItIsWaitedFor() {
     assertThat(coalescer.leftNanos(false, 0)).isPositive();
-    now += AWAITED_NANOS_MAX;
-    assertThat(coalescer.leftNanos(false, AWAITED_NANOS_MAX - 1)).isEqualTo(1);
-    assertThat(coalescer.leftNanos(false, AWAITED_NANOS_MAX)).isZero();
+    now += COMMIT_WAIT_NANOS_MAX;
+    assertThat(coalescer.leftNanos(false, COMMIT_WAIT_NANOS_MAX - 1)).isEqualTo(1);
+    assertThat(coalescer.leftNanos(false, COMMIT_WAIT_NANOS_MAX)).isZero();
   }
 
   @Test
   void thatWhileGrowsUntilSomethingWasDoneWithoutIt() {
-    long hurry = HURRY_NANOS_MIN;
+    long suspendNanos = SUSPEND_NANOS_MIN;
     for (int i = 0; i < 10; i++) {
       assertThat(coalescer.leftNanos(true, 0)).isPositive();
-      assertThat(coalescer.leftNanos(true, AWAITED_NANOS_MAX)).isZero();
+      assertThat(coalescer.leftNanos(true, COMMIT_WAIT_NANOS_MAX)).isZero();
       coalescer.sent(true);
-      now += hurry - 1;
+      now += suspendNanos - 1;
       assertThat(coalescer.leftNanos(true, 0)).isZero();
       coalescer.sent(true);
       now += 1;
-      hurry = Math.min(2 * hurry, HURRY_NANOS_MAX);
+      suspendNanos = Math.min(2 * suspendNanos, SUSPEND_NANOS_MAX);
     }
-    assertThat(hurry).isEqualTo(HURRY_NANOS_MAX);
+    assertThat(suspendNanos).isEqualTo(SUSPEND_NANOS_MAX);
 
     assertThat(coalescer.leftNanos(false, 0)).isPositive();
-    assertThat(coalescer.leftNanos(true, AWAITED_NANOS_MAX)).isZero();
-    now += HURRY_NANOS_MIN;
+    assertThat(coalescer.leftNanos(true, COMMIT_WAIT_NANOS_MAX)).isZero();
+    now += SUSPEND_NANOS_MIN;
     coalescer.sent(true);
     assertThat(coalescer.leftNanos(true, 0)).isPositive();
   }
@@ -94,7 +94,7 @@ class EntryCoalescerTest {
     assertThat(coalescer.leftNanos(false, 0)).isZero();
     assertThat(coalescer.leftNanos(true, 0)).isZero();
     coalescer.sent(true);
-    assertThat(coalescer.leftNanos(false, 0)).isEqualTo(AWAITED_NANOS_MAX);
+    assertThat(coalescer.leftNanos(false, 0)).isEqualTo(COMMIT_WAIT_NANOS_MAX);
   }
 
   @Test

@@ -127,12 +127,12 @@ class EntryIntakeTest {
   @Test
   void entriesOfTwoLeadersAreTakenOneAfterTheOther() throws Exception {
     CountDownLatch held = new CountDownLatch(1);
-    CountDownLatch goOn = new CountDownLatch(1);
+    CountDownLatch resume = new CountDownLatch(1);
     AtomicBoolean secondBegun = new AtomicBoolean();
     onceInLog(
         () -> {
           held.countDown();
-          assertThat(goOn.await(30, TimeUnit.SECONDS)).isTrue();
+          assertThat(resume.await(30, TimeUnit.SECONDS)).isTrue();
         });
     CodeInjectionForTesting.put(
         BEGUN,
@@ -150,7 +150,7 @@ class EntryIntakeTest {
     after.begin().onNext(entry(SECOND, TERM + 1));
 
     await().during(Duration.ofMillis(500)).until(() -> !secondBegun.get());
-    goOn.countDown();
+    resume.countDown();
     await().atMost(PATIENCE).until(() -> !after.replies.isEmpty());
     assertThat(after.replies.getFirst().getResult()).isEqualTo(AppendResult.SUCCESS);
     assertThat(cluster.node(FOLLOWER).status(GROUP).lastIndex()).isZero();
@@ -161,11 +161,11 @@ class EntryIntakeTest {
   @Test
   void theLeadIsNotAskedForWhileEntriesComeIn() throws Exception {
     CountDownLatch held = new CountDownLatch(1);
-    CountDownLatch goOn = new CountDownLatch(1);
+    CountDownLatch resume = new CountDownLatch(1);
     onceInLog(
         () -> {
           held.countDown();
-          assertThat(goOn.await(30, TimeUnit.SECONDS)).isTrue();
+          assertThat(resume.await(30, TimeUnit.SECONDS)).isTrue();
         });
     Leader leader = new Leader();
     leader.begin().onNext(entry(FIRST, TERM));
@@ -180,7 +180,7 @@ class EntryIntakeTest {
                     .build());
 
     await().during(Duration.ofMillis(500)).until(() -> !election.isDone());
-    goOn.countDown();
+    resume.countDown();
     assertThat(election.get(30, TimeUnit.SECONDS).getServerReply().getSuccess()).isTrue();
   }
 

@@ -25,14 +25,14 @@ class PurgeableFilesTest {
   private RaftLog look() {
     looks++;
     if (looks == 1) {
-      files.reach(20);
+      files.setBound(20);
     }
     return log;
   }
 
   @Test
   void looksAgainWhenMoreWasReachedMeanwhileAndOnlyThen() {
-    files.reach(10);
+    files.setBound(10);
 
     for (int i = 0; i < 4; i++) {
       assertThat(files.count()).isZero();
