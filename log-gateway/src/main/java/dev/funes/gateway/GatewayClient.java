@@ -24,6 +24,8 @@ public interface GatewayClient {
   /** Returns the operations on subscribers, which are bindings with filter policies. */
   NotificationApi notifications();
 
+  SubscriberApi subscribers();
+
   /** Creates the queue, unless an equivalent one exists. An empty name is replaced by a new one. */
   CompletableFuture<QueueStatus> declareQueue(QueueSpec queue);
 

@@ -1,25 +1,19 @@
 package dev.funes.gateway;
 
 import dev.funes.proto.v1.Exchange;
-import dev.funes.proto.v1.Subscriber;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /**
- * A client's operations on exchanges with attributes, and on their subscribers. Internal and
- * auto-delete exchanges do not exist here. The rules of {@link GatewayClient} apply.
+ * A client's operations on exchanges with attributes. Internal and auto-delete exchanges do not
+ * exist here. The rules of {@link GatewayClient} apply.
  *
  * <p>A function that changes a value may be called several times, and may throw a {@link
  * GatewayException}.
  */
 public interface NotificationApi {
-  /** A subscriber and the exchange that it belongs to. */
-  record Listed(Exchange exchange, Subscriber subscriber) {}
-
   /** Creates a fanout exchange. Returns the exchange that has the name afterwards. */
   CompletableFuture<Exchange> create(String name, boolean ordered, Map<String, String> attributes);
 
@@ -35,25 +29,4 @@ public interface NotificationApi {
 
   /** Replaces the attributes with those that the function returns. */
   CompletableFuture<Void> alter(String name, Function<Exchange, Map<String, String>> attributes);
-
-  /**
-   * Returns the subscriber that has the destination afterwards, which may have other settings. A
-   * URL is pending until {@link #confirm}, and subscribing it again repeats the request for that.
-   */
-  CompletableFuture<Subscriber> subscribe(String exchange, Subscriber wanted);
-
-  /** The token is the permission, so access rules do not apply. */
-  CompletableFuture<Subscriber> confirm(String exchange, String token);
-
-  CompletableFuture<Listed> subscriber(String exchange, String id);
-
-  /** Returns the visible subscribers of one exchange or of all, sorted by exchange and id. */
-  CompletableFuture<List<Listed>> subscribers(Optional<String> exchange);
-
-  /** The function must keep the subscriber's id and destination. */
-  CompletableFuture<Void> alterSubscriber(
-      String exchange, String id, UnaryOperator<Subscriber> change);
-
-  /** Succeeds if the subscriber does not exist. */
-  CompletableFuture<Void> unsubscribe(String exchange, String id);
 }

@@ -18,6 +18,7 @@ import dev.funes.gateway.QueueSpec;
 import dev.funes.gateway.QueueStatus;
 import dev.funes.gateway.ReceivedMessage;
 import dev.funes.gateway.SessionSpec;
+import dev.funes.gateway.SubscriberApi;
 import dev.funes.gateway.TopicAddress;
 import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.TopicSink;
@@ -42,6 +43,7 @@ import java.util.function.Supplier;
 final class LocalClient implements GatewayClient {
   private final ClientExchanges exchanges;
   private final NotificationApi notifications;
+  private final SubscriberApi subscribers;
   private final ClientQueues queues;
   private final ExclusiveQueues exclusive;
   private final ClientBindings bindings;
@@ -58,6 +60,7 @@ final class LocalClient implements GatewayClient {
   LocalClient(
       ClientExchanges exchanges,
       NotificationApi notifications,
+      SubscriberApi subscribers,
       ClientQueues queues,
       ExclusiveQueues exclusive,
       ClientBindings bindings,
@@ -67,6 +70,7 @@ final class LocalClient implements GatewayClient {
       Runnable onClosed) {
     this.exchanges = exchanges;
     this.notifications = notifications;
+    this.subscribers = subscribers;
     this.queues = queues;
     this.exclusive = exclusive;
     this.bindings = bindings;
@@ -94,6 +98,11 @@ final class LocalClient implements GatewayClient {
   @Override
   public NotificationApi notifications() {
     return notifications;
+  }
+
+  @Override
+  public SubscriberApi subscribers() {
+    return subscribers;
   }
 
   @Override

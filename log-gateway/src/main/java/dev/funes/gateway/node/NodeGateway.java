@@ -19,6 +19,7 @@ import dev.funes.gateway.declare.ClientBindings;
 import dev.funes.gateway.declare.ClientExchanges;
 import dev.funes.gateway.declare.ClientNotifications;
 import dev.funes.gateway.declare.ClientQueues;
+import dev.funes.gateway.declare.ClientSubscribers;
 import dev.funes.gateway.declare.DefinitionRemover;
 import dev.funes.gateway.declare.DefinitionWriter;
 import dev.funes.gateway.declare.ExclusiveQueues;
@@ -131,11 +132,13 @@ final class NodeGateway implements Gateway, NodeService.Running {
     var exclusive = new ExclusiveQueues(caller, owner, taps, routes, definitions, removals);
     var queues = new ClientQueues(caller, routes, definitions, removals, exclusive);
     var exchanges = new ClientExchanges(caller, routes, definitions, removals);
+    var notifications = new ClientNotifications(caller, routes, definitions, exchanges);
     var publisher = dispatcher.open(caller, number);
     clients.add(owner);
     return new LocalClient(
         exchanges,
-        new ClientNotifications(caller, routes, definitions, subscribers, exchanges, queues),
+        notifications,
+        new ClientSubscribers(caller, routes, subscribers, notifications, queues),
         queues,
         exclusive,
         new ClientBindings(caller, routes, definitions, removals, queues),

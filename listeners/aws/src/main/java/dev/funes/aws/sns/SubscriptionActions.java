@@ -5,8 +5,7 @@ import dev.funes.aws.api.ActionResult;
 import dev.funes.aws.api.Arns;
 import dev.funes.aws.api.AwsCall;
 import dev.funes.aws.api.AwsText;
-import dev.funes.gateway.NotificationApi;
-import dev.funes.gateway.NotificationApi.Listed;
+import dev.funes.gateway.SubscriberApi.Listed;
 import dev.funes.proto.v1.Subscriber;
 import java.util.Map;
 import java.util.Optional;
@@ -26,8 +25,8 @@ final class SubscriptionActions {
     boolean alwaysArn =
         SnsValues.bool(
             "ReturnSubscriptionArn", params.text("ReturnSubscriptionArn").orElse("false"));
-    NotificationApi notifications = call.gateway().notifications();
-    return notifications
+    return call.gateway()
+        .notifications()
         .describe(name, true)
         .thenCompose(
             topic -> {
@@ -37,7 +36,7 @@ final class SubscriptionActions {
               if (!topic.getOrdered() && wanted.getQueue().endsWith(".fifo")) {
                 throw SnsErrors.invalid("a FIFO queue can subscribe only to a FIFO topic");
               }
-              return notifications.subscribe(name, wanted);
+              return call.gateway().subscribers().subscribe(name, wanted);
             })
         .thenApply(
             current -> {
@@ -57,7 +56,7 @@ final class SubscriptionActions {
   static CompletableFuture<ActionResult> confirm(AwsCall call) {
     String name = SnsArns.topicName(call.params(), "TopicArn");
     return call.gateway()
-        .notifications()
+        .subscribers()
         .confirm(name, call.params().required("Token"))
         .thenApply(confirmed -> new ActionResult().put(ARN, SnsArns.subscription(name, confirmed)));
   }
@@ -65,7 +64,7 @@ final class SubscriptionActions {
   static CompletableFuture<ActionResult> unsubscribe(AwsCall call) {
     var name = SnsArns.subscriptionName(call.params());
     return call.gateway()
-        .notifications()
+        .subscribers()
         .unsubscribe(name.topic(), name.id())
         .thenApply(_ -> ActionResult.none());
   }
@@ -73,8 +72,8 @@ final class SubscriptionActions {
   static CompletableFuture<ActionResult> attributes(AwsCall call) {
     var name = SnsArns.subscriptionName(call.params());
     return call.gateway()
-        .notifications()
-        .subscriber(name.topic(), name.id())
+        .subscribers()
+        .describe(name.topic(), name.id())
         .thenApply(
             found ->
                 new ActionResult()
@@ -89,9 +88,8 @@ final class SubscriptionActions {
     Map<String, String> given =
         Map.of(params.required("AttributeName"), params.text("AttributeValue").orElse(""));
     return call.gateway()
-        .notifications()
-        .alterSubscriber(
-            name.topic(), name.id(), current -> SubscriptionAttributes.with(current, given))
+        .subscribers()
+        .alter(name.topic(), name.id(), current -> SubscriptionAttributes.with(current, given))
         .thenApply(_ -> ActionResult.none());
   }
 
@@ -105,8 +103,8 @@ final class SubscriptionActions {
 
   private static CompletableFuture<ActionResult> list(AwsCall call, Optional<String> topic) {
     return call.gateway()
-        .notifications()
-        .subscribers(topic)
+        .subscribers()
+        .list(topic)
         .thenApply(
             all ->
                 SnsPagination.of(

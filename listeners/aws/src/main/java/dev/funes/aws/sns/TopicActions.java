@@ -5,7 +5,6 @@ import dev.funes.aws.api.ActionResult;
 import dev.funes.aws.api.AwsCall;
 import dev.funes.aws.api.AwsText;
 import dev.funes.gateway.GatewayLimits;
-import dev.funes.gateway.NotificationApi;
 import dev.funes.proto.v1.Exchange;
 import java.util.HashMap;
 import java.util.Map;
@@ -78,12 +77,13 @@ final class TopicActions {
 
   static CompletableFuture<ActionResult> attributes(AwsCall call) {
     String name = SnsArns.topicName(call.params(), "TopicArn");
-    NotificationApi notifications = call.gateway().notifications();
-    return notifications
-        .subscribers(Optional.of(name))
+    return call.gateway()
+        .subscribers()
+        .list(Optional.of(name))
         .thenCompose(
             all ->
-                notifications
+                call.gateway()
+                    .notifications()
                     .describe(name, false)
                     .thenApply(
                         topic -> {
