@@ -1,5 +1,7 @@
 package dev.funes.server;
 
+import dev.funes.server.config.ConfigFile;
+import dev.funes.server.config.ConfigVariables;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -34,7 +36,7 @@ public final class ConfigAddition {
    * @throws StartException if the file is not writable, or its layout leaves no place for the lines
    */
   public static ConfigAddition of(Path file, List<String> lines) {
-    byte[] bytes = ConfigFile.bytes(file);
+    byte[] bytes = StartException.onConfigError(() -> ConfigFile.bytes(file));
     Charset charset = ConfigFile.charset(bytes);
     // Java drops the byte order mark of UTF-32 when it decodes.
     String text = new String(bytes, charset);
@@ -65,7 +67,8 @@ public final class ConfigAddition {
    */
   public List<NodeConfig> nodes() {
     ConfigVariables variables = new ConfigVariables(System.getenv(), null);
-    return NodeConfig.readAll(file, ConfigFile.parse(file, content, variables), false);
+    return StartException.onConfigError(
+        () -> NodeConfig.readAll(file, ConfigFile.parse(file, content, variables), false));
   }
 
   /** Writes in place, so the file keeps its owner, permissions and links. */

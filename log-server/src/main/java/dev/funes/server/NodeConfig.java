@@ -9,6 +9,13 @@ import dev.funes.cluster.RaftGroupGrowth;
 import dev.funes.replication.CompactionLimits;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.TierLimits;
+import dev.funes.server.config.ConfigFile;
+import dev.funes.server.config.ConfigLimits;
+import dev.funes.server.config.ConfigPaths;
+import dev.funes.server.config.ConfigSection;
+import dev.funes.server.config.ConfigVariables;
+import dev.funes.server.config.ConfiguredNodes;
+import dev.funes.server.config.StoreSection;
 import dev.funes.server.grpc.ApiAddresses;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.store.StoreSettings;
@@ -187,13 +194,20 @@ public record NodeConfig(
   }
 
   static NodeConfig load(Path file, int nodeId, boolean join, Map<String, String> environment) {
-    return read(
-        file, ConfigFile.read(file, new ConfigVariables(environment, nodeId)), nodeId, join);
+    return StartException.onConfigError(
+        () ->
+            read(
+                file,
+                ConfigFile.read(file, new ConfigVariables(environment, nodeId)),
+                nodeId,
+                join));
   }
 
   /** Reads the configuration of every node, in the order of the file. */
   public static List<NodeConfig> loadAll(Path file, boolean join) {
-    return readAll(file, ConfigFile.read(file, new ConfigVariables(System.getenv(), null)), join);
+    return StartException.onConfigError(
+        () ->
+            readAll(file, ConfigFile.read(file, new ConfigVariables(System.getenv(), null)), join));
   }
 
   static List<NodeConfig> readAll(Path file, ConfigSection top, boolean join) {

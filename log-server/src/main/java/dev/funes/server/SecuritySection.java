@@ -1,12 +1,14 @@
 package dev.funes.server;
 
-import static dev.funes.server.YamlValue.visible;
+import static dev.funes.server.config.YamlValue.visible;
 
 import dev.funes.security.PrincipalName;
 import dev.funes.security.TokenSettings;
 import dev.funes.security.tls.TlsMode;
 import dev.funes.security.tls.TlsSettings;
 import dev.funes.security.token.TokenVerifier;
+import dev.funes.server.config.ConfigPaths;
+import dev.funes.server.config.ConfigSection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,7 @@
 package dev.funes.server;
 
+import dev.funes.server.config.ConfigException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,5 +17,14 @@ public final class StartException extends RuntimeException {
 
   public StartException(String message, @Nullable Throwable cause) {
     super(message.lines().findFirst().orElse(""), cause);
+  }
+
+  /** Runs code that reads the configuration, and converts its errors to this public type. */
+  static <T> T onConfigError(Supplier<T> reader) {
+    try {
+      return reader.get();
+    } catch (ConfigException e) {
+      throw new StartException(String.valueOf(e.getMessage()), e.getCause());
+    }
   }
 }

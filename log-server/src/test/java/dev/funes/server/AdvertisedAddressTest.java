@@ -13,6 +13,8 @@ import dev.funes.client.TopicSettings;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.DrainNodeRequest;
 import dev.funes.proto.v1.Error;
+import dev.funes.server.dev.DevAddresses;
+import dev.funes.server.dev.DevCluster;
 import dev.funes.testing.FreePorts;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;

@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.funes.cluster.NodeEndpoint;
+import dev.funes.server.config.ConfigFile;
+import dev.funes.server.config.ConfigPaths;
+import dev.funes.server.config.ConfigSection;
+import dev.funes.server.config.ConfigVariables;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.funes.cluster.Placement;
 import dev.funes.replication.ReplicaLimits;
+import dev.funes.server.config.ConfigNumbers;
 import dev.funes.server.grpc.ApiLimits;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -66,6 +66,7 @@ import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.proto.v1.UpgradeClusterRequest;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.metadata.CatalogCodec;
+import dev.funes.server.dev.DevCluster;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.grpc.RawTransactions;
 import dev.funes.server.grpc.transport.PeerDialer;

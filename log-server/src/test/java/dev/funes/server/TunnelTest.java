@@ -17,6 +17,8 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.ReplicaLimits;
+import dev.funes.server.dev.DevAddresses;
+import dev.funes.server.dev.DevCluster;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.testing.FreePorts;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.funes.cli.node;
 
-import dev.funes.server.DevListener;
+import dev.funes.server.dev.DevListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,11 +2,11 @@ package dev.funes.cli.node;
 
 import dev.funes.cli.node.DevListeners.ListenerOptions;
 import dev.funes.cluster.HostPort;
-import dev.funes.server.DevAddresses;
-import dev.funes.server.DevCluster;
-import dev.funes.server.DevListener;
-import dev.funes.server.DevSecurity;
 import dev.funes.server.StartException;
+import dev.funes.server.dev.DevAddresses;
+import dev.funes.server.dev.DevCluster;
+import dev.funes.server.dev.DevListener;
+import dev.funes.server.dev.DevSecurity;
 import dev.funes.store.StoreSettings;
 import java.io.IOException;
 import java.net.BindException;

@@ -6,7 +6,7 @@ import dev.funes.cli.common.ConnectionTarget;
 import dev.funes.cli.common.Hints;
 import dev.funes.cli.common.ProfileFile;
 import dev.funes.cli.security.UserFiles;
-import dev.funes.server.DevSecurity;
+import dev.funes.server.dev.DevSecurity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

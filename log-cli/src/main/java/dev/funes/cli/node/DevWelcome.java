@@ -1,8 +1,8 @@
 package dev.funes.cli.node;
 
 import dev.funes.cli.node.DevListeners.ListenerOptions;
-import dev.funes.server.DevCluster;
-import dev.funes.server.DevSecurity;
+import dev.funes.server.dev.DevCluster;
+import dev.funes.server.dev.DevSecurity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

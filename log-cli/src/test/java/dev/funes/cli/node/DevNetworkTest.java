@@ -3,7 +3,7 @@ package dev.funes.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.funes.server.DevListener;
+import dev.funes.server.dev.DevListener;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -11,7 +11,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.node.Replica;
-import dev.funes.server.DevCluster;
+import dev.funes.server.dev.DevCluster;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.testing.FreePorts;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.funes.server;
+package dev.funes.server.config;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +23,7 @@ final class YamlSyntaxErrors {
 
   private YamlSyntaxErrors() {}
 
-  static StartException explain(Path file, String text, MarkedYAMLException error) {
+  static ConfigException explain(Path file, String text, MarkedYAMLException error) {
     List<String> lines = text.lines().toList();
     int at = line(error.getProblemMark(), lines);
     // The parser may have taken the lines before for the start of a long value.

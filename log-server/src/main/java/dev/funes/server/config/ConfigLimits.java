@@ -1,4 +1,4 @@
-package dev.funes.server;
+package dev.funes.server.config;
 
 import dev.funes.replication.CompactionLimits;
 import dev.funes.replication.GroupLimits;
@@ -8,7 +8,7 @@ import dev.funes.replication.TierLimits;
 import dev.funes.server.grpc.ApiLimits;
 
 /** Reads the sizes, rates and intervals of the configuration file, and checks their ranges. */
-final class ConfigLimits {
+public final class ConfigLimits {
   private static final long MIB = 1L << 20;
 
   /** A batch and its framing must fit into one Raft entry. */
@@ -19,7 +19,7 @@ final class ConfigLimits {
 
   private ConfigLimits() {}
 
-  static ApiLimits api(ConfigSection section) {
+  public static ApiLimits api(ConfigSection section) {
     ApiLimits defaults = ApiLimits.DEFAULTS;
     int record =
         section.bytes("record-bytes-max", 1_024, BATCH_BYTES_MAX, defaults.recordBytesMax());
@@ -40,7 +40,7 @@ final class ConfigLimits {
         section.bytes("fetch-bytes-max", MIB, MIB << 14, defaults.fetchBytesMax()));
   }
 
-  static ReplicaLimits replica(ConfigSection top, ConfigSection limits) {
+  public static ReplicaLimits replica(ConfigSection top, ConfigSection limits) {
     ReplicaLimits defaults = ReplicaLimits.DEFAULTS;
     return new ReplicaLimits(
         defaults.pendingBytesMax(),
@@ -70,7 +70,7 @@ final class ConfigLimits {
         top.millis("read-check-millis", 0, DAY_MILLIS, defaults.readCheckMillis()));
   }
 
-  static CompactionLimits compaction(ConfigSection top) {
+  public static CompactionLimits compaction(ConfigSection top) {
     CompactionLimits defaults = CompactionLimits.DEFAULTS;
     return new CompactionLimits(
         top.bytes(
@@ -82,7 +82,7 @@ final class ConfigLimits {
             "compaction-bytes-per-second", MIB, MIB << 14, defaults.bytesPerSecond()));
   }
 
-  static TierLimits tier(ConfigSection top) {
+  public static TierLimits tier(ConfigSection top) {
     TierLimits defaults = TierLimits.DEFAULTS;
     return new TierLimits(
         top.bytes("tier-cache-bytes", TierLimits.CACHE_BYTES_MIN, MIB << 16, defaults.cacheBytes()),

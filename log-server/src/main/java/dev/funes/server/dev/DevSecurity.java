@@ -1,4 +1,4 @@
-package dev.funes.server;
+package dev.funes.server.dev;
 
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.security.TokenSettings;
@@ -7,6 +7,9 @@ import dev.funes.security.pki.CertifiedKey;
 import dev.funes.security.tls.TlsFileException;
 import dev.funes.security.tls.TlsMode;
 import dev.funes.security.tls.TlsSettings;
+import dev.funes.server.EmbeddedNodes;
+import dev.funes.server.SecurityConfig;
+import dev.funes.server.StartException;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -85,7 +88,7 @@ public final class DevSecurity {
         new TlsSettings(cluster, id, caFile(), null, certificate, key, mode, false),
         Set.of(ADMIN),
         tokens,
-        data.resolve(SecurityConfig.AUDIT_LOG_DEFAULT));
+        EmbeddedNodes.defaultAuditLog(data));
   }
 
   private String issueUser(String user) {

@@ -1,4 +1,4 @@
-package dev.funes.server;
+package dev.funes.server.config;
 
 import dev.funes.units.Quantities;
 import java.math.BigInteger;
@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The kinds of numbers in a configuration file. Each also accepts any YAML integer. */
-enum ConfigNumbers {
+public enum ConfigNumbers {
   COUNT("a whole number", "", _ -> OptionalLong.empty()),
   BYTES("a size such as 64MiB, or a number of bytes,", " bytes", Quantities::bytes),
   BYTES_PER_SECOND(
@@ -38,7 +38,7 @@ enum ConfigNumbers {
   }
 
   /** Empty if the text is malformed or the value exceeds a long. */
-  OptionalLong parse(String text) {
+  public OptionalLong parse(String text) {
     Matcher integer = INTEGER.matcher(text.replace("_", ""));
     if (!integer.matches()) {
       return withUnit.apply(text);

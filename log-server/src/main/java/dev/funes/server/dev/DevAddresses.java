@@ -1,9 +1,10 @@
-package dev.funes.server;
+package dev.funes.server.dev;
 
 import dev.funes.broker.ListenerAddress;
 import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
+import dev.funes.server.StartException;
 import dev.funes.server.grpc.ApiAddresses;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -69,7 +70,7 @@ public record DevAddresses(
         .toList();
   }
 
-  ApiAddresses of(NodeEndpoint self, List<NodeEndpoint> nodes) {
+  public ApiAddresses of(NodeEndpoint self, List<NodeEndpoint> nodes) {
     Map<NodeId, HostPort> advertised = new HashMap<>();
     for (NodeEndpoint node : nodes) {
       HostPort address = clientAddress(node);

@@ -1,4 +1,4 @@
-package dev.funes.server;
+package dev.funes.server.config;
 
 import dev.funes.broker.ListenerAddress;
 import java.util.HashMap;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The settings that only one listener reads. Each is a list in a node's entry of the configuration
  * file, under the key {@code LISTENER-NAME}. See {@link ListenerAddress#setting}.
  */
-final class ListenerSettings {
+public final class ListenerSettings {
   private record Setting(String listener, String name, Predicate<String> isValid, String expected) {
     String key() {
       return listener + "-" + name;
@@ -56,7 +56,7 @@ final class ListenerSettings {
   }
 
   /** Returns what is wrong with an entry of a setting, or null if it is valid. */
-  static @Nullable String problem(String listener, String name, String entry) {
+  public static @Nullable String problem(String listener, String name, String entry) {
     Setting setting =
         ALL.stream()
             .filter(each -> each.listener.equals(listener) && each.name.equals(name))

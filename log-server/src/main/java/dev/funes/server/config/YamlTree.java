@@ -1,11 +1,11 @@
-package dev.funes.server;
+package dev.funes.server.config;
 
-import static dev.funes.server.YamlValue.visible;
+import static dev.funes.server.config.YamlValue.visible;
 
-import dev.funes.server.YamlValue.Entry;
-import dev.funes.server.YamlValue.Mapping;
-import dev.funes.server.YamlValue.Scalar;
-import dev.funes.server.YamlValue.Sequence;
+import dev.funes.server.config.YamlValue.Entry;
+import dev.funes.server.config.YamlValue.Mapping;
+import dev.funes.server.config.YamlValue.Scalar;
+import dev.funes.server.config.YamlValue.Sequence;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,7 +54,7 @@ final class YamlTree {
     } catch (MarkedYAMLException e) {
       throw YamlSyntaxErrors.explain(file, text, e);
     } catch (YAMLException | IllegalArgumentException e) {
-      throw new StartException(file + ": is not valid YAML", e);
+      throw new ConfigException(file + ": is not valid YAML", e);
     }
   }
 
@@ -190,7 +190,7 @@ final class YamlTree {
     }
   }
 
-  private StartException problem(int line, String problem) {
+  private ConfigException problem(int line, String problem) {
     return ConfigFile.problem(file, line, problem);
   }
 }

@@ -1,4 +1,4 @@
-package dev.funes.server;
+package dev.funes.server.config;
 
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
@@ -20,44 +20,44 @@ import java.util.List;
 import org.yaml.snakeyaml.reader.StreamReader;
 
 /** Reads and decodes a configuration file. Every error is one line that starts with its name. */
-final class ConfigFile {
+public final class ConfigFile {
   private static final int FILE_BYTES_MAX = 1 << 20;
 
   private ConfigFile() {}
 
-  static ConfigSection read(Path file, ConfigVariables variables) {
+  public static ConfigSection read(Path file, ConfigVariables variables) {
     return parse(file, bytes(file), variables);
   }
 
-  static ConfigSection parse(Path file, byte[] content, ConfigVariables variables) {
+  public static ConfigSection parse(Path file, byte[] content, ConfigVariables variables) {
     if (!(YamlTree.parse(file, decode(file, content)) instanceof YamlValue.Mapping top)) {
-      throw new StartException(file + ": must be a mapping with the keys cluster, data and nodes");
+      throw new ConfigException(file + ": must be a mapping with the keys cluster, data and nodes");
     }
     return new ConfigSection(file, variables, variables.applyTo(top));
   }
 
   /** An error at a line, counted from 1. */
-  static StartException problem(Path file, int line, String problem) {
-    return new StartException(file + ":" + line + ": " + problem);
+  public static ConfigException problem(Path file, int line, String problem) {
+    return new ConfigException(file + ":" + line + ": " + problem);
   }
 
-  static byte[] bytes(Path file) {
+  public static byte[] bytes(Path file) {
     if (Files.isDirectory(file)) {
-      throw new StartException(file + ": is a directory, not a configuration file");
+      throw new ConfigException(file + ": is a directory, not a configuration file");
     }
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(FILE_BYTES_MAX + 1);
       if (bytes.length > FILE_BYTES_MAX) {
-        throw new StartException(
+        throw new ConfigException(
             file + ": is larger than " + FILE_BYTES_MAX + " bytes; not a configuration file");
       }
       return bytes;
     } catch (NoSuchFileException e) {
-      throw new StartException(file + ": no such file", e);
+      throw new ConfigException(file + ": no such file", e);
     } catch (AccessDeniedException e) {
-      throw new StartException(file + ": cannot be read: permission denied", e);
+      throw new ConfigException(file + ": cannot be read: permission denied", e);
     } catch (IOException e) {
-      throw new StartException(file + ": cannot be read: " + e.getMessage(), e);
+      throw new ConfigException(file + ": cannot be read: " + e.getMessage(), e);
     }
   }
 
@@ -93,7 +93,7 @@ final class ConfigFile {
   }
 
   /** By the byte order mark, or else by the zero bytes around a first ASCII character. */
-  static Charset charset(byte[] bytes) {
+  public static Charset charset(byte[] bytes) {
     String start = HexFormat.of().formatHex(bytes, 0, Math.min(4, bytes.length));
     if (start.matches("0000feff|000000..")) {
       return UTF_32BE;

@@ -1,4 +1,4 @@
-package dev.funes.server;
+package dev.funes.server.dev;
 
 import dev.funes.broker.TopicAutoCreation;
 import dev.funes.cluster.NodeEndpoint;
@@ -9,9 +9,12 @@ import dev.funes.raft.RaftSettings;
 import dev.funes.replication.CompactionLimits;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.TierLimits;
+import dev.funes.server.EmbeddedNodes;
+import dev.funes.server.FunesNode;
+import dev.funes.server.NodeConfig;
+import dev.funes.server.StartException;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.store.StoreSettings;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -295,7 +298,7 @@ public final class DevCluster implements AutoCloseable {
     if (running.containsKey(node)) {
       throw new IllegalStateException("node " + id + " is already running");
     }
-    FunesNode started = FunesNode.start(config(node), fatal, StartupCheck.CONTACT_MILLIS, raft);
+    FunesNode started = EmbeddedNodes.start(config(node), fatal, /* isNewCluster= */ false, raft);
     running.put(node, started);
     return started;
   }
@@ -313,7 +316,7 @@ public final class DevCluster implements AutoCloseable {
 
   /** Stops a node without transferring leadership. The node keeps its data. */
   public void kill(int id) {
-    take(id, FunesNode::closeAtOnce);
+    take(id, EmbeddedNodes::closeAtOnce);
   }
 
   private void take(int id, Consumer<FunesNode> closer) {
@@ -341,7 +344,7 @@ public final class DevCluster implements AutoCloseable {
   public boolean awaitReady(long timeoutMillis) {
     return await(
         () ->
-            running.values().stream().noneMatch(FunesNode::isRaisingFeatureLevel)
+            running.values().stream().noneMatch(EmbeddedNodes::isRaisingFeatureLevel)
                 && DevLeaders.exist(placement, nodes()),
         timeoutMillis);
   }
@@ -373,22 +376,24 @@ public final class DevCluster implements AutoCloseable {
     CompletableFuture.allOf(
             running.values().stream()
                 // No leadership transfer: every node is stopping.
-                .map(node -> CompletableFuture.runAsync(node::closeAtOnce, DevCluster::run))
+                .map(
+                    node ->
+                        CompletableFuture.runAsync(
+                            () -> EmbeddedNodes.closeAtOnce(node), DevCluster::run))
                 .toArray(CompletableFuture<?>[]::new))
         .join();
     running.clear();
   }
 
   private void startAll() {
-    placement.nodes().forEach(node -> requireSameNodes(node.id()));
+    placement.nodes().forEach(node -> EmbeddedNodes.requireSameNodes(config(node.id())));
     boolean isNew =
-        placement.nodes().stream().allMatch(node -> StartupCheck.isNew(directory(node.id())));
-    int contactMillis = isNew ? 0 : StartupCheck.CONTACT_MILLIS;
+        placement.nodes().stream().allMatch(node -> EmbeddedNodes.isNew(directory(node.id())));
     List<CompletableFuture<FunesNode>> starts = new ArrayList<>();
     for (NodeEndpoint endpoint : placement.nodes()) {
       starts.add(
           CompletableFuture.supplyAsync(
-              () -> FunesNode.start(config(endpoint.id()), fatal, contactMillis, raft),
+              () -> EmbeddedNodes.start(config(endpoint.id()), fatal, isNew, raft),
               DevCluster::run));
     }
     RuntimeException failure = null;
@@ -420,7 +425,7 @@ public final class DevCluster implements AutoCloseable {
         node,
         known,
         directory(node),
-        directory(node).resolve(NodeConfig.RAFT_DATA_DEFAULT),
+        EmbeddedNodes.defaultRaftData(directory(node)),
         limits,
         replicaLimits,
         newcomer != null,
@@ -438,22 +443,6 @@ public final class DevCluster implements AutoCloseable {
         CompactionLimits.DEFAULTS,
         objectStore,
         TierLimits.DEFAULTS);
-  }
-
-  /** Rejects a directory that was created for a different set of nodes. */
-  private void requireSameNodes(NodeId node) {
-    Path directory = directory(node);
-    try {
-      NodeIdentity found = NodeIdentity.read(directory, config(node));
-      List<Integer> nodes = placement.nodes().stream().map(each -> each.id().value()).toList();
-      if (found != null && !found.nodes().equals(nodes)) {
-        throw new StartException(
-            "%s: this directory was created for nodes %s, but nodes %s were requested"
-                .formatted(directory.resolve(IdentityFile.NAME), found.nodes(), nodes));
-      }
-    } catch (IOException e) {
-      throw new StartException("%s cannot be read: %s".formatted(directory, e.getMessage()), e);
-    }
   }
 
   private Path directory(NodeId node) {

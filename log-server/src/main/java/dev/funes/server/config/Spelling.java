@@ -1,4 +1,4 @@
-package dev.funes.server;
+package dev.funes.server.config;
 
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package dev.funes.server;
+package dev.funes.server.config;
 
 import java.util.List;
 import java.util.Map;
@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
  * A YAML value with aliases and merge keys resolved. Scalars stay text, so that the key decides
  * what {@code no} or {@code 1.10} means.
  */
-sealed interface YamlValue {
+public sealed interface YamlValue {
   int SHOWN_CHARS_MAX = 60;
 
   /** Where the value starts, counted from 1. */

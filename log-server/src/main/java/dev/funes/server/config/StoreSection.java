@@ -1,4 +1,4 @@
-package dev.funes.server;
+package dev.funes.server.config;
 
 import dev.funes.store.StoreSettings;
 import dev.funes.store.StoreSettings.S3;
@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the {@code object-store} section of the configuration file. It opens no other file. */
-final class StoreSection {
+public final class StoreSection {
   private static final String KEY = "object-store";
 
   private StoreSection() {}
@@ -18,7 +18,7 @@ final class StoreSection {
    *
    * @param paths resolves paths relative to the configuration file
    */
-  static @Nullable StoreSettings read(ConfigSection top, ConfigPaths paths, int nodeId) {
+  public static @Nullable StoreSettings read(ConfigSection top, ConfigPaths paths, int nodeId) {
     if (!top.has(KEY)) {
       top.rejectEmpty(KEY, "set url or directory under it, or remove it");
       return null;

@@ -1,6 +1,7 @@
-package dev.funes.server;
+package dev.funes.server.dev;
 
 import dev.funes.broker.ListenerAddress;
+import dev.funes.server.config.ListenerSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;

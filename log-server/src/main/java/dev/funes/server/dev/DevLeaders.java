@@ -1,9 +1,10 @@
-package dev.funes.server;
+package dev.funes.server.dev;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.node.Replica;
+import dev.funes.server.FunesNode;
 import java.util.List;
 
 /** Checks and moves leadership among the running nodes of a {@link DevCluster}. */

@@ -1,4 +1,4 @@
-package dev.funes.server;
+package dev.funes.server.config;
 
 import dev.funes.broker.ListenerAddress;
 import dev.funes.cluster.HostPort;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code nodes} list of the configuration file. No id and no address occurs twice. */
-final class ConfiguredNodes {
+public final class ConfiguredNodes {
   private static final int PORT_MAX = 65_535;
 
   /** The optional listeners. Each has the keys NAME-port and NAME-advertised-host and -port. */
@@ -31,7 +31,7 @@ final class ConfiguredNodes {
    * @param entriesPort 0: any free port
    * @param advertised the address for clients; null if they use that of the endpoint
    */
-  record Node(
+  public record Node(
       NodeEndpoint endpoint,
       int entriesPort,
       String bindHost,
@@ -47,7 +47,7 @@ final class ConfiguredNodes {
 
   private ConfiguredNodes() {}
 
-  static ConfiguredNodes read(ConfigSection top) {
+  public static ConfiguredNodes read(ConfigSection top) {
     List<ConfigSection> sections = top.sections("nodes");
     if (sections.size() > Placement.NODES_MAX) {
       throw top.problem(
@@ -59,15 +59,15 @@ final class ConfiguredNodes {
     return configured;
   }
 
-  List<NodeEndpoint> endpoints() {
+  public List<NodeEndpoint> endpoints() {
     return nodes.stream().map(Node::endpoint).toList();
   }
 
-  @Nullable Node find(int id) {
+  public @Nullable Node find(int id) {
     return nodes.stream().filter(node -> node.endpoint.id().value() == id).findAny().orElse(null);
   }
 
-  Map<NodeId, HostPort> advertised() {
+  public Map<NodeId, HostPort> advertised() {
     Map<NodeId, HostPort> advertised = new HashMap<>();
     for (Node node : nodes) {
       if (node.advertised != null) {

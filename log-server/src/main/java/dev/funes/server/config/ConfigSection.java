@@ -1,11 +1,11 @@
-package dev.funes.server;
+package dev.funes.server.config;
 
-import static dev.funes.server.YamlValue.visible;
+import static dev.funes.server.config.YamlValue.visible;
 
-import dev.funes.server.YamlValue.Entry;
-import dev.funes.server.YamlValue.Mapping;
-import dev.funes.server.YamlValue.Scalar;
-import dev.funes.server.YamlValue.Sequence;
+import dev.funes.server.config.YamlValue.Entry;
+import dev.funes.server.config.YamlValue.Mapping;
+import dev.funes.server.config.YamlValue.Scalar;
+import dev.funes.server.config.YamlValue.Sequence;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * or the environment variable, the key with its path, and what is allowed. The valid keys are those
  * that were read, so call {@link #rejectUnknownKeys()} last.
  */
-final class ConfigSection {
+public final class ConfigSection {
   /** Top-level keys with this prefix are ignored; they are a place for anchors. */
   static final String EXTENSION_PREFIX = "x-";
 
@@ -55,7 +55,7 @@ final class ConfigSection {
     this.sectionOfKey = sectionOfKey;
   }
 
-  String text(String key) {
+  public String text(String key) {
     String value = optionalText(key);
     if (value == null) {
       throw missing(key);
@@ -63,7 +63,7 @@ final class ConfigSection {
     return value;
   }
 
-  @Nullable String optionalText(String key) {
+  public @Nullable String optionalText(String key) {
     YamlValue value = value(key);
     if (value == null) {
       return null;
@@ -79,7 +79,7 @@ final class ConfigSection {
   }
 
   /** The texts of the list under a key; at least one. */
-  List<String> texts(String key) {
+  public List<String> texts(String key) {
     YamlValue value = value(key);
     if (value == null) {
       throw missing(key);
@@ -92,7 +92,7 @@ final class ConfigSection {
     return items.stream().map(item -> ((Scalar) item).text()).toList();
   }
 
-  String choice(String key, List<String> choices, String absent) {
+  public String choice(String key, List<String> choices, String absent) {
     String text = optionalText(key);
     if (text != null && !choices.contains(text)) {
       throw problem(key, "must be one of " + String.join(", ", choices) + ", was " + shown(key));
@@ -101,17 +101,17 @@ final class ConfigSection {
   }
 
   /** Rejects a key that is written without a value. */
-  void rejectEmpty(String key, String hint) {
+  public void rejectEmpty(String key, String hint) {
     if (!has(key) && mapping.entries().containsKey(key)) {
       throw problem(key, "has no value; " + hint);
     }
   }
 
-  boolean has(String key) {
+  public boolean has(String key) {
     return value(key) != null;
   }
 
-  boolean flag(String key, boolean absent) {
+  public boolean flag(String key, boolean absent) {
     YamlValue value = value(key);
     if (value == null) {
       return absent;
@@ -123,14 +123,14 @@ final class ConfigSection {
     };
   }
 
-  int integer(String key, int min, int max) {
+  public int integer(String key, int min, int max) {
     if (!has(key)) {
       throw missing(key);
     }
     return integer(key, min, max, min);
   }
 
-  int integer(String key, int min, int max, int absent) {
+  public int integer(String key, int min, int max, int absent) {
     return (int) number(key, ConfigNumbers.COUNT, min, max, absent);
   }
 
@@ -146,7 +146,7 @@ final class ConfigSection {
     return number(key, ConfigNumbers.BYTES_PER_SECOND, min, max, absent);
   }
 
-  long millis(String key, long min, long max, long absent) {
+  public long millis(String key, long min, long max, long absent) {
     return number(key, ConfigNumbers.MILLIS, min, max, absent);
   }
 
@@ -176,7 +176,7 @@ final class ConfigSection {
   }
 
   /** The mapping under a key; an empty one if the key is absent. */
-  ConfigSection section(String key) {
+  public ConfigSection section(String key) {
     YamlValue value = value(key);
     return child(key, value == null ? new Mapping(mapping.line(), Map.of()) : value, line(key));
   }
@@ -209,7 +209,7 @@ final class ConfigSection {
     return new ConfigSection(file, variables, name(key), child, sectionOfKey);
   }
 
-  void rejectUnknownKeys() {
+  public void rejectUnknownKeys() {
     for (String key : unreadKeys()) {
       String section = sectionOfKey.get(key);
       if (section != null) {
@@ -228,17 +228,17 @@ final class ConfigSection {
     }
   }
 
-  StartException problem(String key, String problem) {
+  public ConfigException problem(String key, String problem) {
     return at(key, line(key), "'" + name(key) + "' " + problem);
   }
 
   /** The value of a key, for an error message. */
-  String shown(String key) {
+  public String shown(String key) {
     YamlValue value = value(key);
     return value == null ? "empty" : value.shown();
   }
 
-  private StartException missing(String key) {
+  private ConfigException missing(String key) {
     Entry entry = mapping.entries().get(key);
     if (entry != null) {
       boolean written = entry.value() instanceof Scalar scalar && !scalar.text().isEmpty();
@@ -253,15 +253,15 @@ final class ConfigSection {
         .orElseGet(
             () ->
                 path.isEmpty()
-                    ? new StartException(file + ": " + missing)
+                    ? new ConfigException(file + ": " + missing)
                     : at(key, mapping.line(), missing));
   }
 
-  private StartException unknown(String key, String hint) {
+  private ConfigException unknown(String key, String hint) {
     return at(key, line(key), "unknown key '" + name(visible(key)) + "'; " + hint);
   }
 
-  private StartException at(String key, int line, String problem) {
+  private ConfigException at(String key, int line, String problem) {
     String variable = variables.originOf(name(key));
     return variable == null
         ? ConfigFile.problem(file, line, problem)

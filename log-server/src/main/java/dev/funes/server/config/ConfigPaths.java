@@ -1,4 +1,4 @@
-package dev.funes.server;
+package dev.funes.server.config;
 
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -9,18 +9,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Resolves the directories and files of a configuration file. */
-final class ConfigPaths {
+public final class ConfigPaths {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigPaths.class);
 
   private final Path workingDirectory;
   private final Path home;
 
-  ConfigPaths(Path workingDirectory, Path home) {
+  public ConfigPaths(Path workingDirectory, Path home) {
     this.workingDirectory = workingDirectory;
     this.home = home;
   }
 
-  static ConfigPaths ofThisProcess() {
+  public static ConfigPaths ofThisProcess() {
     String home = Objects.requireNonNullElse(System.getenv("HOME"), "");
     return new ConfigPaths(
         Path.of("").toAbsolutePath(),
@@ -28,12 +28,12 @@ final class ConfigPaths {
   }
 
   /** Returns a copy that resolves relative paths from the directory of a file. */
-  ConfigPaths beside(Path file) {
+  public ConfigPaths beside(Path file) {
     return new ConfigPaths(workingDirectory.resolve(file).resolveSibling(""), home);
   }
 
   /** The absolute file under a key, with {@code {id}} and a leading {@code ~} replaced. */
-  Path file(ConfigSection section, String key, int nodeId) {
+  public Path file(ConfigSection section, String key, int nodeId) {
     Path file = directory(section, key, nodeId);
     if (Files.isDirectory(file)) {
       throw section.problem(key, "must be a file, but " + file + " is a directory");
@@ -47,7 +47,7 @@ final class ConfigPaths {
    * <p>A directory that exists under the literal name is always used. Version 0.1.0 took every path
    * literally, and a node that overlooked its data would start empty.
    */
-  Path directory(ConfigSection section, String key, int nodeId) {
+  public Path directory(ConfigSection section, String key, int nodeId) {
     String text = section.text(key).replace("{id}", Integer.toString(nodeId));
     Path literal;
     try {

@@ -1,11 +1,11 @@
-package dev.funes.server;
+package dev.funes.server.config;
 
-import static dev.funes.server.YamlValue.visible;
+import static dev.funes.server.config.YamlValue.visible;
 
-import dev.funes.server.YamlValue.Entry;
-import dev.funes.server.YamlValue.Mapping;
-import dev.funes.server.YamlValue.Scalar;
-import dev.funes.server.YamlValue.Sequence;
+import dev.funes.server.config.YamlValue.Entry;
+import dev.funes.server.config.YamlValue.Mapping;
+import dev.funes.server.config.YamlValue.Scalar;
+import dev.funes.server.config.YamlValue.Sequence;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,7 +33,7 @@ public final class ConfigVariables {
   private final Map<String, String> origins = new HashMap<>();
 
   /** Without a node id, the variables for a node's own entry are ignored. */
-  ConfigVariables(Map<String, String> environment, @Nullable Integer nodeId) {
+  public ConfigVariables(Map<String, String> environment, @Nullable Integer nodeId) {
     this.environment = environment;
     this.nodeId = nodeId;
   }
@@ -82,8 +82,8 @@ public final class ConfigVariables {
     return variable != null || parentEnd < 0 ? variable : originOf(path.substring(0, parentEnd));
   }
 
-  static StartException problem(String variable, String problem) {
-    return new StartException("environment variable " + visible(variable) + ": " + problem);
+  public static ConfigException problem(String variable, String problem) {
+    return new ConfigException("environment variable " + visible(variable) + ": " + problem);
   }
 
   private List<String> keys(String variable) {
