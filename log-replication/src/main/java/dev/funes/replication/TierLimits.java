@@ -7,7 +7,7 @@ package dev.funes.replication;
  * @param deleteDelayMillis how long an object stays after its segment was dropped, at least
  */
 public record TierLimits(long cacheBytes, long deleteDelayMillis) {
-  /** Room for the chunks that one lookup can scan. */
+  /** Large enough for the chunks that one lookup can scan. */
   public static final long CACHE_BYTES_MIN = 32 << 20;
 
   /** The limits of a node whose configuration file sets none. */

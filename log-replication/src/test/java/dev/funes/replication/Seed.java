@@ -2,10 +2,7 @@ package dev.funes.replication;
 
 import java.util.Random;
 
-/**
- * The seed of a randomized test: new each time, printed, and given again with {@code
- * -Dfunes.seed=}.
- */
+/** Chooses and prints the seed of a randomized test. Repeat a run with {@code -Dfunes.seed=}. */
 public final class Seed {
 
   private Seed() {}

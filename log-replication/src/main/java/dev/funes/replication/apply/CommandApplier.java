@@ -41,8 +41,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the commands of an entry do to the partitions and the keyed state. Depends on nothing but
- * the entries, in their order: no clock, no setting of the node. Apply thread only.
+ * Applies the commands of an entry to the partitions and the keyed state. The result depends only
+ * on the sequence of entries, never on a clock or a node setting. Apply thread only.
  */
 final class CommandApplier implements AutoCloseable {
 
@@ -79,9 +79,9 @@ final class CommandApplier implements AutoCloseable {
   }
 
   /**
-   * Total for every entry; an IOException is this node's own trouble.
+   * Applies an entry. Every command has an outcome; an IOException is a local failure.
    *
-   * @param data the batches that are not in the entry
+   * @param data the direct batches, which are stored outside the entry
    */
   EntryReply apply(long term, long index, DataEntry entry, DirectData data) throws IOException {
     this.leaderEpoch = Math.toIntExact(term);
@@ -179,7 +179,7 @@ final class CommandApplier implements AutoCloseable {
         });
   }
 
-  /** Appends a batch, or says why not. */
+  /** Appends a batch or returns a rejection. */
   @FunctionalInterface
   interface Attempt {
     Applied make() throws IOException;
@@ -192,7 +192,10 @@ final class CommandApplier implements AutoCloseable {
         : appendOnce(id, batch, attempt);
   }
 
-  /** A duplicate is one whatever was expected; a conflict leaves the producer where it was. */
+  /**
+   * Deduplicates by sequence number. A duplicate is recognized regardless of the expected offset,
+   * and a conflict leaves the producer's state unchanged.
+   */
   private Applied appendOnce(PartitionId id, RecordBatch batch, Attempt attempt)
       throws IOException {
     if (batch.producerId() < 0) {
@@ -226,7 +229,7 @@ final class CommandApplier implements AutoCloseable {
   }
 
   private Applied put(PutPartition put) throws IOException {
-    // The name becomes a directory, so it is never taken on trust.
+    // The name becomes a directory name, so always validate it.
     String problem = TopicName.problem(put.topicName());
     if (problem != null) {
       return new Invalid(problem);

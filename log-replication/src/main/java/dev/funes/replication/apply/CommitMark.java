@@ -40,7 +40,7 @@ final class CommitMark {
     this.durable = durable;
   }
 
-  /** Reads the mark in a raft group's directory. A missing or corrupt mark proves no commit. */
+  /** Reads the mark in a Raft group's directory. A missing or corrupt mark proves no commit. */
   static CommitMark open(Path directory) throws IOException {
     Path file = directory.resolve(FILE);
     byte[] bytes;

@@ -25,10 +25,11 @@ import org.slf4j.LoggerFactory;
  * Applies the rewrites of segments. Apply thread only, except for {@link #isRewriting}.
  *
  * <p>Invariant: no checkpoint is captured while a rewrite is open. A replica that restarts
- * therefore applies all pieces of a rewrite again, and decides on its swap like every other.
+ * therefore replays all chunks of a rewrite, and reaches the same decision on its swap as the
+ * others.
  */
 final class CompactionApplier implements AutoCloseable {
-  /** A rewrite is discarded after this much entry time without a piece. */
+  /** A rewrite is discarded after this much entry time without a chunk. */
   static final long IDLE_MILLIS_MAX = 30_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(CompactionApplier.class);
@@ -52,7 +53,7 @@ final class CompactionApplier implements AutoCloseable {
     this.changes = changes;
   }
 
-  /** Any thread. */
+  /** Thread-safe. */
   boolean isRewriting() {
     return open != null;
   }
@@ -162,7 +163,7 @@ final class CompactionApplier implements AutoCloseable {
     return new Done();
   }
 
-  /** Forgets a partition that was dropped. */
+  /** Deletes the compaction state of a dropped partition. */
   void dropped(PartitionId partition) throws IOException {
     Rewrite rewrite = open;
     if (rewrite != null && rewrite.partition.equals(partition)) {

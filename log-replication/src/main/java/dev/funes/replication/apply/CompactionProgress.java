@@ -44,7 +44,7 @@ public record CompactionProgress(
     tombstones = List.copyOf(tombstones);
   }
 
-  /** Reads the progress as applied on this node. Any thread. */
+  /** Reads the progress as applied on this node. Thread-safe. */
   public static CompactionProgress read(KeyedState keyed, PartitionId partition) {
     return decode(keyed.rows().get(StateTable.COMPACTION, key(partition)));
   }

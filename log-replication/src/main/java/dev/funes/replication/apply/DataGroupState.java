@@ -38,21 +38,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What one data raft group has applied on this node: partitions and keyed state. A restart goes
- * back to the newest checkpoint, and the Raft log brings the rest.
+ * The state machine of one data Raft group on this node: its partitions and keyed state. A restart
+ * opens the newest checkpoint and replays the Raft log from there.
  */
 public final class DataGroupState implements GroupStateMachine {
 
   private static final Logger LOG = LoggerFactory.getLogger(DataGroupState.class);
 
   /**
-   * What the raft groups of a node share.
+   * The resources that the Raft groups of a node share.
    *
-   * @param background the checkpoint thread of the node: one job at a time
-   * @param openFilesMax files that the active segments of one raft group may have open
-   * @param diskIsShort whether what can be deleted should be, soon
-   * @param catchUp what copies of checkpoints share
-   * @param smallProducers is told of what is applied
+   * @param background the node's single checkpoint thread
+   * @param openFilesMax the limit on open files for the active segments of one Raft group
+   * @param diskIsShort true if disk space is low, so that obsolete files should be deleted soon
+   * @param catchUp the resources for copying checkpoints
+   * @param smallProducers is notified of each applied entry
    */
   public record Context(
       ReplicaLimits limits,
@@ -70,12 +70,12 @@ public final class DataGroupState implements GroupStateMachine {
   private final Consumer<PartitionId> listener;
   private final CheckpointCopies copies;
   private final DirectData data;
-  private volatile OpenState open; // another one after each copy of a checkpoint
+  private volatile OpenState open; // Replaced when a copied checkpoint is installed.
   private volatile boolean leads;
   private volatile Runnable onLeadershipChanged = () -> {};
 
-  private volatile TermIndexed applied; // read on any thread
-  private volatile long appliedBytes; // read on any thread
+  private volatile TermIndexed applied;
+  private volatile long appliedBytes;
   private volatile long commandIndex;
   private boolean failed; // apply thread only
 
@@ -103,9 +103,9 @@ public final class DataGroupState implements GroupStateMachine {
   }
 
   /**
-   * Goes back to the newest checkpoint in the raft group's directory, or begins empty.
+   * Opens the newest checkpoint in the Raft group's directory, or an empty state if there is none.
    *
-   * @param listener is told of partitions that come and go, on the apply thread
+   * @param listener is notified of created and dropped partitions, on the apply thread
    */
   public static DataGroupState restore(
       RaftGroupId group, Path directory, Context context, Consumer<PartitionId> listener)
@@ -119,42 +119,42 @@ public final class DataGroupState implements GroupStateMachine {
         OpenState.restore(group, directory, context, listener));
   }
 
-  /** The partitions as they are now; another object after a copy of a checkpoint. Any thread. */
+  /** Returns the partitions. Installing a checkpoint replaces the object. Thread-safe. */
   public LocalPartitions partitions() {
     return open.partitions();
   }
 
-  /** The keyed state as it is now; another object after a copy of a checkpoint. Any thread. */
+  /** Returns the keyed state. Installing a checkpoint replaces the object. Thread-safe. */
   public KeyedState keyed() {
     return open.keyed();
   }
 
-  /** The slots as they are now; another object after a copy of a checkpoint. Any thread. */
+  /** Returns the transaction slots. Installing a checkpoint replaces the object. Thread-safe. */
   public PartitionSlots slots() {
     return open.applier().slots();
   }
 
-  /** The checkpoints of this node, for others to copy. Any thread. */
+  /** Returns the checkpointer, which also serves checkpoints to other nodes. Thread-safe. */
   public Checkpointer checkpointer() {
     return open.checkpointer();
   }
 
-  /** The copy of a checkpoint that is under way; null when none is. Any thread. */
+  /** Returns the progress of the running checkpoint copy, or null. Thread-safe. */
   public @Nullable CopyProgress copying() {
     return copies.progress();
   }
 
-  /** Whether the rewrite of a segment is open, which pauses checkpoints. Any thread. */
+  /** Whether the rewrite of a segment is open, which pauses checkpoints. Thread-safe. */
   public boolean isRewriting() {
     return open.applier().compaction().isRewriting();
   }
 
-  /** Whether this node may take commands for the raft group. Any thread. */
+  /** Returns true if this node is the leader and may accept commands. Thread-safe. */
   public boolean leads() {
     return leads;
   }
 
-  /** Is run after each change of leadership, on any thread. */
+  /** Sets the listener for leadership changes. It may run on any thread. */
   public void onLeadershipChanged(Runnable listener) {
     onLeadershipChanged = listener;
   }
@@ -171,7 +171,7 @@ public final class DataGroupState implements GroupStateMachine {
       sizeBytes += entry.directBytes();
       context.smallProducers.applied(group, entry);
     } catch (MalformedEntryException e) {
-      // Total: every replica has the same bytes, and none of them does anything.
+      // Skipping is deterministic: every replica has the same bytes and skips them too.
       LOG.error("raft group {}: skipping malformed entry {}", group, index, e);
       reply = new EntryReply(List.of());
     } catch (UnknownCommandException e) {
@@ -197,7 +197,7 @@ public final class DataGroupState implements GroupStateMachine {
   public record Capture(
       CheckpointManifest manifest, long commandIndex, Path directory, Runnable release) {}
 
-  /** The Raft index of the last command that was applied, or of the checkpoint. Any thread. */
+  /** The Raft index of the last command that was applied, or of the checkpoint. Thread-safe. */
   public long commandIndex() {
     return commandIndex;
   }
@@ -273,7 +273,7 @@ public final class DataGroupState implements GroupStateMachine {
     copies.leaderIs(leader);
   }
 
-  /** Readers of what was there before fail, and find what is there now when they look again. */
+  /** Installs a copied checkpoint. Reads of the old state fail, and a retry sees the new state. */
   @Override
   public synchronized void reopen() throws IOException {
     OpenState former = open;
@@ -294,7 +294,7 @@ public final class DataGroupState implements GroupStateMachine {
     return open.checkpointer().isCopied();
   }
 
-  /** Takes a last checkpoint, so that the next start has little to apply again. */
+  /** Takes a final checkpoint, so that the next start has little to replay. */
   @Override
   public void close() throws IOException {
     copies.close();
@@ -311,7 +311,7 @@ public final class DataGroupState implements GroupStateMachine {
     }
   }
 
-  /** Leaves the files as a crash would: what was not forced may be there or not. */
+  /** Closes without a checkpoint. As after a crash, only fsynced data is sure to survive. */
   synchronized void abandon() {
     failed = true;
     copies.close();

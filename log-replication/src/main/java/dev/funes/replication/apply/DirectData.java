@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The batches of {@link DirectAppend} commands, which are in the segments and not in the Raft log.
- * The data of an entry is these batches one after the other, headers and all.
+ * Writes and reads the batches of {@link DirectAppend} commands, which are stored in the segments
+ * instead of the Raft log. The data of an entry is the concatenation of these batches, including
+ * their headers.
  *
  * <p>Invariant: before a batch is overwritten, the {@link CommitMark} covers its entry, unless a
  * new leader has discarded that entry.
@@ -42,16 +43,17 @@ public final class DirectData implements EntryData {
   private final DirectWriter writer = new DirectWriter();
   private final MissingBatches missing = new MissingBatches();
 
-  /** From this Raft index on this process has written all batches, and they were whole. */
+  /** This process wrote all batches from this Raft index on, and their checksums were valid. */
   private volatile long wholeFrom = Long.MAX_VALUE;
 
   /** Batches before this Raft index may have left the page cache. */
   private volatile long cachedFrom;
 
   /**
-   * @param partitions the directory of all partitions of the raft group
-   * @param logs the partitions that this replica has come to
-   * @param leads whether consumers come here; else the page cache is left to other raft groups
+   * @param partitions the parent directory of the Raft group's partitions
+   * @param logs returns a partition's log, or null if this replica has not created it
+   * @param leads true on the leader, which serves the consumers. A follower leaves the page cache
+   *     to other Raft groups
    */
   DirectData(
       Path partitions,
@@ -64,7 +66,7 @@ public final class DirectData implements EntryData {
     this.leads = leads;
   }
 
-  /** Batches back to back in one segment. */
+  /** Contiguous batches in one segment. */
   private record Run(DirectAppend first, int bytes) {
 
     boolean isFollowedBy(DirectAppend next) {
@@ -73,14 +75,15 @@ public final class DirectData implements EntryData {
     }
   }
 
-  /** Committed batches of which this replica has the header alone. */
+  /** Returns the committed batches of which this replica has only the header. */
   public MissingBatches missing() {
     return missing;
   }
 
   /**
-   * Appends the batch of a committed command to a log that ends at its offset. It gets its offsets
-   * also when it is missing here, as on every replica, and is damage then. Apply thread only.
+   * Appends the batch of a committed command to a log that ends at its base offset. A batch that is
+   * missing locally still takes its offsets, as on every replica, and is treated as corruption.
+   * Apply thread only.
    */
   void append(DirectAppend append, PartitionLog log, long index, long timeMillis)
       throws IOException {
@@ -221,8 +224,8 @@ public final class DirectData implements EntryData {
   }
 
   /**
-   * The header and then zeros, which its checksum gives away. The batch was trimmed, damaged, or,
-   * mostly, refused: then others were written over it.
+   * Writes the header followed by zeros, which fails the checksum. Usually the batch was rejected
+   * and overwritten; it may also have been trimmed or corrupted.
    */
   private static void putStandIn(DirectAppend append, ByteBuffer into) {
     into.put(append.header().duplicate());
@@ -238,7 +241,7 @@ public final class DirectData implements EntryData {
     }
   }
 
-  /** None of an entry that makes no sense: it is skipped when it is applied. */
+  /** Returns the entry's direct appends; none if it cannot be decoded, as it is never applied. */
   private static List<DirectAppend> appends(ByteBuffer command) {
     List<DirectAppend> appends = new ArrayList<>();
     try {

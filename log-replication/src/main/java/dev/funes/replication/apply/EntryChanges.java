@@ -5,14 +5,13 @@ import dev.funes.state.StateChanges;
 import java.io.IOException;
 
 /**
- * What the entry at hand has changed of the keyed state and not written yet. Most commands only
- * collect; one that reads what it could not find among the collected changes has them written
- * first. Apply thread only.
+ * Buffers the current entry's changes to the keyed state. Most commands only add to the buffer. A
+ * command whose reads bypass the buffer must flush it first. Apply thread only.
  */
 final class EntryChanges implements AutoCloseable {
 
   private final KeyedState keyed;
-  private StateChanges changes; // used again while there are none
+  private StateChanges changes; // Reused while it is empty.
   private long index;
 
   EntryChanges(KeyedState keyed) {
@@ -20,7 +19,7 @@ final class EntryChanges implements AutoCloseable {
     this.changes = keyed.changes();
   }
 
-  /** What comes now belongs to the entry of this Raft index. */
+  /** Starts the entry with this Raft index. */
   void begin(long index) {
     this.index = index;
   }
@@ -29,7 +28,7 @@ final class EntryChanges implements AutoCloseable {
     return changes;
   }
 
-  /** Entries of plain batches change nothing here, and then nothing is written. */
+  /** Writes the buffered changes, if any. Batches without a producer id cause none. */
   void flush() throws IOException {
     if (!changes.isEmpty()) {
       keyed.write(changes, index);

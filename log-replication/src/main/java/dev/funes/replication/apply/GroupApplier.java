@@ -44,9 +44,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What commands do to consumer groups. Whoever may not change an offset any more is refused here,
- * where all replicas decide the same, and not by a coordinator that may itself be out of date.
- * Apply thread only.
+ * Applies the commands of consumer groups. Stale members are fenced here, where all replicas reach
+ * the same decision, because the coordinator itself may be stale. Apply thread only.
  */
 final class GroupApplier {
 
@@ -208,7 +207,7 @@ final class GroupApplier {
       throws IOException {
     changes.now().putGroupRecord(group, next.encode());
     long historyId = offsets == null ? 0 : set(group, offsets);
-    changes.flush(); // so that the record can be read when it is not kept in memory any more
+    changes.flush(); // The record must be readable after the cache evicts it.
     groups.put(group, KnownGroup.of(next));
     return new GroupUpdated(next.version(), historyId);
   }
@@ -222,14 +221,14 @@ final class GroupApplier {
       return ClassicRejection.HAS_MEMBERS;
     }
     slots.supersedeAll(group);
-    changes.flush(); // what is written can be deleted more cheaply
+    changes.flush(); // Flushed rows are cheaper to delete.
     changes.now().deleteGroup(group);
     changes.flush();
     groups.put(group, KnownGroup.of(null));
     return new Done();
   }
 
-  /** The proposer looked before; what was stored since then stays. */
+  /** Checks the expiry again, because the group may have been used since the proposal. */
   private Applied expire(ExpireGroup expire) throws IOException {
     changes.flush();
     return !slots.hasOpenSlot(expire.group())
@@ -264,7 +263,7 @@ final class GroupApplier {
     return new Done();
   }
 
-  /** Sets all targets, those that stay as they are too; returns the id in the history. */
+  /** Sets all target offsets, including unchanged ones, and returns the history entry's id. */
   private long set(String group, OffsetUpdate update) {
     List<OffsetChange> changed = new ArrayList<>(update.targets().size());
     for (OffsetTarget target : update.targets()) {

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The part that consumer groups take in transactions. Offsets stay staged in the producer's slot
+ * Applies the consumer groups' side of transactions. Offsets stay staged in the producer's slot
  * until the coordinator closes it. Apply thread only.
  */
 final class GroupSlots {

@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Records of the consumer groups that were used last, decoded: one of 1,000 members takes longer to
- * decode than its members' commits take to apply. Apply thread only.
+ * An LRU cache of decoded consumer group records. Decoding a record with 1,000 members takes longer
+ * than applying their commits. Apply thread only.
  */
 final class KnownGroups {
 
@@ -22,7 +22,7 @@ final class KnownGroups {
     this.keyed = keyed;
   }
 
-  /** What was written; of what is only collected yet, {@link #put} must have been told. */
+  /** Reads the database on a miss, so an unflushed record must have been passed to {@link #put}. */
   KnownGroup get(String group) {
     KnownGroup known = recent.get(group);
     if (known == null) {
@@ -36,7 +36,7 @@ final class KnownGroups {
   void put(String group, KnownGroup known) {
     KnownGroup before = recent.put(group, known);
     weight += known.weight() - (before == null ? 0 : before.weight());
-    // The newest stays, however large it is.
+    // Never evict the newest record, however large it is.
     Iterator<KnownGroup> oldest = recent.values().iterator();
     while (weight > WEIGHT_MAX && recent.size() > 1) {
       weight -= oldest.next().weight();

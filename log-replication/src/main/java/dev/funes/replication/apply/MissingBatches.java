@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The segments of a raft group into which batches were applied that are not there, on their way
- * from the apply thread to the scrubber. Thread-safe.
+ * Passes the segments that lack an applied batch from a Raft group's apply thread to the scrubber.
+ * Thread-safe.
  */
 public final class MissingBatches {
   private final Map<SegmentId, Long> lastOffsets = new HashMap<>();
@@ -17,9 +17,9 @@ public final class MissingBatches {
   }
 
   /**
-   * Hands them over, once none was added since the call before. A replica that catches up misses
-   * what the others have trimmed or compacted, and will reach that trim or swap: this is no
-   * corruption to report.
+   * Removes and returns the segments, but only if none was added since the previous call. A replica
+   * that is catching up lacks batches that the others have trimmed or compacted. It will reach that
+   * trim or swap, so they must not be reported as corruption.
    *
    * @return the offset of the last missing batch of each segment. A swap may since have split the
    *     segment, and moved that batch to another one

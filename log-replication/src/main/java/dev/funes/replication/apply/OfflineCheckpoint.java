@@ -12,16 +12,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** What a node's newest checkpoint says of a partition; for tools that look at its files. */
+/** Reads a partition's state from a node's newest checkpoint, for tools that inspect its files. */
 public final class OfflineCheckpoint {
   private OfflineCheckpoint() {}
 
   /**
-   * Of the partition in a directory: {@link PartitionCheckpoint#EMPTY} when it came after the
-   * checkpoint or there is none yet, and null when the directory is not in a node's place for it,
-   * such as that of a copy.
+   * Returns the checkpoint of the partition in a directory.
    *
-   * @throws CorruptLogException when the checkpoint is damaged
+   * @return {@link PartitionCheckpoint#EMPTY} if no checkpoint lists the partition yet; null if the
+   *     directory is outside a node's layout, as a copy may be
+   * @throws CorruptLogException if the checkpoint is corrupt
    */
   public static @Nullable PartitionCheckpoint of(Path partition) throws IOException {
     Path own = partition.toAbsolutePath().normalize();
@@ -42,7 +42,7 @@ public final class OfflineCheckpoint {
     return PartitionCheckpoint.EMPTY;
   }
 
-  /** A node that runs may delete it for a newer one just now. */
+  /** Retries if a running node replaces the checkpoint during the read. */
   private static @Nullable Checkpoint newest(CheckpointStore store) throws IOException {
     while (true) {
       try {

@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** The files of a data raft group, opened at their newest checkpoint, and what works on them. */
+/** The open files of a data Raft group, with their applier and checkpointer. */
 record OpenState(
     LocalPartitions partitions,
     KeyedState keyed,
@@ -23,10 +23,10 @@ record OpenState(
     Checkpointer checkpointer) {
 
   /**
-   * Goes back to the newest checkpoint in the raft group's directory, or begins empty. A checkpoint
-   * that was copied from another node, and that no start has gone over to yet, is the newest.
+   * Opens the newest checkpoint in the Raft group's directory, or an empty state if there is none.
+   * First installs a checkpoint that was copied from another node, if one is waiting.
    *
-   * @param listener is told of partitions that come and go, on the apply thread
+   * @param listener is notified of created and dropped partitions, on the apply thread
    */
   static OpenState restore(
       RaftGroupId group,
@@ -74,7 +74,7 @@ record OpenState(
     return new OpenState(partitions, keyed, new CommandApplier(partitions, keyed), checkpointer);
   }
 
-  /** Leaves the files as a crash would: what was not forced may be there or not. */
+  /** Closes without a checkpoint. As after a crash, only fsynced data is sure to survive. */
   void close() {
     checkpointer.close();
     applier.close();
@@ -82,7 +82,7 @@ record OpenState(
     keyed.close();
   }
 
-  /** The same, when another state takes the place of this one. */
+  /** Like {@link #close}, for a state that is about to be replaced. */
   void release() {
     checkpointer.close();
     applier.close();

@@ -100,7 +100,7 @@ public final class PartitionSlots {
     return partitions.computeIfAbsent(id, _ -> new OfPartition());
   }
 
-  /** A live view; removing an id forgets the partition. */
+  /** Returns a live view. Removing an id removes the partition's state. */
   Set<PartitionId> ids() {
     return partitions.keySet();
   }

@@ -30,7 +30,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges and applies the transitions of transactional ids. A decision is final, and the next
+ * Validates and applies the transitions of transactional ids. A decision is final, and the next
  * transaction or instance is admitted only after every participant has it. Apply thread only.
  */
 final class TransactionApplier {

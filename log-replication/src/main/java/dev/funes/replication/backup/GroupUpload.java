@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lists and uploads the files of a captured Raft group. One thread. */
+/** Lists and uploads the files of a captured Raft group. Not thread-safe. */
 public final class GroupUpload {
   private final List<Item> items = new ArrayList<>();
 
@@ -88,7 +88,7 @@ public final class GroupUpload {
     if (writer.reuse(name, identity)) {
       return;
     }
-    // The checksum of a chunk would otherwise certify what the disk has damaged.
+    // Verify first, or corrupt data would be stored with a valid chunk checksum.
     if (!SegmentPrefix.wholeBatches(file, segment.baseOffset(), segment.positionBytes(), true)
         .is(segment)) {
       throw new IOException(file + " is corrupt; repair it with 'funes cluster scrub'");

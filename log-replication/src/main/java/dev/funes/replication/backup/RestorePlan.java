@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Places a backup on the nodes of a new cluster. Every node computes the same plan, and writes its
- * own replicas. One thread.
+ * own replicas. Not thread-safe.
  */
 public final class RestorePlan {
   private final ObjectStore source;

@@ -26,7 +26,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The clusters that share a store, and which backups and namespaces each one owns. One thread. */
+/**
+ * The clusters that share a store, and which backups and namespaces each one owns. Not thread-safe.
+ */
 public final class StoreOwners {
   /**
    * A namespace of tiered storage.
@@ -144,7 +146,7 @@ public final class StoreOwners {
       if (e instanceof StoreException failure && !failure.isDamage()) {
         throw failure;
       }
-      // The metadata is damaged, or a newer version wrote it. No configuration matches this owner.
+      // The metadata is corrupt, or a newer version wrote it. No configuration matches this owner.
       return new StoreOwner(backup.clusterUuid(), backup.cluster(), List.of(), List.of());
     }
   }

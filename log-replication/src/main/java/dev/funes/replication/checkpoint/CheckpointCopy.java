@@ -26,8 +26,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the newest checkpoint of a data raft group from another node, checks all of it, and makes
- * it the one that the raft group goes over to.
+ * Copies the newest checkpoint of a data Raft group from another node, verifies it completely, and
+ * seals it for installation.
  */
 public final class CheckpointCopy {
 
@@ -38,7 +38,7 @@ public final class CheckpointCopy {
   private final CheckpointCopies.Running running;
 
   /**
-   * @param directory of the raft group
+   * @param directory the Raft group's directory
    */
   public CheckpointCopy(
       RaftGroupId group,
@@ -54,12 +54,11 @@ public final class CheckpointCopy {
   }
 
   /**
-   * Makes the copy, or finds it made.
+   * Copies the checkpoint, or reuses a complete earlier copy.
    *
-   * @param firstIndex of the other node's Raft log
-   * @param own the newest checkpoint that this node has itself
-   * @return what the raft group can go over to; null when the other node has nothing that would
-   *     help
+   * @param firstIndex the first index of the other node's Raft log
+   * @param own this node's newest checkpoint
+   * @return the checkpoint to install; null if the other node has no newer one
    */
   public @Nullable TermIndexed copy(long firstIndex, TermIndexed own) throws IOException {
     CheckpointManifest made = files.arrivedManifest();
@@ -79,8 +78,8 @@ public final class CheckpointCopy {
       copyState(listing, incoming.resolve(Checkpointer.STATE));
       copySegments(manifest, incoming.resolve(PartitionFiles.DIRECTORY));
     } catch (CheckpointCopies.DiskFullException e) {
-      DirectoryOperations.deleteTree(
-          incoming); // Else nobody could write any more where this node has a replica.
+      // Free the space, or all Raft groups of this node would keep rejecting writes.
+      DirectoryOperations.deleteTree(incoming);
       throw e;
     }
     running.requireGoingOn();
@@ -120,7 +119,7 @@ public final class CheckpointCopy {
     return manifest;
   }
 
-  /** How much there is to copy; refused when it cannot fit. */
+  /** Computes the size of the copy, and throws if it does not fit on the disk. */
   private void plan(CheckpointListing listing, CheckpointManifest manifest, Path incoming)
       throws IOException {
     long total = listing.files().stream().mapToLong(CheckpointFile::sizeBytes).sum();
@@ -141,9 +140,9 @@ public final class CheckpointCopy {
   }
 
   /**
-   * Where this node may have segments of a partition.
+   * Returns the local directories that may hold segments of a partition.
    *
-   * @param former the files of a replica that was found damaged
+   * @param former the directory of a quarantined replica
    */
   private List<SegmentCopy.Own> own(PartitionId id, String topicName, @Nullable Path former) {
     List<SegmentCopy.Own> own = new ArrayList<>();
@@ -171,7 +170,8 @@ public final class CheckpointCopy {
     }
     deleteOthers(target, wanted);
     Path tried = files.incoming().resolve("tried");
-    KeyedState.restore(target, tried).close(); // reads all of it, from a copy
+    // Verify the state by reading all of it from a scratch copy.
+    KeyedState.restore(target, tried).close();
     DirectoryOperations.deleteTree(tried);
   }
 
@@ -197,7 +197,7 @@ public final class CheckpointCopy {
     deleteOthers(target, partitions);
   }
 
-  /** What an earlier, given up copy brought. */
+  /** Deletes the leftovers of an earlier, abandoned copy. */
   private static void deleteOthers(Path directory, Set<Path> wanted) throws IOException {
     for (Path each : DirectoryOperations.list(directory)) {
       if (!wanted.contains(each)) {

@@ -4,18 +4,17 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * What a node that copies a checkpoint has to know of it.
+ * Describes a checkpoint to a node that copies it.
  *
- * @param term Raft term of the last entry applied
- * @param index Raft index of the last entry applied
- * @param manifest the manifest of a data raft group, or the whole snapshot of the metadata raft
- *     group, as it is on disk
- * @param files of the keyed state; the segments are in the manifest
+ * @param term the Raft term of the last applied entry
+ * @param index the Raft index of the last applied entry
+ * @param manifest the manifest of a data Raft group, or the entire metadata snapshot, as stored on
+ *     disk
+ * @param files the files of the keyed state; the manifest lists the segments
  */
 public record CheckpointListing(
     long term, long index, ByteBuffer manifest, List<CheckpointFile> files) {
 
-  /** Copies the list. */
   public CheckpointListing {
     files = List.copyOf(files);
   }

@@ -28,9 +28,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checkpoints of one data raft group that other nodes are copying. While there is one, nothing
- * that a checkpoint lists is deleted, and the Raft log after the oldest of them is kept, so that
- * who has copied it can go on from there. A node that has not read for a minute is gone.
+ * Pins the checkpoints of one data Raft group while other nodes copy them. While any pin exists, no
+ * file of a checkpoint is deleted, and the Raft log after the oldest pin is retained so that the
+ * other node can continue from there. A pin expires after a minute without a read.
  */
 final class CheckpointPins {
 
@@ -56,20 +56,20 @@ final class CheckpointPins {
   private final Path directory;
   private final LongSupplier nanos;
   private final AtomicInteger holds = new AtomicInteger();
-  // Changed under the lock of this, which is held while files are read or deleted; any thread
-  // looks.
+  // Pins are added under this object's lock, which is also held while files are read or deleted.
+  // Any thread may read or expire them without it.
   private final NavigableMap<Long, Pin> pins = new ConcurrentSkipListMap<>();
-  private volatile @Nullable TermIndexed next; // What is about to be kept.
+  private volatile @Nullable TermIndexed next; // The checkpoint that is being pinned.
 
   /**
-   * @param directory of the raft group
+   * @param directory the Raft group's directory
    */
   CheckpointPins(Path directory, LongSupplier nanos) {
     this.directory = directory;
     this.nanos = nanos;
   }
 
-  /** Keeps the newest checkpoint for who wants to copy it; null when there is none. */
+  /** Pins and returns the newest checkpoint, or returns null if there is none. */
   synchronized @Nullable CheckpointListing pin(CheckpointStore store) throws IOException {
     Checkpoint newest = store.newest();
     if (newest == null) {
@@ -90,9 +90,9 @@ final class CheckpointPins {
   }
 
   /**
-   * Opens a file of a checkpoint that is kept.
+   * Opens a file of a pinned checkpoint.
    *
-   * @throws IOException when it is not kept any more, or has no such file
+   * @throws IOException if the pin has expired or the checkpoint has no such file
    */
   synchronized CheckpointReader open(long index, String name, long position) throws IOException {
     dropOld();
@@ -109,7 +109,7 @@ final class CheckpointPins {
         source.file, position, source.sizeBytes, () -> pin.readNanos = nanos.getAsLong());
   }
 
-  /** Runs something that deletes, unless somebody copies; then the next checkpoint will do it. */
+  /** Runs a deletion unless a pin or a hold exists. The next checkpoint then retries it. */
   synchronized void deleteUnlessPinned(Deletion deletion) throws IOException {
     dropOld();
     if (pins.isEmpty() && !isHeld()) {
@@ -135,11 +135,12 @@ final class CheckpointPins {
   }
 
   /**
-   * The bound, or the oldest checkpoint that is kept, when that is before it. Waits for nobody: the
-   * apply thread asks.
+   * Returns the earlier of the bound and the oldest pin. Takes no lock, because the apply thread
+   * calls it.
    */
   TermIndexed oldest(TermIndexed bound) {
-    TermIndexed coming = next; // Before the map is looked at, where it may be by then.
+    // Read this before the map, or a pin that moves into the map could be missed.
+    TermIndexed coming = next;
     dropOld();
     Map.Entry<Long, Pin> first = pins.firstEntry();
     TermIndexed oldest = first == null ? coming : first.getValue().at;
@@ -181,7 +182,7 @@ final class CheckpointPins {
         nanos.getAsLong());
   }
 
-  /** CRC-32C over a whole file. */
+  /** Returns the CRC-32C of a file. */
   static int crc(Path file) throws IOException {
     CRC32C crc = new CRC32C();
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one file of a checkpoint that is kept for another node. One thread at a time. */
+/** Reads one file of a pinned checkpoint for another node. Not thread-safe. */
 public final class CheckpointReader implements AutoCloseable {
 
   private final FileChannel channel;
@@ -31,7 +31,7 @@ public final class CheckpointReader implements AutoCloseable {
     this.stillRead = stillRead;
   }
 
-  /** The next bytes, at most so many; null at the end. */
+  /** Reads up to {@code bytesMax} bytes. Returns null at the end of the file. */
   public @Nullable ByteBuffer next(int bytesMax) throws IOException {
     if (position == end) {
       return null;

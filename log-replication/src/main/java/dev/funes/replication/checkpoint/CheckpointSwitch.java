@@ -12,20 +12,20 @@ import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts a checkpoint that was copied from another node in place of what a raft group has on disk.
+ * Replaces a Raft group's files with a checkpoint that was copied from another node.
  *
  * <pre>
- * incoming/  manifest, state/, partitions/   being copied
- * arrived/   the same, whole and durable     from here on, every start goes over to it
+ * incoming/  the copy in progress: manifest, state/, partitions/
+ * arrived/   the same, complete and fsynced; any later start installs it
  * </pre>
  *
- * <p>One rename makes the copy the one that counts. What follows can be done again after a crash at
- * any step: {@code partitions} is exchanged, and what is left of {@code arrived}, just what a
- * checkpoint is made of, becomes {@code checkpoints/<index>}.
+ * <p>One rename commits the copy. The remaining steps can be repeated after a crash at any point:
+ * {@code partitions} is swapped, and the rest of {@code arrived}, which has the layout of a
+ * checkpoint, becomes {@code checkpoints/<index>}.
  */
 public final class CheckpointSwitch {
 
-  /** In a checkpoint that was copied: the Raft log here may end before it. */
+  /** The marker file of a copied checkpoint. The local Raft log may end before its index. */
   public static final String COPIED = "copied";
 
   private static final String REPLACED = "replaced";
@@ -33,14 +33,14 @@ public final class CheckpointSwitch {
   private final Path directory;
   private final Steps steps;
 
-  /** Is told of every step before it is taken; a test makes the node crash there. */
+  /** Called before every step, so that tests can simulate a crash there. */
   @FunctionalInterface
   interface Steps {
     void before(String step) throws IOException;
   }
 
   /**
-   * @param directory of the raft group
+   * @param directory the Raft group's directory
    */
   public CheckpointSwitch(Path directory) {
     this(directory, _ -> {});
@@ -51,7 +51,7 @@ public final class CheckpointSwitch {
     this.steps = steps;
   }
 
-  /** Where a copy is put together. */
+  /** Returns the directory in which a copy is assembled. */
   Path incoming() {
     return directory.resolve("incoming");
   }
@@ -60,14 +60,14 @@ public final class CheckpointSwitch {
     return directory.resolve("arrived");
   }
 
-  /** What the copy that counts holds; null when there is none. */
+  /** Returns the manifest of the sealed copy, or null if there is none. */
   @Nullable CheckpointManifest arrivedManifest() throws IOException {
     return Files.exists(arrived())
         ? CheckpointStore.manifest(arrived().resolve(CheckpointStore.MANIFEST))
         : null;
   }
 
-  /** The incoming copy is whole; every file in it is durable. */
+  /** Commits the incoming copy. All its files must be complete and fsynced. */
   void seal() throws IOException {
     steps.before("mark it as a copy");
     Path mark = incoming().resolve(COPIED);
@@ -83,7 +83,7 @@ public final class CheckpointSwitch {
     steps.before("end of the copy");
   }
 
-  /** An older copy that counts, and has not been gone over to, is gone on from. */
+  /** Reopens a sealed copy that was never installed, so that a newer copy can reuse its files. */
   void unseal() throws IOException {
     if (Files.exists(arrived())) {
       DirectoryOperations.deleteTree(incoming());
@@ -92,8 +92,8 @@ public final class CheckpointSwitch {
   }
 
   /**
-   * Goes over to the copy that counts, when there is one that is newer than the newest checkpoint;
-   * nobody may have the raft group's files open.
+   * Installs the sealed copy if it is newer than the newest checkpoint. The Raft group's files must
+   * be closed.
    */
   public void finish(CheckpointStore store) throws IOException {
     CheckpointManifest copied = arrivedManifest();
@@ -140,7 +140,7 @@ public final class CheckpointSwitch {
     steps.before("end");
   }
 
-  /** Drops an unfinished copy that is not newer than this; the raft group caught up without it. */
+  /** Deletes an unfinished copy at or below this index: the replica caught up without it. */
   void dropIncoming(long index) throws IOException {
     Path manifest = incoming().resolve(CheckpointStore.MANIFEST);
     if (Files.exists(manifest) && CheckpointStore.manifest(manifest).index() <= index) {

@@ -20,12 +20,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the checkpoints of one data raft group.
+ * Takes the checkpoints of one data Raft group, one at a time.
  *
- * <p>The apply thread captures what is there: positions of the partitions and hard links of the
- * keyed state, both at the same Raft index. The checkpoint thread then forces the segments, writes
- * the manifest, and only when that is durable publishes the checkpoint and deletes what only older
- * ones need. One at a time.
+ * <p>The apply thread captures the positions of the partitions and hard links to the keyed state,
+ * both at the same Raft index. The checkpoint thread then fsyncs the segments and writes the
+ * manifest. Only when that is durable does it publish the checkpoint and delete the files that only
+ * older ones need.
  */
 public final class Checkpointer {
 
@@ -36,7 +36,7 @@ public final class Checkpointer {
   private static final long SHORT_CHECKPOINT_MILLIS = 3_000;
   static final long DROPPED_CHECKPOINT_MILLIS = 30_000;
 
-  /** To free so much of the disk is worth a checkpoint at once. */
+  /** Dropping this many bytes triggers a checkpoint, which frees their disk space. */
   static final int DROPPED_BYTES = 16 << 20;
 
   /** An offset takes few bytes of the Raft log, but its replay costs a lookup and a write. */
@@ -62,14 +62,15 @@ public final class Checkpointer {
   private volatile boolean keepsDropped; // written under the lock
   private boolean closed; // guarded by this
   private @Nullable Job undeleted; // guarded by this
-  private TermIndexed captured = TermIndexed.NONE; // apply thread only, as all below
+  // Only the apply thread uses this field and those below.
+  private TermIndexed captured = TermIndexed.NONE;
   private @Nullable Job lastJob;
   private long capturedMillis;
   private long capturedBytes;
   private long capturedOffsetWrites;
 
   /**
-   * @param directory of the raft group
+   * @param directory the Raft group's directory
    */
   public Checkpointer(
       String name,
@@ -98,7 +99,7 @@ public final class Checkpointer {
     this.latestMillis = capturedMillis;
   }
 
-  /** The state was restored from this checkpoint. Before the first call of anything else. */
+  /** Records the checkpoint that the state was restored from. Call it before any other method. */
   public void restored(Checkpoint checkpoint) {
     CheckpointManifest manifest = checkpoint.manifest();
     latest = new TermIndexed(manifest.term(), manifest.index());
@@ -107,27 +108,27 @@ public final class Checkpointer {
     keeping.add(latest, manifest.timeMillis(), 0);
   }
 
-  /** Whether the state was restored from a copy that another node's checkpoint is. Any thread. */
+  /** Returns true if the newest checkpoint was copied from another node. Thread-safe. */
   public boolean isCopied() {
     return Files.exists(store.directoryOf(latest.index()).resolve(CheckpointSwitch.COPIED));
   }
 
-  /** The newest durable checkpoint. Any thread. */
+  /** The newest durable checkpoint. Thread-safe. */
   public TermIndexed latest() {
     return latest;
   }
 
-  /** The time of the newest checkpoint, or of the start if there is none. Any thread. */
+  /** The time of the newest checkpoint, or of the start if there is none. Thread-safe. */
   public long latestMillis() {
     return latestMillis;
   }
 
-  /** Counts the checkpoints since the state was restored. Any thread. */
+  /** Counts the checkpoints since the state was restored. Thread-safe. */
   public CheckpointTotals totals() {
     return totals;
   }
 
-  /** Apply thread: begins a checkpoint when enough was applied, or when it is time. */
+  /** Starts a checkpoint if a size or time threshold is reached. Apply thread only. */
   public void startWhenDue(TermIndexed applied, long appliedBytes) throws IOException {
     if (running || applied.index() <= captured.index()) {
       return;
@@ -146,7 +147,8 @@ public final class Checkpointer {
   }
 
   /**
-   * What was trimmed or dropped goes from the disk with the next checkpoint, so that one is soon.
+   * Shortens the interval if disk space should be freed, because only a checkpoint deletes trimmed
+   * or dropped files.
    */
   private long checkpointMillis() {
     long most =
@@ -156,7 +158,7 @@ public final class Checkpointer {
     return Math.min(limits.checkpointMillis(), most);
   }
 
-  /** Apply thread, after the last entry: waits for nothing but its own writing. */
+  /** Takes the final checkpoint on the apply thread, bypassing the checkpoint thread's queue. */
   public void takeLast(TermIndexed applied, long appliedBytes) throws IOException {
     if (applied.index() > captured.index()) {
       finish(capture(applied, appliedBytes));
@@ -172,18 +174,18 @@ public final class Checkpointer {
     }
   }
 
-  /** Up to where the Raft log is not needed any more. Any thread. */
+  /** Returns the entry up to which the Raft log may be purged. Thread-safe. */
   public TermIndexed purgeBound(long appliedIndex, long appliedBytes) {
     return pins.oldest(
         keeping.purgeBound(clock.millis(), appliedIndex, appliedBytes, diskIsShort.getAsBoolean()));
   }
 
-  /** Keeps the newest checkpoint for who wants to copy it; null when there is none. Any thread. */
+  /** Pins the newest checkpoint for a copy. Returns null if there is none. Thread-safe. */
   public @Nullable CheckpointListing pin() throws IOException {
     return pins.pin(store);
   }
 
-  /** Keeps every segment file that is in use now, until the result is run once. Any thread. */
+  /** Keeps every segment file that is in use now, until the result is run once. Thread-safe. */
   public Runnable holdSegments() {
     pins.hold();
     return () -> {
@@ -197,22 +199,22 @@ public final class Checkpointer {
     };
   }
 
-  /** Whether {@link #holdSegments} is in effect. Any thread. */
+  /** Whether {@link #holdSegments} is in effect. Thread-safe. */
   public boolean isHeld() {
     return pins.isHeld();
   }
 
-  /** Whether dropped segments are being kept although the disk is at its reserve. Any thread. */
+  /** Whether dropped segments are being kept although the disk is at its reserve. Thread-safe. */
   public boolean withholdsNeededSpace() {
     return keepsDropped && diskIsShort.getAsBoolean();
   }
 
-  /** Opens a file of a checkpoint that is kept. Any thread. */
+  /** Opens a file of a pinned checkpoint. Thread-safe. */
   public CheckpointReader open(long index, String file, long position) throws IOException {
     return pins.open(index, file, position);
   }
 
-  /** After it, nothing touches the partitions any more. */
+  /** Waits for a running checkpoint. No later one accesses the partitions. */
   public synchronized void close() {
     closed = true;
   }
@@ -241,14 +243,14 @@ public final class Checkpointer {
     try {
       finish(job);
     } catch (IOException | RuntimeException | Error e) {
-      // A failed force is never tried again: the next one may say that all is well when it is not.
+      // Never retry a failed fsync: the retry may report success although data was lost.
       fatal.fatal("checkpoint of raft group " + name + " failed: " + e, e);
     } finally {
       running = false;
     }
   }
 
-  /** Synchronized, for the last checkpoint may come while one is still being written. */
+  /** Synchronized because the final checkpoint may start while another is being written. */
   private synchronized void finish(Job job) throws IOException {
     long index = job.at.index();
     if (closed || index <= latest.index()) {

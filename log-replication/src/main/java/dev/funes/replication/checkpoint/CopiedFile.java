@@ -8,15 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Brings bytes of one file of a checkpoint here. */
+/** Downloads one file of a checkpoint. */
 final class CopiedFile {
 
   private CopiedFile() {}
 
   /**
-   * Cuts a file at a position, appends what the other node has from there on, and makes it durable.
+   * Truncates a file at a position, downloads the rest and fsyncs it.
    *
-   * @return how long the file is then
+   * @return the new size of the file
    */
   static long receive(
       RemoteCheckpoints remote,
@@ -48,7 +48,7 @@ final class CopiedFile {
     }
   }
 
-  /** Brings a whole file here, unless it is; what came damaged does not stay. */
+  /** Downloads a file unless an intact copy exists. Deletes a corrupt download. */
   static void copy(
       RemoteCheckpoints remote,
       CheckpointCopies.Running running,

@@ -3,10 +3,10 @@ package dev.funes.replication.checkpoint;
 import dev.funes.cluster.NodeId;
 
 /**
- * How far a copy of a checkpoint has come.
+ * The progress of a checkpoint copy.
  *
- * @param from the node that it is read from
- * @param doneBytes what is here, also what was here before
- * @param totalBytes of the whole checkpoint; 0 until that is known
+ * @param from the source node
+ * @param doneBytes the bytes that were downloaded or reused from local files
+ * @param totalBytes the size of the checkpoint; 0 until it is known
  */
 public record CopyProgress(NodeId from, long doneBytes, long totalBytes) {}

@@ -5,22 +5,22 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * How far the Raft log may be purged: up to a checkpoint that is old enough, so that a node that
- * was away for a while still catches up from the Raft log, or that is far enough behind, so that
- * the Raft log fills neither the disk nor the heap. On a disk that is short of room only what
- * followers that are there may still ask for is kept. Thread-safe.
+ * Decides how far the Raft log may be purged. The log before a checkpoint is retained for a while,
+ * so that a node that was offline can catch up from it. It is purged earlier if many bytes or
+ * entries follow the checkpoint, so that it fills neither the disk nor the heap. When disk space is
+ * low, it is retained only long enough for live followers. Thread-safe.
  */
 public final class RaftLogRetention {
 
   /**
-   * What an entry counts for beside its bytes: a small one takes as long to be applied again as
-   * some kilobytes of a large one.
+   * The fixed cost that is added to each entry's size: replaying a small entry takes as long as
+   * replaying several kilobytes of a large one.
    */
   public static final long ENTRY_BYTES = 8 << 10;
 
   /**
-   * As long as the Raft log has an entry, a start reads it, and its term and its place are on the
-   * heap. The next checkpoint comes after as many at the latest.
+   * Limits the retained entries, because each is read at startup and has its term and file position
+   * on the heap. With the default limits, checkpoints are due after at most this many entries.
    */
   static final long ENTRIES_MAX = 32_768;
 
@@ -32,24 +32,24 @@ public final class RaftLogRetention {
   private final long keepMillis;
   private final long keepBytes;
   private final Deque<Durable> checkpoints = new ArrayDeque<>(); // oldest first
-  private TermIndexed bound = TermIndexed.NONE; // Invariant: never goes back.
+  private TermIndexed bound = TermIndexed.NONE; // Never decreases.
 
   public RaftLogRetention(long keepMillis, long keepBytes) {
     this.keepMillis = keepMillis;
     this.keepBytes = keepBytes;
   }
 
-  /** A checkpoint is durable; {@code appliedBytes} were applied up to it since the node started. */
+  /** Records a durable checkpoint. {@code appliedBytes} counts from the start of the node. */
   public synchronized void add(TermIndexed at, long timeMillis, long appliedBytes) {
     checkpoints.addLast(new Durable(at, timeMillis, appliedBytes));
   }
 
-  /** The newest checkpoint that bounds the purge; {@link TermIndexed#NONE} when there is none. */
+  /** Returns the checkpoint up to which the log may be purged, or {@link TermIndexed#NONE}. */
   public synchronized TermIndexed purgeBound(long nowMillis, long appliedIndex, long appliedBytes) {
     return purgeBound(nowMillis, appliedIndex, appliedBytes, false);
   }
 
-  /** The same, when the disk may be short of room. */
+  /** Returns the purge bound, with tighter limits if disk space is low. */
   synchronized TermIndexed purgeBound(
       long nowMillis, long appliedIndex, long appliedBytes, boolean diskIsShort) {
     long millis = diskIsShort ? Math.min(keepMillis, SHORT_MILLIS) : keepMillis;

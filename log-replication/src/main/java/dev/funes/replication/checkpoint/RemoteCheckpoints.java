@@ -6,28 +6,23 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The checkpoints of the other nodes. Calls block, and end soon when their thread is interrupted.
- */
+/** Reads the checkpoints of other nodes. Calls block and are interruptible. */
 public interface RemoteCheckpoints {
 
-  /** Takes the bytes of a file as they come; what it throws ends the reading. */
+  /** Receives the chunks of a file. An exception aborts the read. */
   @FunctionalInterface
   interface Sink {
     void accept(ByteBuffer bytes) throws IOException;
   }
 
-  /**
-   * The newest checkpoint of a raft group on another node, which keeps it for a while; null when it
-   * has none.
-   */
+  /** Pins and describes another node's newest checkpoint. Returns null if it has none. */
   @Nullable CheckpointListing describe(NodeId node, RaftGroupId group) throws IOException;
 
   /**
    * Reads a file of a checkpoint from a position to its end.
    *
-   * @param index of the checkpoint
-   * @throws IOException also when the node does not keep that checkpoint any more
+   * @param index the checkpoint's Raft index
+   * @throws IOException if the read fails or the node no longer retains the checkpoint
    */
   void read(NodeId node, RaftGroupId group, long index, String name, long position, Sink sink)
       throws IOException;

@@ -18,11 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings one segment of a checkpoint here, by the cheapest way there is: what was copied before,
- * what this node has itself, also of a replica that was set aside because something else in it was
- * damaged, and only the rest from the other node. Everything committed is the same on every node,
- * and whether it is says the checksum over the headers, each of which has the checksum of its
- * batch; so a file is only ever taken for the segment when it is that very one.
+ * Copies the segments of a checkpoint from the cheapest source. It reuses an earlier copy, the
+ * local replica or a quarantined one, and downloads only the rest. This is safe because committed
+ * data is identical on all nodes, and a file is accepted only if it matches the checkpoint's
+ * checksum of the batch headers, each of which contains its batch's checksum.
  */
 final class SegmentCopy {
 
@@ -30,13 +29,13 @@ final class SegmentCopy {
   private static final String PART = ".part";
   private static final int TRIES_MAX = 3;
 
-  /** A third of the time after which the other node takes us for gone. */
+  /** The keep-alive interval for the pin on the other node. */
   private static final long SILENT_NANOS_MAX = CheckpointPins.LEASE_NANOS / 3;
 
   /**
-   * A directory of the partition on this node; need not be there.
+   * A local directory of the partition, which may not exist.
    *
-   * @param corrupt whether files in it are read to the end before they count as whole
+   * @param corrupt true if every batch of a file must be verified before the file is reused
    */
   record Own(Path partition, boolean corrupt) {
 
@@ -50,10 +49,10 @@ final class SegmentCopy {
   private final RaftGroupId group;
   private final long index;
   private final LongSupplier nanos;
-  private long heardNanos; // When the other node was last asked for something.
+  private long heardNanos;
 
   /**
-   * @param index of the checkpoint
+   * @param index the checkpoint's Raft index
    */
   SegmentCopy(
       RemoteCheckpoints remote,
@@ -69,14 +68,14 @@ final class SegmentCopy {
     this.heardNanos = nanos.getAsLong();
   }
 
-  /** What a segment may still take of the disk, by the sizes of files alone. */
+  /** Estimates from file sizes how much more disk space a segment needs. */
   static long missingBytes(List<Own> own, Path target, SegmentPosition segment) throws IOException {
     Path file = SegmentPrefix.file(target, segment);
     long size = segment.positionBytes();
     for (Own each : own) {
       Path here = each.file(segment);
       if (Files.exists(SegmentPrefix.indexFile(here)) && sizeBytes(here) == size) {
-        return 0; // Both names for one file.
+        return 0; // It can be hard-linked.
       }
     }
     return Math.max(0, size - Math.max(sizeBytes(file), sizeBytes(part(file))));
@@ -95,9 +94,9 @@ final class SegmentCopy {
   }
 
   /**
-   * Copies a segment, and makes its bytes durable.
+   * Copies and fsyncs a segment.
    *
-   * @param own where the segment may be on this node, the best place first
+   * @param own the local directories that may hold it, in order of preference
    * @param target the partition's directory in the copy
    */
   void copy(List<Own> own, Path target, SegmentPosition segment) throws IOException {
@@ -136,10 +135,7 @@ final class SegmentCopy {
     Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /**
-   * To look through what is here takes long, and who reads nothing for a minute is gone: then the
-   * checkpoint would be.
-   */
+  /** Renews the pin with an empty read. Verifying local files can take longer than its lease. */
   private void keepAlive(Path file, SegmentPosition segment) throws IOException {
     if (nanos.getAsLong() - heardNanos > SILENT_NANOS_MAX) {
       remote.read(running.from(), group, index, name(file), segment.positionBytes(), bytes -> {});
@@ -147,7 +143,9 @@ final class SegmentCopy {
     }
   }
 
-  /** True when the file is what the checkpoint recorded: fetched where it is not, and checked. */
+  /**
+   * Downloads the rest after the valid prefix. Returns true if the result matches the checkpoint.
+   */
   private boolean complete(Path file, Path part, SegmentPosition segment) throws IOException {
     int from = 0;
     if (Files.exists(part)) {
@@ -230,14 +228,14 @@ final class SegmentCopy {
     }
   }
 
-  /** Only a file that nothing is appended to any more may be shared. */
+  /** Hard-links a closed segment. A file that may still be appended to must not be shared. */
   private static boolean link(Path here, Path file) throws IOException {
     if (!Files.exists(SegmentPrefix.indexFile(here))) {
       return false;
     }
     try (FileChannel channel = FileChannel.open(here, StandardOpenOption.WRITE)) {
-      DirectoryOperations.force(
-          channel, here); // what was applied after the last checkpoint may not be durable
+      // Data applied after the last checkpoint may not be fsynced yet.
+      DirectoryOperations.force(channel, here);
       Files.createLink(file, here);
       return true;
     } catch (UnsupportedOperationException | NoSuchFileException e) {
@@ -245,7 +243,7 @@ final class SegmentCopy {
     }
   }
 
-  /** What is whole in a file that is here. */
+  /** Copies the local data into the partial file, which is verified later. */
   private static void begin(Path from, Path part, SegmentPosition segment) throws IOException {
     try (FileChannel in = FileChannel.open(from, StandardOpenOption.READ);
         FileChannel out =
@@ -256,7 +254,7 @@ final class SegmentCopy {
     }
   }
 
-  /** Up to an end, or what there is: a segment that is deleted meanwhile becomes shorter. */
+  /** Copies up to {@code end} or the end of the file, which a concurrent deletion may truncate. */
   static void copy(FileChannel in, long end, FileChannel out) throws IOException {
     long copied;
     for (long at = 0; at < end; at += copied) {

@@ -7,7 +7,7 @@ import dev.funes.record.RecordBatch;
 import dev.funes.transaction.TransactionEnd;
 import java.nio.ByteBuffer;
 
-/** Everything that may enter the Raft log of a data raft group. */
+/** A command in the log of a data Raft group. */
 public sealed interface Command
     permits Command.OfPartition,
         Command.ExpireProducers,
@@ -18,7 +18,7 @@ public sealed interface Command
         TransactionCommand,
         RowCommand {
 
-  /** Concerns one partition. */
+  /** A command for one partition. */
   sealed interface OfPartition extends Command
       permits AppendInTerm,
           Append,
@@ -39,11 +39,10 @@ public sealed interface Command
   record AppendInTerm(PartitionId partition, ByteBuffer batch, long term) implements OfPartition {}
 
   /**
-   * One validated record batch for the end of a partition. The bytes must not change until the
-   * outcome is known: they are copied once, into the Raft entry.
+   * Appends one validated record batch. The bytes must not change until the outcome is known: they
+   * are copied only once, into the Raft entry.
    *
-   * @param expectedOffset append only if the partition ends here; {@link #ANY_OFFSET}: wherever it
-   *     does
+   * @param expectedOffset the end offset that the partition must have, or {@link #ANY_OFFSET}
    */
   record Append(PartitionId partition, ByteBuffer batch, long expectedOffset)
       implements OfPartition {
@@ -55,30 +54,32 @@ public sealed interface Command
       }
     }
 
-    /** Wherever the partition ends. */
+    /** Creates an unconditional append. */
     public Append(PartitionId partition, ByteBuffer batch) {
       this(partition, batch, ANY_OFFSET);
     }
   }
 
   /**
-   * A batch that is in the partition's segment already, and only there: the entry has its header.
-   * Appended only if the partition ends at the offset, and in the leader's term, that the header
-   * names. Where the partition ends in another place, the batch is copied there.
+   * Appends a batch that was already written to the partition's segment. The entry holds only its
+   * header. It succeeds only if the header's base offset is the partition's end offset and its
+   * leader epoch is the entry's term. If the log ends at another file position, the batch is copied
+   * there.
    *
-   * @param topicName as in {@link PutPartition}: a replica may not have come to that yet
-   * @param header as it lies there, with base offset and leader epoch
+   * @param topicName locates the directory on a replica that has not applied {@link PutPartition}
+   *     yet
+   * @param header as stored in the segment, with base offset and leader epoch
    */
   record DirectAppend(PartitionId partition, String topicName, AppendPlace place, ByteBuffer header)
       implements OfPartition {
 
-    /** The header as that of a batch of which nothing else is here. */
+    /** Returns a view of the header. It has no records to read. */
     public RecordBatch batch() {
       return RecordBatch.headerAt(header, header.position());
     }
   }
 
-  /** Makes a partition, or gives the one that is there these settings. */
+  /** Creates a partition, or updates its settings if it exists. */
   record PutPartition(PartitionId partition, String topicName, LogSettings settings)
       implements OfPartition {}
 
@@ -88,7 +89,7 @@ public sealed interface Command
   /** Moves the log start offset forward. An offset beyond the end changes nothing. */
   record TrimBefore(PartitionId partition, long startOffset) implements OfPartition {}
 
-  /** Forgets the producers that were last heard of before this time. */
+  /** Deletes the state of producers whose last append was before this time. */
   record ExpireProducers(long beforeMillis) implements Command {}
 
   /** Changes the slots that partitions keep for transactional producers. */

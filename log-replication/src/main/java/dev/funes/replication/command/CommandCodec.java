@@ -15,9 +15,9 @@ import dev.funes.replication.command.Command.TrimBefore;
 import java.nio.ByteBuffer;
 
 /**
- * One command inside an entry: {@code [type:u8][length:i32][body]}. Type numbers are never used
- * again; those of consumer groups are in {@link GroupCommandCodec}. A batch is copied once on the
- * way in, and not at all on the way out.
+ * Encodes one command of an entry as {@code [type:u8][length:i32][body]}. Type numbers are never
+ * reused; the other codecs of this package, such as {@link GroupCommandCodec}, define more of them.
+ * Encoding copies a batch once, and decoding does not copy it.
  */
 public final class CommandCodec {
 
@@ -35,7 +35,7 @@ public final class CommandCodec {
 
   private CommandCodec() {}
 
-  /** Size of the command in an entry, its header with it. */
+  /** Returns the encoded size, including the header. */
   public static int sizeBytes(Command command) {
     return HEADER_BYTES
         + switch (command) {
@@ -117,10 +117,10 @@ public final class CommandCodec {
   }
 
   /**
-   * The next command of an entry.
+   * Reads the next command of an entry.
    *
-   * @throws MalformedEntryException when it is not whole or not in range
-   * @throws UnknownCommandException when a newer version wrote it
+   * @throws MalformedEntryException if it is truncated or a value is out of range
+   * @throws UnknownCommandException if a newer version wrote it
    */
   static Command decode(ByteBuffer in) {
     byte type = WireFormat.readByte(in);
@@ -181,7 +181,7 @@ public final class CommandCodec {
   private static DirectAppend decodeDirect(ByteBuffer body) {
     PartitionId partition = WireFormat.readPartition(body);
     String topicName = WireFormat.readString(body);
-    // The name becomes a directory, so it is never taken on trust.
+    // The name becomes a directory name, so always validate it.
     String problem = TopicName.problem(topicName);
     if (problem != null) {
       throw new MalformedEntryException(problem);
@@ -192,7 +192,7 @@ public final class CommandCodec {
       ByteBuffer header = body.slice(body.position(), RecordBatch.HEADER_BYTES);
       body.position(body.position() + RecordBatch.HEADER_BYTES);
       DirectAppend append = new DirectAppend(partition, topicName, place, header);
-      append.batch(); // Throws when it says what cannot be.
+      append.batch(); // Throws if the header is invalid.
       return append;
     } catch (IllegalArgumentException e) {
       throw new MalformedEntryException(String.valueOf(e.getMessage()));

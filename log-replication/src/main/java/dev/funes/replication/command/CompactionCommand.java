@@ -4,12 +4,12 @@ import dev.funes.cluster.PartitionId;
 import java.nio.ByteBuffer;
 
 /**
- * A {@link Command} that concerns log compaction. The leader sends a rewritten segment in pieces
- * and then has it swapped in. A Raft group has at most one such rewrite open.
+ * A {@link Command} for log compaction. The leader sends a rewritten segment in chunks and then
+ * proposes the swap. A Raft group has at most one such rewrite open.
  */
 public sealed interface CompactionCommand extends Command {
   /**
-   * The next bytes of a rewritten segment. The piece at position 0 opens a rewrite and discards any
+   * The next chunk of a rewritten segment. The chunk at position 0 opens a rewrite and discards any
    * other.
    */
   record RewritePiece(PartitionId partition, long baseOffset, int position, ByteBuffer bytes)
@@ -18,7 +18,7 @@ public sealed interface CompactionCommand extends Command {
   /**
    * Replaces a range of offsets with the open rewrite, and closes the rewrite in any case.
    *
-   * @param crc the CRC-32C of all pieces
+   * @param crc the CRC-32C of all chunks
    * @param firstAppendMillis inherited from the replaced segments, like {@code lastAppendMillis}
    */
   record SwapSegments(

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A Raft entry of a data raft group: {@code [version:u8][leader's time in ms:i64][count:i32]} and
- * that many commands.
+ * An entry of a data Raft group: {@code [version:u8][leader's time in ms:i64][count:i32]}, followed
+ * by the commands.
  *
- * @param timeMillis as the leader stamped it; the only clock that apply knows
+ * @param timeMillis the leader's timestamp, which is the only time that apply may use
  */
 public record DataEntry(long timeMillis, List<Command> commands) {
 
@@ -21,7 +21,7 @@ public record DataEntry(long timeMillis, List<Command> commands) {
     commands = List.copyOf(commands);
   }
 
-  /** The whole entry, built once in an array of its own. */
+  /** Encodes the entry into one new array. */
   public ByteBuffer encode() {
     int size = HEADER_BYTES;
     for (Command command : commands) {
@@ -35,7 +35,7 @@ public record DataEntry(long timeMillis, List<Command> commands) {
     return out.flip();
   }
 
-  /** Bytes of the batches that are not in the entry. */
+  /** Returns the size of the direct batches, which are stored outside the entry. */
   public long directBytes() {
     long bytes = 0;
     for (Command command : commands) {
@@ -47,10 +47,10 @@ public record DataEntry(long timeMillis, List<Command> commands) {
   }
 
   /**
-   * All of the entry or nothing. Batches are slices of {@code in}.
+   * Decodes a complete entry. Its batches are slices of {@code in}.
    *
-   * @throws MalformedEntryException when these are not the bytes of an entry
-   * @throws UnknownCommandException when a newer version wrote it
+   * @throws MalformedEntryException if any part of the entry is invalid
+   * @throws UnknownCommandException if a newer version wrote it
    */
   public static DataEntry decode(ByteBuffer in) {
     byte version = WireFormat.readByte(in);

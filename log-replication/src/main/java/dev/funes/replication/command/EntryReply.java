@@ -24,7 +24,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What apply answers to an entry: {@code [version:u8][count:i32]}, one outcome a command. */
+/** The result of applying an entry: {@code [version:u8][count:i32]} and one outcome per command. */
 public record EntryReply(List<Applied> outcomes) {
 
   private static final byte VERSION = 1;
@@ -123,9 +123,9 @@ public record EntryReply(List<Applied> outcomes) {
   }
 
   /**
-   * Reads a reply of this node's own apply.
+   * Decodes a reply from this node's own state machine.
    *
-   * @throws MalformedEntryException when these are not the bytes of a reply
+   * @throws MalformedEntryException if the bytes are not a valid reply
    */
   public static EntryReply decode(ByteBuffer in) {
     if (WireFormat.readByte(in) != VERSION) {

@@ -14,13 +14,13 @@ public sealed interface GroupCommand extends Command {
   String group();
 
   /**
-   * Stores offsets, all or none, if the one who asks may. Their commit time is that of the entry,
-   * not their own.
+   * Commits offsets atomically, if the caller may commit them. The entry's time replaces their
+   * commit times.
    *
-   * @param memberId who asks; empty for somebody who is not a member
-   * @param generation the newest that the member has seen
-   * @param instanceId of a static member of a classic group; otherwise empty. A command that has
-   *     one needs {@code FeatureLevel.KAFKA}.
+   * @param memberId the committing member; empty for a non-member
+   * @param generation the newest generation that the member has seen
+   * @param instanceId the instance id of a static member of a classic group; otherwise empty. A
+   *     command that has one needs {@code FeatureLevel.KAFKA}.
    */
   record CommitOffsets(
       String group, String memberId, long generation, List<GroupOffset> offsets, String instanceId)
@@ -56,10 +56,10 @@ public sealed interface GroupCommand extends Command {
   /** Commits or discards the offsets that a transaction has staged. It may be repeated. */
   record CloseGroupSlot(String group, TransactionEnd end) implements GroupCommand {}
 
-  /** Forgets the group's slots that were closed before this time. */
+  /** Deletes the group's slots that were closed before this time. */
   record ExpireGroupSlots(String group, long beforeMillis) implements GroupCommand {}
 
-  /** Forgets offsets, all or none. */
+  /** Deletes committed offsets atomically. */
   record DeleteOffsets(String group, List<PartitionId> partitions) implements GroupCommand {
     public DeleteOffsets {
       partitions = List.copyOf(partitions);
@@ -67,16 +67,15 @@ public sealed interface GroupCommand extends Command {
   }
 
   /**
-   * Replaces the record, if nobody did in the meantime, and sets offsets with it.
+   * Replaces the group's record if it has the expected version, and sets offsets in the same step.
    *
-   * @param expectedVersion of the record that is replaced
-   * @param next has the version after that
+   * @param next the new record, whose version must be {@code expectedVersion + 1}
    */
   record UpdateGroup(
       String group, long expectedVersion, GroupRecord next, @Nullable OffsetUpdate offsets)
       implements GroupCommand {
 
-    // Written out, so that callers in other modules see what may be null.
+    // Not a compact constructor, so that other modules see the nullness annotation.
     public UpdateGroup(
         String group, long expectedVersion, GroupRecord next, @Nullable OffsetUpdate offsets) {
       if (next.version() != expectedVersion + 1) {
@@ -95,29 +94,31 @@ public sealed interface GroupCommand extends Command {
    */
   record UpdateClassicGroup(String group, ClassicRecord next) implements GroupCommand {}
 
-  /** Forgets the record, offsets, history and bookmarks, if the record is this one still. */
+  /** Deletes the record, offsets, history and bookmarks if the record has the expected version. */
   record DeleteGroup(String group, long expectedVersion) implements GroupCommand {}
 
-  /** As {@link DeleteGroup}, and only when nothing tells of use at this time or later. */
+  /** Like {@link DeleteGroup}, but only if the group was last used before this time. */
   record ExpireGroup(String group, long expectedVersion, long beforeMillis)
       implements GroupCommand {}
 
-  /** Forgets history: commits before one entry, and everything else before another. */
+  /**
+   * Deletes history: commits before {@code beforeId}, and other entries before {@code
+   * resetsBeforeId}.
+   */
   record TrimHistory(String group, long beforeId, long resetsBeforeId) implements GroupCommand {}
 
   /**
-   * Gives the offsets of now a name.
+   * Saves the current committed offsets under a name.
    *
-   * @param replace an older bookmark of the name goes
-   * @param bookmarksMax one more is refused
+   * @param replace true to overwrite a bookmark with the same name
+   * @param bookmarksMax a new bookmark is rejected if the group already has this many
    */
   record PutBookmark(String group, String name, boolean replace, int bookmarksMax)
       implements GroupCommand {}
 
-  /** Forgets a bookmark. */
   record DeleteBookmark(String group, String name) implements GroupCommand {}
 
-  /** As nodes stored offsets before there were records and history; in old Raft logs only. */
+  /** Commits offsets without validation or a history entry. Only old Raft logs contain it. */
   record StoreOffsets(String group, List<GroupOffset> offsets) implements GroupCommand {
     public StoreOffsets {
       offsets = List.copyOf(offsets);

@@ -222,10 +222,10 @@ final class GroupCommandCodec {
   }
 
   /**
-   * A command from its type and its body.
+   * Decodes the body of a command of this type.
    *
-   * @throws MalformedEntryException when it is not whole or not in range
-   * @throws UnknownCommandException when a newer version wrote it
+   * @throws MalformedEntryException if it is truncated or a value is out of range
+   * @throws UnknownCommandException if a newer version wrote it
    */
   static GroupCommand decode(byte type, ByteBuffer in) {
     return switch (type) {

@@ -1,6 +1,6 @@
 package dev.funes.replication.command;
 
-/** Bytes that this version of the codec never wrote. */
+/** Thrown for bytes that are not a valid encoding. */
 public final class MalformedEntryException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -5,10 +5,10 @@ import dev.funes.state.OffsetCause;
 import java.util.List;
 
 /**
- * Stored offsets of a consumer group that are set to these, whatever they are.
+ * Overwrites committed offsets of a consumer group, regardless of their current values.
  *
- * @param cause what the history says of it
- * @param undoneId of an UNDO: the entry of the history that it undoes; else 0
+ * @param cause the cause to record in the offset history
+ * @param undoneId for an UNDO, the history entry that it reverts; otherwise 0
  */
 public record OffsetUpdate(OffsetCause cause, long undoneId, List<OffsetTarget> targets) {
   public OffsetUpdate {

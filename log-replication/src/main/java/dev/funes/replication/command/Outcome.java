@@ -5,10 +5,10 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.replication.disk.DiskReserve;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a {@link Command}. */
+/** The result of a {@link Command}. */
 public sealed interface Outcome {
 
-  /** What apply says: the same on every replica. */
+  /** A result of apply, which is the same on every replica. */
   sealed interface Applied extends Outcome
       permits Appended,
           Done,
@@ -34,15 +34,15 @@ public sealed interface Outcome {
   /**
    * The batch is in the log and durable on a quorum.
    *
-   * @param baseOffset of its first record
-   * @param duplicate it was there before; this is the first answer again
+   * @param baseOffset the offset of its first record
+   * @param duplicate true if the batch was appended earlier, at this offset
    */
   record Appended(long baseOffset, boolean duplicate) implements Applied {}
 
-  /** The command did what it says. */
+  /** The command succeeded. */
   record Done() implements Applied {}
 
-  /** The raft group has no such partition. */
+  /** The Raft group has no such partition. */
   record UnknownPartition() implements Applied {}
 
   /** A batch of this producer is missing before this one. */
@@ -51,21 +51,21 @@ public sealed interface Outcome {
   /** A newer producer, with this epoch, uses the producer id. */
   record Fenced(short epoch) implements Applied {}
 
-  /** Nothing is known of this producer here, and the batch is not its first. */
+  /** The partition has no state for this producer, and the batch is not the producer's first. */
   record UnknownProducer() implements Applied {}
 
   /** Nothing was written: the transaction has ended here, or has not begun. */
   record NoOpenSlot() implements Applied {}
 
-  /** Not a batch that a partition can take, or a command that is too large. Nodes check before. */
+  /** The command or its batch is invalid or too large. Nodes validate batches before proposing. */
   record Invalid(String why) implements Applied {}
 
   /** The partition ends at another offset than the producer expected; nothing was written. */
   record Conflict(long endOffset) implements Applied {}
 
   /**
-   * Nothing was stored: the partition is in the hands of a member, and not of the one who asks, or
-   * was given to it after the generation it knows.
+   * Nothing was stored: the caller does not own the partition, or was assigned it after the
+   * generation that it sent.
    */
   record NotOwner(PartitionId partition) implements Applied {}
 
@@ -87,10 +87,10 @@ public sealed interface Outcome {
   }
 
   /**
-   * The record was replaced.
+   * The group's record was replaced.
    *
-   * @param version that it has now
-   * @param historyId entry of the history that tells of the offsets; 0 when there were none
+   * @param version the new version
+   * @param historyId the history entry of the offset change; 0 if no offsets were set
    */
   record GroupUpdated(long version, long historyId) implements Applied {}
 
@@ -100,32 +100,31 @@ public sealed interface Outcome {
   /** Nothing was stored: the record or the owner of the rows has this version instead. */
   record VersionConflict(long version) implements Applied {}
 
-  /** The consumer group has no stored offsets. */
+  /** The consumer group has no committed offsets. */
   record UnknownGroup() implements Applied {}
 
-  /** There is a bookmark of this name. */
   record BookmarkExists() implements Applied {}
 
-  /** There is no bookmark of this name. */
   record UnknownBookmark() implements Applied {}
 
   /** The consumer group has this many bookmarks, and may not have more. */
   record BookmarksFull(int bookmarksMax) implements Applied {}
 
   /**
-   * Another node leads the raft group.
+   * This node does not lead the Raft group.
    *
-   * @param leader as far as this node knows
-   * @param unknownOutcome false: surely not written. True: it was sent, and may yet be committed
+   * @param leader the leader, if this node knows it
+   * @param unknownOutcome true if the command was submitted and may still commit; false if it was
+   *     definitely not written
    */
   record NotLeader(@Nullable NodeId leader, boolean unknownOutcome) implements Outcome {}
 
-  /** Surely not written: too much is in flight, or the raft group is not ready. */
+  /** Nothing was written: too much is in flight, or the Raft group is not ready. */
   record Busy(long retryAfterMillis) implements Outcome {}
 
-  /** Surely not written: a node that has a replica has no room beside its reserve. */
+  /** Nothing was written: a node with a replica has no free space beyond its disk reserve. */
   record DiskFull(DiskReserve.Shortage shortage) implements Outcome {}
 
-  /** Time is up, or the node closes: it may or may not be written. */
+  /** The command may or may not be written, for example after a timeout or during shutdown. */
   record UnknownOutcome(String why) implements Outcome {}
 }

@@ -5,7 +5,9 @@ import dev.funes.replication.command.TransactionOutcome.Rejection;
 import dev.funes.transaction.TransactionRecordCodec;
 import java.nio.ByteBuffer;
 
-/** A {@link TransactionOutcome} inside a {@link EntryReply}: 1 and a record, or 0 and a name. */
+/**
+ * Encodes a {@link TransactionOutcome} in an {@link EntryReply}: 1 and a record, or 0 and a name.
+ */
 final class TransactionOutcomeCodec {
   private TransactionOutcomeCodec() {}
 

@@ -3,19 +3,19 @@ package dev.funes.replication.command;
 import dev.funes.group.UnknownLayoutException;
 
 /**
- * An entry of a newer version. It cannot be skipped, for replicas that know it do not: the node has
- * to stop.
+ * Thrown for an entry that a newer version wrote. The node must stop: if it skipped the entry, it
+ * would diverge from the replicas that apply it.
  */
 public final class UnknownCommandException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * Names both versions.
+   * Describes an unsupported value.
    *
-   * @param what such as "entry version"
-   * @param found the one that is not known
-   * @param known those that are
+   * @param what the field, such as "entry version"
+   * @param found the unsupported value
+   * @param known the supported values
    */
   public UnknownCommandException(String what, long found, String known) {
     super(
@@ -23,7 +23,6 @@ public final class UnknownCommandException extends RuntimeException {
             .formatted(what, found, known));
   }
 
-  /** With what is known already said. */
   UnknownCommandException(UnknownLayoutException cause) {
     super(cause.getMessage(), cause);
   }

@@ -9,8 +9,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 
 /**
- * How the values of this package are laid out: big-endian, strings in UTF-8 behind a 16-bit length.
- * Every read checks its bounds and its range, and throws {@link MalformedEntryException}.
+ * Reads and writes the basic values of commands. Numbers are big-endian, and strings are UTF-8 with
+ * a 16-bit length prefix. Every read checks bounds and range, and throws {@link
+ * MalformedEntryException}.
  */
 public final class WireFormat {
 
@@ -48,7 +49,6 @@ public final class WireFormat {
     return in.getLong();
   }
 
-  /** A number from 0 on. */
   static long readPositive(ByteBuffer in) {
     long number = readLong(in);
     if (number < 0) {
@@ -65,7 +65,7 @@ public final class WireFormat {
     return bytes;
   }
 
-  /** What is left, as a slice. */
+  /** Returns the remaining bytes as a slice. */
   static ByteBuffer readRest(ByteBuffer in) {
     ByteBuffer rest = in.slice();
     in.position(in.limit());
@@ -80,7 +80,10 @@ public final class WireFormat {
     return flag == 1;
   }
 
-  /** A count of things that take at least {@code bytesEach}; so a wild count allocates nothing. */
+  /**
+   * Reads a count of items of at least {@code bytesEach} bytes. They must fit the remaining input,
+   * so that a corrupt count cannot cause a huge allocation.
+   */
   public static int readCount(ByteBuffer in, int bytesEach) {
     int count = readInt(in);
     if (count < 0 || count > in.remaining() / bytesEach) {

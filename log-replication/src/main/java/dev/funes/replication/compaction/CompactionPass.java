@@ -17,13 +17,17 @@ import java.util.List;
  * or an abort marker therefore never disappears before the records that it hides.
  */
 final class CompactionPass {
-  /** A segment below this part of the segment size is merged even if it loses nothing. */
+  /** A segment below this fraction of the segment size is merged even if it loses nothing. */
   private static final int SMALL_PART = 8;
 
-  /** A rewrite below this part of the segment size takes the next segment, whatever its size. */
+  /**
+   * A rewrite below this fraction of the segment size takes the next segment, whatever its size.
+   */
   private static final int SHORT_PART = 4;
 
-  /** A merge delays retention for the older records, by at most this part of the retention time. */
+  /**
+   * A merge delays retention for the older records by at most this fraction of the retention time.
+   */
   private static final int RETENTION_PART = 4;
 
   private final PassHost host;

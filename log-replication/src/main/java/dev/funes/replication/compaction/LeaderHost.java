@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** Hosts one pass for as long as the node leads the partition and the topic stays as it was. */
 final class LeaderHost implements PassHost {
-  /** What the passes of a node share. */
+  /** The resources that all passes on a node share. */
   record Node(
       MetadataGroup metadata,
       DiskReserve reserve,

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What a pass needs from its partition's Raft group and from the node. Any method may throw {@link
+ * Gives a pass access to its partition's Raft group and to the node. Any method may throw {@link
  * PassStopped}.
  */
 interface PassHost {
@@ -20,13 +20,13 @@ interface PassHost {
   /** The aborted transactions that overlap the offsets [from, to). */
   List<AbortedTransaction> aborted(long from, long to);
 
-  /** Counts bytes that the pass has read, and waits for the pace. */
+  /** Counts bytes that the pass has read, and applies the rate limit. */
   void read(int bytes);
 
-  /** Stops the pass unless every replica has room for a rewrite of this size. */
+  /** Stops the pass unless every replica has disk space for a rewrite of this size. */
   void requireRoom(long bytes);
 
-  /** Waits for the pace if the command is a piece, and proposes it. */
+  /** Proposes a command. Chunks of a rewrite are rate-limited. */
   CompletableFuture<Outcome> propose(CompactionCommand command);
 
   /** Reports a corrupt batch, so that it gets repaired. */

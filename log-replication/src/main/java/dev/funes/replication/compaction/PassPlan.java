@@ -9,7 +9,7 @@ import dev.funes.replication.apply.CompactionProgress.Tombstones;
 import java.util.List;
 
 /**
- * What a pass over a partition would cover now, and whether it is due.
+ * The range that a pass over a partition would cover now, and whether it is due.
  *
  * @param progress read before the log, so that apply rejects swaps if a rewrite came in between
  * @param segments the cleanable segments: a prefix of the log

@@ -11,12 +11,12 @@ final class PassStopped extends RuntimeException {
     this.failure = failure;
   }
 
-  /** The pass lost its basis, such as the leadership or the topic. */
+  /** The pass is obsolete, for example because leadership moved or the topic was deleted. */
   static PassStopped cancelled(String reason) {
     return new PassStopped(reason, false);
   }
 
-  /** The cause may persist, and an operator should hear of it. */
+  /** The cause may persist, so it is reported to the operator. */
   static PassStopped failed(String reason) {
     return new PassStopped(reason, true);
   }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * A rewritten segment in a temporary file on the leader. It is complete before its first piece is
+ * A rewritten segment in a temporary file on the leader. It is complete before its first chunk is
  * proposed, which keeps the pause of checkpoints short. Not thread-safe.
  */
 final class RewriteFile implements AutoCloseable {

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Replicates a rewritten segment. */
 final class RewriteSender {
-  /** Small, because an append that arrives just after a piece waits for its fsync. */
+  /** Small, because an append that arrives just after a chunk waits for its fsync. */
   private static final int PIECE_BYTES = 128 << 10;
 
   private static final int PIECES_IN_FLIGHT_MAX = 8;
@@ -36,7 +36,7 @@ final class RewriteSender {
           host.propose(new RewritePiece(swap.partition(), swap.fromOffset(), position, bytes)));
       position += bytes.remaining();
     }
-    // The swap has no lane, so it would overtake pieces that are still queued.
+    // The swap has no lane in the command queue, so it would overtake queued chunks.
     inFlight.forEach(RewriteSender::requireDone);
     requireDone(host.propose(swap));
   }

@@ -35,11 +35,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One data raft group on this node: many partitions, and the stored offsets of many consumer
- * groups.
+ * The local replica of one data Raft group, which carries many partitions and the committed offsets
+ * of many consumer groups.
  *
- * <p>Thread-safe. Futures complete on the apply thread of the raft group or on a timer thread: what
- * hangs on them must be quick and must not block, or be told an executor.
+ * <p>Thread-safe. Futures complete on the group's apply thread or on a timer thread. A callback
+ * that is slow or blocks must use its own executor.
  */
 public final class DataGroup {
 
@@ -51,8 +51,8 @@ public final class DataGroup {
   private final EntryBatcher batcher;
   private final RowWindow rowWindow = new RowWindow(command -> propose(command, false));
 
-  // Whoever makes or drops partitions looks at the view and queues the command under this lock, so
-  // that the Raft log has these commands in the order of the views.
+  // Held while reading the view and queueing a command that creates or drops a partition, so that
+  // these commands enter the Raft log in the order of the views.
   private final Object placing = new Object();
   private final AtomicInteger leadership = new AtomicInteger();
   private volatile int leadershipThatKnowsTopics = -1;
@@ -88,7 +88,7 @@ public final class DataGroup {
     return id;
   }
 
-  /** Whether this node leads the raft group and takes commands for it. */
+  /** Returns true if this node is the leader and accepts commands. */
   public boolean leads() {
     return state.leads();
   }
@@ -99,7 +99,7 @@ public final class DataGroup {
     return raft.isLeaderReady(id) && raft.leaderTerm(id) == term ? term : -1;
   }
 
-  /** Who leads, as far as this node knows. */
+  /** Returns the leader, or null if this node knows of none. */
   public @Nullable NodeId leader() {
     return raft.leader(id);
   }
@@ -108,12 +108,12 @@ public final class DataGroup {
     return raft.status(id);
   }
 
-  /** The log of a partition; null when it is not here, or not yet. */
+  /** Returns a partition's log, or null if this replica does not have the partition. */
   public @Nullable PartitionLog log(PartitionId partition) {
     return state.partitions().log(partition);
   }
 
-  /** Stored offsets and what is known of producers, as applied on this node. */
+  /** Returns the committed offsets and producer state that this node has applied. */
   public KeyedState state() {
     return state.keyed();
   }
@@ -159,12 +159,12 @@ public final class DataGroup {
     return batcher;
   }
 
-  /** Bytes of commands that wait or are in flight. */
+  /** Returns the bytes of commands that are queued or in flight. */
   public long pendingBytes() {
     return batcher.pendingBytes();
   }
 
-  /** When it is done, everything that was committed before the call is applied here. */
+  /** Completes once this node has applied everything that was committed before the call. */
   public CompletableFuture<Void> readBarrier() {
     return raft.readBarrier(id);
   }
@@ -172,7 +172,7 @@ public final class DataGroup {
   /**
    * Proposes a command. Its bytes must not change until the outcome is known.
    *
-   * @throws IllegalArgumentException when a text in the command is longer than 65,535 bytes
+   * @throws IllegalArgumentException if a string in the command is longer than 65,535 bytes
    */
   public CompletableFuture<Outcome> propose(Command command) {
     return command instanceof RowCommand rows ? rowWindow.propose(rows) : propose(command, false);
@@ -186,7 +186,7 @@ public final class DataGroup {
   }
 
   /**
-   * Appends a batch, and makes the partition first when the topic is so new that it is not here.
+   * Appends a batch. First creates the partition if the topic is too new for it to exist.
    *
    * @param oneFollows as for {@link dev.funes.replication.node.Replica#append}
    */
@@ -215,13 +215,13 @@ public final class DataGroup {
         // The partition is committed, but newer than this view or the one that chose this group.
         return CompletableFuture.completedFuture(new Busy(EntryBatcher.BUSY_RETRY_MILLIS));
       }
-      // Its outcome is that of the command behind it.
+      // A failure shows in the outcome of the next command.
       var _ = propose(new PutPartition(partition, topic.name(), settingsOf(topic)));
       return propose(command);
     }
   }
 
-  /** Makes or alters the partition as the newest view says; null when it says nothing of it. */
+  /** Creates or updates a partition from the newest view. Returns null if its topic is unknown. */
   @Nullable CompletableFuture<Outcome> put(PartitionId partition) {
     synchronized (placing) {
       Topic topic = views.get().topic(partition.topicId());
@@ -244,7 +244,7 @@ public final class DataGroup {
         && state.partitions().all().stream().anyMatch(each -> !each.log().tier().isEmpty());
   }
 
-  /** Drops the partition when its topic is gone from the newest view; null when it is not. */
+  /** Drops a partition if its topic is deleted in the newest view; otherwise returns null. */
   @Nullable CompletableFuture<Outcome> drop(PartitionId partition) {
     synchronized (placing) {
       return isDeleted(views.get(), partition.topicId())
@@ -253,25 +253,25 @@ public final class DataGroup {
     }
   }
 
-  /** A topic that this view is too old to know is not a deleted one. */
+  /** Returns false for a topic that is merely newer than the view. */
   static boolean isDeleted(ClusterView view, long topicId) {
     return topicId <= view.lastTopicId() && view.topic(topicId) == null;
   }
 
   /**
-   * A new leader makes and drops no partitions before its view is at least as new as the one that
-   * leaders before it acted on: else it would bring back what they dropped.
+   * Returns true if the view is at least as new as those that earlier leaders acted on. Until then,
+   * a new leader must not create or drop partitions, or it could recreate dropped ones.
    */
   boolean knowsTopics() {
     return leadershipThatKnowsTopics == leadership.get();
   }
 
-  /** The view is new enough for a leadership that was in force when it was asked for. */
+  /** Records that a metadata read barrier, requested during this leadership, has completed. */
   void knowsTopics(int leadership) {
     leadershipThatKnowsTopics = leadership;
   }
 
-  /** Grows with each change of leadership. */
+  /** Returns a counter of leadership changes. */
   public int leadership() {
     return leadership.get();
   }
@@ -284,7 +284,7 @@ public final class DataGroup {
     return state;
   }
 
-  /** What was not sent when leadership was lost is surely not written. */
+  /** Rejects the commands that were still queued when leadership was lost. None was written. */
   void refuseQueued() {
     batcher.refuseQueued(new NotLeader(raft.leader(id), false));
   }

@@ -16,14 +16,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What the leader of a data raft group lets go of consumer groups: history that is too long or too
- * old, and whole consumer groups that nobody has used for long. Runs on the upkeep thread.
+ * Trims offset history that is too long or too old, and deletes consumer groups that have been
+ * unused for too long. Runs on the leader of a data Raft group, on the maintenance thread.
  */
 final class GroupExpiry {
 
   static final int RESETS_MAX = 1_000;
 
-  // One command stays a small one, however far behind the trimming is.
+  // Bounds the work of one command, however large the backlog is.
   private static final long TRIM_STEP = 10_000;
   private static final long EVERY_MILLIS_MAX = 60_000;
   private static final int ROUNDS_PER_LIFE = 20;

@@ -27,14 +27,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * What the leader of a data raft group lets go when its time has come, by its own clock: segments
- * past retention, silent producers, closed slots, stored offsets of deleted topics, rows of deleted
- * queues, and what {@link GroupExpiry} finds. It only proposes; every replica then does the same.
- * Runs on the upkeep thread; what did not come through comes again with the next round.
+ * Expires data by the clock of a data Raft group's leader: segments past retention, idle producers,
+ * closed slots, committed offsets of deleted topics, rows of deleted queues, and consumer groups
+ * ({@link GroupExpiry}). It only proposes commands, so all replicas delete the same data. Runs on
+ * the maintenance thread; a later round repeats failed proposals.
  */
 final class LeaderExpiry {
 
-  // Producers and stored offsets are read from the disk, so they are looked at less often.
+  // Producers and committed offsets are checked less often, because they are read from disk.
   private static final int PRODUCER_ROUNDS_PER_LIFE = 20;
   private static final long OFFSETS_EVERY_MILLIS = 10 * 60_000;
 

@@ -9,18 +9,16 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 
 /**
- * What a node is told.
+ * The configuration of a node's replicas.
  *
- * @param endpoint which node this is, and where it is reached
- * @param placement of a new cluster, the same on every node; the metadata raft group has the one of
- *     now
- * @param data the node's data directory; it is made when it is not there
- * @param limits see {@link ReplicaLimits}
- * @param clock stamps entries while this node leads, and times its checkpoints
- * @param founding whether this is the first start of a node of a new cluster: only then may a raft
- *     group that is not here yet be made with the voters of the placement. A node that joins, or
- *     that was here before, starts such a raft group empty and waits to be added by its leader
- * @param compaction see {@link CompactionLimits}
+ * @param endpoint this node's id and addresses
+ * @param placement the initial placement of a new cluster, the same on every node. The metadata
+ *     Raft group stores the current one
+ * @param data the node's data directory, which is created if necessary
+ * @param clock provides the timestamps of entries while this node leads, and times its checkpoints
+ * @param founding true on the first start of a node of a new cluster. Only then may a missing
+ *     replica be created with the placement's voters. A joining or restarting node creates it empty
+ *     and waits for the leader to add it
  * @param hasObjectStore false if the node cannot upload or read the segments of tiered topics
  */
 public record ReplicaConfig(
@@ -50,7 +48,7 @@ public record ReplicaConfig(
     this(endpoint, placement, data, limits, clock, founding, CompactionLimits.DEFAULTS, false);
   }
 
-  /** A node of a new cluster. */
+  /** Configures a founding node of a new cluster. */
   public ReplicaConfig(
       NodeId self, Placement placement, Path data, ReplicaLimits limits, InstantSource clock) {
     this(endpoint(self, placement), placement, data, limits, clock, true);
@@ -68,7 +66,7 @@ public record ReplicaConfig(
     return endpoint.id();
   }
 
-  /** With the default limits and the system's clock. */
+  /** Configures a founding node with the default limits and the system clock. */
   public static ReplicaConfig of(NodeId self, Placement placement, Path data) {
     return new ReplicaConfig(self, placement, data, ReplicaLimits.DEFAULTS, InstantSource.system());
   }

@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The few things a node does to directories. */
+/** Creates, moves, fsyncs and deletes directories. */
 public final class DirectoryOperations {
 
   private DirectoryOperations() {}
 
-  /** Makes a directory and those above it, and their names durable. */
+  /** Creates a directory and its missing parents, and fsyncs their directory entries. */
   public static void createDirectories(Path directory) throws IOException {
     Path absolute = directory.toAbsolutePath();
     Path there = absolute;
@@ -45,7 +45,7 @@ public final class DirectoryOperations {
     forceDirectory(to.toAbsolutePath().getParent());
   }
 
-  /** Makes names in a directory durable; the files themselves are another matter. */
+  /** Fsyncs a directory's entries, but not the contents of its files. */
   public static void forceDirectory(@Nullable Path directory) throws IOException {
     if (directory == null) {
       return;
@@ -55,18 +55,18 @@ public final class DirectoryOperations {
     }
   }
 
-  /** Makes a file durable. */
+  /** Fsyncs a file. */
   public static void force(FileChannel channel, Path file) throws IOException {
     try {
       channel.force(true);
     } catch (ClosedChannelException e) {
-      throw e; // this thread was interrupted, and nothing is known of the disk
+      throw e; // The thread was interrupted, which is not a disk failure.
     } catch (IOException e) {
       throw new FsyncFailedException(file, e);
     }
   }
 
-  /** Makes all names in and below a directory durable. */
+  /** Fsyncs a directory and all its subdirectories. */
   public static void forceTree(Path directory) throws IOException {
     try (Stream<Path> tree = Files.walk(directory)) {
       for (Path each : tree.filter(Files::isDirectory).toList()) {
@@ -75,7 +75,7 @@ public final class DirectoryOperations {
     }
   }
 
-  /** Deletes a directory and all in it; nothing when it is not there. */
+  /** Deletes a directory recursively, if it exists. */
   public static void deleteTree(Path directory) throws IOException {
     try {
       Files.walkFileTree(

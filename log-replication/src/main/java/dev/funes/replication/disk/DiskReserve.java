@@ -14,25 +14,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Part of the disk that records may not take, so that a node whose disk fills up goes on reading,
- * trimming, deleting and committing offsets instead of stopping in the middle of a write.
+ * Reserves disk space that records may not use. A node whose disk fills up can then still read,
+ * trim, delete and commit offsets, instead of stopping in the middle of a write.
  *
- * <p>A node that is below its reserve is short until there is an eighth more than it; the leaders
- * of its raft groups then refuse records and topics, because a follower without room would have to
- * stop. Free space is looked at once a second; what was admitted since, or is not written yet, is
- * taken off. Thread-safe.
+ * <p>A node is short of space from when it falls below the reserve until it exceeds the reserve by
+ * an eighth. Meanwhile the leaders of its Raft groups reject new records and topics, because a
+ * follower with a full disk would have to stop. Free space is polled once a second; bytes that were
+ * admitted since then, or are not written yet, are subtracted. Thread-safe.
  */
 public final class DiskReserve {
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskReserve.class);
 
   private static final long DEFAULT_BYTES_MAX = 1L << 30;
-  private static final int DEFAULT_PART = 20; // of the file system: 5 %
-  private static final int RESUME_PART = 8; // of the reserve
-  private static final int COPIES = 2; // an admitted byte goes into the Raft log and into a segment
+  private static final int DEFAULT_PART = 20; // 5% of the file system.
+  private static final int RESUME_PART = 8; // An eighth of the reserve.
+  // An admitted byte is written to both the Raft log and a segment.
+  private static final int COPIES = 2;
   private static final long PEER_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
-  /** Where the node writes records. */
+  /** The file system that stores the node's records. */
   public interface FileSystem {
     long usableBytes() throws IOException;
 
@@ -40,18 +41,19 @@ public final class DiskReserve {
   }
 
   /**
-   * How a node stands.
+   * A node's disk space.
    *
-   * @param freeBytes for records and everything else, without what compactions may still take
-   * @param reserveBytes what records must leave
-   * @param isShort whether it takes none
+   * @param freeBytes the free space, including the reserve, less what background compactions may
+   *     still write
+   * @param reserveBytes the space that records may not use
+   * @param isShort true if the node accepts no records
    */
   public record State(long freeBytes, long reserveBytes, boolean isShort) {}
 
-  /** The node for whose sake records are refused. */
+  /** The node whose lack of space causes records to be rejected. */
   public record Shortage(NodeId node, State state) {}
 
-  /** What was known at a time, and how much had been admitted and written by then. */
+  /** A node's state at one time, with the bytes that had been admitted and written by then. */
   private record Known(State state, long admittedBefore, long nanos) {}
 
   private final NodeId self;
@@ -67,10 +69,10 @@ public final class DiskReserve {
   private boolean hasFailed; // guarded by this
 
   /**
-   * @param reserveBytes 0: none; {@link ReplicaLimits#DISK_RESERVE_DEFAULT}: 5 % of the file
-   *     system, at most 1 GiB
-   * @param pendingBytes admitted, and not written yet
-   * @param expectedBytes what background work may still write
+   * @param reserveBytes 0 for no reserve, or {@link ReplicaLimits#DISK_RESERVE_DEFAULT} for 5% of
+   *     the file system, at most 1 GiB
+   * @param pendingBytes the bytes that are admitted but not written yet
+   * @param expectedBytes the bytes that background work may still write
    */
   public DiskReserve(
       NodeId self,
@@ -93,7 +95,7 @@ public final class DiskReserve {
     look();
   }
 
-  /** Looks at the disk; says so when it is short of room, and when it is no more. */
+  /** Polls the free space, and logs the start and the end of a shortage. */
   public synchronized void look() {
     long before = mark();
     long free;
@@ -127,7 +129,7 @@ public final class DiskReserve {
     return reserveBytes + reserveBytes / RESUME_PART;
   }
 
-  /** How this node stands, as of the last poll. */
+  /** Returns this node's state as of the last poll. */
   public State own() {
     return own.state;
   }
@@ -137,27 +139,27 @@ public final class DiskReserve {
     return totalBytes;
   }
 
-  /** To be asked for before another node is asked how it stands. */
+  /** Returns the bytes admitted and written so far. Call it before requesting a peer's state. */
   public long mark() {
     return admittedBytes.get() - pendingBytes.getAsLong();
   }
 
-  /** Another node has told how it stands. What it said is forgotten after a few seconds. */
+  /** Records the state that a peer has reported. It expires after a few seconds. */
   public void heard(NodeId node, State state, long markBeforeAsking) {
     peers.put(node, new Known(state, markBeforeAsking, nanoClock.getAsLong()));
   }
 
-  /** The first of the nodes that has no room for records; null when all have, or are not known. */
+  /** Returns the first node that is known to lack space for records, or null. */
   public @Nullable Shortage shortage(Collection<NodeId> nodes) {
     return shortage(nodes, 0);
   }
 
-  /** As {@link #shortage(Collection)}, if so many more bytes had been admitted. */
+  /** Like {@link #shortage(Collection)}, but as if {@code plannedBytes} more had been admitted. */
   public @Nullable Shortage shortage(Collection<NodeId> nodes, long plannedBytes) {
     for (NodeId node : nodes) {
       Known known = node.equals(self) ? own : fresh(peers.get(node));
       if (known == null) {
-        continue; // one that does not answer writes nothing
+        continue; // A node that does not respond writes nothing.
       }
       State state = known.state;
       if (state.reserveBytes == 0) {
@@ -175,7 +177,7 @@ public final class DiskReserve {
     return known != null && nanoClock.getAsLong() - known.nanos <= PEER_NANOS_MAX ? known : null;
   }
 
-  /** So many bytes are on their way to the disks. */
+  /** Counts bytes that were accepted for writing. */
   public void admitted(long bytes) {
     admittedBytes.addAndGet(bytes);
   }

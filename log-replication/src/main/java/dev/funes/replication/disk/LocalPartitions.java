@@ -24,20 +24,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions of one raft group on this node, and where their files lie.
+ * The partitions of one Raft group on this node.
  *
- * <p>The files of a dropped partition stay until a checkpoint that no longer lists it is durable: a
- * restart before that goes back to a checkpoint that needs them.
+ * <p>The files of a dropped partition stay until a checkpoint that no longer lists it is durable,
+ * because an earlier restart would open a checkpoint that needs them.
  *
- * <p>The apply thread changes it, any thread looks partitions up, the checkpoint thread forces and
- * deletes.
+ * <p>The apply thread makes all changes, and the checkpoint thread fsyncs and deletes files.
+ * Lookups are thread-safe.
  */
 public final class LocalPartitions implements AutoCloseable {
 
-  /** A partition that is there. */
   public record Partition(PartitionId id, String topicName, PartitionLog log) {}
 
-  /** A partition, and its limits and what it held when the checkpoint was taken. */
+  /** A partition with its settings and positions at the time of a checkpoint. */
   public record Captured(
       Partition partition, LogSettings settings, PartitionCheckpoint checkpoint) {
     public ManifestPartition manifest() {
@@ -50,9 +49,7 @@ public final class LocalPartitions implements AutoCloseable {
     }
   }
 
-  /**
-   * A partition that is not there any more, by an entry with this Raft index, but its files are.
-   */
+  /** A partition that was dropped at this Raft index and whose files still exist. */
   private record Dropped(Partition partition, long index) {}
 
   private static final int RELEASES_PER_ROUND_MAX = 16;
@@ -64,13 +61,14 @@ public final class LocalPartitions implements AutoCloseable {
   private final Map<PartitionId, Partition> live = new ConcurrentHashMap<>();
   private final ConcurrentLinkedQueue<Dropped> dropped = new ConcurrentLinkedQueue<>();
 
-  /** Directories that were found and that nothing has asked for yet. */
+  /** Directories found at startup that neither the checkpoint nor a replayed entry has claimed. */
   private final Set<Path> unclaimed = ConcurrentHashMap.newKeySet();
 
   private volatile long foundUpTo = Long.MAX_VALUE;
   private long droppedBytes; // apply thread only
   private boolean retiredSegments; // since the last capture; apply thread only
-  // Held by whoever forces, moves or deletes files, so that none does it to a closed log.
+
+  /** Held to fsync, move or delete files, so that none of these operates on a closed log. */
   private final ReentrantLock filesLock = new ReentrantLock();
 
   private LocalPartitions(Path directory, OpenFiles openFiles, Consumer<PartitionId> listener) {
@@ -81,11 +79,11 @@ public final class LocalPartitions implements AutoCloseable {
   }
 
   /**
-   * Goes back to a checkpoint, or to nothing when there is none. Partitions that it does not list
-   * go once the Raft log has not asked for them, see {@link #foundUpTo}.
+   * Opens the partitions of a checkpoint, or none if the manifest is null. Other directories are
+   * deleted later unless the replay claims them; see {@link #foundUpTo}.
    *
-   * @param openFiles the files that this raft group's active segments may have open
-   * @param listener is told of each partition that comes or goes, on the apply thread
+   * @param openFiles limits the open files of this Raft group's active segments
+   * @param listener is notified of created and dropped partitions, on the apply thread
    */
   public static LocalPartitions restore(
       Path directory,
@@ -132,7 +130,7 @@ public final class LocalPartitions implements AutoCloseable {
     return live.values();
   }
 
-  /** Apply thread: makes a partition, or gives the one that is there these settings. */
+  /** Creates a partition, or updates its settings if it exists. Apply thread only. */
   public void put(PartitionId id, String topicName, LogSettings settings) throws IOException {
     Partition known = live.get(id);
     if (known != null) {
@@ -150,20 +148,21 @@ public final class LocalPartitions implements AutoCloseable {
     listener.accept(id);
   }
 
-  /** Apply thread: false when there is no such partition. */
+  /** Drops a partition. Returns false if it does not exist. Apply thread only. */
   public boolean drop(PartitionId id, long index) {
     Partition partition = live.get(id);
     if (partition == null) {
       return false;
     }
-    dropped.add(new Dropped(partition, index)); // first: the checkpoint thread must find it
+    // Add it before removing it from the live map, so that the checkpoint thread always finds it.
+    dropped.add(new Dropped(partition, index));
     droppedBytes += partition.log.sizeBytes();
     live.remove(id);
     listener.accept(id);
     return true;
   }
 
-  /** Apply thread: moves the start of one of the logs forward. */
+  /** Advances a log's start offset. Apply thread only. */
   public void trim(PartitionLog log, long startOffset) throws IOException {
     int segments = log.segmentCount();
     log.trimBefore(startOffset);
@@ -185,7 +184,7 @@ public final class LocalPartitions implements AutoCloseable {
     retiredSegments = true;
   }
 
-  /** The Raft log that was found at the start ends there: behind it, nobody asks for old files. */
+  /** Sets the last Raft index found at startup. No later entry can claim an old directory. */
   public void foundUpTo(long lastIndex) {
     foundUpTo = lastIndex;
   }
@@ -200,10 +199,10 @@ public final class LocalPartitions implements AutoCloseable {
     return droppedBytes;
   }
 
-  /** Makes room for a partition that comes back before the files of its former life are gone. */
+  /** Renames the remaining files of a dropped partition that is being created again. */
   private void quarantine(PartitionId id) throws IOException {
     if (dropped.stream().noneMatch(former -> former.partition.id.equals(id))) {
-      return; // The apply thread must not wait for who forces or deletes other files just now.
+      return; // Skip the lock, so that apply does not wait for fsyncs or deletions of other files.
     }
     filesLock.lock();
     try {
@@ -221,7 +220,7 @@ public final class LocalPartitions implements AutoCloseable {
     }
   }
 
-  /** Apply thread: what is there now. */
+  /** Captures the partitions' positions for a checkpoint. Apply thread only. */
   public List<Captured> capture() {
     droppedBytes = 0;
     retiredSegments = false;
@@ -238,7 +237,7 @@ public final class LocalPartitions implements AutoCloseable {
     return captured;
   }
 
-  /** Checkpoint thread: makes durable what was captured. */
+  /** Fsyncs the captured partitions. Checkpoint thread only. */
   public void force(List<Captured> captured) throws IOException {
     filesLock.lock();
     try {
@@ -254,7 +253,7 @@ public final class LocalPartitions implements AutoCloseable {
     }
   }
 
-  /** Checkpoint thread: gives back what memory and mappings the logs can do without just now. */
+  /** Releases memory and mappings that the logs do not need now. Checkpoint thread only. */
   public void unload() {
     filesLock.lock();
     try {
@@ -274,7 +273,7 @@ public final class LocalPartitions implements AutoCloseable {
     return dropped.stream().noneMatch(each -> each.partition.equals(partition));
   }
 
-  /** Checkpoint thread: deletes what only older checkpoints than this durable one need. */
+  /** Deletes the files that this durable checkpoint makes obsolete. Checkpoint thread only. */
   public void deleteRetired(List<Captured> captured, long index) throws IOException {
     filesLock.lock();
     try {
@@ -302,7 +301,7 @@ public final class LocalPartitions implements AutoCloseable {
     }
   }
 
-  /** Closes all logs because others take their place; who reads finds the new ones. */
+  /** Closes all logs before they are replaced. Readers retry and find the new ones. */
   public void release() {
     filesLock.lock();
     try {

@@ -11,9 +11,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The directories of a raft group's partitions: {@code <topic>-<partition>.<topic id>}, and with
- * {@code .dropped-<raft index>} behind it for one that was dropped by that entry and came back
- * while a checkpoint still needed its files.
+ * Manages the directories of a Raft group's partitions, which are named {@code
+ * <topic>-<partition>.<topic id>}. The suffix {@code .dropped-<raft index>} quarantines the files
+ * of a partition that was dropped at that index and created again while a checkpoint still needed
+ * them.
  */
 public final class PartitionFiles {
 
@@ -21,7 +22,7 @@ public final class PartitionFiles {
   private static final int TOPIC_NAME_LENGTH_MAX = 200;
   private static final String DROPPED = ".dropped-";
 
-  /** All of them, in the raft group's directory. */
+  /** The subdirectory of a Raft group's directory that holds its partitions. */
   public static final String DIRECTORY = "partitions";
 
   private final Path directory;
@@ -30,15 +31,13 @@ public final class PartitionFiles {
     this.directory = directory;
   }
 
-  /**
-   * Where a partition lies. The topic id keeps two topics apart whose names are cut to the same.
-   */
+  /** Returns a partition's directory. The topic id keeps truncated names unique. */
   public Path directory(PartitionId id, String topicName) {
     String name = topicName.substring(0, Math.min(topicName.length(), TOPIC_NAME_LENGTH_MAX));
     return directory.resolve(name + "-" + id.partition() + "." + id.topicId());
   }
 
-  /** What nodes call a segment's file among themselves. */
+  /** Returns the relative name by which nodes identify a segment file to each other. */
   public static String name(Path file) {
     Path partition = file.toAbsolutePath().getParent();
     return DIRECTORY
@@ -48,13 +47,13 @@ public final class PartitionFiles {
         + file.getFileName();
   }
 
-  /** Moves the directory out of the way of the partition's next life. */
+  /** Renames a dropped partition's directory, so that the partition can be created again. */
   void quarantine(PartitionId id, String topicName, long index) throws IOException {
     Path from = directory(id, topicName);
     DirectoryOperations.move(from, quarantine(from, index));
   }
 
-  /** Deletes what was set aside by entries up to this one. */
+  /** Deletes the quarantined directories of partitions that were dropped up to this index. */
   void deleteSetAside(long index) throws IOException {
     for (Path each : DirectoryOperations.list(directory)) {
       long droppedIndex = droppedIndex(each);
@@ -64,7 +63,9 @@ public final class PartitionFiles {
     }
   }
 
-  /** Whether this is where the files lie that a checkpoint at this Raft index lists. */
+  /**
+   * Returns true if the directory holds the partition as listed by the checkpoint at this index.
+   */
   public boolean isListed(Path partition, ManifestPartition listed, long index) throws IOException {
     Path own = directory(listed);
     if (!partition.toString().startsWith(own.toString())) {
@@ -79,10 +80,10 @@ public final class PartitionFiles {
   }
 
   /**
-   * Goes back to the directories that a checkpoint at this Raft index lists.
+   * Restores the directories that the checkpoint at this Raft index lists.
    *
-   * @return other partitions that are there: dropped before the checkpoint, or put after it. Then
-   *     the Raft log comes to them again, and may count on what is in their files
+   * @return the other directories. Their partitions were dropped before the checkpoint or created
+   *     after it; in the latter case the replay may need their files
    */
   Set<Path> restore(List<ManifestPartition> listed, long index) throws IOException {
     DirectoryOperations.createDirectories(directory);
@@ -108,7 +109,7 @@ public final class PartitionFiles {
     return others;
   }
 
-  /** The life that a checkpoint knew is the first one that was dropped after it. */
+  /** Finds each partition's first drop after the index, which has the files of that checkpoint. */
   private Map<Path, Long> firstSetAsideAfter(long index) throws IOException {
     Map<Path, Long> first = new HashMap<>();
     for (Path each : DirectoryOperations.list(directory)) {
@@ -126,7 +127,7 @@ public final class PartitionFiles {
     return own.resolveSibling(own.getFileName() + DROPPED + index);
   }
 
-  /** -1 for a directory that was not set aside. A topic may itself be named x.dropped-7. */
+  /** Returns -1 unless the directory is quarantined. A topic may itself be named x.dropped-7. */
   private static long droppedIndex(Path path) {
     String name = String.valueOf(path.getFileName());
     int at = name.lastIndexOf(DROPPED);

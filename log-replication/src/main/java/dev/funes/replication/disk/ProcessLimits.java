@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the system lets this process have.
+ * The operating system's resource limits for this process.
  *
- * @param openFilesMax {@code ulimit -n}; the JVM has raised it to the hard limit
- * @param mappingsMax Linux' {@code vm.max_map_count}
+ * @param openFilesMax {@code ulimit -n}, which the JVM has raised to the hard limit
+ * @param mappingsMax {@code vm.max_map_count} on Linux
  */
 public record ProcessLimits(long openFilesMax, long mappingsMax) {
   /** Connections, the Raft log, RocksDB and the JVM itself. */
@@ -21,7 +21,7 @@ public record ProcessLimits(long openFilesMax, long mappingsMax) {
   private static final int OTHER_MAPPINGS = 4_096;
   private static final int OPEN_SEGMENTS_MIN = 16;
 
-  /** What is not known counts as no limit. */
+  /** Reads the limits. An unknown limit counts as unlimited. */
   public static ProcessLimits ofThisProcess() {
     long openFilesMax =
         ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
@@ -39,13 +39,13 @@ public record ProcessLimits(long openFilesMax, long mappingsMax) {
     }
   }
 
-  /** How many files the active segments of each raft group may have open. */
+  /** How many files the active segments of each Raft group may have open. */
   public int openSegmentsMax(int raftGroups) {
     long left = openFilesMax - Math.min(OTHER_FILES, openFilesMax / 2);
     return Math.clamp(left * 3 / 4 / raftGroups, OPEN_SEGMENTS_MIN, 1 << 20);
   }
 
-  /** What is too little for so many partitions of one node, a line each; empty when all is well. */
+  /** Returns a warning for each limit that is too low for this many partitions. */
   public List<String> shortages(int partitions) {
     List<String> lines = new ArrayList<>();
     long files = OTHER_FILES + 4L * partitions / 3;

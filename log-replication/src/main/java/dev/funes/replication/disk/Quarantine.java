@@ -42,19 +42,19 @@ public final class Quarantine {
     return data.resolve("groups").resolve(id.toString());
   }
 
-  /** Where the files are now; empty when there were none. */
+  /** Quarantines a replica's files. Returns their new directories, or none if it had no files. */
   public List<Path> keep(RaftGroupId id) throws IOException {
     return move(id, "");
   }
 
-  /** For a replica that the others can do without: deletes it once it is out of the way. */
+  /** Deletes a replica that its Raft group no longer needs, after moving its files away. */
   public void delete(RaftGroupId id) throws IOException {
     for (Path moved : move(id, DONE_WITH)) {
       DirectoryOperations.deleteTree(moved);
     }
   }
 
-  /** Deletes what a crash left of replicas that were being deleted. */
+  /** Completes deletions that a crash interrupted. */
   public void deleteLeftovers() throws IOException {
     for (Path all : List.of(raftDirectory.resolve(DIRECTORY), data.resolve(DIRECTORY))) {
       if (Files.isDirectory(all)) {
@@ -68,9 +68,9 @@ public final class Quarantine {
   }
 
   /**
-   * The files of the replica that was found damaged last; null when there are none.
+   * Returns the directory of the most recently quarantined replica, or null.
    *
-   * @param groupFiles where the raft group's files are now
+   * @param groupFiles the Raft group's regular directory
    */
   public static @Nullable Path newest(RaftGroupId id, Path groupFiles) throws IOException {
     Path all = groupFiles.toAbsolutePath().resolve("../..").normalize().resolve(DIRECTORY);

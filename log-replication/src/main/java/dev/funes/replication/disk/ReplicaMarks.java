@@ -9,14 +9,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * What a node must remember of its replicas beside their files, as small files in the directory of
- * the Raft logs.
+ * Stores the membership history of a node's replicas as marker files in the Raft log directory.
  *
  * <ul>
- *   <li>{@code joined-<raft group id>}: the replica came to a raft group that had voters, so it
- *       never starts with voters of its own making.
- *   <li>{@code rejoin-<raft group id>}: the replica was found damaged, and must not vote or
- *       acknowledge before its raft group has forgotten it.
+ *   <li>{@code joined-<raft group id>}: the replica joined an existing Raft group, so it must never
+ *       bootstrap its own set of voters.
+ *   <li>{@code rejoin-<raft group id>}: the replica was corrupt, and must not vote or acknowledge
+ *       until its Raft group has removed it from the voters.
  *   <li>{@code seen-<raft group id>}: this node has had its one chance to found an added Raft
  *       group. The mark outlives the replica, because a restart replays old metadata.
  * </ul>
@@ -68,7 +67,7 @@ public final class ReplicaMarks {
     }
   }
 
-  /** A new cluster is being founded, and not all replicas of this node have been made. */
+  /** Returns true while a founding node of a new cluster has not created all its replicas. */
   public boolean isFounding() {
     return Files.exists(directory.resolve(FOUNDING));
   }

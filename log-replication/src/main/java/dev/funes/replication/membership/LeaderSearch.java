@@ -36,7 +36,7 @@ final class LeaderSearch {
     return candidates.isEmpty() ? null : candidates.get(round % candidates.size());
   }
 
-  /** Takes note of a response, which is null if the call failed. */
+  /** Records a response, which is null if the call failed. */
   void answered(@Nullable VoterRemovalOutcome outcome) {
     if (outcome instanceof VoterRemovalOutcome.NotLeader(NodeId leader)) {
       hint = leader;

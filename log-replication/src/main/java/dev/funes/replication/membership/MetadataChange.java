@@ -38,8 +38,9 @@ record MetadataChange(Kind kind, NodeId node) {
     if (now.nodes().size() > desired.size()) {
       changes.addAll(departures(leader, now, nodes, desired, current));
     } else if (now.listeners().stream().filter(desired::contains).anyMatch(current)) {
-      // A voter that is down goes before its successor comes. Otherwise the quorum could need the
-      // successor, which rejects every candidate until a leader has told it of its promotion.
+      // Remove a voter that is down before promoting its successor. Otherwise the quorum could need
+      // the successor, which rejects every candidate until a leader has notified it of its
+      // promotion.
       departures(leader, now, nodes, desired, current).stream()
           .filter(change -> !current.test(change.node()))
           .forEach(changes::add);

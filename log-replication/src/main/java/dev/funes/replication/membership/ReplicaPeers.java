@@ -5,19 +5,19 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import java.util.concurrent.CompletableFuture;
 
-/** How a replica reaches the replicas of the other nodes. */
+/** Calls the replicas on other nodes. */
 public interface ReplicaPeers {
 
   /**
-   * Asks a node what {@link dev.funes.replication.node.ReplicaVoters#forget} does there. Bounded in
-   * time; fails when the node does not answer.
+   * Calls {@link dev.funes.replication.node.ReplicaVoters#forget} on another node. Fails if the
+   * node does not respond in time.
    */
   CompletableFuture<VoterRemovalOutcome> forget(
       NodeEndpoint to, RaftGroupId id, NodeId lost, boolean onlyAsk);
 
   /**
-   * Raft index of the last entry that a node has applied of a raft group. Bounded in time; fails
-   * when the node does not answer, or has no replica.
+   * Returns a node's applied index in a Raft group. Fails if the node has no replica or does not
+   * respond in time.
    */
   CompletableFuture<Long> appliedIndex(NodeEndpoint of, RaftGroupId id);
 }

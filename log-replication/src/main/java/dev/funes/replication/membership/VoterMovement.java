@@ -4,13 +4,14 @@ import dev.funes.cluster.NodeId;
 import java.util.List;
 
 /**
- * The voters of a raft group and what is being done about them, as one node sees it.
+ * One node's view of a Raft group's voters and of any membership change in progress.
  *
- * @param voters as the Raft log of this node has them; empty when it has no replica, or one that
- *     waits to be added
+ * @param voters the voters in this node's Raft log; empty if it has no replica, or one that waits
+ *     to be added
  * @param listeners the replicas that do not vote
- * @param settled the voters are committed and not about to change
- * @param doing such as {@code adding node 4} or {@code rejoining}; empty when nothing is done here
+ * @param settled true if the voters are committed and no change is pending
+ * @param doing this node's activity, such as {@code adding node 4} or {@code rejoining}; empty if
+ *     it has none
  */
 public record VoterMovement(
     List<NodeId> voters, List<NodeId> listeners, boolean settled, String doing) {

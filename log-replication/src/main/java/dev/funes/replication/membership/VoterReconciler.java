@@ -41,7 +41,7 @@ public final class VoterReconciler {
   private final Supplier<ClusterView> views;
   private final Map<RaftGroupId, Steps> steps = new ConcurrentHashMap<>();
 
-  /** What goes on in one raft group. */
+  /** The current change and the retry state of one Raft group. */
   private static final class Steps {
     private volatile String doing = "";
     private String announced = "";
@@ -57,11 +57,11 @@ public final class VoterReconciler {
     this.views = views;
   }
 
-  /** One step for each raft group that needs one. */
+  /** Starts the next change in each Raft group that needs one. */
   void look() {
     ClusterView view = views.get();
     if (!view.members().founded()) {
-      return; // the placement is one of the configuration, which may be older than the cluster
+      return; // The placement still comes from the configuration, which may be outdated.
     }
     for (RaftGroupId id : raft.raftGroups()) {
       if (raft.isLeaderReady(id)) {
@@ -70,7 +70,7 @@ public final class VoterReconciler {
     }
   }
 
-  /** What is being done; empty when nothing is. */
+  /** Describes the change in progress; empty if there is none. */
   String doing(RaftGroupId id) {
     Steps known = steps.get(id);
     return known == null ? "" : known.doing;
@@ -133,7 +133,7 @@ public final class VoterReconciler {
       ClusterView view, RaftGroupId id, Steps known, RaftVoters voters, List<NodeId> wished) {
     List<NodeId> missing = wished.stream().filter(node -> !voters.contains(node)).toList();
     if (!missing.isEmpty()) {
-      // Not always the first: it may be down, and another one up.
+      // Rotate after a failure, because that node may be down while another is up.
       NodeId next = missing.get(known.failures % missing.size());
       NodeEndpoint endpoint = view.placement().node(next);
       if (endpoint != null) {
@@ -159,7 +159,7 @@ public final class VoterReconciler {
     }
   }
 
-  /** One that is new may lead soon, so it must be able to before another one goes. */
+  /** Removes a voter once the others have a short apply backlog, as a new one may have to lead. */
   private CompletableFuture<Void> remove(RaftGroupId id, NodeId node, List<NodeId> wished) {
     return CompletableFuture.allOf(
             wished.stream()
@@ -214,7 +214,7 @@ public final class VoterReconciler {
       known.failures++;
       long millis = Math.min(WAIT_MILLIS_MIN << Math.min(known.failures - 1, 10), WAIT_MILLIS_MAX);
       known.waitUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-      if (Integer.bitCount(known.failures) == 1) { // 1, 2, 4, 8: more and more rarely
+      if (Integer.bitCount(known.failures) == 1) { // Log failures 1, 2, 4, 8 and so on.
         LOG.info("raft group {}: {} failed; will retry", id, what, failure);
       }
     }

@@ -6,19 +6,15 @@ import org.jspecify.annotations.Nullable;
 /** The result of asking a Raft group to remove a node from its voters. */
 public sealed interface VoterRemovalOutcome {
 
-  /** It does not: the node is not one of its voters, and a quorum has confirmed that. */
+  /** A quorum has confirmed that the node is not a voter. */
   record Removed() implements VoterRemovalOutcome {}
 
-  /** It does, or it is not certain; to be asked again. */
+  /** The node is or may be a voter. The caller should retry. */
   record NotYet(String why) implements VoterRemovalOutcome {}
 
-  /** Another node has to be asked. */
+  /** The request must be sent to the leader. */
   record NotLeader(@Nullable NodeId leader) implements VoterRemovalOutcome {
-    /**
-     * Another node leads.
-     *
-     * @param leader null when nobody is known to
-     */
+    /** The leader is null if none is known. */
     public NotLeader(@Nullable NodeId leader) {
       this.leader = leader;
     }

@@ -38,7 +38,7 @@ public final class ClusterBootstrap {
         (needsUuid ? metadata.setUuid(UUID.randomUUID()) : metadata.found(configured))
             .whenComplete(
                 (outcome, failure) -> {
-                  proposed = false; // to be tried again unless it is done
+                  proposed = false; // The next poll retries if necessary.
                   LOG.debug("storing the placement or UUID: {}", outcome, failure);
                 });
   }

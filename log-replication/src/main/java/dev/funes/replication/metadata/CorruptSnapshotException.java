@@ -3,7 +3,7 @@ package dev.funes.replication.metadata;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The snapshot of the metadata raft group is not what was written. */
+/** Thrown if the snapshot of the metadata Raft group is corrupt. */
 public final class CorruptSnapshotException extends IOException {
 
   private static final long serialVersionUID = 1;

@@ -9,9 +9,9 @@ import dev.funes.replication.security.SecurityMetadataCommand;
 import java.nio.ByteBuffer;
 
 /**
- * Everything that may enter the Raft log of the metadata raft group, one an entry: {@code
- * [version:u8][type:u8][body]}. Type numbers are never used again; 5 to 19 are those of {@link
- * PlacementCommand}, and 20 to 29 those of {@link TopicMetadataCommand}.
+ * A command in the log of the metadata Raft group. Each entry holds one: {@code
+ * [version:u8][type:u8][body]}. Type numbers are never reused; 5 to 19 belong to {@link
+ * PlacementCommand}, and 20 to 29 to {@link TopicMetadataCommand}.
  */
 sealed interface MetadataCommand
     permits MetadataCommand.CreateTopic,
@@ -25,9 +25,10 @@ sealed interface MetadataCommand
         TopicMetadataCommand {
 
   /**
-   * Makes a topic with the next topic id.
+   * Creates a topic with the next topic id.
    *
-   * @param partitionsMax of the cluster, as the leader has it: apply knows no setting of the node
+   * @param partitionsMax the leader's limit for the cluster, because apply must not read node
+   *     settings
    */
   record CreateTopic(String name, int partitionCount, LogSettings settings, int partitionsMax)
       implements MetadataCommand {}
@@ -99,11 +100,11 @@ sealed interface MetadataCommand
   }
 
   /**
-   * Reads an entry.
+   * Decodes an entry.
    *
-   * @throws dev.funes.replication.command.MalformedEntryException when these are not the bytes of a
+   * @throws dev.funes.replication.command.MalformedEntryException if the bytes are not a valid
    *     command
-   * @throws UnknownCommandException when a newer version wrote it
+   * @throws UnknownCommandException if a newer version wrote it
    */
   static MetadataCommand decode(ByteBuffer in) {
     byte version = WireFormat.readByte(in);

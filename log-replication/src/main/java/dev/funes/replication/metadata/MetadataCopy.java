@@ -17,9 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshot of the metadata raft group on its way from node to node: one small file, which comes
- * whole in one answer, lies beside the own one until it is durable, and takes its name by one
- * rename.
+ * Copies the metadata snapshot between nodes. It is one small file and arrives in one response. The
+ * copy is fsynced next to the local snapshot, and then replaces it by an atomic rename.
  */
 final class MetadataCopy {
 
@@ -29,13 +28,13 @@ final class MetadataCopy {
   private final Path directory;
 
   /**
-   * @param directory of the metadata raft group
+   * @param directory the directory of the metadata Raft group
    */
   MetadataCopy(Path directory) {
     this.directory = directory;
   }
 
-  /** What this node has for others; null when there is none yet. */
+  /** Returns the local snapshot for another node, or null if there is none yet. */
   @Nullable CheckpointListing listing() throws IOException {
     Path file = directory.resolve(MetadataSnapshot.FILE);
     byte[] bytes;
@@ -48,7 +47,7 @@ final class MetadataCopy {
     return new CheckpointListing(at.term(), at.index(), ByteBuffer.wrap(bytes), List.of());
   }
 
-  /** Brings the other node's snapshot here; null when it is no newer than this node's own. */
+  /** Downloads the other node's snapshot. Returns null unless it is newer than the local one. */
   @Nullable TermIndexed copy(
       RemoteCheckpoints remote, CheckpointCopies.Running running, TermIndexed own)
       throws IOException {
@@ -80,7 +79,7 @@ final class MetadataCopy {
     return at;
   }
 
-  /** Puts what was copied in the place of the own snapshot, if it is newer; null when it is not. */
+  /** Installs the downloaded snapshot if it is newer than the local one; otherwise returns null. */
   @Nullable MetadataSnapshot finish(TermIndexed own) throws IOException {
     Path arrived = directory.resolve(ARRIVED);
     if (!Files.exists(arrived)) {
@@ -96,7 +95,7 @@ final class MetadataCopy {
         Files.delete(each);
       }
     }
-    markCopied(copied.at()); // first: without it the Raft log would seem to have a gap
+    markCopied(copied.at()); // Mark first, or the Raft log would appear to have a gap.
     DirectoryOperations.move(arrived, directory.resolve(MetadataSnapshot.FILE));
     return copied;
   }
@@ -106,7 +105,7 @@ final class MetadataCopy {
     DirectoryOperations.forceDirectory(directory);
   }
 
-  /** Whether the snapshot of this place came from another node. */
+  /** Returns true if the snapshot at this index came from another node. */
   boolean isCopied(TermIndexed at) {
     return Files.exists(mark(at));
   }

@@ -41,11 +41,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metadata raft group on this node: which topics there are, which nodes, where the raft groups
- * are placed, the users, access rules and quotas, and the producer ids.
+ * Reads and changes the state of the metadata Raft group: topics, nodes, placement, users, access
+ * rules, quotas and producer ids.
  *
- * <p>Thread-safe. Futures complete on the apply thread of the raft group: what hangs on them must
- * be quick and must not block.
+ * <p>Thread-safe. Futures complete on the group's apply thread, so their callbacks must be fast and
+ * must not block.
  */
 public final class MetadataGroup {
 
@@ -59,17 +59,17 @@ public final class MetadataGroup {
     this.limits = limits;
   }
 
-  /** The topics as this node has applied them; maybe behind the leader. */
+  /** Returns the metadata that this node has applied, which may lag behind the leader. */
   public ClusterView view() {
     return state.view();
   }
 
-  /** A view with everything that was committed before the call. */
+  /** Returns a view that includes everything committed before the call. */
   public CompletableFuture<ClusterView> syncedView() {
     return raft.readBarrier(RaftGroupId.METADATA).thenApply(_ -> state.view());
   }
 
-  /** The catalog as this node has applied it; maybe behind the leader. */
+  /** Returns the catalog that this node has applied, which may lag behind the leader. */
   public Catalog catalog() {
     return state.catalog();
   }
@@ -90,12 +90,12 @@ public final class MetadataGroup {
     return raft.leader(RaftGroupId.METADATA);
   }
 
-  /** The listener is told each new view, on the apply thread: it must be quick. */
+  /** Adds a listener for new views. It runs on the apply thread and must be fast. */
   public void addListener(Consumer<ClusterView> listener) {
     state.addListener(listener);
   }
 
-  /** Makes a topic; it exists for every node that has applied it when the outcome is Created. */
+  /** Creates a topic. Other nodes see it once they have applied the command. */
   public CompletableFuture<TopicOutcome> createTopic(
       String name, int partitionCount, LogSettings settings) {
     return createTopic(name, partitionCount, settings, Map.of(), false);
@@ -147,7 +147,7 @@ public final class MetadataGroup {
     return change(new TopicMetadataCommand.DeleteTopicById(name, topicId));
   }
 
-  /** Gives a topic these settings, all of them. */
+  /** Replaces all settings of a topic. */
   public CompletableFuture<TopicOutcome> alterTopic(String name, LogSettings settings) {
     if (TopicName.problem(name) != null) {
       return completedFuture(new TopicOutcome.UnknownTopic(name));
@@ -155,7 +155,7 @@ public final class MetadataGroup {
     return change(new AlterTopic(name, settings));
   }
 
-  /** Removes a topic; its partitions go soon after. */
+  /** Deletes a topic. Its partitions are dropped asynchronously. */
   public CompletableFuture<TopicOutcome> deleteTopic(String name) {
     if (TopicName.problem(name) != null) {
       return completedFuture(new TopicOutcome.UnknownTopic(name));
@@ -201,7 +201,7 @@ public final class MetadataGroup {
                 });
   }
 
-  /** A producer id that nobody was given before. */
+  /** Allocates a unique producer id. */
   public CompletableFuture<ProducerIdOutcome> allocateProducerId() {
     return allocate(new AllocateProducerId());
   }
@@ -253,7 +253,7 @@ public final class MetadataGroup {
                 });
   }
 
-  /** Stores the placement that the founding nodes have from their configuration, once. */
+  /** Stores the initial placement from the founders' configuration. Only the first one counts. */
   CompletableFuture<PlacementOutcome> found(Placement placement) {
     return place(new PlacementCommand.Found(placement));
   }
@@ -263,23 +263,23 @@ public final class MetadataGroup {
     return place(new PlacementCommand.SetUuid(uuid.toString()));
   }
 
-  /** Tells where a node is now, and which data directory it has. */
+  /** Registers a node's current address and the id of its data directory. */
   public CompletableFuture<PlacementOutcome> registerNode(NodeEndpoint endpoint, String dataId) {
     return place(new PlacementCommand.RegisterNode(endpoint, dataId));
   }
 
-  /** Adds a node to the cluster, and with that to the metadata raft group. */
+  /** Adds a node to the cluster, and with that to the metadata Raft group. */
   public CompletableFuture<PlacementOutcome> addNode(NodeEndpoint endpoint) {
     return place(new PlacementCommand.AddNode(endpoint));
   }
 
-  /** Removes a node for ever; Invalid while a data raft group is placed on it. */
+  /** Removes a node permanently. Invalid while a data Raft group is placed on it. */
   public CompletableFuture<PlacementOutcome> removeNode(NodeId node) {
     return place(new PlacementCommand.RemoveNode(node));
   }
 
   /**
-   * Places a data raft group on these nodes, the preferred leader first; {@link
+   * Places a data Raft group on these nodes, the preferred leader first; {@link
    * PlacementOutcome.Moved} when it is not placed on the expected ones any more.
    */
   public CompletableFuture<PlacementOutcome> setReplicas(
@@ -287,12 +287,12 @@ public final class MetadataGroup {
     return place(new PlacementCommand.SetReplicas(group, expected, next));
   }
 
-  /** Gives a node a duty; Invalid when too few nodes would be left. */
+  /** Sets a node's duty. Invalid if too few nodes would be left. */
   public CompletableFuture<PlacementOutcome> setDuty(NodeId node, NodeDuty duty) {
     return place(new PlacementCommand.SetDuty(node, duty));
   }
 
-  /** Begins or stops to spread raft groups evenly. */
+  /** Starts or stops balancing the Raft groups across nodes. */
   public CompletableFuture<PlacementOutcome> setBalancing(boolean balancing) {
     return place(new PlacementCommand.SetBalancing(balancing));
   }

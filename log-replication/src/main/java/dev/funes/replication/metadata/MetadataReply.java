@@ -16,17 +16,17 @@ import dev.funes.replication.security.SecurityOutcome;
 import java.nio.ByteBuffer;
 
 /**
- * What apply of the metadata raft group answers. It is read by the node that wrote it and is kept
- * nowhere, so it has no version.
+ * The result of applying a metadata command. It has no version, because it is never stored and only
+ * the node that wrote it reads it.
  */
 sealed interface MetadataReply {
 
-  /** To a change of topics. Outcomes that apply never gives are refused by {@link #encode}. */
+  /** The reply to a topic command. {@link #encode} rejects outcomes that apply cannot produce. */
   record OfTopic(TopicOutcome outcome) implements MetadataReply {}
 
   record ProducerId(long producerId) implements MetadataReply {}
 
-  /** To a change of the placement; the same rule. */
+  /** The reply to a placement command, with the same restriction as {@link OfTopic}. */
   record OfPlacement(PlacementOutcome outcome) implements MetadataReply {}
 
   record OfSecurity(SecurityOutcome.Applied outcome) implements MetadataReply {}
@@ -155,9 +155,9 @@ sealed interface MetadataReply {
   }
 
   /**
-   * Reads a reply.
+   * Decodes a reply.
    *
-   * @throws MalformedEntryException when these are not the bytes of one
+   * @throws MalformedEntryException if the bytes are not a valid reply
    */
   static MetadataReply decode(ByteBuffer in) {
     byte type = WireFormat.readByte(in);

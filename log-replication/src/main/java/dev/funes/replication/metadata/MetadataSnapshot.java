@@ -28,7 +28,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that the metadata raft group has applied up to one Raft index, in one small file:
+ * Everything that the metadata Raft group has applied up to one Raft index, in one small file:
  * {@code [version:u8][crc32c of what follows:i32]} and the fields in their order.
  *
  * <p>Version 3 is version 2 followed by sections, {@code [tag:u8][body]} each, up to the end of the
@@ -62,7 +62,7 @@ record MetadataSnapshot(
 
   private static final byte VERSION_WITHOUT_SECTIONS = 2;
 
-  /** Had no placement: it was that of the configuration. */
+  /** This version took the placement from the configuration. */
   private static final byte VERSION_WITHOUT_PLACEMENT = 1;
 
   /** The section {@code [level:i32]}. */
@@ -94,11 +94,11 @@ record MetadataSnapshot(
     topics = List.copyOf(topics);
   }
 
-  /** Replaces the file; a crash at any step leaves the old one or the new one, whole. */
+  /** Replaces the file atomically: a crash leaves either the old or the new snapshot. */
   void write(Path directory) throws IOException {
     Path temporary = directory.resolve(FILE + ".tmp");
-    DirectoryOperations.createDirectories(
-        directory); // a replica that joined while the node ran has none yet
+    // A replica that joined while the node was running has no directory yet.
+    DirectoryOperations.createDirectories(directory);
     try (FileChannel channel =
         FileChannel.open(
             temporary,
@@ -109,7 +109,8 @@ record MetadataSnapshot(
       while (bytes.hasRemaining()) {
         channel.write(bytes);
       }
-      channel.force(true); // before the rename: the name must never stand for half a file
+      // Fsync before the rename, so that the name never refers to a partial file.
+      channel.force(true);
     } catch (IOException e) {
       throw new IOException("cannot write " + temporary + ": " + e.getMessage(), e);
     }
@@ -117,9 +118,9 @@ record MetadataSnapshot(
   }
 
   /**
-   * The snapshot in a directory, null when there is none.
+   * Reads the snapshot in a directory, or returns null if there is none.
    *
-   * @throws IOException names the file when it is damaged
+   * @throws IOException with the file's name, if it is corrupt
    */
   static @Nullable MetadataSnapshot read(Path directory) throws IOException {
     Path file = directory.resolve(FILE);
@@ -127,7 +128,7 @@ record MetadataSnapshot(
     return Files.exists(file) ? decode(Files.readAllBytes(file), file) : null;
   }
 
-  /** What a file holds; throws IOException, naming it, when it is damaged. */
+  /** Decodes the bytes of a file. Throws an IOException with its name if they are corrupt. */
   static MetadataSnapshot decode(byte[] bytes, Path file) throws IOException {
     try {
       return decode(ByteBuffer.wrap(bytes));

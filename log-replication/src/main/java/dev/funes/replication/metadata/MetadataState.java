@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the metadata raft group has applied on this node: the topics, the placement with its nodes,
- * the users, access rules and quotas, the catalog and the producer ids.
+ * The state machine of the metadata Raft group on this node: topics, nodes, placement, users,
+ * access rules, quotas, the catalog and producer ids.
  */
 public final class MetadataState implements GroupStateMachine {
 
@@ -55,9 +55,10 @@ public final class MetadataState implements GroupStateMachine {
   private volatile boolean leads;
   private volatile ProducerOwners producerOwners = new ProducerOwners();
 
-  private long nextProducerId; // apply thread only, as all below
-  private volatile TermIndexed applied = TermIndexed.NONE; // read on any thread
-  private volatile long appliedBytes; // read on any thread
+  // Only the apply thread writes this field and those below. Any thread may read the volatile ones.
+  private long nextProducerId;
+  private volatile TermIndexed applied = TermIndexed.NONE;
+  private volatile long appliedBytes;
   private long snapshotMillis;
   private boolean failed;
 
@@ -100,12 +101,12 @@ public final class MetadataState implements GroupStateMachine {
     keeping.add(applied, snapshot.timeMillis(), 0);
   }
 
-  /** The copy of a snapshot that is under way; null when none is. Any thread. */
+  /** Returns the progress of the running snapshot copy, or null. Thread-safe. */
   public @Nullable CopyProgress copying() {
     return copies.progress();
   }
 
-  /** The newest snapshot, for another node to copy; null when there is none. Any thread. */
+  /** The newest snapshot, for another node to copy; null when there is none. Thread-safe. */
   public @Nullable CheckpointListing snapshot() throws IOException {
     return new MetadataCopy(directory).listing();
   }
@@ -142,7 +143,7 @@ public final class MetadataState implements GroupStateMachine {
     return new MetadataCopy(directory).isCopied(latest);
   }
 
-  /** Goes back to the snapshot in this directory, or begins empty. */
+  /** Loads the snapshot in this directory, or starts empty if there is none. */
   public static MetadataState restore(
       Path directory,
       Placement placement,
@@ -155,17 +156,17 @@ public final class MetadataState implements GroupStateMachine {
         directory, placement, limits, clock, catchUp, MetadataSnapshot.read(directory));
   }
 
-  /** The topics and the placement as applied here. Any thread. */
+  /** The topics and the placement as applied here. Thread-safe. */
   public ClusterView view() {
     return published.view();
   }
 
-  /** The catalog as applied here. Any thread. */
+  /** The catalog as applied here. Thread-safe. */
   public Catalog catalog() {
     return published.catalog();
   }
 
-  /** The version of the catalog that all listeners have received. Any thread. */
+  /** The version of the catalog that all listeners have received. Thread-safe. */
   public long announcedCatalogVersion() {
     return published.announcedCatalogVersion();
   }
@@ -185,7 +186,7 @@ public final class MetadataState implements GroupStateMachine {
     return leads;
   }
 
-  /** The listener is told each new view, on the apply thread. */
+  /** Adds a listener for new views. It runs on the apply thread. */
   public void addListener(Consumer<ClusterView> listener) {
     published.addViewListener(listener);
   }
@@ -199,7 +200,7 @@ public final class MetadataState implements GroupStateMachine {
     try {
       reply = apply(MetadataCommand.decode(command), index).encode();
     } catch (MalformedEntryException e) {
-      // Total: every replica has the same bytes, and none of them does anything.
+      // Skipping is deterministic: every replica has the same bytes and skips them too.
       LOG.error("metadata raft group: skipping malformed entry {}", index, e);
       reply = ByteBuffer.allocate(0);
     } catch (UnknownCommandException e) {

@@ -28,9 +28,9 @@ import dev.funes.replication.propose.EntryBatcher;
 import java.util.List;
 
 /**
- * What a command makes of a view: a pure function, the same on every node. Nothing but {@link
- * Found} is taken before the placement is stored: until then each node has the one of its
- * configuration, and a node that joined has another one.
+ * Applies a placement command to a view, as a pure function. Only {@link Found} is accepted until
+ * the placement is stored, because until then each node uses its configured placement, which
+ * differs on a node that joined later.
  */
 final class PlacementApplier {
 
@@ -93,7 +93,7 @@ final class PlacementApplier {
         view.members().withDataId(id, register.dataId()));
   }
 
-  /** What a node is told that comes with an empty directory, or with somebody else's. */
+  /** Returns the error message for a node with an empty or foreign data directory. */
   static String otherData(NodeId node) {
     return "node "
         + node

@@ -30,18 +30,18 @@ sealed interface PlacementCommand extends MetadataCommand {
   byte RAFT_GROUP_FOUNDED = 87;
   byte SET_UUID = 90;
 
-  /** Stores the placement that the founding nodes have from their configuration; once. */
+  /** Stores the initial placement from the founders' configuration, unless one is stored. */
   record Found(Placement placement) implements PlacementCommand {}
 
-  /** A node tells where it is and which data directory it has. */
+  /** Registers a node's address and the id of its data directory. */
   record RegisterNode(NodeEndpoint endpoint, String dataId) implements PlacementCommand {}
 
   record AddNode(NodeEndpoint endpoint) implements PlacementCommand {}
 
-  /** Refused while a data raft group is placed on it. */
+  /** Removes a node. Rejected while a data Raft group is placed on it. */
   record RemoveNode(NodeId node) implements PlacementCommand {}
 
-  /** Moves a data raft group, if it is still placed on {@code expected}. */
+  /** Moves a data Raft group, if it is still placed on {@code expected}. */
   record SetReplicas(RaftGroupId group, List<NodeId> expected, List<NodeId> next)
       implements PlacementCommand {
 

@@ -4,37 +4,33 @@ import dev.funes.cluster.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a change to the placement or to the nodes. */
+/** The result of a change to the placement or the nodes. */
 public sealed interface PlacementOutcome {
 
-  /** It is as asked; maybe it was before. */
+  /** The change was made, or was already in effect. */
   record Done() implements PlacementOutcome {}
 
-  /** The request is wrong as things are; {@code field} names what is. */
+  /** The request is invalid in the current state. {@code field} names the offending value. */
   record Invalid(String field, String why) implements PlacementOutcome {}
 
-  /** Not done: the raft group is placed on these nodes, and not where it was expected. */
+  /** Nothing was changed: the Raft group is placed on these nodes instead of the expected ones. */
   record Moved(List<NodeId> replicas) implements PlacementOutcome {
     public Moved {
       replicas = List.copyOf(replicas);
     }
   }
 
-  /** Surely not done: another node leads the metadata raft group. */
+  /** Nothing was changed: this node does not lead the metadata Raft group. */
   record NotLeader(@Nullable NodeId leader) implements PlacementOutcome {
-    /**
-     * Another node leads.
-     *
-     * @param leader null when nobody is known to
-     */
+    /** The leader is null if none is known. */
     public NotLeader(@Nullable NodeId leader) {
       this.leader = leader;
     }
   }
 
-  /** Surely not done: the raft group is not ready. */
+  /** Nothing was changed: the Raft group is not ready. */
   record Busy(long retryAfterMillis) implements PlacementOutcome {}
 
-  /** It may or may not be done. */
+  /** The change may or may not have been made. */
   record UnknownOutcome(String why) implements PlacementOutcome {}
 }

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** How nodes and their placement are laid out; see {@link WireFormat}. */
+/** Encodes nodes and their placement, with the conventions of {@link WireFormat}. */
 final class PlacementWire {
 
   static final int DUTY_BYTES = Byte.BYTES + Integer.BYTES;

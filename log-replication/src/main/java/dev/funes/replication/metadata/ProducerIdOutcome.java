@@ -3,17 +3,17 @@ package dev.funes.replication.metadata;
 import dev.funes.cluster.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** What became of the wish for a producer id. */
+/** The result of a request for a producer id. */
 public sealed interface ProducerIdOutcome {
 
-  /** An id that nobody was given before; its first epoch is 0. */
+  /** A new, unique id. Its first epoch is 0. */
   record Allocated(long producerId) implements ProducerIdOutcome {}
 
-  /** Another node leads the metadata raft group. */
+  /** Another node leads the metadata Raft group. */
   record NotLeader(@Nullable NodeId leader) implements ProducerIdOutcome {}
 
   record Busy(long retryAfterMillis) implements ProducerIdOutcome {}
 
-  /** An id may have been given to nobody, which does no harm: ask again. */
+  /** An id may have been allocated. Unused ids are harmless, so a retry is safe. */
   record UnknownOutcome(String why) implements ProducerIdOutcome {}
 }

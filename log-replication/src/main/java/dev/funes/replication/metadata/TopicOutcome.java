@@ -5,7 +5,7 @@ import dev.funes.cluster.Topic;
 import dev.funes.replication.disk.DiskReserve;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a change to the topics. */
+/** The result of a change to the topics. */
 public sealed interface TopicOutcome {
 
   record Created(Topic topic) implements TopicOutcome {}
@@ -22,18 +22,20 @@ public sealed interface TopicOutcome {
   /** The cluster would have more partitions than this. */
   record LimitExceeded(long partitionsMax) implements TopicOutcome {}
 
-  /** The request is wrong and will stay wrong; {@code field} names what is. */
+  /**
+   * The request is invalid, and a retry cannot succeed. {@code field} names the offending value.
+   */
   record Invalid(String field, String why) implements TopicOutcome {}
 
-  /** Surely not done: another node leads the metadata raft group. */
+  /** Nothing was changed: this node does not lead the metadata Raft group. */
   record NotLeader(@Nullable NodeId leader) implements TopicOutcome {}
 
-  /** Surely not done: the raft group is not ready. */
+  /** Nothing was changed: the Raft group is not ready. */
   record Busy(long retryAfterMillis) implements TopicOutcome {}
 
-  /** Surely not done: a node has no room beside its reserve. */
+  /** Nothing was changed: a node has no free space beyond its disk reserve. */
   record DiskFull(DiskReserve.Shortage shortage) implements TopicOutcome {}
 
-  /** It may or may not be done. */
+  /** The change may or may not have been made. */
   record UnknownOutcome(String why) implements TopicOutcome {}
 }

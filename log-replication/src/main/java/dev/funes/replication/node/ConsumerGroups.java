@@ -25,9 +25,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node keeps of consumer groups: their records, stored offsets and bookmarks. A change goes
- * through the raft group that carries the consumer group, and is {@link Outcome.NotLeader} where
- * this node does not lead it.
+ * Reads and changes the records, committed offsets and bookmarks of consumer groups. A change is
+ * proposed to the consumer group's Raft group, and results in {@link Outcome.NotLeader} unless this
+ * node leads it.
  *
  * <p>Thread-safe. Futures complete as those of {@link Replica} do.
  */
@@ -41,18 +41,17 @@ public final class ConsumerGroups {
     this.limits = limits;
   }
 
-  /** The limits of consumer groups on this node. */
   public GroupLimits limits() {
     return limits;
   }
 
   /**
-   * Stores offsets of a consumer group, all or none. Their commit time is the leader's. {@link
-   * Outcome.NotOwner} and {@link Outcome.UnknownMember} when the one who asks may not.
+   * Commits offsets atomically, with the leader's time as their commit time. The outcome is {@link
+   * Outcome.NotOwner} or {@link Outcome.UnknownMember} if the caller may not commit them.
    *
-   * @param memberId who asks; empty for somebody who is not a member
-   * @param generation the newest that the member has seen
-   * @throws IllegalArgumentException when a text is longer than 65,535 bytes
+   * @param memberId the committing member; empty for a non-member
+   * @param generation the newest generation that the member has seen
+   * @throws IllegalArgumentException if a string is longer than 65,535 bytes
    */
   public CompletableFuture<Outcome> commitOffsets(
       String group, String memberId, long generation, List<GroupOffset> offsets) {
@@ -78,20 +77,19 @@ public final class ConsumerGroups {
   }
 
   /**
-   * Forgets stored offsets of a consumer group, all or none; {@link Outcome.NotOwner} when a member
-   * holds one of them.
+   * Deletes committed offsets atomically. The outcome is {@link Outcome.NotOwner} if a member owns
+   * one of the partitions.
    */
   public CompletableFuture<Outcome> deleteOffsets(String group, List<PartitionId> partitions) {
     return propose(new DeleteOffsets(group, partitions));
   }
 
   /**
-   * Replaces the record of a consumer group, and sets offsets with it: {@link
-   * Outcome.GroupUpdated}, or {@link Outcome.VersionConflict} and nothing is changed.
+   * Replaces a group's record and sets offsets atomically. The outcome is {@link
+   * Outcome.GroupUpdated}, or {@link Outcome.VersionConflict} without any change.
    *
-   * @param expectedVersion of the record that is replaced; 0 when there is none
-   * @param next has the version after that
-   * @throws IllegalArgumentException when it has not
+   * @param expectedVersion the version of the current record; 0 if there is none
+   * @throws IllegalArgumentException unless {@code next} has the following version
    */
   public CompletableFuture<Outcome> updateGroup(
       String group, long expectedVersion, GroupRecord next, @Nullable OffsetUpdate offsets) {
@@ -99,23 +97,23 @@ public final class ConsumerGroups {
   }
 
   /**
-   * Forgets everything of a consumer group, if its record still has this version (0: there is
-   * none); else {@link Outcome.VersionConflict}.
+   * Deletes all state of a group if its record has this version (0 for no record). Otherwise the
+   * outcome is {@link Outcome.VersionConflict}.
    */
   public CompletableFuture<Outcome> deleteGroup(String group, long expectedVersion) {
     return propose(new DeleteGroup(group, expectedVersion));
   }
 
   /**
-   * Gives the stored offsets of now a name. {@link Outcome.UnknownGroup} when there are none,
-   * {@link Outcome.BookmarkExists} when the name is taken and is not to be replaced, {@link
-   * Outcome.BookmarksFull}.
+   * Saves the current committed offsets under a name. The outcome is {@link Outcome.UnknownGroup}
+   * if there are none, {@link Outcome.BookmarkExists} if the name is taken and {@code replace} is
+   * false, and {@link Outcome.BookmarksFull} at the limit.
    */
   public CompletableFuture<Outcome> putBookmark(String group, String name, boolean replace) {
     return propose(new PutBookmark(group, name, replace, limits.bookmarksMax()));
   }
 
-  /** Forgets a bookmark; {@link Outcome.UnknownBookmark} when there is none. */
+  /** Deletes a bookmark. The outcome is {@link Outcome.UnknownBookmark} if it does not exist. */
   public CompletableFuture<Outcome> deleteBookmark(String group, String name) {
     return propose(new DeleteBookmark(group, name));
   }

@@ -43,11 +43,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything of one node below the API: its raft groups, the partitions and stored offsets that
- * they carry, and the cluster's topics.
+ * The broker's entry point to a node's replicated state: its Raft groups, their partitions and
+ * committed offsets, and the cluster's metadata.
  *
- * <p>Thread-safe. Futures complete on the apply thread of a raft group, on a timer thread, or in
- * the call itself: what hangs on them must be quick and must not block, or be told an executor.
+ * <p>Thread-safe. Futures complete on a Raft group's apply thread, on a timer thread, or on the
+ * calling thread. A callback that is slow or blocks must use its own executor.
  */
 public final class Replica implements AutoCloseable {
 
@@ -74,17 +74,17 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
-   * Goes back to the newest checkpoints, joins the raft groups of this node, and lets them apply
-   * the rest. Returns before that is done and before there are leaders.
+   * Opens the newest checkpoints and starts this node's Raft groups. Does not wait for log replay
+   * or leader election.
    *
-   * @param fatal is told when this node cannot be a correct replica any more
-   * @throws IOException names the file or address at fault
+   * @param fatal is called if this node can no longer be a correct replica
+   * @throws IOException with the file or address at fault in its message
    */
   public static Replica start(ReplicaConfig config, FatalHandler fatal) throws IOException {
     return start(config, RaftSettings.in(config.data().resolve("raft")), fatal);
   }
 
-  /** As {@link #start(ReplicaConfig, FatalHandler)}, with other settings of the raft groups. */
+  /** Like {@link #start(ReplicaConfig, FatalHandler)}, with custom Raft settings. */
   public static Replica start(ReplicaConfig config, RaftSettings settings, FatalHandler fatal)
       throws IOException {
     Replica replica = new Replica(config, ReplicaParts.start(config, settings, fatal), fatal);
@@ -105,29 +105,27 @@ public final class Replica implements AutoCloseable {
     return parts.raft().directory();
   }
 
-  /** Where this node is reached. */
   public NodeEndpoint endpoint() {
     return config.endpoint();
   }
 
-  /** Where the raft groups should be, as this node has applied it; see {@link #view}. */
+  /** Returns the desired placement of the Raft groups, from the current {@link #view}. */
   public Placement placement() {
     return view().placement();
   }
 
-  /** What this node keeps of consumer groups: their records, stored offsets and bookmarks. */
   public ConsumerGroups consumerGroups() {
     return new ConsumerGroups(this, config.limits().groups());
   }
 
-  /** The topics as this node has applied them; maybe behind the leader. */
+  /** Returns the metadata that this node has applied, which may lag behind the leader. */
   public ClusterView view() {
     return parts.metadata().view();
   }
 
   /**
-   * A view with everything that was committed before the call. Fails with {@link
-   * dev.funes.raft.RaftUnavailableException} when the metadata raft group has no quorum.
+   * Returns a view that includes everything committed before the call. Fails with {@link
+   * dev.funes.raft.RaftUnavailableException} if the metadata Raft group has no quorum.
    */
   public CompletableFuture<ClusterView> syncedView() {
     return parts.metadata().syncedView();
@@ -138,8 +136,8 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
-   * See {@link MetadataGroup#createTopic}. {@link TopicOutcome.DiskFull} when a node is short of
-   * room.
+   * See {@link MetadataGroup#createTopic}. The outcome is {@link TopicOutcome.DiskFull} if a node
+   * is short of disk space.
    */
   public CompletableFuture<TopicOutcome> createTopic(
       String name, int partitionCount, LogSettings settings) {
@@ -171,13 +169,13 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
-   * Appends one validated batch. Its bytes are not copied, and must never change again. At once
-   * {@link NotLeader} with a known outcome when this node does not lead the partition, and {@link
-   * Outcome.DiskFull} when a node that has a replica of it is short of room.
+   * Appends one validated batch. Its bytes are not copied, and must never change again. Completes
+   * immediately, without writing, with {@link NotLeader} if this node does not lead the partition,
+   * or with {@link Outcome.DiskFull} if one of its replicas is short of disk space.
    *
-   * @param expectedOffset append only if the partition ends here, else {@link Outcome.Conflict};
-   *     {@link Append#ANY_OFFSET}: wherever it does
-   * @param oneFollows another append comes at once, and can be replicated together with this one
+   * @param expectedOffset the end offset that the partition must have, or {@link
+   *     Append#ANY_OFFSET}. A mismatch results in {@link Outcome.Conflict}
+   * @param oneFollows true if another append follows immediately and can share the Raft entry
    */
   public CompletableFuture<Outcome> append(
       Topic topic, int partition, ByteBuffer batch, long expectedOffset, boolean oneFollows) {
@@ -222,64 +220,63 @@ public final class Replica implements AutoCloseable {
         : group.propose(new Command.TrimBefore(id, startOffset));
   }
 
-  /** Whose disk has no room for what this raft group would take; null when all have. */
+  /** Returns the disk shortage of one of the Raft group's replicas, or null if all have space. */
   private @Nullable Shortage shortage(RaftGroupId raftGroup) {
     return diskReserve().shortage(placement().replicas(raftGroup));
   }
 
-  /** What records leave free on the disk of this node, and of others. */
   public DiskReserve diskReserve() {
     return parts.diskReserve();
   }
 
-  /** The outcome of what is asked of a raft group that has no replica here. */
+  /** Returns the outcome of a request to a Raft group without a local replica. */
   CompletableFuture<Outcome> notHere(RaftGroupId raftGroup) {
     return CompletableFuture.completedFuture(new NotLeader(leader(raftGroup), false));
   }
 
-  /** The log of a partition; null when there is no replica here, or it is not made yet. */
+  /** Returns a partition's log; null if it has no local replica or is not created yet. */
   public @Nullable PartitionLog log(PartitionId id) {
     DataGroup group = parts.dataGroup(placement().raftGroupOf(id));
     return group == null ? null : group.log(id);
   }
 
-  /** Partitions that are here. */
+  /** Returns the number of partitions on this node. */
   public int partitionCount() {
     return parts.dataGroups().stream()
         .mapToInt(group -> group.groupState().partitions().all().size())
         .sum();
   }
 
-  /** A data raft group that this node replicates; null for another. */
+  /** Returns null unless this node has a replica of the data Raft group. */
   public @Nullable DataGroup dataGroup(RaftGroupId id) {
     return parts.dataGroup(id);
   }
 
-  /** The data raft groups that this node replicates. */
+  /** The data Raft groups that this node replicates. */
   public Collection<DataGroup> dataGroups() {
     return parts.dataGroups();
   }
 
-  /** Whether this node has a replica of the raft group now, be it that it should or not. */
+  /** Returns true if this node has a replica of the Raft group, regardless of the placement. */
   public boolean isHere(RaftGroupId id) {
     return parts.dataGroup(id) != null
         || (id.isMetadata() && parts.raft().raftGroups().contains(id));
   }
 
   /**
-   * Who leads a raft group as far as this node knows; for one that it does not replicate, who
-   * should.
+   * Returns the leader of a Raft group as known to this node, or the preferred leader if the group
+   * has no local replica.
    */
   public @Nullable NodeId leader(RaftGroupId id) {
     return isHere(id) ? parts.raft().leader(id) : placement().preferredLeader(id);
   }
 
-  /** A raft group that this node replicates, as the node sees it now. */
+  /** Returns the status of the local replica of a Raft group. */
   public RaftGroupStatus status(RaftGroupId id) {
     return parts.raft().status(id);
   }
 
-  /** The replicas of a raft group that have work to do and make no progress. */
+  /** The replicas of a Raft group that have work to do and make no progress. */
   public ReplicaStalls stalls(RaftGroupId id) {
     return parts.stalls(id);
   }
@@ -300,12 +297,12 @@ public final class Replica implements AutoCloseable {
     return parts;
   }
 
-  /** Asks another replica of a raft group that this node leads to lead it. */
+  /** Transfers the leadership of a Raft group from this node to another replica. */
   public CompletableFuture<Void> transferLeadership(RaftGroupId id, NodeId to) {
     return parts.raft().transferLeadership(id, to);
   }
 
-  /** The listener is told of each partition that comes or goes here, on an apply thread. */
+  /** Adds a listener for created and dropped local partitions. It runs on an apply thread. */
   public void addPartitionListener(Consumer<PartitionId> onCreatedOrDropped) {
     parts.partitionListeners().add(onCreatedOrDropped);
   }
@@ -315,8 +312,8 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
-   * The listener is told of each data raft group here that this node begins or ceases to lead, on
-   * any thread: it must be quick.
+   * Adds a listener that is called when this node gains or loses the leadership of a data Raft
+   * group. It may run on any thread and must be fast.
    */
   public void addLeadershipListener(Consumer<RaftGroupId> onLeadershipChanged) {
     parts.leadershipListeners().add(onLeadershipChanged);
@@ -327,7 +324,7 @@ public final class Replica implements AutoCloseable {
     parts.setRetentionFloor(floor);
   }
 
-  /** Looks for damage in the segments, once it has begun. */
+  /** Returns the scrubber, which checks segments for corruption once it is started. */
   public Scrubber scrubber() {
     return scrubber;
   }
@@ -360,12 +357,12 @@ public final class Replica implements AutoCloseable {
     return compactor;
   }
 
-  /** Before it is closed: has others lead what it leads, as far as that works in eight seconds. */
+  /** Transfers all leaderships to other nodes before a shutdown. Gives up after eight seconds. */
   public void handOverLeads() {
     parts.raft().handOverLeads();
   }
 
-  /** Leaves the raft groups, and takes last checkpoints. */
+  /** Stops the local replicas and takes final checkpoints. */
   @Override
   public void close() {
     TieredStorage storage = tieredStorage;

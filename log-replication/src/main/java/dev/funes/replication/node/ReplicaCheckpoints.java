@@ -18,8 +18,8 @@ public final class ReplicaCheckpoints {
   }
 
   /**
-   * How to reach the checkpoints of other nodes. Before it is called, a replica that no Raft log
-   * can bring up to date waits.
+   * Sets the source of other nodes' checkpoints. Until then, a replica that cannot catch up from
+   * the Raft log waits.
    */
   public void copyFrom(RemoteCheckpoints others) {
     parts.catchUp().readFrom(others);
@@ -31,8 +31,8 @@ public final class ReplicaCheckpoints {
   }
 
   /**
-   * The newest checkpoint of a raft group here, which is then kept for a minute, and for another
-   * one after each reading of its files; null when there is none. Reads files.
+   * Returns the newest local checkpoint of a Raft group, or null. It stays pinned for a minute
+   * after this call and after each read of its files. Performs disk I/O.
    */
   public @Nullable CheckpointListing newest(RaftGroupId id) throws IOException {
     DataGroup group = parts.dataGroup(id);
@@ -42,9 +42,9 @@ public final class ReplicaCheckpoints {
   }
 
   /**
-   * Opens a file of a checkpoint that is kept, from a position on.
+   * Opens a file of a pinned checkpoint at a position.
    *
-   * @throws IOException also when it is not kept any more
+   * @throws IOException if the file cannot be opened or the pin has expired
    */
   public CheckpointReader open(RaftGroupId id, long index, String file, long position)
       throws IOException {

@@ -10,7 +10,7 @@ import dev.funes.replication.data.DataGroup;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What metrics and readiness read from the replicas of this node. Any thread. */
+/** Exposes the state of this node's replicas to metrics and readiness checks. Thread-safe. */
 public final class ReplicaMonitor {
 
   private final ReplicaParts parts;

@@ -16,25 +16,24 @@ public final class ReplicaVoters {
   }
 
   /**
-   * Lets this replica ask the others. Until then it comes to no raft group that has voters, and one
-   * whose replica was damaged stays away.
+   * Sets the connection to other nodes. Until then, this node cannot join an existing Raft group or
+   * rebuild a corrupt replica.
    */
   public void connect(ReplicaPeers peers) {
     parts.connect(peers);
   }
 
   /**
-   * Makes sure that a raft group, which this node leads, does not count on the replica of a node:
-   * it is removed from the voters unless that is so.
+   * Removes a node from the voters of a Raft group that this node leads, if it is among them.
    *
-   * @param onlyAsk changes nothing
+   * @param onlyAsk true to check without changing anything
    */
   public CompletableFuture<VoterRemovalOutcome> forget(
       RaftGroupId id, NodeId lost, boolean onlyAsk) {
     return parts.forget(id, lost, onlyAsk);
   }
 
-  /** The voters of a raft group, and what is being done about them. */
+  /** Returns the voters of a Raft group and any membership change in progress. */
   public VoterMovement movement(RaftGroupId id) {
     return parts.movement(id);
   }

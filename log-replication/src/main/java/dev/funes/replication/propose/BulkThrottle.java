@@ -11,11 +11,11 @@ import java.util.function.Supplier;
  * for as long as that entry was in flight; after a smaller or larger entry, the pause is scaled in
  * proportion.
  *
- * <p>One thread at a time.
+ * <p>Not thread-safe.
  */
 public final class BulkThrottle {
 
-  /** Where others append little, as seen from a raft group, and what its entries gather then. */
+  /** Where low-volume producers write, relative to this Raft group. It limits the entry size. */
   public enum Others {
     NOWHERE(Integer.MAX_VALUE),
     BESIDE(256 << 10),
@@ -28,7 +28,7 @@ public final class BulkThrottle {
     }
   }
 
-  /** An entry that was held up for longer says nothing about what the node is able to do. */
+  /** A longer latency indicates a stall and says nothing about the node's throughput. */
   static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final Supplier<Others> others;
@@ -41,12 +41,12 @@ public final class BulkThrottle {
     this.pauseEndNanos = nanos.getAsLong();
   }
 
-  /** What an entry gathers, which may be so many bytes otherwise. */
+  /** Returns the current entry size limit, which is at most the configured one. */
   int entryBytesMax(int otherwise) {
     return Math.min(otherwise, others.get().entryBytesMax);
   }
 
-  /** An entry of so many bytes has been answered, so long after it was sent. */
+  /** Starts or extends the pause after an entry has completed. */
   void answered(long entryBytes, long tookNanos) {
     Others now = others.get();
     if (now != Others.NOWHERE) {
@@ -55,7 +55,7 @@ public final class BulkThrottle {
     }
   }
 
-  /** How long large appends have to stay away from now on; 0 or less when they may come. */
+  /** Returns the remaining pause for large appends; 0 or less if there is none. */
   long pauseNanos() {
     return pauseEndNanos - nanos.getAsLong();
   }

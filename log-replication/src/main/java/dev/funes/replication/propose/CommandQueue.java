@@ -16,23 +16,22 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands that wait to go into a Raft entry. What one producer appends to one partition stays
- * in its order, in a lane of its own. The lanes take turns, and small appends go ahead of large
- * ones: so whoever sends little does not wait for all that others have sent. Everything else than
- * appends goes first of all: there is little of it, and an append may need the partition that is
- * put before it. The pieces of a rewritten segment have a lane, like appends.
+ * A fair queue of the commands that wait for a Raft entry. Each pair of producer and partition has
+ * a FIFO lane. Lanes are served round-robin, and small appends go ahead of large ones, so that a
+ * low-volume producer does not wait behind the backlog of others. The chunks of a rewritten segment
+ * also have a lane. All other commands go first: they are few, and an append may depend on an
+ * earlier command that creates its partition.
  *
- * <p>One thread at a time.
+ * <p>Not thread-safe.
  */
 final class CommandQueue {
 
-  /** An append of up to so many bytes is small. */
   static final int SMALL_BYTES_MAX = 8 << 10;
 
-  /** Who appends so many bytes at once has more to send than the raft group takes. */
+  /** An append of this size suggests that its producer is saturating the Raft group. */
   static final int BULK_BYTES_MIN = 256 << 10;
 
-  /** Stands in for a producer id in the lane of a rewrite. */
+  /** The placeholder producer id of a rewrite's lane. */
   private static final long COMPACTOR = Long.MIN_VALUE;
 
   record Pending(
@@ -48,7 +47,7 @@ final class CommandQueue {
 
   private final Queue<Pending> first = new ArrayDeque<>();
   private final Map<Source, Lane> lanes = new HashMap<>();
-  // Each lane is in one of them, by the append that it begins with, and never empty.
+  // Each lane is non-empty and in one of these two queues, by the size of its first append.
   private final Queue<Lane> small = new ArrayDeque<>();
   private final Queue<Lane> large = new ArrayDeque<>();
   private long bytes;
@@ -91,30 +90,33 @@ final class CommandQueue {
     return first.isEmpty() && lanes.isEmpty();
   }
 
-  /** Whether {@link #takeSmall} would take anything. */
+  /** Returns true if {@link #takeSmall} would return a command. */
   boolean hasSmall() {
     return !first.isEmpty() || !small.isEmpty();
   }
 
-  /** Of all that wait. */
   long bytes() {
     return bytes;
   }
 
-  /** Takes what fits into so many bytes; one command at least, when there is any. */
+  /** Removes commands up to the size limit, but at least one unless the queue is empty. */
   List<Pending> take(long bytesMax) {
     if (!hasSmall() && large.stream().allMatch(Lane::isBulk)) {
       return takeLaneByLane(bytesMax);
     }
     List<Pending> taken = new ArrayList<>();
     long left = takeFirst(taken, bytesMax);
-    left = take(large, 1, taken, left); // or it might wait for ever, with enough small ones
+    // One large append goes first, or small appends could starve the large ones.
+    left = take(large, 1, taken, left);
     left = take(small, Integer.MAX_VALUE, taken, left);
     take(large, Integer.MAX_VALUE, taken, left);
     return taken;
   }
 
-  /** Nobody is in a hurry, and each partition of an entry is a file to force on every replica. */
+  /**
+   * Drains one lane at a time. No waiting command is latency-sensitive, and each partition in an
+   * entry costs an fsync on every replica.
+   */
   private List<Pending> takeLaneByLane(long bytesMax) {
     List<Pending> taken = new ArrayList<>();
     long left = bytesMax;
@@ -128,7 +130,7 @@ final class CommandQueue {
     return taken;
   }
 
-  /** As {@link #take}, without the large appends; nothing when there is nothing else. */
+  /** Like {@link #take}, but skips large appends, so the result may be empty. */
   List<Pending> takeSmall(long bytesMax) {
     List<Pending> taken = new ArrayList<>();
     take(small, Integer.MAX_VALUE, taken, takeFirst(taken, bytesMax));

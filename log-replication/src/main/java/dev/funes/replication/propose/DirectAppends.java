@@ -33,7 +33,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has large batches written once, directly into their segments, and not into the Raft log first.
+ * Converts large appends to direct appends, whose batches are written only to their segments and
+ * bypass the Raft log.
  *
  * <p>The leader chooses their positions, so it must predict the partition's end offset. It can do
  * so while only appends, or markers that are certain to be written, are in flight. Otherwise
@@ -41,15 +42,15 @@ import org.jspecify.annotations.Nullable;
  * rejects those in flight behind it, and their producers retry. Small batches always go through the
  * Raft log.
  *
- * <p>Each leader begins a new segment with the first batch of a partition that it sends so: from
- * there on segments begin at the same offsets on all replicas, whatever was before. Where they do
- * not, batches are copied when they are applied.
+ * <p>Each leader rolls a new segment with its first direct batch of a partition. From there on,
+ * segments start at the same offsets on all replicas. A replica whose segments differ copies the
+ * batch during apply.
  *
- * <p>Submits from one thread at a time.
+ * <p>Only one thread at a time may submit.
  */
 public final class DirectAppends implements ProposalSink {
 
-  /** The raft group. */
+  /** Submits an entry and its direct batches to the Raft group. */
   @FunctionalInterface
   public interface RaftLog {
     CompletableFuture<SubmissionOutcome> submit(ByteBuffer command, List<ByteBuffer> data);
@@ -66,15 +67,16 @@ public final class DirectAppends implements ProposalSink {
 
   private final Map<PartitionId, End> ends = new HashMap<>();
 
-  /** The first segment that this leader has begun in a partition. */
+  /** The base offset of the first segment that this leader rolled in each partition. */
   private final Map<PartitionId, Long> firstBegun = new HashMap<>();
 
-  /** Partitions that do not end where they were expected to, for a batch was not appended. */
+  /** Partitions whose predicted end is wrong because a batch was not appended. */
   private final Queue<PartitionId> mispredicted = new ConcurrentLinkedQueue<>();
 
   private long begunInTerm;
-  private long submitted; // entries so far
-  private final AtomicLong applied = new AtomicLong(); // the last known to be, and all before it
+  private long submitted; // The number of entries submitted.
+  // All submitted entries up to this number are known to be applied.
+  private final AtomicLong applied = new AtomicLong();
 
   /**
    * @param writesMarker true if the command's slot has records now. If a repeated command writes no
@@ -95,17 +97,17 @@ public final class DirectAppends implements ProposalSink {
     this.bytesMin = bytesMin;
   }
 
-  /** Where a partition ends after all that is under way. */
+  /** The predicted end of a partition once all entries in flight are applied. */
   private static final class End {
-    private @Nullable Partition partition; // null: that is not known
-    private @Nullable AppendPlace place; // null: it has no segment
+    private @Nullable Partition partition; // Null if the end cannot be predicted.
+    private @Nullable AppendPlace place; // Null if the partition has no segment.
     private long offset;
     private long term;
     private long lastEntry;
-    private boolean direct; // the batches of the entry that is being made
+    private boolean direct; // Whether the current entry's batches are direct.
   }
 
-  /** What an entry has for one partition. */
+  /** The commands of one entry for one partition. */
   private static final class Share {
     private final List<RecordBatch> headers = new ArrayList<>();
     private int bytes;
@@ -117,11 +119,11 @@ public final class DirectAppends implements ProposalSink {
         headers.add(RecordBatch.headerAt(batch, batch.position()));
         bytes += batch.remaining();
       } catch (InvalidBatchException e) {
-        appendsOnly = false; // It will be refused.
+        appendsOnly = false; // Apply will reject it.
       }
     }
 
-    /** Whether it is whole batches, which nothing speaks against, and nothing else. */
+    /** Returns true if there are only complete, well-formed batches. */
     boolean isWhole() {
       return appendsOnly
           && headers.stream().allMatch(header -> header.lastOffsetDelta() >= 0)
@@ -174,7 +176,7 @@ public final class DirectAppends implements ProposalSink {
             : log.submit(entry.encode(), List.of());
     return submission.whenComplete(
         (result, _) -> {
-          // Of one without an answer nobody knows what becomes of it, until a later one has its.
+          // Any other result leaves the entry's effect unknown until a later entry commits.
           if (result instanceof SubmissionOutcome.Committed(ByteBuffer reply)) {
             noteMispredicted(entry.commands(), EntryReply.decode(reply.duplicate()).outcomes());
             applied.accumulateAndGet(number, Math::max);
@@ -191,7 +193,10 @@ public final class DirectAppends implements ProposalSink {
     }
   }
 
-  /** Else all would be refused for as long as producers keep something under way. */
+  /**
+   * Discards wrong predictions. Otherwise every direct batch would be rejected for as long as
+   * producers keep any batch in flight.
+   */
   private void forgetMispredicted() {
     for (PartitionId id = mispredicted.poll(); id != null; id = mispredicted.poll()) {
       End end = ends.get(id);
@@ -237,7 +242,10 @@ public final class DirectAppends implements ProposalSink {
     return partition != null && startOffset < partition.log().endOffset();
   }
 
-  /** Where nothing is under way, the partition says itself where it ends. */
+  /**
+   * Reads the actual end if the partition has nothing in flight. A prediction does not survive a
+   * change of term.
+   */
   private void look(End end, PartitionId id, long term) {
     if (term < 0) {
       end.partition = null;
@@ -277,7 +285,7 @@ public final class DirectAppends implements ProposalSink {
     return log.submit(new DataEntry(entry.timeMillis(), commands).encode(), data);
   }
 
-  /** The command that appends the batch from its place, where it is to be written by the data. */
+  /** Converts an eligible append to a direct append, and adds its batch to {@code data}. */
   private Command direct(Append append, int term, List<ByteBuffer> data) {
     End end = ends.get(append.partition());
     if (end == null || !end.direct || end.partition == null || end.place == null) {

@@ -29,32 +29,33 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes Raft entries of what many clients propose to one raft group.
+ * Batches the commands that clients propose to one Raft group into Raft entries.
  *
- * <p>An idle batcher sends at once. While entries are in flight it gathers, and sends when an entry
- * is full or when one of those in flight is answered: so entries grow with the load, by themselves.
- * When a full entry's worth of bytes is in flight, only small commands follow: more would not make
- * the raft group quicker, and whoever comes next would wait for all of it. The {@link CommandQueue}
- * says whose turn it is. Under bulk load, {@link RefillWait} makes entries fewer and larger.
+ * <p>An idle batcher submits immediately. While entries are in flight, it queues commands until
+ * they fill an entry or an entry completes, so entries grow with the load. Once a full entry's
+ * worth of bytes is in flight, only small commands follow: more data would add latency but no
+ * throughput. {@link CommandQueue} decides the order of commands. Under bulk load, {@link
+ * RefillWait} makes entries fewer and larger.
  *
- * <p>The raft groups of a node share its disk and its processors. So while others append little,
- * large appends hold back: {@link BulkThrottle}.
+ * <p>The Raft groups of a node share its disk and CPU, so {@link BulkThrottle} slows large appends
+ * while low-volume producers are active.
  *
- * <p>One thread at a time sends, which keeps the order. It is the batcher's own, or, when there is
- * nothing to gather, the one that brings an append: it saves waking another.
+ * <p>Only one thread submits at a time, which preserves the order. This is normally the sender
+ * thread. If nothing is in flight, a thread that proposes an append may submit it inline, which
+ * saves a thread wake-up.
  *
- * <p>Any thread may propose. Futures complete on the apply thread of the raft group, on a timer
- * thread, or in {@link #close}: what hangs on them must be quick and must not block.
+ * <p>Thread-safe. Futures complete on the Raft group's apply thread, on a timer thread, or in
+ * {@link #close}, so their callbacks must be fast and must not block.
  */
 public final class EntryBatcher implements AutoCloseable {
 
   public static final long BUSY_RETRY_MILLIS = 100;
   static final int COMMAND_BYTES_MAX = RaftSettings.COMMAND_BYTES_MAX - DataEntry.HEADER_BYTES;
 
-  /** How long a command waits for the one that its sender says follows it. */
+  /** The maximum wait for a further command that the proposer has announced. */
   private static final long FOLLOWING_NANOS_MAX = 1_000_000;
 
-  /** More than that is not copied on the thread of a connection. */
+  /** Limits the bytes that an inline submission copies on a connection's thread. */
   private static final long PASSED_BYTES_MAX = 128 << 10;
 
   private final ProposalSink proposals;
@@ -69,12 +70,13 @@ public final class EntryBatcher implements AutoCloseable {
   private final CommandQueue queue = new CommandQueue();
   private final BulkThrottle bulkThrottle;
   private final RefillWait refill;
-  private long pendingBytes; // Invariant: those of the queue and of the entries in flight.
+  private long pendingBytes; // Queued bytes plus bytes in flight.
   private int entriesInFlight;
-  private boolean sending; // by one thread at a time, which keeps the order
+  private boolean sending; // True while a thread is submitting an entry.
   private boolean answeredSinceSent;
-  private boolean smallFollowed; // the entries in flight, since the last answer
-  private boolean oneFollows; // behind the last in the queue, at once
+  // An entry of only small commands was sent since the last completion.
+  private boolean smallFollowed;
+  private boolean oneFollows; // The last proposer announced another command.
   private boolean closed;
   private int pauses;
 
@@ -112,7 +114,7 @@ public final class EntryBatcher implements AutoCloseable {
   /**
    * Queues a command.
    *
-   * @throws IllegalArgumentException when a text in the command is too long to be encoded
+   * @throws IllegalArgumentException if a string in the command is too long to encode
    */
   CompletableFuture<Outcome> propose(Command command) {
     return propose(command, false);
@@ -121,8 +123,8 @@ public final class EntryBatcher implements AutoCloseable {
   /**
    * Queues a command.
    *
-   * @param oneFollows another one comes at once, to go into the same entry
-   * @throws IllegalArgumentException when a text in the command is too long to be encoded
+   * @param oneFollows true if another command follows immediately and should share the entry
+   * @throws IllegalArgumentException if a string in the command is too long to encode
    */
   public CompletableFuture<Outcome> propose(Command command, boolean oneFollows) {
     int sizeBytes = CommandCodec.sizeBytes(command);
@@ -158,7 +160,7 @@ public final class EntryBatcher implements AutoCloseable {
     return deadlines.watch(pending.outcome());
   }
 
-  /** Answers what was not sent yet, and so is surely not written. */
+  /** Completes all queued commands with this outcome. They are guaranteed not to be written. */
   public void refuseQueued(Outcome answer) {
     List<Pending> refused = new ArrayList<>();
     lock.lock();
@@ -206,7 +208,7 @@ public final class EntryBatcher implements AutoCloseable {
     }
   }
 
-  /** Bytes that wait or are in flight. */
+  /** Returns the bytes that are queued or in flight. */
   public long pendingBytes() {
     lock.lock();
     try {
@@ -216,7 +218,6 @@ public final class EntryBatcher implements AutoCloseable {
     }
   }
 
-  /** Whether the caller may send what is queued: nothing is under way. */
   private boolean mayPass() {
     return isDue() && !oneFollows && entriesInFlight == 0 && queue.bytes() <= PASSED_BYTES_MAX;
   }
@@ -237,7 +238,7 @@ public final class EntryBatcher implements AutoCloseable {
     return !queue.hasSmall() && refill.remainingNanos(queue.bytes()) > 0;
   }
 
-  /** For how long a timer may hold back the next entry; 0 or less if none does. */
+  /** Returns the remaining throttle pause or refill wait; 0 or less if there is none. */
   private long pauseNanos() {
     long throttled = bulkThrottle.pauseNanos();
     return throttled > 0 ? throttled : refill.remainingNanos(0);
@@ -274,7 +275,7 @@ public final class EntryBatcher implements AutoCloseable {
   private void awaitDue() {
     try {
       while (!closed) {
-        // Read before isDue reads it again: nobody signals the end of the pause.
+        // Read this before isDue(), because no signal marks the end of the pause.
         long pauseNanos = pauseNanos();
         if (isDue()) {
           return;
@@ -286,7 +287,7 @@ public final class EntryBatcher implements AutoCloseable {
         }
       }
     } catch (InterruptedException e) {
-      // The thread is the batcher's own: it looks again at what is due, and goes on.
+      // Only close() stops the sender thread. The caller checks the state again.
     }
   }
 
@@ -306,14 +307,14 @@ public final class EntryBatcher implements AutoCloseable {
   private List<Pending> gather() {
     List<Pending> gathered = new ArrayList<>();
     boolean smallOnly = onlySmallMayFollow();
-    // Entries of small commands never load the raft group alone: the large ones would wait for
-    // ever.
+    // Entries of small commands must not fill the in-flight limit by themselves, or large commands
+    // would starve.
     int bytesMax =
         entryBytesMax() / (smallOnly ? limits.entriesInFlightMax() : 1) - DataEntry.HEADER_BYTES;
     while (gathered.isEmpty() && (smallOnly ? queue.hasSmall() : !queue.isEmpty())) {
       for (Pending next : smallOnly ? queue.takeSmall(bytesMax) : queue.take(bytesMax)) {
         if (next.outcome().isDone()) {
-          pendingBytes -= next.sizeBytes(); // its time was up while it waited
+          pendingBytes -= next.sizeBytes(); // It timed out in the queue.
         } else {
           gathered.add(next);
         }
@@ -348,7 +349,7 @@ public final class EntryBatcher implements AutoCloseable {
     } finally {
       lock.unlock();
     }
-    // What hangs on the proposals' futures may throw as it likes; nobody is there to be told.
+    // The callback reports results through the commands' futures, so its own future is unused.
     var _ = submitted.whenComplete((submission, e) -> answered(gathered, sentNanos, submission, e));
   }
 
@@ -377,7 +378,7 @@ public final class EntryBatcher implements AutoCloseable {
       long tookNanos = System.nanoTime() - sentNanos;
       bulkThrottle.answered(bytes, tookNanos);
       refill.completed(gathered.size(), bytes, queue.bytes(), tookNanos);
-      // In a pause the sender has to learn how long it is.
+      // Also wake the sender during a pause, so that it can start a timed wait.
       if (pauses > 0 || pauseNanos() > 0 || isDue()) {
         changed.signalAll();
       }
@@ -417,8 +418,9 @@ public final class EntryBatcher implements AutoCloseable {
   }
 
   /**
-   * A conflict where nobody expected an offset: the batch was to go directly into its segment
-   * ({@link DirectAppends}), and the partition has ended elsewhere, as one before it was refused.
+   * Converts the conflict of an append without an expected offset to {@link Busy}, so that the
+   * producer retries. It means that {@link DirectAppends} predicted the wrong end offset because an
+   * earlier batch was rejected.
    */
   private static List<Outcome> answers(List<Pending> gathered, List<Outcome.Applied> outcomes) {
     List<Outcome> answers = new ArrayList<>(outcomes);
@@ -441,7 +443,7 @@ public final class EntryBatcher implements AutoCloseable {
     return gathered.stream().map(_ -> outcome).toList();
   }
 
-  /** Refuses what waits. What is in flight is answered by the raft group, or by its timeout. */
+  /** Rejects the queued commands. Those in flight complete normally or time out. */
   @Override
   public void close() {
     lock.lock();

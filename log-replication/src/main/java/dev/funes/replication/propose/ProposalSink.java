@@ -4,7 +4,7 @@ import dev.funes.raft.SubmissionOutcome;
 import dev.funes.replication.command.DataEntry;
 import java.util.concurrent.CompletableFuture;
 
-/** Where entries go: one raft group. Entries submitted by one thread keep their order. */
+/** Submits entries to one Raft group. Entries submitted by one thread keep their order. */
 @FunctionalInterface
 interface ProposalSink {
 

@@ -5,11 +5,11 @@ import java.util.function.LongSupplier;
 
 /**
  * Delays the next entry while producers replace the batches that were just acknowledged. A Kafka
- * producer has at most five requests in flight. Without the wait they split into two entries that
- * take turns, and each entry has a fixed cost in CPU time and fsyncs.
+ * producer has at most five requests in flight. Without the wait they split into two alternating
+ * entries, and each entry has a fixed cost in CPU time and fsyncs.
  *
  * <p>It applies only under bulk load, and lasts at most as long as the last entry was in flight.
- * One thread at a time.
+ * Not thread-safe.
  */
 final class RefillWait {
   private static final int BYTES_MIN = 256 << 10;

@@ -14,30 +14,29 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
 
 /**
- * Whether somebody appends little through any raft group that this node has a replica in, and
- * through which: small batches, and not many bytes a second. They all share its processors and its
- * disk, so that each of them makes the others wait. Any thread.
+ * Tracks which Raft groups on this node have low-volume producers: those with small batches and a
+ * low byte rate. All groups share the node's CPU and disk, so each delays the others. Thread-safe.
  *
- * <p>Many bytes a second it must be, not a large batch: whoever was made to wait has one then, and
- * would be made to wait the more.
+ * <p>One large batch does not make a producer high-volume; only its rate does. A delayed producer
+ * accumulates a large batch, and would otherwise be delayed even more.
  */
 public final class SmallProducers {
 
   private static final long ACTIVE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final int LITTLE_BYTES_PER_S = 2 << 20;
 
-  /** A quarter of a second's bytes may come at once. */
+  /** Allows a burst of a quarter of a second's bytes. */
   private static final long BURST_NANOS_MAX = ACTIVE_NANOS / 4;
 
-  /** A producer that shares its place with another, large one is taken for a large one. */
+  /** A producer that shares its bucket with a high-volume producer counts as high-volume. */
   private static final int PLACES = 1 << 10;
 
   private final LongSupplier nanos;
 
-  /** When each would be done with what it appended, at {@link #LITTLE_BYTES_PER_S}. */
+  /** The time at which each leaky bucket is empty, draining at {@link #LITTLE_BYTES_PER_S}. */
   private final AtomicLongArray doneNanos = new AtomicLongArray(PLACES);
 
-  /** When somebody appended little, by raft group. */
+  /** The time of the last low-volume append, by Raft group. */
   private final Map<RaftGroupId, Long> smallNanos = new ConcurrentHashMap<>();
 
   public SmallProducers(LongSupplier nanos) {
@@ -48,7 +47,7 @@ public final class SmallProducers {
     }
   }
 
-  /** The entry was applied here. */
+  /** Records the appends of an entry that this node has applied. */
   public void applied(RaftGroupId group, DataEntry entry) {
     long now = nanos.getAsLong();
     for (Command command : entry.commands()) {
@@ -66,7 +65,10 @@ public final class SmallProducers {
     }
   }
 
-  /** Two raft groups that apply at once may lose a count; the next ones make up for it. */
+  /**
+   * Adds bytes to a bucket and returns its time to drain. Concurrent apply threads may lose an
+   * update, which later appends make up for.
+   */
   private long count(int place, int bytes, long now) {
     long aheadNanos =
         Math.max(0, doneNanos.get(place) - now) + bytes * ACTIVE_NANOS / LITTLE_BYTES_PER_S;
@@ -74,7 +76,7 @@ public final class SmallProducers {
     return aheadNanos;
   }
 
-  /** Where they are, as seen from a raft group. */
+  /** Returns where low-volume producers are active, relative to this Raft group. */
   public Others seenFrom(RaftGroupId group) {
     long now = nanos.getAsLong();
     Others seen = Others.NOWHERE;

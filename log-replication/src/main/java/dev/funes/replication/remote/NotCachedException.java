@@ -13,7 +13,7 @@ public final class NotCachedException extends RuntimeException {
     this.ready = ready;
   }
 
-  /** Completes, always normally, when the read should be repeated. Dependents must be quick. */
+  /** Completes, always normally, when the read should be retried. Callbacks must be fast. */
   public CompletableFuture<?> ready() {
     return ready;
   }

@@ -14,11 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node has downloaded from the object store, up to a size. No call waits. Thread-safe.
+ * A size-bounded cache of downloads from the object store. Non-blocking and thread-safe.
  *
  * <p>Downloads count against the size from their start. An entry is not evicted before its first
- * use, unless its reader seems to have left. With too many readers, some therefore wait for room,
- * and all make progress.
+ * use, unless its reader seems to have left. With too many readers, some therefore wait for
+ * capacity, and all make progress.
  */
 final class RemoteCache {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteCache.class);
@@ -28,7 +28,7 @@ final class RemoteCache {
   /** Longer, or slow readers of many partitions would evict each other's read-ahead. */
   static final long PREFETCHED_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
 
-  /** How long readers get a failure before the download is tried again. */
+  /** How long readers get a failure before the download is retried. */
   static final long FAILURE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** Readers get a failure once no download has succeeded for this long, as with a hung mount. */
@@ -133,7 +133,7 @@ final class RemoteCache {
     return item.type().cast(entry.value);
   }
 
-  /** Starts a download if there is room to spare. Returns the value if it is already there. */
+  /** Starts a download if there is spare capacity. Returns the value if it is already cached. */
   synchronized <T> @Nullable T prefetch(Item<T> item) {
     Entry entry = entries.get(item.key());
     if (entry == null && unusedBytes + item.sizeBytes() > bytesMax / 2) {
@@ -181,7 +181,7 @@ final class RemoteCache {
         || (entry.isDone() && nanos.getAsLong() - entry.doneNanos >= entry.unusedNanosMax);
   }
 
-  /** Evicts nothing unless that makes enough room: the manifest of the chunk is still needed. */
+  /** Evicts nothing unless that frees enough space: the chunk's manifest is still needed. */
   private boolean makeRoom(int needed) {
     if (unusedBytes + needed > bytesMax) {
       expireUnused();

@@ -112,7 +112,7 @@ final class SegmentUploader {
 
   /**
    * Returns true if the store has the local segments below an offset, and uploads again those that
-   * are missing or damaged. Their uploads may be hours old, or may have gone to another store.
+   * are missing or corrupt. Their uploads may be hours old, or may have gone to another store.
    */
   boolean confirm(PartitionId id, PartitionLog log, long offset) {
     PartitionTier tier = log.tier();
@@ -200,7 +200,8 @@ final class SegmentUploader {
             StoredFile.upload(
                 store, key, sizeBytes, ByteSource.of(file), contents.index().encode());
       }
-      var _ = export.check(); // The store's checksums would hide damage from during the upload.
+      // The store's checksums would hide corruption that occurred during the upload.
+      var _ = export.check();
       uploadedBytes.add(sizeBytes);
       verifiedNanos.values().removeIf(each -> System.nanoTime() - each > RECENT_NANOS);
       verifiedNanos.put(key, System.nanoTime());

@@ -3,9 +3,9 @@ package dev.funes.replication.scrub;
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.BatchSource;
 
-/** Where to get the batches of a partition that are damaged here. */
+/** Provides other replicas' copies of batches that are corrupt on this node. */
 @FunctionalInterface
 public interface ReplicaBatches {
-  /** The other replicas of a partition. */
+  /** Returns a source that reads the partition from its other replicas. */
   BatchSource of(PartitionId partition);
 }

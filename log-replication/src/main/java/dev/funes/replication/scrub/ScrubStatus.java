@@ -1,18 +1,18 @@
 package dev.funes.replication.scrub;
 
 /**
- * How far a node is with looking for damage, and what it has found since it started.
+ * The scrubber's progress, and its totals since the node started.
  *
- * @param running whether it is reading everything just now
- * @param passDoneBytes of the reading that is under way, or of the last one
- * @param passTotalBytes what was there when it began
- * @param passes how many were brought to an end
- * @param scrubbedBytes in all
- * @param corruptBatches damaged places that were found, each counted once
- * @param repairedBatches of these, the ones that are right again
- * @param repairedIndexes index files that were written anew
- * @param damagedSegments segments with damage that is not repaired
- * @param problem why one of them is not; empty when there is none
+ * @param running true while a pass is running or requested
+ * @param passDoneBytes the bytes checked in the current or last pass
+ * @param passTotalBytes the bytes to check when that pass began
+ * @param passes the completed passes
+ * @param scrubbedBytes the bytes checked in total
+ * @param corruptBatches the corrupt positions found, each counted once
+ * @param repairedBatches how many of those are repaired
+ * @param repairedIndexes the index files that were rebuilt
+ * @param damagedSegments the segments that are still corrupt
+ * @param problem why one of them could not be repaired; otherwise empty
  */
 public record ScrubStatus(
     boolean running,

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decides, on the leader of a raft group, which followers are stalled. This finds what a follower
+ * Decides, on the leader of a Raft group, which followers are stalled. This finds what a follower
  * cannot see itself: a broken network path, or a fault in the leader's sending. Not thread-safe.
  */
 final class FollowerStalls {

@@ -22,7 +22,7 @@ final class ReplicaStall {
     NONE,
     /** Close the replica and open it again from its files. */
     RESTART,
-    /** Set the replica aside and get a new one from the others. */
+    /** Quarantine the replica and rebuild it from its peers. */
     REJOIN,
     /** Let another replica lead, if this one does. */
     TRANSFER_LEADERSHIP,

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Carries out the remedies for stalled replicas. None of them deletes an acknowledged entry, and
  * none removes a replica that a working quorum needs. Each runs on a thread of its own, because it
- * may block on whatever stalls the replica. Any thread.
+ * may block on whatever stalls the replica. Thread-safe.
  */
 public final class StallRecovery implements AutoCloseable {
 
@@ -105,7 +105,7 @@ public final class StallRecovery implements AutoCloseable {
     }
   }
 
-  /** Ends the node, unless a raft group needs it for its quorum. Returns whether it did. */
+  /** Ends the node, unless a Raft group needs it for its quorum. Returns whether it did. */
   boolean exitIfSafe(RaftGroupId id, String reason) {
     List<RaftGroupId> needed = new ArrayList<>();
     for (RaftGroupId group : raft.raftGroups()) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Random entries on the state alone: against a model, and with crashes at any point. */
+/** Applies random entries, with crashes at any point, and compares the state with a model. */
 @Tag("slow")
 class DataGroupStateModelTest {
 

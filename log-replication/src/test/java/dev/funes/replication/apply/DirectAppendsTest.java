@@ -44,9 +44,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A leader that has batches written directly into their segments, and a follower that writes them
- * long before it applies what comes before them, and crashes in between. Entries get lost with
- * their leader, and others take their places.
+ * Simulates a leader with direct appends, and a follower that writes the batches long before it
+ * applies the preceding entries and may crash in between. Leader changes discard entries, and later
+ * batches reuse their positions.
  */
 class DirectAppendsTest {
 
@@ -61,7 +61,7 @@ class DirectAppendsTest {
 
   private final Random random = Seed.random("DirectAppendsTest");
 
-  /** What is in the Raft log, and beside it, and who waits for an answer. */
+  /** A Raft entry, its direct batches and the future of its response. */
   private record Logged(
       long term,
       DataEntry entry,
@@ -244,7 +244,7 @@ class DirectAppendsTest {
     applyOnTheLeader();
     submit(new Command.Append(id(0), TestCommands.batch(PRODUCER, 0, 0, "once")));
 
-    for (String value : List.of("displaced", "a", "b", "c")) { // One is always under way.
+    for (String value : List.of("displaced", "a", "b", "c")) { // One is always in flight.
       submit(new Command.Append(id(0), TestCommands.batch(value)));
       applyOnTheLeader();
     }
@@ -346,7 +346,7 @@ class DirectAppendsTest {
           new Command.PutPartition(
               id, "orders", random.nextBoolean() ? LARGER : TestCommands.SMALL);
       case 2 -> new Command.Append(id, TestCommands.batch(values), end);
-      // Most of these are out of order, or were there before.
+      // Most of these are out of order or duplicates.
       case 3, 4 ->
           new Command.Append(id, TestCommands.batch(PRODUCER, 0, random.nextInt(3), values[0]));
       default -> new Command.Append(id, TestCommands.batch(values));
@@ -407,7 +407,7 @@ class DirectAppendsTest {
     followerApplied = follower.resumesAt();
   }
 
-  /** What is not applied may be committed by the next leader, or not. Nobody gets an answer. */
+  /** The next leader may or may not commit the unapplied entries. None gets a response. */
   private void loseTheLead() throws IOException {
     int kept = leaderApplied + random.nextInt(raftLog.size() - leaderApplied + 1);
     List<Logged> lost = raftLog.subList(leaderApplied, raftLog.size());

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who may change which offset of a consumer group, and what is told of it. */
+/** Tests the validation of offset changes, and the history that they leave. */
 @Tag("slow")
 class GroupCommandsTest {
 
@@ -197,7 +197,7 @@ class GroupCommandsTest {
                 List.of(change(P0, 5L, 1L), change(P1, 6L, null), change(P2, null, 3L))));
   }
 
-  /** What an undo needs: the history alone leads back, whatever was committed meanwhile. */
+  /** An undo must work from the history alone, regardless of later commits. */
   @Test
   void whatWasBeforeAResetCanBeHadAgainExactly() throws IOException {
     apply(commit("", 0, P0, 5));
@@ -341,7 +341,7 @@ class GroupCommandsTest {
         .containsExactly(new Done(), new UnknownBookmark());
   }
 
-  /** Types 5 and 6 as they lie in Raft logs of nodes that knew no records and no history. */
+  /** Types 5 and 6, as written by versions without group records and history. */
   @Test
   void oldRaftLogsMeanWhatTheyMeant() throws IOException {
     running();
@@ -377,7 +377,7 @@ class GroupCommandsTest {
     }
   }
 
-  /** Generation 5: one holds P0 since 3; two holds P1 since 5 and is to let go of it. */
+  /** Generation 5: member one owns P0 since 3; member two owns P1 since 5 and must release it. */
   private GroupRecord running() throws IOException {
     GroupRecord running =
         record.next(

@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What consumer groups should be, in plain collections and without a thought of speed. */
+/** A simple reference model of consumer groups. */
 final class ModelConsumerGroups {
 
   static final class Group {

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a data raft group should be, in plain collections and without a thought of speed. */
+/** A simple reference model of a data Raft group. */
 final class ModelGroup {
 
   static final class Log {

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Entries as a leader and its clients might make them, with their mistakes. */
+/** Generates random entries, including invalid commands. */
 final class RandomEntries {
 
   private static final LogSettings QUICK_ROLL =
@@ -27,7 +27,7 @@ final class RandomEntries {
     this.groupCommands = new RandomGroupCommands(random, model.consumerGroups::record);
   }
 
-  /** Commands that the model has not applied yet: it is asked what was sent before. */
+  /** Returns commands that the model has not applied yet, based on its record of earlier ones. */
   DataEntry next() {
     timeMillis += random.nextInt(500);
     List<Command> commands = new ArrayList<>();

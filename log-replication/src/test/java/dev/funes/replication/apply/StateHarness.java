@@ -30,8 +30,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * One replica's state of a data raft group, with a clock and a checkpoint thread that do as they
- * are told. The Raft log is the list of entries: index i holds entry i.
+ * One replica's state of a data Raft group, with a manual clock and checkpoint executor. The Raft
+ * log is a list in which index i holds entry i.
  */
 public final class StateHarness {
 
@@ -74,7 +74,7 @@ public final class StateHarness {
     return EntryReply.decode(reply);
   }
 
-  /** Checkpoints that are on their way come to nothing, and what was not forced may be there. */
+  /** Simulates a crash: pending checkpoints are lost, and data without an fsync may survive. */
   public void crash() throws IOException {
     background.clear();
     state.abandon();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** One copy after the other, and what ends one. */
+/** Tests the ordering and cancellation of copies. */
 class CheckpointCopiesTest {
 
   private static final NodeId LEADER = new NodeId(1);

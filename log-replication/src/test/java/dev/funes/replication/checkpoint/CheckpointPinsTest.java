@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How long a checkpoint is kept for who copies it. */
+/** Tests how long a checkpoint stays pinned. */
 class CheckpointPinsTest {
 
   @TempDir Path directory;

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When a checkpoint is taken, what it lets go, and what a restart finds. */
+/** Tests when a checkpoint is taken, which files it frees, and what a restart recovers. */
 class CheckpointTest {
 
   private static final PartitionId PARTITION = new PartitionId(1, 0);

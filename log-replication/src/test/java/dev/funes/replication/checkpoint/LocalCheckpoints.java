@@ -10,10 +10,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The checkpoints of replicas in the same JVM, with whatever a test does to them on the way. */
+/** Serves the checkpoints of replicas in the same JVM, with fault injection. */
 public final class LocalCheckpoints implements RemoteCheckpoints {
 
-  /** Told of each piece before it arrives; may change it, throw, or wait. */
+  /** Intercepts each chunk, and may change it, throw or block. */
   public interface Way {
     ByteBuffer pass(NodeId from, String file, ByteBuffer bytes) throws IOException;
   }

@@ -24,7 +24,7 @@ class SegmentCopyTest {
 
     try (FileChannel in = FileChannel.open(from, StandardOpenOption.READ);
         FileChannel out = FileChannel.open(to, StandardOpenOption.WRITE)) {
-      SegmentCopy.copy(in, 10, out); // Its length when somebody looked.
+      SegmentCopy.copy(in, 10, out); // Its size before the deletion.
     }
 
     assertThat(to).hasBinaryContent(new byte[] {1, 2, 3});

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
 
-/** What coordinators, members and people propose, with their mistakes. */
+/** Generates random commands of coordinators, members and operators, including invalid ones. */
 public final class RandomGroupCommands {
 
   private static final OffsetCause[] CAUSES = OffsetCause.values();
@@ -66,7 +66,7 @@ public final class RandomGroupCommands {
   private GroupCommand update(String group) {
     GroupRecord before = records.apply(group);
     if (random.nextInt(6) == 0) {
-      before = before.next(); // somebody else's, which is not there
+      before = before.next(); // a version that was never stored
     }
     OffsetUpdate offsets =
         random.nextInt(3) > 0

@@ -15,7 +15,7 @@ public final class TestSwaps {
 
   private TestSwaps() {}
 
-  /** Two pieces and a swap that replace a range with one filler. */
+  /** Two chunks and a swap that replace a range with one filler. */
   public static List<Command> emptying(
       PartitionId id, long from, long to, long earlierSwaps, long logStartOffset) {
     return emptying(id, from, to, new Expected(earlierSwaps, logStartOffset, false));

@@ -124,7 +124,7 @@ class CompactorTest {
     sequence += records.length;
   }
 
-  /** Tells each node how the others stand, as the broker does. */
+  /** Reports the disk state of its peers to each node, as the broker does. */
   private void reportDisks(DiskReserve.State state) {
     for (Replica replica : trio.replicas().values()) {
       DiskReserve reserve = replica.diskReserve();

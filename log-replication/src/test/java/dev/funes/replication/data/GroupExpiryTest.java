@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is let go of consumer groups, and when; a round's proposals are applied at once. */
+/** Tests the expiry of consumer groups and their history. Proposals are applied immediately. */
 class GroupExpiryTest {
 
   private static final long HISTORY_MILLIS = 100_000;

@@ -47,7 +47,7 @@ class DiskReserveTest {
     reserve.admitted(1); // goes into the Raft log and into a segment
     assertThat(reserve.shortage(BOTH)).isNotNull();
 
-    look(reserve, 1_000); // all of it was written, and somebody made room
+    look(reserve, 1_000); // All of it was written, and space was freed.
     assertThat(reserve.shortage(BOTH)).isNull();
   }
 
@@ -91,7 +91,7 @@ class DiskReserveTest {
   void takesOffWhatAFollowerWasSentSinceItWasAsked() throws Exception {
     DiskReserve reserve = reserve(800);
     long mark = reserve.mark();
-    reserve.admitted(150); // between question and answer
+    reserve.admitted(150); // Between request and response.
     reserve.heard(PEER, new State(1_000, 800, false), mark);
 
     assertThat(reserve.shortage(BOTH)).isNotNull();

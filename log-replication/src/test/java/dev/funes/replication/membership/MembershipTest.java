@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Raft groups get other voters while records are written. */
+/** Changes the voters of Raft groups while records are written. */
 @Timeout(300)
 @Tag("slow")
 class MembershipTest {
@@ -87,7 +87,9 @@ class MembershipTest {
     }
   }
 
-  /** Also when Ratis has stopped the raft group before: it does when an election is refused. */
+  /**
+   * This holds even if Ratis has already stopped the group, as it does after a rejected election.
+   */
   @Test
   void whoWatchesAPartitionHearsThatItsReplicaHasGone() throws Exception {
     try (ReplicaTrio trio = new ReplicaTrio(directory, ReplicaLimits.DEFAULTS)) {

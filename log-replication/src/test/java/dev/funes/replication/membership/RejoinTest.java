@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A replica with a damaged file comes back whole, by itself, while the others go on. */
+/** A replica with a corrupt file rebuilds itself while the others keep working. */
 @Timeout(300)
 @Tag("slow")
 class RejoinTest {
@@ -44,7 +44,7 @@ class RejoinTest {
 
   @TempDir private Path directory;
 
-  /** What is done to one replica of the node while it is down. */
+  /** The corruption of one replica while its node is down. */
   private interface Damaging {
     void to(Path raftFiles, Path groupFiles) throws IOException;
   }
@@ -59,7 +59,7 @@ class RejoinTest {
             4, (raft, _) -> Files.write(raft.resolve("raft-meta"), new byte[0])));
   }
 
-  /** In a log that is cut, nothing is wrong, but the node had acknowledged more. */
+  /** A truncated log is well-formed, but lacks entries that the node acknowledged. */
   @Test
   void damageOfTheRaftLogs() throws Exception {
     heals(
@@ -87,7 +87,7 @@ class RejoinTest {
   private void heals(Map<Integer, Damaging> kinds) throws Exception {
     Map<Integer, Map<Long, String>> acknowledged = new ConcurrentHashMap<>();
     ReplicaLimits limits = ReplicaLimits.DEFAULTS.withCheckpoints(100_000, 1_000);
-    // A new leader would start a new file of the Raft log, too short to be damaged.
+    // A new leader would start a new Raft log file, which would be too short to corrupt.
     try (ReplicaTrio trio =
         new ReplicaTrio(directory, limits, 4, raft -> raft.withBalanceMillis(0))) {
       Topic topic = trio.createTopic("orders", 4, TestCommands.SMALL);
@@ -115,14 +115,14 @@ class RejoinTest {
         assertThat(aside).hasSize(kinds.size());
       }
 
-      // It is a replica like any other now, with the next start too.
+      // The rebuilt replica also survives the next restart.
       trio.stop(VICTIM);
       trio.start(VICTIM);
       trio.awaitEqualReplicas();
     }
   }
 
-  /** Without other replicas there is nothing to come back from. */
+  /** There is no other replica to rebuild from. */
   @Test
   void aDamagedOnlyReplicaIsRefusedAndLeftAlone() throws Exception {
     Path data = directory.resolve("alone");

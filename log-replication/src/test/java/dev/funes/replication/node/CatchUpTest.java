@@ -42,13 +42,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that was away for longer than the Raft logs are kept. */
+/** Tests a node that was offline for longer than the Raft logs are retained. */
 @Tag("slow")
 class CatchUpTest {
 
   private static final String VALUE = "x".repeat(250_000);
 
-  /** A Raft log that is purged as soon as a checkpoint is there, and one every 2 MB. */
+  /** Takes a checkpoint every 2 MB and purges the Raft log immediately. */
   private static final ReplicaLimits TINY_LOG =
       ReplicaLimits.DEFAULTS.withCheckpoints(2_000_000, 1_000).withCatchUp(1, 1, 1L << 30);
 
@@ -235,7 +235,7 @@ class CatchUpTest {
     return new ReplicaTrio(directory, TINY_LOG, 2, raft -> raft.withBalanceMillis(0));
   }
 
-  /** Lets so many pieces pass, and holds the next until the copy is given up or goes on. */
+  /** Passes this many chunks, and blocks the next until the copy is cancelled or resumed. */
   private static final class Halt implements LocalCheckpoints.Way {
     private final AtomicInteger left;
     private final CountDownLatch reached = new CountDownLatch(1);
@@ -268,7 +268,7 @@ class CatchUpTest {
     }
   }
 
-  /** Of the copy that has come furthest: two may run, and what halts them counts for both. */
+  /** Uses the copy that is furthest along, because two may run and they share the chunk limit. */
   private static CopyProgress progress(Replica replica) {
     return replica.dataGroups().stream()
         .map(group -> replica.checkpoints().copying(group.id()))
@@ -282,7 +282,7 @@ class CatchUpTest {
     return replica.checkpoints().copying(first) != null ? first : trio.raftGroupOf(topic, 1);
   }
 
-  /** Corruption that costs a node its voice in its data raft groups. */
+  /** Corrupts a node's files so that it loses its vote in its data Raft groups. */
   private static void loseVotes(Path raft) throws IOException {
     try (Stream<Path> files = Files.walk(raft)) {
       for (Path file : files.filter(each -> each.endsWith("current/raft-meta")).toList()) {
@@ -360,9 +360,7 @@ class CatchUpTest {
     }
   }
 
-  /**
-   * More than a file of the Raft log of each raft group, until the first one is gone everywhere.
-   */
+  /** Writes more than one Raft log file per group, until all nodes have purged the first. */
   private static void writeUntilPurged(ReplicaTrio trio, Topic topic) {
     write(trio, topic, 96);
     await()
@@ -379,7 +377,7 @@ class CatchUpTest {
             });
   }
 
-  /** One more each time that the metadata's Raft log still has what a node that was away lacks. */
+  /** Creates topics while the metadata's Raft log has the entries that the offline node lacks. */
   private static int createTopicsUntilPurged(ReplicaTrio trio, int known) {
     AtomicInteger count = new AtomicInteger(known);
     await()
@@ -409,7 +407,7 @@ class CatchUpTest {
           .min()
           .orElse(0);
     } catch (UncheckedIOException e) {
-      return 0; // A file went away meanwhile.
+      return 0; // A file was deleted concurrently.
     }
   }
 
@@ -420,7 +418,7 @@ class CatchUpTest {
           .filter(file -> !file.toString().contains(metadata))
           .anyMatch(file -> file.getFileName().toString().matches("log_(0-.*|inprogress_0)"));
     } catch (UncheckedIOException e) {
-      return true; // A file went away meanwhile.
+      return true; // A file was deleted concurrently.
     }
   }
 }

@@ -47,7 +47,7 @@ class GroupReplicaTest {
   @Test
   void theRecordOutlivesItsCoordinatorAndOldOnesChangeNothing() throws Exception {
     try (ReplicaTrio trio = new ReplicaTrio(directory, ReplicaLimits.DEFAULTS)) {
-      // Offsets of topics that are gone would be forgotten.
+      // The offsets of deleted topics would be removed.
       trio.createTopic("orders", 1, TestCommands.SMALL);
       GroupRecord first = GroupRecord.empty(1).next(1, false, 0, List.of(holder("one", 1)), null);
       assertThat(ask(trio, each -> each.consumerGroups().updateGroup(GROUP, 0, first, null)))
@@ -91,7 +91,7 @@ class GroupReplicaTest {
     }
   }
 
-  /** From whoever leads; none of these outcomes comes from a try whose answer got lost. */
+  /** Returns the leader's outcome. None of these outcomes can result from a lost response. */
   private static Applied ask(
       ReplicaTrio trio, Function<Replica, CompletableFuture<Outcome>> question) {
     return trio.onAny(

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A batch that is beside the Raft log of one node alone, and is damaged there. */
+/** Tests a direct batch whose only copy is corrupt. */
 @Tag("slow")
 class LostBatchTest {
   private static final String VALUE = "not committed yet";
@@ -53,7 +53,7 @@ class LostBatchTest {
     }
   }
 
-  /** Leaves all nodes stopped. Tries again when the leader has stepped down too soon. */
+  /** Leaves all nodes stopped. Retries if the leader steps down too soon. */
   private static NodeId appendOnTheLeaderAlone(ReplicaTrio trio, Topic topic) throws IOException {
     for (int tries = 0; tries < 10; tries++) {
       trio.append(topic, 0, TestCommands.batch("committed"));

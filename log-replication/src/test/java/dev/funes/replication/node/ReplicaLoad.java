@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Idempotent producers, one a partition, that send a batch until they have its answer. */
+/** One idempotent producer per partition. Each retries a batch until it gets a response. */
 public final class ReplicaLoad implements AutoCloseable {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -36,7 +36,7 @@ public final class ReplicaLoad implements AutoCloseable {
   private final Map<Integer, Map<Long, String>> acknowledged;
 
   /**
-   * @param acknowledged is given what was acknowledged: value by offset by partition
+   * @param acknowledged receives the acknowledged values, by partition and offset
    */
   public ReplicaLoad(ReplicaTrio trio, Topic topic, Map<Integer, Map<Long, String>> acknowledged) {
     this.acknowledged = acknowledged;
@@ -76,7 +76,7 @@ public final class ReplicaLoad implements AutoCloseable {
     assertThat(running).as("a producer failed").noneMatch(Future::isDone);
   }
 
-  /** Every replica of a partition that is there has what was acknowledged, once. */
+  /** Asserts that every existing replica has each acknowledged record exactly once. */
   public static void assertHolds(
       ReplicaTrio trio, Topic topic, Map<Integer, Map<Long, String>> acknowledged) {
     for (Replica replica : trio.replicas().values()) {

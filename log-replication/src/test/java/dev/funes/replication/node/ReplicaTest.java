@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three replicas in one JVM: the way of a record, and restarts on the way. */
+/** Tests the write path and restarts with three replicas in one JVM. */
 class ReplicaTest {
 
   @TempDir Path directory;

@@ -62,7 +62,7 @@ public final class ReplicaTrio implements AutoCloseable {
   public final List<String> fatal = new CopyOnWriteArrayList<>();
   private final Map<NodeId, Replica> replicas = new ConcurrentSkipListMap<>();
 
-  /** A node that gets no answer whether its replicas may go. */
+  /** A node whose requests to delete its replicas get no response. */
   public volatile @Nullable NodeId heldBack;
 
   final LocalCheckpoints checkpoints = new LocalCheckpoints(replicas::get);
@@ -92,7 +92,7 @@ public final class ReplicaTrio implements AutoCloseable {
       throws IOException {
     this.adjust = adjust;
     this.directory = directory;
-    this.limits = limits.withDirectAppends(1); // Of the same ways as the large ones.
+    this.limits = limits.withDirectAppends(1); // Small batches take the direct path too.
     List<Integer> ports = FreePorts.pick(2 * NODES_MAX);
     for (int id = 1; id <= NODES_MAX; id++) {
       endpoints.add(
@@ -141,7 +141,7 @@ public final class ReplicaTrio implements AutoCloseable {
     }
   }
 
-  /** What goes over the network otherwise. */
+  /** Replaces the network calls between nodes. */
   private final class DirectPeers implements ReplicaPeers {
     @Override
     public CompletableFuture<VoterRemovalOutcome> forget(
@@ -213,7 +213,7 @@ public final class ReplicaTrio implements AutoCloseable {
             });
     return switch (outcome) {
       case TopicOutcome.Created(Topic topic) -> topic;
-      // The first try may have been done although its answer got lost.
+      // The first attempt may have succeeded although its response was lost.
       case TopicOutcome.TopicExists(Topic topic) -> topic;
       default -> throw new AssertionError("expected a topic, was " + outcome);
     };
@@ -246,7 +246,7 @@ public final class ReplicaTrio implements AutoCloseable {
         });
   }
 
-  /** Tries an append on every node until one gives an answer that stands. */
+  /** Tries an append on every node until one returns a final outcome. */
   public Outcome append(Topic topic, int partition, ByteBuffer batch) {
     return onAny(
         replica -> {
@@ -285,7 +285,7 @@ public final class ReplicaTrio implements AutoCloseable {
     await()
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(100))
-        .ignoreExceptionsInstanceOf(IllegalStateException.class) // a replica is just replaced
+        .ignoreExceptionsInstanceOf(IllegalStateException.class) // A replica is being replaced.
         .untilAsserted(
             () -> {
               assertThat(replicas).hasSizeGreaterThanOrEqualTo(3);

@@ -11,7 +11,7 @@ class BulkThrottleTest {
   private static final int FULL = 256 << 10;
 
   private Others others = Others.BESIDE;
-  private long nanos = Long.MAX_VALUE - 5; // System.nanoTime may pass that
+  private long nanos = Long.MAX_VALUE - 5; // System.nanoTime may overflow.
   private final BulkThrottle bulkThrottle = new BulkThrottle(() -> others, () -> nanos);
 
   @Test

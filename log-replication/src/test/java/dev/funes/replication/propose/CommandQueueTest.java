@@ -139,7 +139,7 @@ class CommandQueueTest {
     return add(new Append(partition, builder.build()), sizeBytes);
   }
 
-  /** The queue believes what it is told of the size. */
+  /** The queue trusts the declared size. */
   private Pending add(Command command, int sizeBytes) {
     Pending pending = new Pending(command, sizeBytes, 0, new CompletableFuture<>());
     queue.add(pending);

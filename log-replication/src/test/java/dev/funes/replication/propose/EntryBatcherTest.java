@@ -135,7 +135,7 @@ class EntryBatcherTest {
     assertThat(raft.numbers(1)).containsExactlyInAnyOrder(1, 2, 3);
   }
 
-  /** One large append is acknowledged and two are queued. The clock stands still. */
+  /** One large append is acknowledged and two are queued. The clock is frozen. */
   private EntryBatcher waitingForARefill() {
     refill = new RefillWait(() -> nanos);
     EntryBatcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
@@ -453,7 +453,7 @@ class EntryBatcherTest {
         ByteBuffer.allocate(Math.max(bytes, RecordBatch.HEADER_BYTES)).putInt(0, number));
   }
 
-  /** Remembers entries and answers them when it is told to. */
+  /** Records entries, and completes them on demand. */
   private static final class RecordingProposals implements ProposalSink {
 
     private record Sent(DataEntry entry, int bytes, CompletableFuture<SubmissionOutcome> answer) {}

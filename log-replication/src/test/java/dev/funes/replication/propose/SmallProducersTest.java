@@ -18,7 +18,7 @@ class SmallProducersTest {
   private static final RaftGroupId GROUP = new RaftGroupId(1);
   private static final int LARGE = 64 << 10;
 
-  private long nanos = Long.MAX_VALUE - 5; // System.nanoTime may pass that
+  private long nanos = Long.MAX_VALUE - 5; // System.nanoTime may overflow.
   private final SmallProducers producers = new SmallProducers(() -> nanos);
 
   private void append(long producerId, int bytes) {
@@ -83,7 +83,7 @@ class SmallProducersTest {
     assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.HERE);
   }
 
-  /** Its records gathered meanwhile. */
+  /** Its records accumulated during the delay. */
   @Test
   void whoWasMadeToWaitAppendsALargeBatchAndIsStillOne() {
     append(7, LARGE);
@@ -103,7 +103,7 @@ class SmallProducersTest {
     assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.HERE);
   }
 
-  /** The applier refuses it; nothing else may happen to the node. */
+  /** Apply rejects it, and it must not harm the node. */
   @Test
   void whatIsNoBatchIsPassedOver() {
     append(7, 10);
