@@ -3,22 +3,16 @@ package dev.funes.architecture;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static dev.funes.architecture.ShippedClasses.jarOf;
+import static dev.funes.architecture.ShippedClasses.shippedModules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.Location;
-import dev.funes.chaos.FunesChaos;
-import dev.funes.compatibility.Distribution;
 import java.io.IOException;
 import java.io.Serializable;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -30,21 +24,11 @@ import org.junit.jupiter.api.TestFactory;
  * allowed-imports.txt}. The compiler inlines constants, so the use of a constant is not seen.
  */
 class ImportRulesTest {
-  /** The patched Ratis jars have no Funes packages, and the other two are not shipped. */
-  private static final Pattern NOT_READ_FROM_DISTRIBUTION =
-      Pattern.compile("third-party/.*|benchmarks/.*|system-tests");
-
   private static JavaClasses all;
 
   @BeforeAll
   static void importClasses() throws IOException {
-    List<Location> locations = new ArrayList<>();
-    locations.add(
-        Location.of(FunesChaos.class.getProtectionDomain().getCodeSource().getLocation()));
-    for (String module : shippedModules()) {
-      locations.add(Location.of(jarOf(module).toUri()));
-    }
-    all = new ClassFileImporter().importLocations(locations);
+    all = ShippedClasses.all();
   }
 
   @Test
@@ -128,26 +112,6 @@ class ImportRulesTest {
         .resideInAnyPackage(allowed.toArray(String[]::new))
         .as(name + " imports only what allowed-imports.txt allows")
         .check(all);
-  }
-
-  private static List<String> shippedModules() throws IOException {
-    return Pattern.compile("<module>(.*)</module>")
-        .matcher(Files.readString(Path.of("../pom.xml")))
-        .results()
-        .map(module -> module.group(1))
-        .filter(NOT_READ_FROM_DISTRIBUTION.asMatchPredicate().negate())
-        .toList();
-  }
-
-  /** The artifact id is the module's directory, or listener-NAME for listeners/NAME. */
-  private static Path jarOf(String module) throws IOException {
-    String jar = module.replace("listeners/", "listener-") + "-\\d.*\\.jar";
-    try (Stream<Path> files =
-        Files.list(Distribution.launcher().getParent().resolveSibling("lib"))) {
-      List<Path> found = files.filter(file -> file.getFileName().toString().matches(jar)).toList();
-      assertThat(found).as("the jar of %s in the distribution", module).hasSize(1);
-      return found.getFirst();
-    }
   }
 
   private static String sourceOf(JavaClass type) {

@@ -46,7 +46,7 @@ final class ConsistentCut implements AutoCloseable {
             groups,
             group ->
                 routing
-                    .groups()
+                    .router()
                     .route(
                         group,
                         false,

@@ -7,6 +7,7 @@ import dev.funes.broker.CatalogApi;
 import dev.funes.broker.CatalogPeerApi;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.Retry;
+import dev.funes.broker.routing.MetadataPropagation;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.topic.PartitionReadiness;
 import dev.funes.cluster.Catalog;
@@ -14,8 +15,6 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogResult;
 import dev.funes.cluster.CatalogUpdate;
 import dev.funes.cluster.FeatureLevel;
-import dev.funes.cluster.NodeEndpoint;
-import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.AwaitCatalogRequest;
@@ -27,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,8 +44,8 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
   private final Replica replica;
   private final PeerClient peers;
   private final Executor executor;
-  private final CatalogPropagation propagation;
   private final PartitionReadiness readiness;
+  private final AtomicLong latestVersion = new AtomicLong();
   private volatile boolean closed;
 
   public CatalogOperations(Routing routing, PeerClient peers, Executor executor) {
@@ -53,7 +53,6 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
     this.replica = routing.replica();
     this.peers = peers;
     this.executor = executor;
-    this.propagation = new CatalogPropagation(this::otherNodes, this::awaitOn);
     this.readiness = new PartitionReadiness(replica, routing.barriers());
   }
 
@@ -108,15 +107,19 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
   }
 
   private CompletableFuture<ChangeCatalogResponse> onLeader(CatalogChange change) {
-    NodeId leader = replica.leader(RaftGroupId.METADATA);
-    return leader == null || leader.equals(replica.self())
-        ? propose(change)
-        : peers.call(
-            leader,
-            CatalogMessages.request(change),
-            ChangeCatalogResponse.class,
-            FORWARD_MILLIS_MAX,
-            BrokerErrors::unknownOutcome);
+    return routing
+        .router()
+        .route(
+            RaftGroupId.METADATA,
+            false,
+            () -> propose(change),
+            leader ->
+                peers.call(
+                    leader,
+                    CatalogMessages.request(change),
+                    ChangeCatalogResponse.class,
+                    FORWARD_MILLIS_MAX,
+                    BrokerErrors::unknownOutcome));
   }
 
   private CompletableFuture<ChangeCatalogResponse> propose(CatalogChange change) {
@@ -137,8 +140,9 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
   }
 
   private CompletableFuture<?> everywhere(CatalogChange change, long version) {
+    latestVersion.accumulateAndGet(version, Math::max);
     return CompletableFuture.allOf(
-        propagation.await(version),
+        routing.propagation().awaitResponsive(barrier(version), () -> barrier(latestVersion.get())),
         applied(version).thenCompose(_ -> partitionsReady(change)).exceptionally(_ -> null));
   }
 
@@ -161,22 +165,9 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
     return CompletableFuture.allOf(topics.toArray(CompletableFuture<?>[]::new));
   }
 
-  private List<NodeId> otherNodes() {
-    return closed
-        ? List.of()
-        : replica.placement().nodes().stream()
-            .map(NodeEndpoint::id)
-            .filter(node -> !node.equals(replica.self()))
-            .toList();
-  }
-
-  private CompletableFuture<?> awaitOn(NodeId node, long version) {
-    return peers.call(
-        node,
-        AwaitCatalogRequest.newBuilder().setVersion(version).build(),
-        AwaitCatalogResponse.class,
-        CatalogPropagation.WAIT_MILLIS_MAX,
-        BrokerErrors::unavailable);
+  private MetadataPropagation.Barrier barrier(long version) {
+    var request = AwaitCatalogRequest.newBuilder().setVersion(version).build();
+    return MetadataPropagation.barrier(peers, request, AwaitCatalogResponse.class);
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.FeatureGate;
+import dev.funes.broker.routing.LeaderRouter;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeDuty;
@@ -55,6 +56,7 @@ public final class ClusterAdmin implements ClusterApi {
   private final FeatureLevelUpgrade upgrade;
   private final ScrubStarts scrubs;
   private final PeerClient nodePeers;
+  private final LeaderRouter router;
 
   public ClusterAdmin(
       Routing routing,
@@ -66,12 +68,13 @@ public final class ClusterAdmin implements ClusterApi {
     this.features = routing.features();
     this.node = new NodeStatus(replica, version, listeners, features::initialLevel, security);
     this.cluster = new ClusterStatus(replica, node, peers);
-    this.changes = new ClusterChanges(replica, routing.barriers());
+    this.changes = new ClusterChanges(routing);
     this.balancing = new ClusterBalancing(replica.metadata(), routing.barriers(), changes);
     this.upgrade =
         new FeatureLevelUpgrade(replica.metadata(), routing.barriers(), cluster, changes);
     this.scrubs = new ScrubStarts(replica, peers);
     this.nodePeers = peers;
+    this.router = routing.router();
   }
 
   /** Starts the periodic tasks: disk polls, this node's registration, and replica placement. */
@@ -80,7 +83,7 @@ public final class ClusterAdmin implements ClusterApi {
     new InitialUpgrade(replica, features, cluster, upgrade, timer).start();
     ClusterWatch.start(
         timer,
-        new NodeRegistration(replica, dataId, changes, nodePeers, fatal),
+        new NodeRegistration(replica, dataId, changes, router, nodePeers, fatal),
         new PlacementDriver(replica, cluster));
   }
 
@@ -246,19 +249,20 @@ public final class ClusterAdmin implements ClusterApi {
   /** Speeds up the transfer, which would otherwise happen some seconds later. */
   private void askToLead(
       TransferLeaderRequest request, RaftGroupId group, NodeId to, PeerClient peers) {
-    NodeId leader = replica.leader(group);
-    if (leader == null || leader.equals(to)) {
-      return;
-    }
-    if (leader.equals(replica.self())) {
-      var _ = lead(group, to);
+    if (to.equals(replica.leader(group))) {
       return;
     }
     TransferLeaderRequest leadOnly = request.toBuilder().setLeadOnly(true).build();
-    var _ =
-        peers
-            .write(leader, leadOnly, TransferLeaderResponse.class)
-            .exceptionally(_ -> TransferLeaderResponse.getDefaultInstance());
+    try {
+      var _ =
+          router.route(
+              group,
+              false,
+              () -> lead(group, to),
+              leader -> peers.write(leader, leadOnly, TransferLeaderResponse.class));
+    } catch (BrokerException _) {
+      // An election is in progress. Its winner transfers leadership to the preferred leader.
+    }
   }
 
   private CompletableFuture<TransferLeaderResponse> lead(RaftGroupId group, NodeId to) {

@@ -4,7 +4,9 @@ import com.google.protobuf.Message;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.routing.LeaderRouter;
 import dev.funes.broker.routing.ReadBarriers;
+import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeDuty;
@@ -30,11 +32,13 @@ final class ClusterChanges {
   private final Replica replica;
   private final MetadataGroup metadata;
   private final ReadBarriers barriers;
+  private final LeaderRouter router;
 
-  ClusterChanges(Replica replica, ReadBarriers barriers) {
-    this.replica = replica;
+  ClusterChanges(Routing routing) {
+    this.replica = routing.replica();
     this.metadata = replica.metadata();
-    this.barriers = barriers;
+    this.barriers = routing.barriers();
+    this.router = routing.router();
   }
 
   /**
@@ -48,18 +52,15 @@ final class ClusterChanges {
       Supplier<CompletableFuture<T>> here,
       Message forward,
       Class<T> responseType) {
-    if (metadata.leads()) {
-      return here.get();
-    }
-    NodeId leader = metadata.leader();
-    if (leader == null || leader.equals(replica.self()) || context.forwarded()) {
-      throw new BrokerException(BrokerErrors.notLeader(replica.placement(), leader));
-    }
-    // The client must be able to read its change from this node.
-    return context
-        .peers()
-        .write(leader, forward, responseType)
-        .thenCompose(response -> barriers.viewOrStale().thenApply(_ -> response));
+    return router.routeToMetadataLeader(
+        context.forwarded(),
+        here,
+        leader ->
+            context
+                .peers()
+                .write(leader, forward, responseType)
+                // The client must be able to read its change from this node.
+                .thenCompose(response -> barriers.viewOrStale().thenApply(_ -> response)));
   }
 
   CompletableFuture<Void> add(NodeEndpoint node) {

@@ -1,6 +1,7 @@
 package dev.funes.broker.cluster;
 
 import dev.funes.broker.PeerClient;
+import dev.funes.broker.routing.LeaderRouter;
 import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
@@ -28,6 +29,7 @@ final class NodeRegistration {
   private final Replica replica;
   private final String dataId;
   private final ClusterChanges changes;
+  private final LeaderRouter router;
   private final PeerClient peers;
   private final FatalHandler fatal;
   private final RegistrationWarnings warnings = new RegistrationWarnings(System::nanoTime);
@@ -40,11 +42,13 @@ final class NodeRegistration {
       Replica replica,
       String dataId,
       ClusterChanges changes,
+      LeaderRouter router,
       PeerClient peers,
       FatalHandler fatal) {
     this.replica = replica;
     this.dataId = dataId;
     this.changes = changes;
+    this.router = router;
     this.peers = peers;
     this.fatal = fatal;
   }
@@ -111,11 +115,12 @@ final class NodeRegistration {
   }
 
   private void register() {
-    NodeId leader = replica.metadata().leader();
-    if (replica.metadata().leads()) {
-      attempts.startIfDue(() -> changes.register(replica.endpoint(), dataId), this::logFailure);
-    } else if (leader != null && !leader.equals(replica.self())) {
-      attempts.startIfDue(() -> registerWith(leader), this::logFailure);
+    if (router.hasMetadataLeader()) {
+      attempts.startIfDue(
+          () ->
+              router.routeToMetadataLeader(
+                  false, () -> changes.register(replica.endpoint(), dataId), this::registerWith),
+          this::logFailure);
     }
   }
 
@@ -128,13 +133,13 @@ final class NodeRegistration {
     }
   }
 
-  private CompletableFuture<?> registerWith(NodeId leader) {
+  private CompletableFuture<Void> registerWith(NodeId leader) {
     RegisterNodeRequest request =
         RegisterNodeRequest.newBuilder()
             .setNode(ClusterNodes.toProto(replica.endpoint()))
             .setDataId(dataId)
             .setForwarded(true)
             .build();
-    return peers.write(leader, request, RegisterNodeResponse.class);
+    return peers.write(leader, request, RegisterNodeResponse.class).thenApply(_ -> null);
   }
 }

@@ -7,13 +7,10 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.SchemaCheck;
-import dev.funes.broker.routing.LeaderTracker;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.FeatureLevel;
-import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
-import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.AppendOnceRequest;
 import dev.funes.proto.v1.AppendOnceResponse;
@@ -83,39 +80,33 @@ public final class Deduplication implements DeduplicationApi {
   private CompletableFuture<AppendOnceResponse> route(
       RequestContext context, Topic topic, AppendOnceRequest request) {
     PartitionId id = TopicResolver.partition(topic, request.getPartition());
-    RaftGroupId group = routing.topics().raftGroup(id);
-    LeaderTracker leaders = routing.leaders();
-    NodeId leader = leaders.of(group);
-    if (leaders.isSelf(leader)) {
-      RecordBatch batch = valid(request);
-      return topic.schemaSubject() == null
-          ? append(topic, id, batch)
-          : schemas
-              .batch(topic, batch.bytes())
-              .thenCompose(
-                  error ->
-                      error.isPresent()
-                          ? CompletableFuture.failedFuture(new BrokerException(error.get()))
-                          : append(topic, id, batch));
-    }
-    if (leader == null || context.forwarded()) {
-      throw new BrokerException(BrokerErrors.notLeader(routing.replica().placement(), leader));
-    }
-    return peers
-        .callDetached(
-            leader,
-            request,
-            AppendOnceResponse.class,
-            CALL_MILLIS_MAX,
-            BrokerErrors::unknownOutcome)
-        .whenComplete(
-            (_, failure) -> {
-              if (failure == null) {
-                leaders.confirmed(group, leader);
-              } else {
-                leaders.learn(group, leader, BrokerErrors.from(failure));
-              }
-            });
+    return routing
+        .router()
+        .route(
+            routing.topics().raftGroup(id),
+            context.forwarded(),
+            () -> validateAndAppend(topic, id, request),
+            leader ->
+                peers.callDetached(
+                    leader,
+                    request,
+                    AppendOnceResponse.class,
+                    CALL_MILLIS_MAX,
+                    BrokerErrors::unknownOutcome));
+  }
+
+  private CompletableFuture<AppendOnceResponse> validateAndAppend(
+      Topic topic, PartitionId id, AppendOnceRequest request) {
+    RecordBatch batch = valid(request);
+    return topic.schemaSubject() == null
+        ? append(topic, id, batch)
+        : schemas
+            .batch(topic, batch.bytes())
+            .thenCompose(
+                error ->
+                    error.isPresent()
+                        ? CompletableFuture.failedFuture(new BrokerException(error.get()))
+                        : append(topic, id, batch));
   }
 
   private static RecordBatch valid(AppendOnceRequest request) {

@@ -2,6 +2,7 @@ package dev.funes.broker.group;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.GroupName;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.OutcomeMapping;
@@ -31,8 +32,8 @@ final class Bookmarks {
   }
 
   CompletableFuture<PutBookmarkResponse> put(RequestContext context, PutBookmarkRequest request) {
-    GroupRouting.requireName(request.getGroup());
-    GroupRouting.requireName(NAME, request.getName());
+    GroupName.require(request.getGroup());
+    GroupNameRules.requireBookmarkName(NAME, request.getName());
     return routing.route(
         request.getGroup(),
         context.forwarded(),
@@ -63,7 +64,7 @@ final class Bookmarks {
 
   CompletableFuture<ListBookmarksResponse> list(
       RequestContext context, ListBookmarksRequest request) {
-    GroupRouting.requireName(request.getGroup());
+    GroupName.require(request.getGroup());
     return routing.route(
         request.getGroup(),
         context.forwarded(),
@@ -91,8 +92,8 @@ final class Bookmarks {
 
   CompletableFuture<DeleteBookmarkResponse> delete(
       RequestContext context, DeleteBookmarkRequest request) {
-    GroupRouting.requireName(request.getGroup());
-    GroupRouting.requireName(NAME, request.getName());
+    GroupName.require(request.getGroup());
+    GroupNameRules.requireBookmarkName(NAME, request.getName());
     return routing.route(
         request.getGroup(),
         context.forwarded(),

@@ -35,6 +35,7 @@ final class CoordinatedMember implements MemberSession {
   private final GroupCoordinator coordinator;
   private final OffsetCommits commits;
   private final GroupRouting routing;
+  private final GroupNameRules names;
   private final Supplier<Placement> placements;
   private final BrokerConnection connection;
   private final Sink sink;
@@ -55,12 +56,14 @@ final class CoordinatedMember implements MemberSession {
       GroupCoordinator coordinator,
       OffsetCommits commits,
       GroupRouting routing,
+      GroupNameRules names,
       Supplier<Placement> placements,
       BrokerConnection connection,
       Sink sink) {
     this.coordinator = coordinator;
     this.commits = commits;
     this.routing = routing;
+    this.names = names;
     this.placements = placements;
     this.connection = connection;
     this.sink = sink;
@@ -161,7 +164,7 @@ final class CoordinatedMember implements MemberSession {
     }
     String id = memberId.isEmpty() ? join.getMemberId() : memberId;
     boolean forwarded = connection.quota().isFromNode() && !join.getForwardedHost().isEmpty();
-    routing.requireCreatable(join.getGroup());
+    names.requireCreatable(join.getGroup());
     var joining =
         JoinRequests.checked(join, id, forwarded ? join.getForwardedHost() : connection.host());
     if (!group.isEmpty() && memberId.isEmpty()) {

@@ -2,11 +2,13 @@ package dev.funes.broker.group;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.GroupName;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.group.classic.ClassicOperations;
 import dev.funes.broker.group.coordinator.GroupCoordinator;
 import dev.funes.broker.routing.GroupRouting;
+import dev.funes.broker.routing.LeaderRouter;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.group.ClassicRecord;
@@ -32,6 +34,7 @@ final class GroupAdmin {
   private final GroupCoordinator coordinator;
   private final ClassicOperations classic;
   private final GroupRouting routing;
+  private final LeaderRouter router;
   private final GroupStates states;
 
   GroupAdmin(
@@ -39,11 +42,13 @@ final class GroupAdmin {
       GroupCoordinator coordinator,
       ClassicOperations classic,
       GroupRouting routing,
+      LeaderRouter router,
       GroupStates states) {
     this.replica = replica;
     this.coordinator = coordinator;
     this.classic = classic;
     this.routing = routing;
+    this.router = router;
     this.states = states;
   }
 
@@ -54,7 +59,7 @@ final class GroupAdmin {
             .filter(group -> !context.forwarded() || group.value() == request.getRaftGroup())
             .map(
                 group ->
-                    routing.route(
+                    router.route(
                         group,
                         context.forwarded(),
                         () -> states.summaries(group),
@@ -99,7 +104,7 @@ final class GroupAdmin {
 
   CompletableFuture<DeleteGroupResponse> delete(
       RequestContext context, DeleteGroupRequest request) {
-    GroupRouting.requireName(request.getGroup());
+    GroupName.require(request.getGroup());
     return routing.route(
         request.getGroup(),
         context.forwarded(),
@@ -114,7 +119,7 @@ final class GroupAdmin {
   }
 
   CompletableFuture<PauseGroupResponse> pause(RequestContext context, PauseGroupRequest request) {
-    GroupRouting.requireName(request.getGroup());
+    GroupName.require(request.getGroup());
     return routing.route(
         request.getGroup(),
         context.forwarded(),
@@ -132,7 +137,7 @@ final class GroupAdmin {
   }
 
   CompletableFuture<KickMemberResponse> kick(RequestContext context, KickMemberRequest request) {
-    GroupRouting.requireName(request.getGroup());
+    GroupName.require(request.getGroup());
     if (request.getMemberId().isEmpty()) {
       throw new BrokerException(
           BrokerErrors.invalid("member_id", "member_id must be a member id or an instance id"));

@@ -1,5 +1,6 @@
 package dev.funes.broker.group;
 
+import dev.funes.broker.GroupName;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
@@ -77,7 +78,7 @@ final class GroupDescriptions {
 
   CompletableFuture<DescribeGroupResponse> describe(
       RequestContext context, DescribeGroupRequest request) {
-    GroupRouting.requireName(request.getGroup());
+    GroupName.require(request.getGroup());
     return routing.route(
         request.getGroup(),
         context.forwarded(),

@@ -2,6 +2,7 @@ package dev.funes.broker.group;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.GroupName;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.OutcomeMapping;
@@ -35,7 +36,7 @@ final class GroupOffsets {
 
   CompletableFuture<FetchOffsetsResponse> fetch(
       RequestContext context, FetchOffsetsRequest request) {
-    GroupRouting.requireName(request.getGroup());
+    GroupName.require(request.getGroup());
     return routing.route(
         request.getGroup(),
         context.forwarded(),
@@ -73,7 +74,7 @@ final class GroupOffsets {
 
   CompletableFuture<DeleteOffsetsResponse> delete(
       RequestContext context, DeleteOffsetsRequest request) {
-    GroupRouting.requireName(request.getGroup());
+    GroupName.require(request.getGroup());
     return routing.route(
         request.getGroup(),
         context.forwarded(),

@@ -36,6 +36,7 @@ public final class GroupOperations implements GroupApi {
   private final Replica replica;
   private final GroupCoordinator coordinator;
   private final GroupRouting routing;
+  private final GroupNameRules names;
   private final OffsetCommits commits;
   private final GroupAdmin admin;
   private final GroupDescriptions descriptions;
@@ -49,9 +50,10 @@ public final class GroupOperations implements GroupApi {
     this.replica = routes.replica();
     this.coordinator = coordinator;
     this.routing = routes.groups();
-    this.commits = new OffsetCommits(replica, routes.topics(), routing, routes.offsets());
+    this.names = new GroupNameRules(routes.features());
+    this.commits = new OffsetCommits(replica, routes.topics(), routing, names, routes.offsets());
     GroupStates states = new GroupStates(replica, routes.barriers());
-    this.admin = new GroupAdmin(replica, coordinator, classic, routing, states);
+    this.admin = new GroupAdmin(replica, coordinator, classic, routing, routes.router(), states);
     this.descriptions =
         new GroupDescriptions(
             replica, coordinator, routing, states, routes.offsets(), clock, executor);
@@ -60,13 +62,13 @@ public final class GroupOperations implements GroupApi {
   @Override
   public MemberSession openMember(RequestContext context, MemberSession.Sink sink) {
     return new CoordinatedMember(
-        coordinator, commits, routing, replica::placement, context.connection(), sink);
+        coordinator, commits, routing, names, replica::placement, context.connection(), sink);
   }
 
   @Override
   public CompletableFuture<HeartbeatResult> heartbeat(
       RequestContext context, String group, PollingHeartbeat heartbeat) {
-    routing.requireCreatable(group);
+    names.requireCreatable(group);
     return GroupProblems.mapped(
         replica.placement(), coordinator.heartbeat(group, JoinRequests.checked(heartbeat)));
   }

@@ -30,17 +30,24 @@ final class OffsetCommits {
   private final Replica replica;
   private final TopicResolver topics;
   private final GroupRouting routing;
+  private final GroupNameRules names;
   private final OffsetLookup lookup;
 
-  OffsetCommits(Replica replica, TopicResolver topics, GroupRouting routing, OffsetLookup lookup) {
+  OffsetCommits(
+      Replica replica,
+      TopicResolver topics,
+      GroupRouting routing,
+      GroupNameRules names,
+      OffsetLookup lookup) {
     this.replica = replica;
     this.topics = topics;
     this.routing = routing;
+    this.names = names;
     this.lookup = lookup;
   }
 
   CompletableFuture<Void> commit(RequestContext context, String group, List<OffsetCommit> asked) {
-    routing.requireCreatable(group);
+    names.requireCreatable(group);
     // The node that forwarded the request has already checked the end offsets.
     return check(asked, !context.forwarded(), ErrorCode.UNKNOWN_TOPIC, context.peers())
         .thenCompose(

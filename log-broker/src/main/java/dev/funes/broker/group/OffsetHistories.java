@@ -2,6 +2,7 @@ package dev.funes.broker.group;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.GroupName;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.proto.v1.HistoryEntry;
@@ -33,7 +34,7 @@ final class OffsetHistories {
 
   CompletableFuture<OffsetHistoryResponse> history(
       RequestContext context, OffsetHistoryRequest request) {
-    GroupRouting.requireName(request.getGroup());
+    GroupName.require(request.getGroup());
     requireBounds(request);
     return routing.route(
         request.getGroup(),

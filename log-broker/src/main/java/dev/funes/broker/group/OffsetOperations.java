@@ -46,14 +46,16 @@ public final class OffsetOperations implements OffsetApi {
       Routing routes, GroupCoordinator coordinator, TransactionEnlister enlister) {
     Replica replica = routes.replica();
     GroupRouting routing = routes.groups();
+    GroupNameRules names = new GroupNameRules(routes.features());
     GroupStates states = new GroupStates(replica, routes.barriers());
-    this.commits = new OffsetCommits(replica, routes.topics(), routing, routes.offsets());
+    this.commits = new OffsetCommits(replica, routes.topics(), routing, names, routes.offsets());
     this.partitions = new PartitionOffsets(routes, states);
     this.transactional = new TransactionalOffsets(routes, enlister, commits, partitions);
     this.offsets = new GroupOffsets(replica, routing, states);
     this.resets =
         new OffsetResets(
             routing,
+            names,
             states,
             new ResetPlans(routes.topics(), states, routes.offsets()),
             new CoordinatedUpdates(replica::placement, coordinator));

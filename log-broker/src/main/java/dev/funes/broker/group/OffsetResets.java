@@ -31,6 +31,7 @@ final class OffsetResets {
   private static final int RESET_MILLIS_MAX = 3_660_000;
 
   private final GroupRouting routing;
+  private final GroupNameRules names;
   private final GroupStates states;
   private final ResetPlans plans;
   private final OffsetUpdates updates;
@@ -38,8 +39,14 @@ final class OffsetResets {
   /** An undo has to be the next thing that happens after the history was looked at. */
   private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
 
-  OffsetResets(GroupRouting routing, GroupStates states, ResetPlans plans, OffsetUpdates updates) {
+  OffsetResets(
+      GroupRouting routing,
+      GroupNameRules names,
+      GroupStates states,
+      ResetPlans plans,
+      OffsetUpdates updates) {
     this.routing = routing;
+    this.names = names;
     this.states = states;
     this.plans = plans;
     this.updates = updates;
@@ -47,7 +54,7 @@ final class OffsetResets {
 
   CompletableFuture<ResetOffsetsResponse> reset(
       RequestContext context, ResetOffsetsRequest request) {
-    routing.requireCreatable(request.getGroup());
+    names.requireCreatable(request.getGroup());
     requirePlace(request);
     requireTargets(request);
     requireCause(request);
@@ -85,7 +92,7 @@ final class OffsetResets {
         "to must be start, end, an offset or a timestamp_millis of 0 or more, shift_by, bookmark,"
             + " targets or undo");
     if (request.hasBookmark()) {
-      GroupRouting.requireName("bookmark", request.getBookmark());
+      GroupNameRules.requireBookmarkName("bookmark", request.getBookmark());
     }
   }
 

@@ -32,11 +32,13 @@ import java.util.function.Supplier;
  */
 final class PartitionOffsets {
   private final Routing routes;
+  private final GroupNameRules names;
   private final Replica replica;
   private final GroupStates states;
 
   PartitionOffsets(Routing routes, GroupStates states) {
     this.routes = routes;
+    this.names = new GroupNameRules(routes.features());
     this.replica = routes.replica();
     this.states = states;
   }
@@ -65,7 +67,7 @@ final class PartitionOffsets {
   }
 
   <T> CompletableFuture<T> onCoordinator(String group, Supplier<CompletableFuture<T>> operation) {
-    routes.groups().requireCreatable(group);
+    names.requireCreatable(group);
     return routes
         .groups()
         .route(

@@ -31,6 +31,7 @@ final class TransactionalOffsets {
   private static final long RETRY_MILLIS = 50;
 
   private final Routing routes;
+  private final GroupNameRules names;
   private final TransactionEnlister enlister;
   private final OffsetCommits commits;
   private final PartitionOffsets partitions;
@@ -41,6 +42,7 @@ final class TransactionalOffsets {
       OffsetCommits commits,
       PartitionOffsets partitions) {
     this.routes = routes;
+    this.names = new GroupNameRules(routes.features());
     this.enlister = enlister;
     this.commits = commits;
     this.partitions = partitions;
@@ -57,7 +59,7 @@ final class TransactionalOffsets {
   CompletableFuture<StageOffsetsResponse> stage(
       RequestContext context, StageOffsetsRequest request) {
     String group = request.getGroup();
-    routes.groups().requireCreatable(group);
+    names.requireCreatable(group);
     OffsetCommitter committer =
         new OffsetCommitter(request.getMemberId(), "", request.getGeneration());
     Target target = new Target(producer(request), true, group, committer, true);

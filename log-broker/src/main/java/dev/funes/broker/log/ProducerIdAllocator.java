@@ -7,10 +7,10 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.ProducerGrant;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.broker.routing.LeaderRouter;
 import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.FeatureLevel;
-import dev.funes.cluster.NodeId;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.metadata.ProducerIdOutcome;
 import dev.funes.replication.node.Replica;
@@ -21,7 +21,6 @@ import dev.funes.security.Resource;
 import dev.funes.transaction.ProducerPair;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Allocates producer ids on the leader of the metadata Raft group, and checks that an id is used
@@ -33,12 +32,14 @@ final class ProducerIdAllocator {
 
   private final Replica replica;
   private final ReadBarriers barriers;
+  private final LeaderRouter router;
   private final BrokerLimits limits;
   private final AuditLog audit;
 
   ProducerIdAllocator(Routing routing, BrokerLimits limits, AuditLog audit) {
     this.replica = routing.replica();
     this.barriers = routing.barriers();
+    this.router = routing.router();
     this.limits = limits;
     this.audit = audit;
   }
@@ -93,7 +94,11 @@ final class ProducerIdAllocator {
                   case ProducerIdOutcome.Allocated(long producerId) ->
                       CompletableFuture.completedFuture(
                           new ProducerGrant(producerId, 0, limits.batchBytesMax()));
-                  case ProducerIdOutcome.NotLeader(var leader) -> forward(context, leader);
+                  case ProducerIdOutcome.NotLeader(var leader) ->
+                      router.redirect(
+                          leader,
+                          context.forwarded(),
+                          node -> context.peers().allocateProducerId(node));
                   case ProducerIdOutcome.Busy(long retryAfterMillis) ->
                       throw new BrokerException(
                           BrokerErrors.retry(
@@ -119,13 +124,5 @@ final class ProducerIdAllocator {
 
   private boolean storesOwners() {
     return replica.view().featureLevel() >= FeatureLevel.SECURITY;
-  }
-
-  private CompletableFuture<ProducerGrant> forward(
-      RequestContext context, @Nullable NodeId leader) {
-    if (leader == null || leader.equals(replica.self()) || context.forwarded()) {
-      throw new BrokerException(BrokerErrors.notLeader(replica.placement(), leader));
-    }
-    return context.peers().allocateProducerId(leader);
   }
 }

@@ -36,6 +36,7 @@ import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.NodeLoad;
 import dev.funes.broker.quota.PrincipalQuotas;
 import dev.funes.broker.routing.FeatureGate;
+import dev.funes.broker.routing.MetadataPropagation;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.rows.RowOperations;
 import dev.funes.broker.schema.SchemaOperations;
@@ -67,6 +68,7 @@ public final class BrokerParts {
   final NodeLoad load;
   private final PeerClient peers;
   private final GroupCoordinator coordinator;
+  private final MetadataPropagation propagation;
   final FeatureGate features;
   final NodeAuthenticator authenticator;
   final AccessControl access;
@@ -128,6 +130,7 @@ public final class BrokerParts {
                 threads.requests()));
     this.peers = network.newClient();
     Routing routing = Routing.of(replica, threads.requests(), initialFeatureLevel);
+    this.propagation = routing.propagation();
     this.features = routing.features();
     this.catalog = new CatalogOperations(routing, peers, threads.requests());
     this.values =
@@ -261,6 +264,7 @@ public final class BrokerParts {
     transactions.close();
     backups.close();
     catalog.close();
+    propagation.close();
     activity.close();
     metrics.close();
     authenticator.close();

@@ -62,7 +62,7 @@ public final class NodeQueues implements AutoCloseable {
     this.buffered = buffered;
     this.pool = new PeerPool(newPeers);
     this.retry = Retry.forMillis(RETRY_MILLIS_MAX).on(executor);
-    this.leaders = new QueueLeaders(routing, engine, pool);
+    this.leaders = new QueueLeaders(routing.router(), engine, pool);
     this.sessions =
         new NodeQueueSessions(new LiveQueueSession.Shared(leaders, retry, executor, clock));
     this.settlements = new SettlementSender(leaders, retry);
@@ -76,7 +76,7 @@ public final class NodeQueues implements AutoCloseable {
   }
 
   public void start(ScheduledExecutorService timer) {
-    repeat(timer, LEADER_CHECK_MILLIS, leaders::abandonStaleCalls);
+    repeat(timer, LEADER_CHECK_MILLIS, routing.router()::abandonStaleCalls);
     repeat(timer, LEADER_CHECK_MILLIS, this::updateSessions);
     repeat(timer, NodeQueueSessions.RENEW_MILLIS, sessions::renew);
   }

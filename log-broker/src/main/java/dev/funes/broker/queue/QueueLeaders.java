@@ -3,10 +3,8 @@ package dev.funes.broker.queue;
 import com.google.protobuf.Message;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
-import dev.funes.broker.BrokerException;
 import dev.funes.broker.QueuePeerApi;
-import dev.funes.broker.routing.Routing;
-import dev.funes.cluster.NodeId;
+import dev.funes.broker.routing.LeaderRouter;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.DescribePartsRequest;
 import dev.funes.proto.v1.DescribePartsResponse;
@@ -27,11 +25,7 @@ import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettlePartsRequest;
 import dev.funes.proto.v1.SettleResponse;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
@@ -45,15 +39,12 @@ final class QueueLeaders implements QueuePeerApi {
   /** For calls that change many rows. */
   private static final int BULK_MILLIS_MAX = 120_000;
 
-  private final Routing routing;
+  private final LeaderRouter router;
   private final QueuePeerApi engine;
   private final PeerPool pool;
-  private final Map<CompletableFuture<?>, Target> remoteCalls = new ConcurrentHashMap<>();
 
-  private record Target(RaftGroupId group, NodeId node, Function<String, BrokerError> noResponse) {}
-
-  QueueLeaders(Routing routing, QueuePeerApi engine, PeerPool pool) {
-    this.routing = routing;
+  QueueLeaders(LeaderRouter router, QueuePeerApi engine, PeerPool pool) {
+    this.router = router;
     this.engine = engine;
     this.pool = pool;
   }
@@ -116,18 +107,6 @@ final class QueueLeaders implements QueuePeerApi {
     return bulk(request.getParts(), request, engine::rewind, RewindQueueResponse.class);
   }
 
-  /** Fails the calls to former leaders, because a node that is cut off never responds. */
-  void abandonStaleCalls() {
-    remoteCalls.forEach(
-        (result, target) -> {
-          NodeId leader = routing.leaders().known(target.group());
-          if (leader != null && !leader.equals(target.node())) {
-            String reason = "node " + target.node() + " lost its leadership before it responded";
-            result.completeExceptionally(new BrokerException(target.noResponse().apply(reason)));
-          }
-        });
-  }
-
   private <Q extends Message, R extends Message> CompletableFuture<R> read(
       int group, Q request, Function<Q, CompletableFuture<R>> local, Class<R> response) {
     return call(group, request, local, response, CALL_MILLIS_MAX, BrokerErrors::unavailable);
@@ -151,51 +130,11 @@ final class QueueLeaders implements QueuePeerApi {
       Class<R> response,
       int millisMax,
       Function<String, BrokerError> noResponse) {
-    RaftGroupId group = new RaftGroupId(raftGroup);
-    NodeId leader = routing.leaders().of(group);
-    try {
-      if (leader == null) {
-        throw new BrokerException(BrokerErrors.notLeader(routing.replica().placement(), null));
-      }
-      return routing.leaders().isSelf(leader)
-          ? limited(local.apply(request), millisMax, noResponse)
-          : tracked(
-              pool.call(leader, request, response, millisMax, noResponse),
-              new Target(group, leader, noResponse));
-    } catch (RuntimeException e) {
-      return CompletableFuture.failedFuture(e);
-    }
-  }
-
-  private static <R> CompletableFuture<R> limited(
-      CompletableFuture<R> call, int millisMax, Function<String, BrokerError> noResponse) {
-    CompletableFuture<R> result =
-        call.copy()
-            .orTimeout(millisMax, TimeUnit.MILLISECONDS)
-            .exceptionallyCompose(
-                failure ->
-                    CompletableFuture.failedFuture(
-                        failure instanceof TimeoutException
-                            ? new BrokerException(
-                                noResponse.apply("the leader did not respond in time"))
-                            : failure));
-    var _ = result.whenComplete((_, _) -> Futures.cancel(call));
-    return result;
-  }
-
-  @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
-  private <R> CompletableFuture<R> tracked(CompletableFuture<R> call, Target target) {
-    remoteCalls.put(call, target);
-    var _ =
-        call.whenComplete(
-            (_, failure) -> {
-              remoteCalls.remove(call);
-              if (failure == null) {
-                routing.leaders().confirmed(target.group(), target.node());
-              } else if (BrokerErrors.unwrap(failure) instanceof BrokerException rejection) {
-                routing.leaders().learn(target.group(), target.node(), rejection.error());
-              }
-            });
-    return call;
+    return router.routeCancellable(
+        new RaftGroupId(raftGroup),
+        millisMax,
+        noResponse,
+        () -> local.apply(request),
+        leader -> pool.call(leader, request, response, millisMax, noResponse));
   }
 }

@@ -38,7 +38,7 @@ public final class FeatureGate {
   }
 
   /** Like {@link #require}, but throws at once if this node has not applied the level. */
-  void requireApplied(int level, String operation) {
+  public void requireApplied(int level, String operation) {
     check(replica.view().featureLevel(), level, operation);
   }
 

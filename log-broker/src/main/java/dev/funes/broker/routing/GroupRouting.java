@@ -1,10 +1,7 @@
 package dev.funes.broker.routing;
 
 import dev.funes.broker.BrokerError;
-import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.GroupName;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.node.Replica;
@@ -15,14 +12,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Routes a request to the leader of the Raft group that stores its consumer group. */
 public final class GroupRouting {
-  private static final int NAME_LENGTH_MAX = 249;
 
   private final Replica replica;
   private final LeaderTracker leaders;
-  private final FeatureGate features;
+  private final LeaderRouter router;
 
-  GroupRouting(Replica replica, LeaderTracker leaders, FeatureGate features) {
-    this.features = features;
+  GroupRouting(Replica replica, LeaderTracker leaders, LeaderRouter router) {
+    this.router = router;
     this.replica = replica;
     this.leaders = leaders;
   }
@@ -54,76 +50,6 @@ public final class GroupRouting {
       boolean forwarded,
       Supplier<CompletableFuture<T>> here,
       Function<NodeId, CompletableFuture<T>> there) {
-    return route(raftGroup(group), forwarded, here, there);
-  }
-
-  /** Routes a request to the leader of any Raft group, by the same rules. */
-  public <T> CompletableFuture<T> route(
-      RaftGroupId raftGroup,
-      boolean forwarded,
-      Supplier<CompletableFuture<T>> here,
-      Function<NodeId, CompletableFuture<T>> there) {
-    NodeId leader = leaders.of(raftGroup);
-    if (leaders.isSelf(leader)) {
-      return here.get();
-    }
-    if (leader == null || forwarded) {
-      throw new BrokerException(BrokerErrors.notLeader(replica.placement(), leader));
-    }
-    return there
-        .apply(leader)
-        .whenComplete(
-            (_, failure) -> {
-              if (failure == null) {
-                leaders.confirmed(raftGroup, leader);
-              } else {
-                leaders.learn(raftGroup, leader, BrokerErrors.from(failure));
-              }
-            });
-  }
-
-  /** Throws a {@link BrokerException} unless the name is a valid consumer group name. */
-  public static void requireName(String group) {
-    GroupName.require(group);
-  }
-
-  /**
-   * Validates the name of a group that a request may create. Nodes of feature level 0 serve only
-   * groups with simple names, so other names must wait until no such node can return.
-   */
-  public void requireCreatable(String group) {
-    GroupName.require(group);
-    if (group.length() > NAME_LENGTH_MAX || !isSimple(group)) {
-      features.requireApplied(
-          FeatureLevel.KAFKA, "a group name that is not 1 to 249 characters from [a-zA-Z0-9._-]");
-    }
-  }
-
-  /** Throws {@link BrokerException} unless this is a valid bookmark name. */
-  public static void requireName(String field, String name) {
-    if (name.isEmpty()) {
-      throw new BrokerException(BrokerErrors.invalid(field, field + " must not be empty"));
-    }
-    if (name.length() > NAME_LENGTH_MAX) {
-      throw new BrokerException(
-          BrokerErrors.invalid(
-              field,
-              "%s must have at most %d characters, has %d"
-                  .formatted(field, NAME_LENGTH_MAX, name.length())));
-    }
-    if (!isSimple(name)) {
-      throw new BrokerException(
-          BrokerErrors.invalid(
-              field,
-              field
-                  + " must consist of a-z, A-Z, 0-9, '.', '_' and '-', and not be \".\" or \"..\""));
-    }
-  }
-
-  private static boolean isSimple(String name) {
-    return !name.equals(".")
-        && !name.equals("..")
-        && name.chars()
-            .allMatch(c -> c < 0x7f && (Character.isLetterOrDigit(c) || "._-".indexOf(c) >= 0));
+    return router.route(raftGroup(group), forwarded, here, there);
   }
 }

@@ -5,7 +5,6 @@ import dev.funes.broker.LeaderHint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
-import dev.funes.replication.node.Replica;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * inferred from the responses of other nodes. Thread-safe.
  */
 public final class LeaderTracker {
-  private final Replica replica;
+  private final LocalRaftState local;
   private final Map<RaftGroupId, Candidate> candidates = new ConcurrentHashMap<>();
 
   /** A node that was reported to be the leader, or that is merely the next one to try. */
   private record Candidate(NodeId node, boolean reported) {}
 
-  LeaderTracker(Replica replica) {
-    this.replica = replica;
+  LeaderTracker(LocalRaftState local) {
+    this.local = local;
   }
 
   /**
@@ -31,12 +30,12 @@ public final class LeaderTracker {
    * replica. Returns null if there is no candidate.
    */
   public @Nullable NodeId of(RaftGroupId group) {
-    if (replica.isHere(group)) {
-      return replica.leader(group);
+    if (local.hasReplica(group)) {
+      return local.leader(group);
     }
     Candidate candidate = candidates.get(group);
     // It may have left the cluster since.
-    if (candidate != null && replica.placement().node(candidate.node) != null) {
+    if (candidate != null && local.placement().node(candidate.node) != null) {
       return candidate.node;
     }
     List<NodeId> others = others(group);
@@ -45,13 +44,11 @@ public final class LeaderTracker {
 
   /** Returns the last known leader, or null. Unlike {@link #of}, never returns a guess. */
   public @Nullable NodeId known(RaftGroupId group) {
-    if (replica.isHere(group)) {
-      return replica.leader(group);
+    if (local.hasReplica(group)) {
+      return local.leader(group);
     }
     Candidate candidate = candidates.get(group);
-    return candidate != null
-            && candidate.reported
-            && replica.placement().node(candidate.node) != null
+    return candidate != null && candidate.reported && local.placement().node(candidate.node) != null
         ? candidate.node
         : null;
   }
@@ -66,7 +63,7 @@ public final class LeaderTracker {
 
   /** Returns true if the given node is this node. */
   public boolean isSelf(@Nullable NodeId leader) {
-    return replica.self().equals(leader);
+    return local.self().equals(leader);
   }
 
   /**
@@ -99,14 +96,14 @@ public final class LeaderTracker {
 
   /** Records such an error for the Raft group of a partition, if the partition still exists. */
   public void learn(String name, int partition, NodeId asked, BrokerError error) {
-    Topic topic = replica.view().topic(name);
+    Topic topic = local.view().topic(name);
     if (topic != null && topic.hasPartition(partition)) {
-      learn(replica.placement().raftGroupOf(topic.partition(partition)), asked, error);
+      learn(local.placement().raftGroupOf(topic.partition(partition)), asked, error);
     }
   }
 
   /** Returns the other nodes that the group is placed on, preferred leader first. */
   private List<NodeId> others(RaftGroupId group) {
-    return replica.placement().replicas(group).stream().filter(node -> !isSelf(node)).toList();
+    return local.placement().replicas(group).stream().filter(node -> !isSelf(node)).toList();
   }
 }

@@ -27,6 +27,7 @@ public final class OffsetLookup {
   private final Replica replica;
   private final TopicResolver topics;
   private final LeaderTracker leaders;
+  private final LeaderRouter router;
   private final ReadBarriers barriers;
   private final LocalOffsets local;
 
@@ -34,11 +35,13 @@ public final class OffsetLookup {
       Replica replica,
       TopicResolver topics,
       LeaderTracker leaders,
+      LeaderRouter router,
       ReadBarriers barriers,
       Executor executor) {
     this.replica = replica;
     this.topics = topics;
     this.leaders = leaders;
+    this.router = router;
     this.barriers = barriers;
     this.local = new LocalOffsets(replica, executor);
   }
@@ -59,13 +62,9 @@ public final class OffsetLookup {
           .thenApply(
               topic -> {
                 PartitionId partition = TopicResolver.partition(topic, query.partition());
-                NodeId leader = leaders.of(topics.raftGroup(partition));
                 boolean localOnly =
                     forwarded || query.position() instanceof OffsetQuery.MaxTimestamp;
-                if (leader == null || (localOnly && !leaders.isSelf(leader))) {
-                  throw new BrokerException(BrokerErrors.notLeader(replica.placement(), leader));
-                }
-                return leader;
+                return router.target(topics.raftGroup(partition), localOnly);
               });
     } catch (BrokerException e) {
       return CompletableFuture.failedFuture(e);

@@ -9,6 +9,8 @@ public record Routing(
     ReadBarriers barriers,
     TopicResolver topics,
     LeaderTracker leaders,
+    LeaderRouter router,
+    MetadataPropagation propagation,
     GroupRouting groups,
     OffsetLookup offsets,
     FeatureGate features) {
@@ -16,15 +18,19 @@ public record Routing(
   public static Routing of(Replica replica, Executor executor, int initialFeatureLevel) {
     ReadBarriers barriers = new ReadBarriers(replica, executor);
     TopicResolver topics = new TopicResolver(replica, barriers);
-    LeaderTracker leaders = new LeaderTracker(replica);
+    LocalRaftState local = new LocalRaftState.OfReplica(replica);
+    LeaderTracker leaders = new LeaderTracker(local);
+    LeaderRouter router = new LeaderRouter(local, leaders);
     FeatureGate features = new FeatureGate(replica, barriers, initialFeatureLevel);
     return new Routing(
         replica,
         barriers,
         topics,
         leaders,
-        new GroupRouting(replica, leaders, features),
-        new OffsetLookup(replica, topics, leaders, barriers, executor),
+        router,
+        new MetadataPropagation(local),
+        new GroupRouting(replica, leaders, router),
+        new OffsetLookup(replica, topics, leaders, router, barriers, executor),
         features);
   }
 }

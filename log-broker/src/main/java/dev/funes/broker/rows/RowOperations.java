@@ -137,7 +137,7 @@ public final class RowOperations implements RowApi, RowPeerApi {
               validate(request);
               RaftGroupId group = groups().get(request.getShard());
               return routing
-                  .groups()
+                  .router()
                   .route(
                       group,
                       forwarded,

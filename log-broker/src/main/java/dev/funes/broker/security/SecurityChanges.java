@@ -10,10 +10,11 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.FeatureGate;
+import dev.funes.broker.routing.LeaderRouter;
+import dev.funes.broker.routing.MetadataPropagation;
 import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.FeatureLevel;
-import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.AclFilter;
 import dev.funes.proto.v1.ListAclsRequest;
@@ -35,15 +36,14 @@ import java.util.function.Function;
 final class SecurityChanges {
   private static final String OPERATION = "changing users, access rules or quotas";
 
-  /** Bounded, so that a node that is down does not block changes. */
-  private static final int PROPAGATION_MILLIS_MAX = 2_000;
-
   /** Matches no rule. A node responds to it after a read barrier. */
   private static final ListAclsRequest BARRIER =
       ListAclsRequest.newBuilder().setFilter(AclFilter.newBuilder().setPrincipal("")).build();
 
   private final Replica replica;
   private final ReadBarriers barriers;
+  private final LeaderRouter router;
+  private final MetadataPropagation propagation;
   private final FeatureGate features;
   private final PeerClient peers;
   private final Executor executor;
@@ -51,6 +51,8 @@ final class SecurityChanges {
   SecurityChanges(Routing routing, PeerClient peers, Executor executor) {
     this.replica = routing.replica();
     this.barriers = routing.barriers();
+    this.router = routing.router();
+    this.propagation = routing.propagation();
     this.features = routing.features();
     this.peers = peers;
     this.executor = executor;
@@ -75,10 +77,10 @@ final class SecurityChanges {
         .thenComposeAsync(
             outcome ->
                 outcome instanceof SecurityOutcome.NotLeader(NodeId leader)
-                        && leader != null
-                        && !leader.equals(replica.self())
-                        && !context.forwarded()
-                    ? context.peers().write(leader, forwarded, responseType)
+                    ? router.redirect(
+                        leader,
+                        context.forwarded(),
+                        node -> context.peers().write(node, forwarded, responseType))
                     : completedFuture(respond.apply(requireDone(outcome))),
             executor)
         .thenCompose(
@@ -114,23 +116,8 @@ final class SecurityChanges {
   /** Never fails. */
   private CompletableFuture<Void> propagate() {
     return CompletableFuture.allOf(
-        replica.placement().nodes().stream()
-            .map(NodeEndpoint::id)
-            .map(this::awaitApplied)
-            .toArray(CompletableFuture<?>[]::new));
-  }
-
-  private CompletableFuture<?> awaitApplied(NodeId node) {
-    return node.equals(replica.self())
-        ? barriers.viewOrStale()
-        : peers
-            .call(
-                node,
-                BARRIER,
-                ListAclsResponse.class,
-                PROPAGATION_MILLIS_MAX,
-                BrokerErrors::unavailable)
-            .exceptionally(_ -> ListAclsResponse.getDefaultInstance());
+        barriers.viewOrStale(),
+        propagation.awaitAll(MetadataPropagation.barrier(peers, BARRIER, ListAclsResponse.class)));
   }
 
   private SecurityOutcome requireDone(SecurityOutcome outcome) {

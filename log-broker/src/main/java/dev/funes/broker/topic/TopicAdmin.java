@@ -7,6 +7,8 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.dependants.ChangeGuard;
 import dev.funes.broker.dependants.TopicSuitability;
+import dev.funes.broker.routing.LeaderRouter;
+import dev.funes.broker.routing.MetadataPropagation;
 import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.routing.TopicResolver;
@@ -40,9 +42,10 @@ public final class TopicAdmin implements TopicApi {
   private final Replica replica;
   private final TopicResolver topics;
   private final ReadBarriers barriers;
+  private final LeaderRouter router;
   private final TopicDescriptions descriptions;
   private final PartitionReadiness readiness;
-  private final TopicPropagation propagation;
+  private final MetadataPropagation propagation;
   private final TopicTrims trims;
   private final TopicProposals proposals;
 
@@ -50,9 +53,10 @@ public final class TopicAdmin implements TopicApi {
     this.replica = routing.replica();
     this.topics = routing.topics();
     this.barriers = routing.barriers();
+    this.router = routing.router();
     this.descriptions = new TopicDescriptions(replica, routing.leaders());
     this.readiness = new PartitionReadiness(replica, barriers);
-    this.propagation = new TopicPropagation(replica);
+    this.propagation = routing.propagation();
     this.trims = new TopicTrims(routing, guard);
     this.proposals = new TopicProposals(routing, guard);
   }
@@ -192,11 +196,21 @@ public final class TopicAdmin implements TopicApi {
         : readiness.await(topic.getName(), topic.getTopicId()).thenApply(_ -> response);
   }
 
+  /**
+   * Waits for the other nodes. A partition leader that lacks the change would still accept records
+   * for a deleted topic, or use its old configs.
+   */
   private <T> CompletableFuture<T> propagated(
       String name, RequestContext context, boolean dryRun, T response) {
-    return dryRun || context.forwarded()
-        ? CompletableFuture.completedFuture(response)
-        : propagation.await(name, context.peers()).thenApply(_ -> response);
+    if (dryRun || context.forwarded()) {
+      return CompletableFuture.completedFuture(response);
+    }
+    // A node describes a topic after a read barrier.
+    var describe = DescribeTopicRequest.newBuilder().setName(name).setLocal(true).build();
+    return propagation
+        .awaitAll(
+            MetadataPropagation.barrier(context.peers(), describe, DescribeTopicResponse.class))
+        .thenApply(_ -> response);
   }
 
   private static void requireName(String name) {
@@ -215,14 +229,13 @@ public final class TopicAdmin implements TopicApi {
       Class<T> responseType) {
     return change.thenCompose(
         outcome -> {
-          if (outcome instanceof TopicOutcome.NotLeader(NodeId leader)
-              && leader != null
-              && !leader.equals(replica.self())
-              && !context.forwarded()) {
+          if (outcome instanceof TopicOutcome.NotLeader(NodeId leader)) {
             // The client must be able to read its change from this node.
-            return context
-                .peers()
-                .write(leader, forward, responseType)
+            return router
+                .redirect(
+                    leader,
+                    context.forwarded(),
+                    node -> context.peers().write(node, forward, responseType))
                 .thenCompose(reply -> barriers.viewOrStale().thenApply(_ -> reply));
           }
           TopicOutcomes.requireDone(replica.placement(), outcome);

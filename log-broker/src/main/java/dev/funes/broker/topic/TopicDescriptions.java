@@ -47,7 +47,7 @@ final class TopicDescriptions {
             .map(partition -> new NodeId(partition.getLeader().getNodeId()))
             .filter(node -> !leaders.isSelf(node))
             .distinct()
-            .map(node -> ask(node, own.getTopic().getName(), RESPONSE_MILLIS_MAX, peers))
+            .map(node -> ask(node, own.getTopic().getName(), peers))
             .toList();
     return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
         .thenApply(
@@ -59,12 +59,17 @@ final class TopicDescriptions {
   }
 
   /** What another node knows of a topic; an empty answer when it has none. Never fails. */
-  static CompletableFuture<DescribeTopicResponse> ask(
-      NodeId node, String name, int millisMax, PeerClient peers) {
+  private static CompletableFuture<DescribeTopicResponse> ask(
+      NodeId node, String name, PeerClient peers) {
     DescribeTopicRequest request =
         DescribeTopicRequest.newBuilder().setName(name).setLocal(true).build();
     return peers
-        .call(node, request, DescribeTopicResponse.class, millisMax, BrokerErrors::unavailable)
+        .call(
+            node,
+            request,
+            DescribeTopicResponse.class,
+            RESPONSE_MILLIS_MAX,
+            BrokerErrors::unavailable)
         .exceptionally(_ -> DescribeTopicResponse.getDefaultInstance());
   }
 

@@ -6,7 +6,7 @@ import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.dependants.ChangeGuard;
-import dev.funes.broker.routing.GroupRouting;
+import dev.funes.broker.routing.LeaderRouter;
 import dev.funes.broker.routing.OffsetLookup;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.broker.routing.ReadBarriers;
@@ -43,7 +43,7 @@ final class TopicTrims {
   private final Replica replica;
   private final TopicResolver topics;
   private final ReadBarriers barriers;
-  private final GroupRouting routing;
+  private final LeaderRouter router;
   private final OffsetLookup lookup;
   private final ChangeGuard guard;
 
@@ -52,7 +52,7 @@ final class TopicTrims {
     this.replica = routes.replica();
     this.topics = routes.topics();
     this.barriers = routes.barriers();
-    this.routing = routes.groups();
+    this.router = routes.router();
     this.lookup = routes.offsets();
   }
 
@@ -108,7 +108,7 @@ final class TopicTrims {
     }
 
     private CompletableFuture<List<TrimmedPartition>> plan(List<PartitionTrim> share) {
-      return routing.route(
+      return router.route(
           raftGroup(share.getFirst()),
           forwarded,
           () -> resolve(share),
@@ -117,7 +117,7 @@ final class TopicTrims {
 
     private CompletableFuture<List<TrimmedPartition>> commit(List<PartitionTrim> share) {
       RaftGroupId group = raftGroup(share.getFirst());
-      return routing.route(
+      return router.route(
           group,
           forwarded,
           () -> allOf(share.stream().map(this::propose).toList()).thenApply(_ -> List.of()),

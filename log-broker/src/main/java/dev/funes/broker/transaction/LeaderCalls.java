@@ -96,7 +96,7 @@ final class LeaderCalls {
     Supplier<CompletableFuture<T>> attempt =
         () ->
             ifSupported(
-                () -> routing.groups().route(id, forwarded, () -> here(id, operation), there));
+                () -> routing.router().route(id, forwarded, () -> here(id, operation), there));
     return attempt
         .get()
         .exceptionallyCompose(
