@@ -34,6 +34,8 @@ public interface Broker {
 
   RowPeerApi rowPeers();
 
+  HolderApi holders();
+
   QueueLookup queueLookup();
 
   GroupApi groups();

@@ -25,7 +25,7 @@ class AbandonedConnectTest {
       // As on an overloaded node, the holder does not react when it is asked to end.
       CompletableFuture<Void> asked = new CompletableFuture<>();
       broker
-          .rows()
+          .holders()
           .onRecall(
               _ -> {
                 asked.complete(null);

@@ -38,6 +38,7 @@ import dev.funes.broker.quota.PrincipalQuotas;
 import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.MetadataPropagation;
 import dev.funes.broker.routing.Routing;
+import dev.funes.broker.rows.HolderRecalls;
 import dev.funes.broker.rows.RowOperations;
 import dev.funes.broker.schema.SchemaOperations;
 import dev.funes.broker.schema.TopicValues;
@@ -81,6 +82,7 @@ public final class BrokerParts {
   final TopicValues values;
   final SchemaApi schemas;
   final RowOperations rows;
+  final HolderRecalls holders;
   final QueueDefinitions queueDefinitions;
   final QueueEngine queueEngine;
   final NodeQueues queues;
@@ -136,6 +138,7 @@ public final class BrokerParts {
     this.values =
         new TopicValues(routing, registry, threads.schemas(), BrokerThreads.SCHEMA_THREADS);
     this.rows = new RowOperations(routing, peers, threads.fetches());
+    this.holders = new HolderRecalls(replica.self(), peers);
     this.queueDefinitions = new QueueDefinitions(routing, catalog, peers, clock);
     this.queueEngine =
         new QueueEngine(

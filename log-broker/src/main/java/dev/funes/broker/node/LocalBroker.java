@@ -17,6 +17,7 @@ import dev.funes.broker.DiagnosticsApi;
 import dev.funes.broker.ExchangeApi;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.GroupRetention;
+import dev.funes.broker.HolderApi;
 import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.LogApi;
@@ -133,6 +134,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   }
 
   @Override
+  public HolderApi holders() {
+    return parts.holders;
+  }
+
+  @Override
   public RowPeerApi rowPeers() {
     return parts.rows;
   }
@@ -185,7 +191,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
 
   @Override
   public SessionApi sessions() {
-    return new SessionOperations(rows(), authorizer(), audit());
+    return new SessionOperations(rows(), holders(), authorizer(), audit());
   }
 
   @Override

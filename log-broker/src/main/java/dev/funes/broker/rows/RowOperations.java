@@ -1,7 +1,5 @@
 package dev.funes.broker.rows;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.PeerClient;
@@ -9,12 +7,9 @@ import dev.funes.broker.RowApi;
 import dev.funes.broker.RowPeerApi;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.FeatureLevel;
-import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.AccessRowsRequest;
 import dev.funes.proto.v1.AccessRowsResponse;
-import dev.funes.proto.v1.RecallRowsRequest;
-import dev.funes.proto.v1.RecallRowsResponse;
 import dev.funes.proto.v1.RowTable;
 import dev.funes.proto.v1.TableRow;
 import dev.funes.replication.command.RowCommand;
@@ -24,13 +19,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /** Routes operations on rows to the leaders of their shards. Thread-safe. */
 public final class RowOperations implements RowApi, RowPeerApi {
-  private static final int RECALL_MILLIS_MAX = 2_000;
   private static final int REQUEST_BYTES_MAX = 2 << 20;
 
   private record ShardId(RowTable table, int shard) {}
@@ -39,7 +31,6 @@ public final class RowOperations implements RowApi, RowPeerApi {
   private final PeerClient peers;
   private final Executor executor;
   private final Map<ShardId, RowShard> shards = new ConcurrentHashMap<>();
-  private volatile Function<String, CompletableFuture<Void>> end = _ -> completedFuture(null);
 
   /**
    * Creates the operations of one node.
@@ -100,31 +91,6 @@ public final class RowOperations implements RowApi, RowPeerApi {
         .mapToLong(size)
         .max()
         .orElse(0);
-  }
-
-  @Override
-  public CompletableFuture<Void> recall(NodeId node, String holder) {
-    var request = RecallRowsRequest.newBuilder().setHolder(holder).build();
-    CompletableFuture<RecallRowsResponse> ended =
-        routing.leaders().isSelf(node)
-            ? recallHere(request).orTimeout(RECALL_MILLIS_MAX, TimeUnit.MILLISECONDS)
-            : peers.callDetached(
-                node,
-                request,
-                RecallRowsResponse.class,
-                RECALL_MILLIS_MAX,
-                BrokerErrors::unavailable);
-    return ended.thenApply(_ -> null);
-  }
-
-  @Override
-  public CompletableFuture<RecallRowsResponse> recallHere(RecallRowsRequest request) {
-    return end.apply(request.getHolder()).thenApply(_ -> RecallRowsResponse.getDefaultInstance());
-  }
-
-  @Override
-  public void onRecall(Function<String, CompletableFuture<Void>> end) {
-    this.end = end;
   }
 
   private CompletableFuture<AccessRowsResponse> route(

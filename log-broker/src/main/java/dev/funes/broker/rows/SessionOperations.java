@@ -8,6 +8,7 @@ import dev.funes.broker.AuditLog;
 import dev.funes.broker.Authorizer;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.HolderApi;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.RowApi;
 import dev.funes.broker.SessionApi;
@@ -42,11 +43,13 @@ public final class SessionOperations implements SessionApi {
   private static final ByteString END = SessionKeys.key((char) (SessionKeys.HEAD + 1), "");
 
   private final RowApi rows;
+  private final HolderApi holders;
   private final Authorizer authorizer;
   private final AuditLog audit;
 
-  public SessionOperations(RowApi rows, Authorizer authorizer, AuditLog audit) {
+  public SessionOperations(RowApi rows, HolderApi holders, Authorizer authorizer, AuditLog audit) {
     this.rows = rows;
+    this.holders = holders;
     this.authorizer = authorizer;
     this.audit = audit;
   }
@@ -117,7 +120,7 @@ public final class SessionOperations implements SessionApi {
   /** A node that misses the request closes the connection when it next checks its sessions. */
   private CompletableFuture<Boolean> disconnect(StoredSession head) {
     return head.hasNodeId()
-        ? rows.recall(new NodeId(head.getNodeId()), head.getHolder()).handle((_, _) -> true)
+        ? holders.recall(new NodeId(head.getNodeId()), head.getHolder()).handle((_, _) -> true)
         : completedFuture(true);
   }
 

@@ -97,7 +97,7 @@ public final class NodeTopicSessions implements AutoCloseable {
             counter(
                 registry, "sessions.expired", "Persistent sessions that this node has expired"));
     this.sweeper = new SessionSweeper(broker, node.own(), self, departures, held, GONE_MILLIS);
-    broker.rows().onRecall(this::recall);
+    broker.holders().onRecall(this::recall);
     var _ =
         workers.repeat("store sessions", () -> held.values().forEach(ConnectedTopicSession::tick));
     var _ = workers.repeat("sweep sessions", sweeper::sweepLedShards);
@@ -178,7 +178,7 @@ public final class NodeTopicSessions implements AutoCloseable {
             .map(stored -> stored.toBuilder().setAuthor(caller.author()).build())
             .orElse(StoredWill.getDefaultInstance());
     return new SessionAcquisition(
-        departures, broker.rows(), takeovers, name, spec.clean(), head.build(), will, abandoned);
+        departures, broker.holders(), takeovers, name, spec.clean(), head.build(), will, abandoned);
   }
 
   private ConnectedTopicSession create(

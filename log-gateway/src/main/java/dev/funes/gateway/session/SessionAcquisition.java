@@ -2,7 +2,7 @@ package dev.funes.gateway.session;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.funes.broker.RowApi;
+import dev.funes.broker.HolderApi;
 import dev.funes.broker.SessionKeys;
 import dev.funes.cluster.NodeId;
 import dev.funes.gateway.Futures;
@@ -30,7 +30,7 @@ import java.util.function.BooleanSupplier;
  */
 record SessionAcquisition(
     SessionDepartures node,
-    RowApi api,
+    HolderApi holders,
     Counter takeovers,
     String name,
     boolean clean,
@@ -53,7 +53,7 @@ record SessionAcquisition(
       return completedFuture(found);
     }
     takeovers.increment();
-    return Futures.ended(api.recall(new NodeId(previous.getNodeId()), previous.getHolder()))
+    return Futures.ended(holders.recall(new NodeId(previous.getNodeId()), previous.getHolder()))
         .thenCompose(_ -> node.rows().read(name))
         .thenApply(
             now -> {

@@ -104,7 +104,7 @@ public final class GrpcListener implements Listener {
             new GroupService(broker.groups(), unary, context.executor()),
             new TransactionService(broker.transactions(), unary),
             new TransactionPeerService(broker.transactionPeers(), unary),
-            new RowPeerService(broker.rowPeers(), unary),
+            new RowPeerService(broker.rowPeers(), broker.holders(), unary),
             new CatalogPeerService(broker.catalogPeers(), unary),
             new QueueService(broker.queues(), unary),
             new QueuePeerService(broker.queuePeers(), unary),

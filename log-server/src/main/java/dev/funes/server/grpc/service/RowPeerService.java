@@ -1,5 +1,6 @@
 package dev.funes.server.grpc.service;
 
+import dev.funes.broker.HolderApi;
 import dev.funes.broker.RowPeerApi;
 import dev.funes.proto.v1.AccessRowsRequest;
 import dev.funes.proto.v1.AccessRowsResponse;
@@ -9,13 +10,15 @@ import dev.funes.proto.v1.RowPeerServiceGrpc;
 import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
-/** Adapts the gRPC service to {@link RowPeerApi}. */
+/** Adapts the gRPC service to {@link RowPeerApi} and {@link HolderApi}. */
 final class RowPeerService extends RowPeerServiceGrpc.RowPeerServiceImplBase {
   private final RowPeerApi api;
+  private final HolderApi holders;
   private final UnaryResponder unary;
 
-  RowPeerService(RowPeerApi api, UnaryResponder unary) {
+  RowPeerService(RowPeerApi api, HolderApi holders, UnaryResponder unary) {
     this.api = api;
+    this.holders = holders;
     this.unary = unary;
   }
 
@@ -26,6 +29,6 @@ final class RowPeerService extends RowPeerServiceGrpc.RowPeerServiceImplBase {
 
   @Override
   public void recallRows(RecallRowsRequest request, StreamObserver<RecallRowsResponse> responses) {
-    unary.respond(responses, () -> api.recallHere(request));
+    unary.respond(responses, () -> holders.recallHere(request));
   }
 }

@@ -1,0 +1,52 @@
+package dev.funes.broker.rows;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.HolderApi;
+import dev.funes.broker.PeerClient;
+import dev.funes.cluster.NodeId;
+import dev.funes.proto.v1.RecallRowsRequest;
+import dev.funes.proto.v1.RecallRowsResponse;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Delivers a recall to the node of the holder. Thread-safe. */
+public final class HolderRecalls implements HolderApi {
+  private static final int RECALL_MILLIS_MAX = 2_000;
+
+  private final NodeId self;
+  private final PeerClient peers;
+  private volatile Function<String, CompletableFuture<Void>> end = _ -> completedFuture(null);
+
+  public HolderRecalls(NodeId self, PeerClient peers) {
+    this.self = self;
+    this.peers = peers;
+  }
+
+  @Override
+  public CompletableFuture<Void> recall(NodeId node, String holder) {
+    var request = RecallRowsRequest.newBuilder().setHolder(holder).build();
+    CompletableFuture<RecallRowsResponse> ended =
+        self.equals(node)
+            ? recallHere(request).orTimeout(RECALL_MILLIS_MAX, TimeUnit.MILLISECONDS)
+            : peers.callDetached(
+                node,
+                request,
+                RecallRowsResponse.class,
+                RECALL_MILLIS_MAX,
+                BrokerErrors::unavailable);
+    return ended.thenApply(_ -> null);
+  }
+
+  @Override
+  public CompletableFuture<RecallRowsResponse> recallHere(RecallRowsRequest request) {
+    return end.apply(request.getHolder()).thenApply(_ -> RecallRowsResponse.getDefaultInstance());
+  }
+
+  @Override
+  public void onRecall(Function<String, CompletableFuture<Void>> end) {
+    this.end = end;
+  }
+}
