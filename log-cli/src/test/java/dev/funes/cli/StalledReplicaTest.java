@@ -84,7 +84,7 @@ class StalledReplicaTest {
   private static Lock metadataIntake(int node) throws ReflectiveOperationException {
     Object raft = field(field(CLUSTER.node(node).replica(), "parts"), "raft");
     Object group = ((Map<?, ?>) field(raft, "groups")).get(RaftGroupId.METADATA);
-    return (Lock) field(field(Objects.requireNonNull(group), "adapter"), "turn");
+    return (Lock) field(field(Objects.requireNonNull(group), "adapter"), "appendLock");
   }
 
   private static Object field(Object owner, String name) throws ReflectiveOperationException {
