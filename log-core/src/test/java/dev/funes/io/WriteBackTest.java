@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** By what the kernel says of the pages of a file; the call for that came with Linux 6.5. */
+/** Counts a file's dirty pages with cachestat(2), which needs Linux 6.5. */
 @Timeout(60)
 class WriteBackTest {
   private static final int BYTES = 8 << 20;
@@ -86,7 +86,7 @@ class WriteBackTest {
     }
   }
 
-  /** Pages of a file that are not on the disk yet; -1 when the kernel does not tell. */
+  /** Returns the number of pages that are not on disk yet, or -1 if the kernel cannot report it. */
   @SuppressWarnings("restricted")
   private static long dirtyPages(Path file) throws IOException {
     SystemCalls calls = Objects.requireNonNull(SystemCalls.linked());

@@ -59,7 +59,7 @@ class ConcurrentReadersTest {
     }
   }
 
-  /** Goes from the start to the end; returns how many batches it saw. */
+  /** Reads the log to its end, and returns the number of batches. */
   private static long follow(PartitionLog log, AtomicBoolean done) {
     long offset = 0;
     long batches = 0;

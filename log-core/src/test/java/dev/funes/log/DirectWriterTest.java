@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Batches that are in their segment before anybody knows whether they are committed. */
+/** Tests batches that are written to their segment before they are committed. */
 class DirectWriterTest {
   private static final LogSettings SETTINGS =
       new LogSettings(1 << 20, 1000, LogSettings.UNLIMITED, LogSettings.UNLIMITED);
@@ -50,7 +50,7 @@ class DirectWriterTest {
     log.close();
   }
 
-  /** A batch in its place, not yet appended. */
+  /** A batch that is written but not yet appended. */
   private record Written(AppendPlace place, RecordBatch batch) {}
 
   private Written write(String value) throws IOException {

@@ -10,7 +10,7 @@ final class FileCorruption {
 
   private FileCorruption() {}
 
-  /** Cuts a file that is longer; never makes it longer. */
+  /** Truncates a file. Never extends it. */
   static void cut(Path file, long bytes) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.truncate(bytes);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two replicas of a log; the files of one rot while it is open. */
+/** Corrupts the files of one of two replicas while its log is open. */
 class LogScrubTest {
   private static final LogSettings SETTINGS =
       new LogSettings(1 << 20, 1_000, LogSettings.UNLIMITED, LogSettings.UNLIMITED);
@@ -43,7 +43,7 @@ class LogScrubTest {
 
   @BeforeEach
   void write() throws IOException {
-    // Checks before every read: what was just written counts as old.
+    // A check age of 0 verifies every read, even of batches that were just written.
     log = open("log");
     peer = open("peer");
     scrub = new LogScrub(log);
@@ -150,7 +150,7 @@ class LogScrubTest {
     return outcome;
   }
 
-  /** Changes the first {@code bytes} of a file in some way. */
+  /** Randomly corrupts the first {@code bytes} of a file. */
   private static String rot(Path file, long bytes, SplittableRandom random) throws IOException {
     int kind = random.nextInt(5);
     if (kind == 0) {
@@ -165,7 +165,7 @@ class LogScrubTest {
           access.seek(at);
           access.write(new byte[(int) Math.min(4096, bytes - at)]);
           access.seek(at);
-          access.write(0xee); // A byte that was 0 already would be no damage.
+          access.write(0xee); // Zeroing a byte that is already 0 would not corrupt it.
         }
         case 3 -> {
           byte[] noise = new byte[1 + random.nextInt(600)];

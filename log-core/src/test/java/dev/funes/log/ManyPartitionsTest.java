@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What thousands of partitions take of a process and of its disk. */
+/** Tests the mappings, file descriptors and disk space that thousands of partitions use. */
 class ManyPartitionsTest {
   private static final int PARTITIONS = 2_000;
   private static final int OPEN_FILES_MAX = 50;

@@ -46,7 +46,7 @@ class PartitionLogModelTest {
 
   private record Written(long offset, long baseOffset, long nextOffset, long timestampMillis) {}
 
-  /** What a log must answer with. */
+  /** The expected content of the log. */
   private record Model(List<Written> records, long startOffset, long endOffset) {}
 
   private static final class Run implements AutoCloseable {
@@ -106,7 +106,7 @@ class PartitionLogModelTest {
       model = new Model(records, model.startOffset, next);
     }
 
-    /** The way of a small batch, or that of a large one, which is in its place before. */
+    /** Randomly uses a normal append or a direct write. */
     private void append(ByteBuffer batch, int records) throws IOException {
       AppendPlace end = log.endPlace();
       if (random.nextBoolean()) {
@@ -127,7 +127,7 @@ class PartitionLogModelTest {
         direct.writeUncached(directory, place, List.of(stamped));
       }
       if (random.nextInt(4) == 0) {
-        fetch(); // Whoever maps the file leaves what lies behind the end.
+        fetch(); // Mapping the file must preserve the bytes after the end.
       }
       direct.force();
       RecordBatch header = RecordBatch.headerAt(stamped, 0);

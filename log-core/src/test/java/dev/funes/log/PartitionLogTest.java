@@ -150,7 +150,7 @@ class PartitionLogTest {
     BatchWriter writer =
         (channel, parts) -> {
           if (full[0]) {
-            channel.write(parts[0]); // As a disk does on which a part of it has found room.
+            channel.write(parts[0]); // Simulates a partial write.
             throw new IOException("no space left on device");
           }
           BatchWriter.TO_CHANNEL.write(channel, parts);
@@ -348,7 +348,7 @@ class PartitionLogTest {
     }
   }
 
-  /** The kernel tells of it once, and the force that comes after it hears nothing. */
+  /** The kernel reports a write error only once, so the later fsync itself succeeds. */
   @Test
   void doesNotCallAForceASuccessWhenThePagesWereLostBefore() throws IOException {
     try (PartitionLog log = PartitionLog.create(directory(), SMALL)) {

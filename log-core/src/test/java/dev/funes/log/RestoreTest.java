@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A small log of two segments, a checkpoint, and batches after it; then every byte of it is cut off
- * or changed, one at a time.
+ * Builds a log with two checkpointed segments and later batches, then truncates or corrupts it at
+ * every byte.
  */
 class RestoreTest {
   private static final long SEGMENT_MILLIS = 1000;
@@ -43,8 +43,7 @@ class RestoreTest {
       atEnd = log.digest();
     }
     for (Path file : SegmentFiles.logs(original)) {
-      FileCorruption.cut(
-          file, 400); // Behind every batch; a whole MiB of zeros has no more to show.
+      FileCorruption.cut(file, 400); // Keeps all batches; trailing zeros add no coverage.
     }
   }
 
@@ -147,7 +146,8 @@ class RestoreTest {
   }
 
   /**
-   * The position is that of the damaged batch, or of the header chain when only the chain shows it.
+   * The reported position is that of the corrupt batch, or 0 if only the header checksum detects
+   * it.
    */
   private void assertRefused(Path directory, Path file, int at, RestoreVerification verification)
       throws IOException {

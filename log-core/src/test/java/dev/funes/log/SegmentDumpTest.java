@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two segments with three batches, and what may lie behind them. */
+/** Uses three batches in two segments, with various trailing bytes. */
 class SegmentDumpTest {
   private static final int EPOCH = 3;
   private static final LogSettings SETTINGS =
@@ -94,7 +94,7 @@ class SegmentDumpTest {
   @Test
   void toleratesAFileThatIsLongerThanWhatWasWritten() throws IOException {
     try (RandomAccessFile last = new RandomAccessFile(segment(2).toFile(), "rw")) {
-      last.setLength(last.length() + 100_001); // As a crash leaves it while it is mapped.
+      last.setLength(last.length() + 100_001); // Left by a crash while the file is being mapped.
     }
     assertThat(findings(null)).hasSize(4).last().asString().startsWith("unused");
   }

@@ -39,7 +39,7 @@ class KeyedStateTest {
     return ProducerState.first((short) 1, 0, lastSequence, 40, 5);
   }
 
-  /** RocksDB takes a manifest that ends early for one of an older state, and opens that. */
+  /** RocksDB opens a truncated manifest as a valid older state. */
   @Test
   void aCheckpointWhoseManifestWasCutIsNeverAnOlderState() throws IOException {
     ContentDigest digest;
@@ -73,9 +73,7 @@ class KeyedStateTest {
     }
   }
 
-  /**
-   * A checkpoint may have tables that are about to be compacted, and then RocksDB begins at once.
-   */
+  /** If a checkpoint's tables are due for compaction, RocksDB would start it on open. */
   @Test
   void tablesThatAreCompactedAtOnceAreNoDamage() throws Exception {
     Path saved = Files.createDirectories(saved());
@@ -258,7 +256,7 @@ class KeyedStateTest {
     for (int at = 0; at < bytes.length; at += Math.max(1, bytes.length / 10)) {
       byte[] flipped = bytes.clone();
       flipped[at] ^= 1;
-      // Not over the file itself: it may have other names.
+      // Do not overwrite the file, which may have other hard links.
       Files.delete(table);
       Files.write(table, flipped);
       assertThatThrownBy(() -> KeyedState.restore(saved(), directory()).close())

@@ -145,7 +145,7 @@ class PlacementPlanTest {
     }
   }
 
-  /** No chain of handed-on leads could help, tried by brute force over single and double swaps. */
+  /** Asserts that no single leadership transfer would improve the balance. */
   private static void assertLeadsAreSpread(Placement after, String what) {
     Map<NodeId, Integer> leads = new TreeMap<>();
     after.nodes().forEach(node -> leads.put(node.id(), 0));
@@ -168,7 +168,7 @@ class PlacementPlanTest {
     long needed = 0;
     for (Map.Entry<NodeId, Integer> load : loads(placement).entrySet()) {
       boolean stays = members.duty(load.getKey()).isActive();
-      // What goes from a node that is emptied may lie badly at first and move once more.
+      // A replica of a drained node may move a second time during balancing.
       needed += stays ? Math.max(0, load.getValue() - floor) : 2L * load.getValue();
     }
     return needed;

@@ -11,14 +11,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Records that could be, of few members and partitions. */
+/** Generates small, valid group records. */
 public final class RandomRecords {
 
   private static final List<String> ZONES = List.of("", "a", "bé");
 
   private RandomRecords() {}
 
-  /** One that replaces the record before: members come, go and take partitions over. */
+  /** Returns a successor record in which members have joined, left and exchanged partitions. */
   public static GroupRecord after(GroupRecord before, Random random) {
     long generation = before.generation() + random.nextInt(3);
     List<PartitionId> free = new ArrayList<>();

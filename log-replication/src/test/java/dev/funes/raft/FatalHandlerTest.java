@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The end of a process, in processes of its own. */
+/** Tests the process exit in child JVMs. */
 class FatalHandlerTest {
   private static final int SECONDS_MAX = 60;
 
@@ -32,7 +32,7 @@ class FatalHandlerTest {
 
   @Test
   void endsWhenTheLogTakesNothingAnyMore() throws Exception {
-    Process process = start(EndsMute.class, ProcessBuilder.Redirect.PIPE); // that nobody reads
+    Process process = start(EndsMute.class, ProcessBuilder.Redirect.PIPE); // never read
 
     assertThat(process.waitFor(SECONDS_MAX, TimeUnit.SECONDS)).isTrue();
 
@@ -67,7 +67,7 @@ class FatalHandlerTest {
     }
   }
 
-  /** Its output is full, and a thread of it hangs there with the lock of the stream. */
+  /** Fills its output pipe, so that a thread blocks while it holds the stream's lock. */
   static final class EndsMute {
     private static final int LOOKS = 1_000;
     private static volatile int lines;

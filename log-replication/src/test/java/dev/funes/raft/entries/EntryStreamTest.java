@@ -211,7 +211,7 @@ final class EntryStreamTest {
     assertThat(replaced.completed).isFalse();
   }
 
-  /** Ratis begins such calls each time a follower is not ready yet, and forgets them. */
+  /** Ratis starts and abandons such a call whenever a follower is not ready. */
   @Test
   void aCallThatIsNeverWrittenToTakesNoConnection() {
     for (int i = 0; i < 5; i++) {
@@ -349,7 +349,7 @@ final class EntryStreamTest {
     await().until(() -> streams("funes-entries-in-") + streams("funes-entries-out-") == 0);
   }
 
-  /** Threads of that name which this test has brought. */
+  /** Counts the threads with this name prefix that the test has started. */
   private long streams(String prefix) {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> !before.contains(thread))
@@ -373,14 +373,14 @@ final class EntryStreamTest {
         .build();
   }
 
-  /** Answers each request with its call id. */
+  /** Responds to each request with its call id. */
   private static final class Follower extends RaftServerProtocolServiceImplBase {
     private final List<AppendEntriesRequestProto> requests = new CopyOnWriteArrayList<>();
     private final List<String> threads = new CopyOnWriteArrayList<>();
     private volatile @Nullable StatusRuntimeException refusal;
     private volatile @Nullable CountDownLatch blocked;
 
-    /** Never answers. */
+    /** Never responds. */
     @Override
     public void requestVote(
         RequestVoteRequestProto request, StreamObserver<RequestVoteReplyProto> reply) {}
@@ -424,7 +424,7 @@ final class EntryStreamTest {
     }
   }
 
-  /** Sends headers without a greeting, as gRPC does by itself with the first reply. */
+  /** Sends headers without the handshake, as plain gRPC does with the first response. */
   private static final class EagerFollower extends RaftServerProtocolServiceImplBase {
     @Override
     public StreamObserver<AppendEntriesRequestProto> appendEntries(
@@ -440,7 +440,7 @@ final class EntryStreamTest {
     private volatile @Nullable Throwable failure;
     private volatile boolean completed;
 
-    /** Once it is ready. */
+    /** Starts a stream and waits until it is ready. */
     CallStreamObserver<AppendEntriesRequestProto> begin() {
       var stream =
           (CallStreamObserver<AppendEntriesRequestProto>)

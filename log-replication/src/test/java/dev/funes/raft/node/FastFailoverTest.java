@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FastFailoverTest {
   private static final RaftGroupId GROUP = new RaftGroupId(1);
 
-  /** The first election comes after a fifth: later than all that is asked here. */
+  /** The first election starts after a fifth of this, which is after the checks of each test. */
   private static final int SILENCE_MILLIS = 25_000;
 
   @TempDir private Path directory;
@@ -70,7 +70,7 @@ class FastFailoverTest {
         directory, 3, 1, all -> all.withElectionMillis(SILENCE_MILLIS, SILENCE_MILLIS + 1));
   }
 
-  /** The first question opens a connection, which may take longer than an answer is waited for. */
+  /** Opens the connections, which can take longer than the response timeout. */
   private static void meet(TestCluster cluster, NodeId one, NodeId other) {
     isTurn(cluster, one, other, 0);
     isTurn(cluster, other, one, 0);

@@ -20,21 +20,21 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class LeaderLossTest {
 
-  // The first election comes after a fifth of the first to a quarter of the second. Later ones, by
-  // silence alone, would come after more than anyone here waits.
+  // The first election starts between MIN / 5 and MAX / 4. Later election timeouts are longer than
+  // the test waits.
   private static final int SILENCE_MILLIS_MIN = 40_000;
   private static final int SILENCE_MILLIS_MAX = 41_000;
   private static final Duration PATIENCE = Duration.ofSeconds(39);
 
   @TempDir private Path directory;
 
-  /** Every raft group that the lost node led, and each time another one of three is lost. */
+  /** Stops the current leader three times, and checks every Raft group each time. */
   @Test
   void electsAtOnceWhenTheLeaderIsGone() throws IOException {
     try (TestCluster cluster =
         TestCluster.start(directory, 3, 3, LeaderLossTest::electionsAreSlow)) {
       for (RaftGroupId group : cluster.placement().raftGroups()) {
-        // The first election of all may fail, and the next one is as slow as they are made here.
+        // The first election may fail, and the next one waits for the full timeout.
         awaitLeader(cluster, group, PATIENCE.multipliedBy(3));
       }
       for (int turn = 0; turn < 3; turn++) {

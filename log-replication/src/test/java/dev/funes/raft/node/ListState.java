@@ -24,15 +24,15 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends every command to a list and answers with its place in it. A checkpoint is a file with the
- * list; the state begins with what it says, as a real one does.
+ * A test state machine that appends each command to a list and returns its position. A checkpoint
+ * is a file with the list, which is restored at startup.
  */
 public final class ListState implements GroupStateMachine {
 
   /** A command that cannot be applied, as if the disk were full. */
   static final String POISON = "poison";
 
-  /** Of longer ones only the beginning is kept: memory for what tests do not look at. */
+  /** Longer commands are truncated, to save memory. */
   static final int LETTERS_MAX = 1_000;
 
   private final Path file;
@@ -72,7 +72,7 @@ public final class ListState implements GroupStateMachine {
     purgeBehind = entries;
   }
 
-  /** What a leader's checkpoint is fetched by; without it there is none. */
+  /** Sets the result of fetching a checkpoint. Fetches fail until it is set. */
   public void fetchBy(CompletableFuture<@Nullable TermIndexed> fetch) {
     fetching = fetch;
   }
@@ -81,7 +81,7 @@ public final class ListState implements GroupStateMachine {
     return fetchBegun;
   }
 
-  /** Where a checkpoint is, and where one that is fetched must be. */
+  /** Returns the checkpoint file, which is also where a fetched checkpoint must be put. */
   public Path file() {
     return file;
   }
@@ -118,7 +118,7 @@ public final class ListState implements GroupStateMachine {
     };
   }
 
-  /** How often a checkpoint of the leader was asked for. */
+  /** Returns the number of checkpoint fetches. */
   public int asked() {
     return asked.get();
   }
@@ -140,7 +140,7 @@ public final class ListState implements GroupStateMachine {
     read();
   }
 
-  /** Holds up Ratis that long when it opens the Raft log. */
+  /** Delays Ratis when it opens the Raft log. */
   void openSlowly(long millis) {
     openingMillis = millis;
   }
@@ -158,7 +158,7 @@ public final class ListState implements GroupStateMachine {
     return List.copyOf(leadership);
   }
 
-  /** Raft index of the first entry that came in since the start; -1 when none did. */
+  /** Returns the first index that was applied since startup, or -1. */
   long firstIndexApplied() {
     return firstIndexApplied;
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a checkpoint lets a node drop of its Raft log, and what it then starts from. */
+/** Tests purging the Raft log after a checkpoint, and recovery from a checkpoint. */
 @Timeout(120)
 @Tag("slow")
 class RaftCheckpointTest {
@@ -69,7 +69,7 @@ class RaftCheckpointTest {
       cluster.checkpoint(one, GROUP);
       assertThat(purgedUpTo(cluster, one)).as("within the bound").isEqualTo(0);
 
-      // Restart: the checkpoint is now far above the bound, and Ratis must bear it.
+      // Ratis must accept a restart with a checkpoint far above the purge bound.
       cluster.stopNode(one);
       cluster.startNode(one);
       cluster.awaitLeader(GROUP);
@@ -159,7 +159,7 @@ class RaftCheckpointTest {
       cluster.stopNode(away);
       fill(cluster, leader, 3);
 
-      // A checkpoint alone takes nothing from the Raft log, so the node catches up from it.
+      // A checkpoint alone purges nothing, so the node catches up from the log.
       cluster.checkpoint(leader, GROUP);
       cluster.startNode(away);
       await().atMost(PATIENCE).until(() -> cluster.state(away, GROUP).applied().size() == 4);
@@ -177,7 +177,7 @@ class RaftCheckpointTest {
       cluster.startNode(away);
 
       await().atMost(PATIENCE).until(() -> cluster.state(away, GROUP).asked() > 0);
-      // What it has may be applied, when it hears that it is committed; nothing is passed over.
+      // It may apply the entries that it has, but must not skip any.
       assertThat(cluster.state(away, GROUP).applied()).hasSizeLessThanOrEqualTo(4);
       assertThat(cluster.fatals()).isEmpty();
     }
@@ -214,7 +214,7 @@ class RaftCheckpointTest {
     }
   }
 
-  /** Who steps down holds that lock until the threads that send have ended. */
+  /** A leader that steps down holds that lock until its appender threads exit. */
   @Test
   void aLeaderTellsOfItsCheckpointWithoutTheLockOfItsServer() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
@@ -236,7 +236,7 @@ class RaftCheckpointTest {
     }
   }
 
-  /** With a checkpoint of all that it has, Ratis would answer for it that it lacks nothing. */
+  /** If the follower has a checkpoint of its whole log, Ratis would respond that it needs none. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void asksForACheckpointWhenTheRaftLogOfTheLeaderBeginsJustBehindItsOwn(boolean hasOne)
@@ -252,7 +252,7 @@ class RaftCheckpointTest {
       }
       cluster.stopNode(away);
       NodeId next = cluster.otherThan(leader);
-      // Another term begins another file, and a checkpoint lets go of the first.
+      // A new term starts a new file, so a checkpoint can purge the first one.
       cluster.node(leader).transferLeadership(GROUP, next).get(30, TimeUnit.SECONDS);
       cluster.awaitLeader(GROUP);
       cluster.commit(GROUP, next, "after");
@@ -284,14 +284,14 @@ class RaftCheckpointTest {
     }
   }
 
-  /** First Raft index that is in a file, when no file has gone for some steps. */
+  /** Waits until purging has stopped, and returns the first retained index. */
   private static long purgedUpTo(TestCluster cluster, NodeId node) throws Exception {
     long kept;
     do {
       kept = cluster.firstKept(node, GROUP);
       Thread.sleep(5 * GradualPurge.STEP_MILLIS);
     } while (kept != cluster.firstKept(node, GROUP));
-    // Commands pass through the worker that deletes files, so what was asked before is done.
+    // Commands pass through the worker that deletes files, so this waits for earlier deletions.
     cluster.commit(GROUP, node, "settle");
     return cluster.firstKept(node, GROUP);
   }

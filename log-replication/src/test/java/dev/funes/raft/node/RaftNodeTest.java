@@ -165,7 +165,7 @@ class RaftNodeTest {
     }
   }
 
-  /** Another may lead by then, and have committed more. */
+  /** Another node may have become leader and committed more. */
   @Test
   void confirmsNoReadByAnEarlierOneWhenNobodyFollowsAnyMore() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {

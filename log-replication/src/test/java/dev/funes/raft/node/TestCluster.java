@@ -124,7 +124,7 @@ public final class TestCluster implements AutoCloseable {
     return node;
   }
 
-  /** Starts a raft group on a node that runs. */
+  /** Starts a Raft group on a node that runs. */
   public void add(RaftNode node, NodeId id, RaftGroupId group, List<NodeEndpoint> founders)
       throws IOException {
     add(node, id, group, founders, 0);
@@ -155,7 +155,7 @@ public final class TestCluster implements AutoCloseable {
     return placement.replicas(group).stream().map(this::endpoint).toList();
   }
 
-  /** Raft groups that were told that their node is no voter any more. */
+  /** Returns the replicas that were notified of their removal. */
   List<String> left() {
     return List.copyOf(left);
   }
@@ -179,7 +179,7 @@ public final class TestCluster implements AutoCloseable {
     return directory.resolve("node-" + id).resolve("raft");
   }
 
-  /** Where Ratis keeps the files of one raft group. */
+  /** Where Ratis keeps the files of one Raft group. */
   public Path raftFiles(NodeId id, RaftGroupId group) {
     return raftDirectory(id).resolve(group.uuid(placement.clusterId()).toString());
   }
@@ -214,7 +214,7 @@ public final class TestCluster implements AutoCloseable {
     return Long.parseLong(file.replaceAll("log_(inprogress_)?(\\d+).*", "$2"));
   }
 
-  /** Has a node take a checkpoint of everything that it has applied. */
+  /** Checkpoints everything that a node has applied. */
   public void checkpoint(NodeId id, RaftGroupId group) throws Exception {
     long applied = node(id).status(group).appliedIndex();
     node(id).triggerCheckpoint(group).get(30, TimeUnit.SECONDS);
@@ -254,7 +254,7 @@ public final class TestCluster implements AutoCloseable {
     return new ArrayList<>(nodes.keySet());
   }
 
-  /** A node that is up and is another than this one. */
+  /** Returns another running node. */
   public NodeId otherThan(NodeId node) {
     return up().stream().filter(id -> !id.equals(node)).findFirst().orElseThrow();
   }
@@ -267,7 +267,7 @@ public final class TestCluster implements AutoCloseable {
     return List.copyOf(fatals);
   }
 
-  /** Has a command committed; returns what apply has answered. */
+  /** Commits a command, and returns the result of apply. */
   public String commit(RaftGroupId group, NodeId node, String command) throws Exception {
     SubmissionOutcome answer =
         node(node)
@@ -279,7 +279,7 @@ public final class TestCluster implements AutoCloseable {
     throw new AssertionError("expected it committed, was " + answer);
   }
 
-  /** Waits for a leader that takes commands. */
+  /** Waits for a leader that accepts commands. */
   public NodeId awaitLeader(RaftGroupId group) {
     return await()
         .atMost(PATIENCE)

@@ -37,8 +37,8 @@ class VotersTest {
   @TempDir private Path directory;
 
   /**
-   * A leader that has nothing to send would tell a follower with an empty log for ever that it
-   * knows better what the follower has, were the follower not removed and added anew.
+   * An idle leader would keep its stale match index for a follower that has lost its log, unless
+   * the follower is removed and added again.
    */
   @Test
   void anEmptyReplicaCatchesUpWhileNothingIsWritten() throws Exception {
@@ -70,7 +70,7 @@ class VotersTest {
     }
   }
 
-  /** Ratis by itself would say for ever that a checkpoint is on its way. */
+  /** Ratis alone would report a checkpoint install as in progress forever. */
   @Test
   void aVoterThatIsAddedBeforeItsRaftLogIsOpenCatchesUp() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
@@ -90,7 +90,7 @@ class VotersTest {
     }
   }
 
-  /** Ratis by itself would send nothing more to it, and the change would never end. */
+  /** Ratis alone would stop replicating to it, and the change would never complete. */
   @Test
   void aVoterCatchesUpAlsoWhenSendingToItHasFailed() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
@@ -147,7 +147,7 @@ class VotersTest {
     }
   }
 
-  /** The raft group and its files go from a node, which is no voter any more. */
+  /** Deletes a node's replica with its files, and removes the node from the voters. */
   private void lose(TestCluster cluster, NodeId leader, NodeId lost) throws Exception {
     cluster.node(lost).removeRaftGroup(GROUP);
     deleteTree(cluster.raftFiles(lost, GROUP));

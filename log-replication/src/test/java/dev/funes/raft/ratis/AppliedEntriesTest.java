@@ -22,7 +22,7 @@ class AppliedEntriesTest {
 
   @TempDir private Path directory;
 
-  /** The file that it reads them from is being written. */
+  /** The leader reads them from its open file. */
   @Test
   void aLeaderReadsWhatItHasLetGoOfForAFollowerThatMissedIt() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What was applied is not forgotten when the Raft log ends before it. */
+/** Tests that the applied mark detects a Raft log that has lost applied entries. */
 @Timeout(120)
 class AppliedMarkTest {
 

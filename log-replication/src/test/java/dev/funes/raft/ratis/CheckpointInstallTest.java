@@ -165,7 +165,7 @@ class CheckpointInstallTest {
     assertFollows(follower);
   }
 
-  /** Commits as much data beside the Raft log as makes the apply thread close the log file. */
+  /** Commits enough external data that the apply thread closes the log file. */
   private void fillFileWithData() throws Exception {
     for (int i = 0; i < 2; i++) {
       ByteBuffer data = ByteBuffer.allocate(RaftSettings.SEGMENT_BYTES_MIN / 2);

@@ -33,7 +33,7 @@ class CoalescingAppenderTest {
 
   private static final RaftGroupId GROUP = new RaftGroupId(1);
 
-  /** Where Ratis stops for tests when entries come to a follower. */
+  /** Ratis' injection point for a follower that receives entries. */
   private static final String BEGUN = "RaftServerImpl.appendEntries";
 
   @TempDir private Path directory;
@@ -55,7 +55,7 @@ class CoalescingAppenderTest {
       NodeId leader = cluster.awaitLeader(GROUP);
       NodeId second = after(after(leader));
 
-      // They come one at a time, so it takes a follower that is slow for a message to have three.
+      // Commands are committed one by one, so a request has three only if they were delayed.
       AtomicInteger batches = together.computeIfAbsent(second, _ -> new AtomicInteger());
       int slowCommits = 0;
       for (int i = 0; i < 3_000 && slowCommits < 300 && batches.get() < 10; i++) {
@@ -90,9 +90,8 @@ class CoalescingAppenderTest {
   }
 
   /**
-   * While nothing is missing, small entries wait for {@link EntryCoalescer#NANOS_MAX} until they
-   * are sent to the second follower. It has to get this one sooner, though the ones before it are
-   * committed.
+   * Small entries normally reach the second follower after {@link EntryCoalescer#NANOS_MAX}. It
+   * must get this one sooner, even though the earlier pending entries are committed.
    */
   @Test
   void itGetsThemSoonWhenTheOtherOnePauses() throws Exception {
@@ -142,7 +141,7 @@ class CoalescingAppenderTest {
             settings -> settings.withElectionMillis(2 * heartbeatMillis, 3 * heartbeatMillis))) {
       NodeId leader = cluster.awaitLeader(id);
 
-      // Each is the last one for a while, so no entry that follows it tells of its commit.
+      // The test waits after each entry, so no later entry can carry its commit index.
       await()
           .atMost(Duration.ofMillis(3L * heartbeatMillis))
           .until(

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class CommitWaitTest {
 
-  private long now = Long.MAX_VALUE - 1; // It may run over.
+  private long now = Long.MAX_VALUE - 1; // Covers overflow.
   private final CommitWait wait = new CommitWait(() -> now);
 
   @Test

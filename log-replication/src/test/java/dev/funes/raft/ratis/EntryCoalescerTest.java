@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class EntryCoalescerTest {
 
-  private long now = Long.MAX_VALUE - 1; // It may run over.
+  private long now = Long.MAX_VALUE - 1; // Covers overflow.
   private long bytes;
   private final EntryCoalescer coalescer = new EntryCoalescer(() -> bytes, () -> now);
 
@@ -57,7 +57,7 @@ class EntryCoalescerTest {
     assertThat(coalescer.leftNanos(false, 0)).isPositive();
   }
 
-  /** Else a pause of the follower that is asked first would last until the time of the others. */
+  /** Otherwise a pause of the first follower would stall the commit for the full delay. */
   @Test
   void itGoesAlsoWhenOnlyTheLastOfItIsWaitedFor() {
     assertThat(coalescer.leftNanos(false, 0)).isPositive();

@@ -42,13 +42,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One real follower, and the messages of leaders and candidates that this test makes up. */
+/** Sends the requests of simulated leaders and candidates to one real follower. */
 @Timeout(120)
 class EntryIntakeTest {
 
   private static final RaftGroupId GROUP = new RaftGroupId(1);
 
-  /** Where Ratis stops for tests: when a message comes in, and when its entries are in the log. */
+  /** Ratis' injection points: when a request arrives, and when its entries are in the log. */
   private static final String BEGUN = "RaftServerImpl.appendEntries";
 
   private static final String IN_LOG = BEGUN + ".logComplete";
@@ -79,7 +79,7 @@ class EntryIntakeTest {
     cluster.close();
   }
 
-  /** Else the leader would count it, and the new one need not have the entry. */
+  /** Otherwise the old leader could commit an entry that the new leader lacks. */
   @Test
   void entriesAreNotConfirmedWhenAnotherLeaderWasVotedForMeanwhile() {
     AtomicReference<@Nullable RequestVoteReplyProto> vote = new AtomicReference<>();
@@ -157,7 +157,7 @@ class EntryIntakeTest {
     assertThat(cluster.fatals()).isEmpty();
   }
 
-  /** As a leader it would add entries of its own, and the one that is coming in replaces them. */
+  /** As leader it would append its own entries, which the incoming entry would overwrite. */
   @Test
   void theLeadIsNotAskedForWhileEntriesComeIn() throws Exception {
     CountDownLatch held = new CountDownLatch(1);
@@ -188,7 +188,7 @@ class EntryIntakeTest {
     void run() throws Exception;
   }
 
-  /** On the thread that has put the made-up entry into the follower's log. */
+  /** Runs a step on the thread that has appended the simulated entry to the follower's log. */
   private void onceInLog(Step step) {
     AtomicBoolean done = new AtomicBoolean();
     CodeInjectionForTesting.put(
@@ -216,7 +216,7 @@ class EntryIntakeTest {
                 .build());
   }
 
-  /** The first of the Raft log. */
+  /** Builds a request with the entry at index 0. */
   private AppendEntriesRequestProto entry(NodeId leader, long term) {
     return AppendEntriesRequestProto.newBuilder()
         .setServerRequest(header(leader))

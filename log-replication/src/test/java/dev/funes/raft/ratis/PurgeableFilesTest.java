@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class PurgeableFilesTest {
 
-  /** It has no files, so each look finds none. */
+  /** An in-memory log has no files to purge. */
   private final RaftLog log =
       new MemoryRaftLog(
           RaftGroupMemberId.valueOf(RaftPeerId.valueOf("n1"), RaftGroupId.randomId()),

@@ -19,7 +19,7 @@ class RatisSettingsTest {
 
   @TempDir private Path directory;
 
-  /** It would be looked for every 2.5 to 7.5 s by default, and without a pause in the end. */
+  /** By default Ratis retries every 2.5 to 7.5 s, and eventually without any delay. */
   @ParameterizedTest
   @ValueSource(ints = {11, 31, 1_031, 10_000_000})
   void aNodeIsLookedForTwiceASecondHoweverLongItIsAway(int attempts) {
@@ -33,7 +33,7 @@ class RatisSettingsTest {
         .isBetween(250L, 750L);
   }
 
-  /** The first time after a moment: a connection that broke may be there again at once. */
+  /** The first retry is immediate, because a broken connection may recover at once. */
   @Test
   void aNodeThatHasJustGoneIsLookedForAtOnce() {
     RetryPolicy policy = RetryPolicy.parse(Log.Appender.retryPolicy(properties()), "retry");

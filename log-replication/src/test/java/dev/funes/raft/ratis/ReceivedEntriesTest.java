@@ -22,7 +22,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a follower holds of entries that it has written and not applied yet. */
+/** Tests the memory that a follower retains for entries that are written but not applied. */
 class ReceivedEntriesTest {
   @TempDir Path directory;
 

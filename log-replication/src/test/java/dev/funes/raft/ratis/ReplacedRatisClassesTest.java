@@ -15,7 +15,7 @@ import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.PureJavaCrc32C;
 import org.junit.jupiter.api.Test;
 
-/** Ratis as a whole, with its dependencies, must not bring its own jars back. */
+/** Transitive dependencies must not put the original Ratis jars on the class path. */
 class ReplacedRatisClassesTest {
 
   @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The end of a Raft log that is gone looks like a torn tail, and is cut like one. */
+/** A Raft log that has lost its end looks torn, and is truncated in the same way. */
 @Timeout(120)
 class LostTailTest {
 
@@ -28,7 +28,7 @@ class LostTailTest {
 
   @TempDir private Path directory;
 
-  /** Ratis by itself would tell it by heartbeats, for ever, that it has what it has lost. */
+  /** Ratis alone would only send heartbeats, and never resend the lost entries. */
   @Test
   void aFollowerIsGivenAgainWhatItHadAndHasLost() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
@@ -43,9 +43,9 @@ class LostTailTest {
 
       cluster.stopNode(follower);
       cutInHalf(cluster.openRaftLog(follower, GROUP));
-      // Else it would notice that what it has applied is gone, and not come back as it was.
+      // Otherwise the follower would detect the loss of applied entries and reject its log.
       RatisFixtures.deleteAppliedMark(cluster.raftFiles(follower, GROUP));
-      // So many errors that its leader pauses before it tries again.
+      // Causes enough errors that the leader backs off.
       for (int i = 0; i < AFTER; i++) {
         await().pollDelay(Duration.ofSeconds(1)).until(() -> true);
         cluster.commit(GROUP, leader, "later-" + i);

@@ -27,9 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Works on a copy of a Raft log as it lies on the disk while the node runs: as a crash leaves it.
- */
+/** Uses a copy of a running node's Raft log, which is what a crash would leave. */
 @Timeout(120)
 class RaftLogTailTest {
 
@@ -65,7 +63,7 @@ class RaftLogTailTest {
     assertThat(whole.lastIndex()).isEqualTo(RECORDS - 1);
     end = whole.end();
     assertThat(log.length).as("allocated ahead").isGreaterThan(end);
-    // Megabytes of zeros are no other case than a few of them.
+    // A few trailing zeros cover the same cases as megabytes of them.
     log = Arrays.copyOf(log, end + 512);
     byte[] shorter = log.clone();
     shorter[end - 1] ^= 1;
@@ -135,7 +133,7 @@ class RaftLogTailTest {
     }
   }
 
-  /** A disk writes what is forced together in any order. */
+  /** A disk may reorder the writes that one fsync covers. */
   @Test
   void cutsARecordThatWasNotAppliedWithWholeOnesBehindIt() throws IOException {
     byte[] torn = log.clone();
@@ -189,7 +187,7 @@ class RaftLogTailTest {
         .hasMessageContaining("log_inprogress_77");
   }
 
-  /** As a loss of power may leave all nodes at once, so none may wait for the others. */
+  /** A power loss can leave every node in this state, so each must recover on its own. */
   @Test
   void aNodeStartsWithATornRecordThatHasAWholeOneBehindIt() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 1)) {
@@ -250,7 +248,7 @@ class RaftLogTailTest {
         .isInstanceOf(SubmissionOutcome.Committed.class);
   }
 
-  /** After the repair Ratis reads all records but the last, and has nothing to complain of. */
+  /** Asserts that after the repair Ratis reads all records but the last, without an error. */
   private void check(String what, byte[] torn) throws IOException {
     Path file = write("torn", torn);
 
