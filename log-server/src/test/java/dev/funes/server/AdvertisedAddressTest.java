@@ -15,6 +15,7 @@ import dev.funes.proto.v1.DrainNodeRequest;
 import dev.funes.proto.v1.Error;
 import dev.funes.server.dev.DevAddresses;
 import dev.funes.server.dev.DevCluster;
+import dev.funes.server.dev.DevOptions;
 import dev.funes.testing.FreePorts;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -131,7 +132,9 @@ class AdvertisedAddressTest {
   void aDevClusterServesAnotherAddressBehindAPortMapping() throws IOException {
     relays.add(new TcpRelay("127.0.3.1", publicPort, "127.0.2.1", port));
     DevAddresses addresses = new DevAddresses("127.0.2.1", "127.0.3.1", publicPort);
-    try (DevCluster cluster = DevCluster.start(1, directory, port, addresses);
+    try (DevCluster cluster =
+            DevCluster.start(
+                DevCluster.onLoopback(1, port), directory, new DevOptions().addresses(addresses));
         Admin admin = Admin.open(TestClients.config(cluster.addresses().getFirst()));
         Admin inside = Admin.open(TestClients.config("127.0.0.1:" + port))) {
       assertThat(cluster.addresses()).containsExactly("127.0.3.1:" + publicPort);

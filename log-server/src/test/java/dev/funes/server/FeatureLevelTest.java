@@ -64,10 +64,9 @@ import dev.funes.proto.v1.SchemaServiceGrpc;
 import dev.funes.proto.v1.SecurityServiceGrpc;
 import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.proto.v1.UpgradeClusterRequest;
-import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.metadata.CatalogCodec;
 import dev.funes.server.dev.DevCluster;
-import dev.funes.server.grpc.ApiLimits;
+import dev.funes.server.dev.DevOptions;
 import dev.funes.server.grpc.RawTransactions;
 import dev.funes.server.grpc.transport.PeerDialer;
 import dev.funes.testing.FreePorts;
@@ -386,11 +385,11 @@ class FeatureLevelTest {
         DevCluster.start(
             Placement.of("test", nodes),
             data,
-            ApiLimits.DEFAULTS,
-            ReplicaLimits.DEFAULTS,
-            (why, cause) -> {
-              throw new AssertionError(why, cause);
-            });
+            new DevOptions()
+                .fatal(
+                    (why, cause) -> {
+                      throw new AssertionError(why, cause);
+                    }));
     assertThat(cluster.awaitReady(PATIENCE.toMillis())).isTrue();
     // A cluster rejects an upgrade until it has stored its placement, and upgradeTo does not retry.
     await()

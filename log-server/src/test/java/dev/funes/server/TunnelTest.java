@@ -16,10 +16,9 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.dev.DevAddresses;
 import dev.funes.server.dev.DevCluster;
-import dev.funes.server.grpc.ApiLimits;
+import dev.funes.server.dev.DevOptions;
 import dev.funes.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,12 +67,10 @@ class TunnelTest {
         DevCluster.start(
             Placement.of("tunnel", nodes, 2),
             data,
-            ApiLimits.DEFAULTS,
-            ReplicaLimits.DEFAULTS,
-            (message, _) -> FATAL.add(message),
-            new DevAddresses(null, "127.0.3.1", 0),
-            raft -> raft.withBalanceMillis(0),
-            NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS); // Only the tests move leadership.
+            new DevOptions()
+                .fatal((message, _) -> FATAL.add(message))
+                .addresses(new DevAddresses(null, "127.0.3.1", 0))
+                .raft(raft -> raft.withBalanceMillis(0))); // Only the tests move leadership.
     assertThat(cluster.awaitLeaders(WAIT.toMillis())).isTrue();
     relay = new TcpRelay("127.0.0.1", ports.get(6), "127.0.0.1", ports.getFirst());
     tunnel = "127.0.0.1:" + ports.get(6);

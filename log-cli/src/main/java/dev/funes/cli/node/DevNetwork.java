@@ -2,10 +2,12 @@ package dev.funes.cli.node;
 
 import dev.funes.cli.node.DevListeners.ListenerOptions;
 import dev.funes.cluster.HostPort;
+import dev.funes.cluster.Placement;
 import dev.funes.server.StartException;
 import dev.funes.server.dev.DevAddresses;
 import dev.funes.server.dev.DevCluster;
 import dev.funes.server.dev.DevListener;
+import dev.funes.server.dev.DevOptions;
 import dev.funes.server.dev.DevSecurity;
 import dev.funes.store.StoreSettings;
 import java.io.IOException;
@@ -83,14 +85,16 @@ final class DevNetwork {
   DevCluster start(
       Path directory, @Nullable DevSecurity security, @Nullable StoreSettings objectStore)
       throws IOException {
+    Placement placement = DevCluster.onLoopback(nodes, port);
+    DevOptions options = new DevOptions().security(security).objectStore(objectStore);
     try {
-      return DevCluster.start(nodes, directory, port, addresses(true), security, objectStore);
+      return DevCluster.start(placement, directory, options.addresses(addresses(true)));
     } catch (StartException e) {
       if (!isBindFailure(e) || listeners().stream().allMatch(each -> each.port() != null)) {
         throw e;
       }
       // A cluster that started at the same moment may have taken default ports since the check.
-      return DevCluster.start(nodes, directory, port, addresses(false), security, objectStore);
+      return DevCluster.start(placement, directory, options.addresses(addresses(false)));
     }
   }
 

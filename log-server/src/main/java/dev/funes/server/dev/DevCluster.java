@@ -54,187 +54,44 @@ public final class DevCluster implements AutoCloseable {
   private final TreeMap<NodeId, FunesNode> running = new TreeMap<>();
   private final TreeMap<NodeId, NodeEndpoint> joined = new TreeMap<>();
 
-  private DevCluster(
-      Placement placement,
-      Path data,
-      ApiLimits limits,
-      ReplicaLimits replicaLimits,
-      FatalHandler fatal,
-      DevAddresses addresses,
-      UnaryOperator<RaftSettings> raft,
-      long initialRebalanceDelayMillis,
-      @Nullable DevSecurity security,
-      @Nullable StoreSettings objectStore) {
-    this.security = security;
-    this.objectStore = objectStore;
+  private DevCluster(Placement placement, Path data, DevOptions options) {
     this.placement = placement;
     this.data = data;
-    this.limits = limits;
-    this.replicaLimits = replicaLimits;
-    this.fatal = fatal;
-    this.addresses = addresses;
-    this.raft = raft;
-    this.initialRebalanceDelayMillis = initialRebalanceDelayMillis;
+    this.limits = options.limits;
+    this.replicaLimits = options.replicaLimits;
+    this.fatal = options.fatal;
+    this.addresses = options.addresses;
+    this.raft = options.raft;
+    this.initialRebalanceDelayMillis = options.initialRebalanceDelayMillis;
+    this.security = options.security;
+    this.objectStore = options.objectStore;
   }
 
   /**
-   * Starts a cluster with the default limits. The client ports are consecutive from {@code
-   * firstPort}. The Raft port of each node is its client port plus 10.
+   * Starts every node of a placement.
    *
    * @param data the parent of the nodes' data directories; existing data is reused
    * @throws StartException if a node cannot start
    */
-  public static DevCluster start(int nodes, Path data, int firstPort) {
-    return start(nodes, data, firstPort, DevAddresses.LOOPBACK);
+  public static DevCluster start(Placement placement, Path data, DevOptions options) {
+    return new DevCluster(placement, data, options).started();
   }
 
   /**
-   * Starts a cluster with the default limits that clients outside this machine or container can
-   * reach.
+   * Returns a placement on loopback. The client ports are consecutive from {@code firstPort}. The
+   * Raft port of each node is its client port plus 10.
    */
-  public static DevCluster start(int nodes, Path data, int firstPort, DevAddresses addresses) {
-    return start(nodes, data, firstPort, addresses, null);
-  }
-
-  /**
-   * Starts a cluster with the default limits.
-   *
-   * @param security null for a cluster without security
-   */
-  public static DevCluster start(
-      int nodes, Path data, int firstPort, DevAddresses addresses, @Nullable DevSecurity security) {
-    return start(nodes, data, firstPort, addresses, security, null);
-  }
-
-  /**
-   * Like {@link #start(int, Path, int, DevAddresses, DevSecurity)}, with an object store unless it
-   * is null.
-   */
-  public static DevCluster start(
-      int nodes,
-      Path data,
-      int firstPort,
-      DevAddresses addresses,
-      @Nullable DevSecurity security,
-      @Nullable StoreSettings objectStore) {
+  public static Placement onLoopback(int nodes, int firstPort) {
     List<NodeEndpoint> endpoints = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
       endpoints.add(
           new NodeEndpoint(
               new NodeId(i + 1), HOST, firstPort + i, firstPort + RAFT_PORT_DISTANCE + i));
     }
-    return new DevCluster(
-            Placement.of(CLUSTER_ID, endpoints),
-            data,
-            ApiLimits.DEFAULTS,
-            ReplicaLimits.DEFAULTS,
-            FatalHandler.halt(),
-            addresses,
-            UnaryOperator.identity(),
-            NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS,
-            security,
-            objectStore)
-        .started();
+    return Placement.of(CLUSTER_ID, endpoints);
   }
 
-  /** Starts a cluster with the given nodes, limits and fatal error handler. */
-  public static DevCluster start(
-      Placement placement,
-      Path data,
-      ApiLimits limits,
-      ReplicaLimits replicaLimits,
-      FatalHandler fatal) {
-    return start(
-        placement,
-        data,
-        limits,
-        replicaLimits,
-        fatal,
-        DevAddresses.LOOPBACK,
-        UnaryOperator.identity(),
-        NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS,
-        null);
-  }
-
-  /**
-   * Starts a cluster with the given nodes, limits, fatal error handler, addresses and Raft
-   * settings.
-   *
-   * @param raft adjusts the default Raft settings of each node, such as its timeouts
-   * @param initialRebalanceDelayMillis see {@link NodeConfig#initialRebalanceDelayMillis()}
-   */
-  public static DevCluster start(
-      Placement placement,
-      Path data,
-      ApiLimits limits,
-      ReplicaLimits replicaLimits,
-      FatalHandler fatal,
-      DevAddresses addresses,
-      UnaryOperator<RaftSettings> raft,
-      long initialRebalanceDelayMillis) {
-    return start(
-        placement,
-        data,
-        limits,
-        replicaLimits,
-        fatal,
-        addresses,
-        raft,
-        initialRebalanceDelayMillis,
-        null);
-  }
-
-  /** Starts a cluster with all of the above, and with security unless {@code security} is null. */
-  public static DevCluster start(
-      Placement placement,
-      Path data,
-      ApiLimits limits,
-      ReplicaLimits replicaLimits,
-      FatalHandler fatal,
-      DevAddresses addresses,
-      UnaryOperator<RaftSettings> raft,
-      long initialRebalanceDelayMillis,
-      @Nullable DevSecurity security) {
-    return start(
-        placement,
-        data,
-        limits,
-        replicaLimits,
-        fatal,
-        addresses,
-        raft,
-        initialRebalanceDelayMillis,
-        security,
-        null);
-  }
-
-  /** Starts a cluster with all of the above, and with an object store unless that is null. */
-  public static DevCluster start(
-      Placement placement,
-      Path data,
-      ApiLimits limits,
-      ReplicaLimits replicaLimits,
-      FatalHandler fatal,
-      DevAddresses addresses,
-      UnaryOperator<RaftSettings> raft,
-      long initialRebalanceDelayMillis,
-      @Nullable DevSecurity security,
-      @Nullable StoreSettings objectStore) {
-    return new DevCluster(
-            placement,
-            data,
-            limits,
-            replicaLimits,
-            fatal,
-            addresses,
-            raft,
-            initialRebalanceDelayMillis,
-            security,
-            objectStore)
-        .started();
-  }
-
-  /** Returns the client and Raft ports of a cluster that is started with these arguments. */
+  /** Returns the client and Raft ports of {@link #onLoopback} with these arguments. */
   public static List<Integer> ports(int nodes, int firstPort) {
     return IntStream.of(firstPort, firstPort + RAFT_PORT_DISTANCE)
         .flatMap(first -> IntStream.range(first, first + nodes))

@@ -12,6 +12,7 @@ import dev.funes.server.NodeConfig;
 import dev.funes.server.dev.DevAddresses;
 import dev.funes.server.dev.DevCluster;
 import dev.funes.server.dev.DevListener;
+import dev.funes.server.dev.DevOptions;
 import dev.funes.server.dev.DevSecurity;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.store.StoreSettings;
@@ -359,15 +360,20 @@ public final class FunesCluster
           DevCluster.start(
               Placement.of("test", endpoints(), replicationFactor),
               directory,
-              apiLimits,
-              limits,
-              (message, cause) -> LOG.error("fatal error in a node: {}", message, cause),
-              new DevAddresses(
-                  null, null, 0, listeners.keySet().stream().map(this::onFreePorts).toList()),
-              raft,
-              initialRebalanceDelayMillis,
-              security,
-              objectStore);
+              new DevOptions()
+                  .limits(apiLimits)
+                  .replicaLimits(limits)
+                  .fatal((message, cause) -> LOG.error("fatal error in a node: {}", message, cause))
+                  .addresses(
+                      new DevAddresses(
+                          null,
+                          null,
+                          0,
+                          listeners.keySet().stream().map(this::onFreePorts).toList()))
+                  .raft(raft)
+                  .initialRebalanceDelayMillis(initialRebalanceDelayMillis)
+                  .security(security)
+                  .objectStore(objectStore));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

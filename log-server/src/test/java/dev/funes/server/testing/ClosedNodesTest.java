@@ -9,10 +9,9 @@ import dev.funes.client.TopicSettings;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
-import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.node.Replica;
 import dev.funes.server.dev.DevCluster;
-import dev.funes.server.grpc.ApiLimits;
+import dev.funes.server.dev.DevOptions;
 import dev.funes.testing.FreePorts;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -60,11 +59,11 @@ class ClosedNodesTest {
         DevCluster.start(
             Placement.of("test", endpoints),
             directory,
-            ApiLimits.DEFAULTS,
-            ReplicaLimits.DEFAULTS,
-            (message, cause) -> {
-              throw new AssertionError(message, cause);
-            })) {
+            new DevOptions()
+                .fatal(
+                    (message, cause) -> {
+                      throw new AssertionError(message, cause);
+                    }))) {
       String servers = String.join(",", cluster.addresses());
       try (Admin admin = Admin.open(ClientConfig.builder().servers(servers).build())) {
         admin.createTopic("orders", 1, TopicSettings.DEFAULTS);
