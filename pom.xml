@@ -22,6 +22,7 @@
     <module>log-record</module>
     <module>log-security</module>
     <module>log-core</module>
+    <module>test-support</module>
     <module>log-store</module>
     <module>third-party/ratis-server</module>
     <module>log-replication</module>
@@ -166,6 +167,11 @@
       <dependency>
         <groupId>dev.funes</groupId>
         <artifactId>log-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.funes</groupId>
+        <artifactId>test-support</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -43,8 +43,8 @@ class TieredClusterTest {
     assumeTrue(SeaweedFs.isExpected(), "weed is not on the PATH");
     SeaweedFs weed = SeaweedFs.start(directory.resolve("weed"));
     try (weed;
-        ObjectStore store = weed.settings("").open()) {
-      String servers = writeConfig(weed.settings(""));
+        ObjectStore store = settings(weed).open()) {
+      String servers = writeConfig(settings(weed));
       Cli cli = new Cli(servers);
       inParallel(this::start);
       cli.run("cluster", "status", "--wait-healthy", "--timeout", "120s").succeeded();
@@ -105,6 +105,18 @@ class TieredClusterTest {
 
   private static void kill(SeaweedFs weed) {
     weed.close();
+  }
+
+  private static StoreSettings.S3 settings(SeaweedFs weed) {
+    return new StoreSettings.S3(
+        SeaweedFs.BUCKET,
+        "",
+        weed.endpoint(),
+        StoreSettings.S3.REGION_DEFAULT,
+        true,
+        weed.accessKeyIdFile(),
+        weed.secretAccessKeyFile(),
+        StoreSettings.S3.TIMEOUT_MILLIS_DEFAULT);
   }
 
   private String writeConfig(StoreSettings.S3 store) throws IOException {

@@ -24,7 +24,16 @@ import org.junit.jupiter.api.io.TempDir;
 class S3StoreTest extends StoreContract {
   private static SeaweedFs server;
 
-  private final StoreSettings.S3 settings = server.settings(UUID.randomUUID() + "/");
+  private final StoreSettings.S3 settings =
+      new StoreSettings.S3(
+          SeaweedFs.BUCKET,
+          UUID.randomUUID() + "/",
+          server.endpoint(),
+          StoreSettings.S3.REGION_DEFAULT,
+          true,
+          server.accessKeyIdFile(),
+          server.secretAccessKeyFile(),
+          StoreSettings.S3.TIMEOUT_MILLIS_DEFAULT);
   private final ObjectStore store = settings.open();
 
   @BeforeAll

@@ -1,8 +1,5 @@
 package dev.funes.store.testing;
 
-import dev.funes.store.ObjectStore;
-import dev.funes.store.StoreException;
-import dev.funes.store.StoreSettings;
 import dev.funes.testing.FreePorts;
 import java.io.File;
 import java.io.IOException;
@@ -14,9 +11,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
 
 /** A SeaweedFS process on loopback, with static credentials and without telemetry. */
 public final class SeaweedFs implements AutoCloseable {
+  public static final String BUCKET = "funes";
+
   private static final long START_SECONDS_MAX = 120;
   private static final List<String> PORT_OPTIONS =
       List.of(
@@ -97,33 +105,43 @@ public final class SeaweedFs implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the settings for a part of the server's bucket.
-   *
-   * @param prefix empty, or ending in a slash
-   */
-  public StoreSettings.S3 settings(String prefix) {
-    return new StoreSettings.S3(
-        "funes",
-        prefix,
-        URI.create("http://127.0.0.1:" + port),
-        StoreSettings.S3.REGION_DEFAULT,
-        true,
-        directory.resolve("access-key-id"),
-        directory.resolve("secret-access-key"),
-        StoreSettings.S3.TIMEOUT_MILLIS_DEFAULT);
+  public URI endpoint() {
+    return URI.create("http://127.0.0.1:" + port);
+  }
+
+  public Path accessKeyIdFile() {
+    return directory.resolve("access-key-id");
+  }
+
+  public Path secretAccessKeyFile() {
+    return directory.resolve("secret-access-key");
+  }
+
+  /** Uses the SDK directly, because the tests of log-store depend on this module. */
+  private S3Client client() {
+    return S3Client.builder()
+        .defaultsMode(DefaultsMode.STANDARD)
+        .endpointOverride(endpoint())
+        .region(Region.US_EAST_1)
+        .forcePathStyle(true)
+        .credentialsProvider(() -> AwsBasicCredentials.create("funes-test", "funes-test-secret"))
+        .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+        .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
+        .httpClientBuilder(Apache5HttpClient.builder())
+        .overrideConfiguration(all -> all.defaultProfileFile(ProfileFile.aggregator().build()))
+        .build();
   }
 
   /** SeaweedFS creates the bucket when an administrator first writes to it. */
   private void awaitWritable() throws IOException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS_MAX);
-    try (ObjectStore store = settings("").open()) {
+    try (S3Client client = client()) {
       while (true) {
         try {
-          store.put("probe", new byte[1]);
-          store.delete("probe");
+          client.putObject(put -> put.bucket(BUCKET).key("probe"), RequestBody.fromString("1"));
+          client.deleteObject(delete -> delete.bucket(BUCKET).key("probe"));
           return;
-        } catch (StoreException e) {
+        } catch (SdkException e) {
           if (!process.isAlive() || System.nanoTime() - deadline > 0) {
             throw new IOException(
                 "SeaweedFS did not start:\n" + Files.readString(directory.resolve("weed.log")), e);

@@ -3,10 +3,12 @@ package dev.funes.testing;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Starts the JVMs that tests need as separate processes. They live for seconds and share few cores.
  */
+@NullMarked
 public final class TestJvm {
   private TestJvm() {}
 
