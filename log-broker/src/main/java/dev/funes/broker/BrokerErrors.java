@@ -2,8 +2,8 @@ package dev.funes.broker;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
+import dev.funes.concurrent.FatalErrors;
 import dev.funes.log.BatchCorruption;
-import dev.funes.raft.FatalErrors;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.security.Operation;
 import dev.funes.security.Principal;

@@ -1,6 +1,6 @@
 package dev.funes.server;
 
-import dev.funes.raft.FatalErrors;
+import dev.funes.concurrent.FatalErrors;
 import dev.funes.raft.FatalHandler;
 import java.nio.file.Path;
 
@@ -12,7 +12,7 @@ final class NodeProcess {
   public static void main(String[] arguments) throws InterruptedException {
     NodeConfig config = NodeConfig.load(Path.of(arguments[0]), Integer.parseInt(arguments[1]));
     FatalHandler halt = FatalHandler.halt();
-    Thread.setDefaultUncaughtExceptionHandler(new FatalErrors(halt));
+    Thread.setDefaultUncaughtExceptionHandler(new FatalErrors(halt::fatal));
     FunesNode.start(config, halt).awaitTermination();
   }
 }

@@ -8,7 +8,7 @@ import dev.funes.cli.common.ListenerColumns;
 import dev.funes.cli.common.TextTable;
 import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeEndpoint;
-import dev.funes.raft.FatalErrors;
+import dev.funes.concurrent.FatalErrors;
 import dev.funes.raft.FatalHandler;
 import dev.funes.server.FunesNode;
 import dev.funes.server.NodeConfig;
@@ -207,7 +207,7 @@ public final class ServerCommand implements Callable<Integer> {
 
   private static void run(NodeConfig config) throws InterruptedException {
     FatalHandler halt = FatalHandler.halt();
-    Thread.setDefaultUncaughtExceptionHandler(new FatalErrors(halt));
+    Thread.setDefaultUncaughtExceptionHandler(new FatalErrors(halt::fatal));
     FunesNode running = FunesNode.start(config, halt);
     try (InterruptHandler _ = InterruptHandler.listen(running::close)) {
       running.awaitTermination();

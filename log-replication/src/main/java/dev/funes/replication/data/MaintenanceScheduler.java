@@ -1,6 +1,6 @@
 package dev.funes.replication.data;
 
-import dev.funes.raft.FatalErrors;
+import dev.funes.concurrent.FatalErrors;
 import dev.funes.state.StateClosedException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;

@@ -1,6 +1,7 @@
-package dev.funes.raft;
+package dev.funes.concurrent;
 
 import java.lang.Thread.UncaughtExceptionHandler;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,11 +14,11 @@ import org.slf4j.LoggerFactory;
 public final class FatalErrors implements UncaughtExceptionHandler {
   private static final Logger LOG = LoggerFactory.getLogger(FatalErrors.class);
 
-  private final FatalHandler fatal;
+  private final BiConsumer<String, Throwable> stopNode;
 
   /** Creates the default uncaught exception handler for a process that runs one node. */
-  public FatalErrors(FatalHandler fatal) {
-    this.fatal = fatal;
+  public FatalErrors(BiConsumer<String, Throwable> stopNode) {
+    this.stopNode = stopNode;
   }
 
   /**
@@ -42,7 +43,7 @@ public final class FatalErrors implements UncaughtExceptionHandler {
   @Override
   public void uncaughtException(Thread thread, Throwable failure) {
     if (isFatal(failure)) {
-      fatal.fatal("thread " + thread.getName() + " failed: " + failure, failure);
+      stopNode.accept("thread " + thread.getName() + " failed: " + failure, failure);
     } else {
       LOG.error("thread {} terminated with an uncaught exception", thread.getName(), failure);
     }

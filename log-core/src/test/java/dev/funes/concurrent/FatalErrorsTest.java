@@ -1,4 +1,4 @@
-package dev.funes.raft;
+package dev.funes.concurrent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
