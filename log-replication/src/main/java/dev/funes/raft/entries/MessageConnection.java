@@ -1,5 +1,6 @@
 package dev.funes.raft.entries;
 
+import dev.funes.concurrent.Scheduler;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -35,7 +36,8 @@ final class MessageConnection implements Closeable {
   private static final Set<MessageConnection> OPEN = ConcurrentHashMap.newKeySet();
 
   static {
-    Thread.ofPlatform().daemon().name("funes-entries-watch").start(MessageConnection::watch);
+    new Scheduler("funes-entries-watch")
+        .every("close stuck connections", WATCH_MILLIS, MessageConnection::closeStuck);
   }
 
   private final EntrySocket socket;
@@ -172,20 +174,13 @@ final class MessageConnection implements Closeable {
     return socket.allocate(capacity).put(buffer).flip();
   }
 
-  private static void watch() {
-    while (true) {
-      try {
-        Thread.sleep(WATCH_MILLIS);
-      } catch (InterruptedException e) {
-        return;
-      }
-      long now = System.nanoTime();
-      for (MessageConnection connection : OPEN) {
-        long since = connection.writingSince;
-        if (since != 0 && now - since > TimeUnit.MILLISECONDS.toNanos(STUCK_MILLIS)) {
-          LOG.warn("closing {}: the peer has stopped reading", connection);
-          connection.close();
-        }
+  private static void closeStuck() {
+    long now = System.nanoTime();
+    for (MessageConnection connection : OPEN) {
+      long since = connection.writingSince;
+      if (since != 0 && now - since > TimeUnit.MILLISECONDS.toNanos(STUCK_MILLIS)) {
+        LOG.warn("closing {}: the peer has stopped reading", connection);
+        connection.close();
       }
     }
   }

@@ -1,26 +1,22 @@
 package dev.funes.raft.node;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftSettings;
 import dev.funes.raft.ratis.SubmissionOutcomes;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.AtomicFileOutputStream;
 import org.apache.ratis.util.LifeCycle;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the periodic tasks of this node's Raft groups on one thread: health checks, checkpoints, log
@@ -31,14 +27,13 @@ import org.slf4j.LoggerFactory;
  */
 final class RaftWatch implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(RaftWatch.class);
   private static final long LOOK_MILLIS = 250;
   private static final long STOPPED_NANOS_MAX = SECONDS.toNanos(10);
 
   private final RaftServer server;
   private final Map<RaftGroupId, LocalRaftGroup> groups;
   private final FatalHandler fatal;
-  private final ScheduledExecutorService thread;
+  private final Scheduler thread;
   private final PauseDetector pauses = new PauseDetector(System::nanoTime);
   private final HeapExhaustionDetector heap =
       new HeapExhaustionDetector(
@@ -57,9 +52,7 @@ final class RaftWatch implements AutoCloseable {
     this.server = server;
     this.groups = groups;
     this.fatal = fatal;
-    this.thread =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("raft-watch-" + self).factory());
+    this.thread = new Scheduler("raft-watch-" + self);
     // Ratis continues after it fails to persist the term, vote or configuration.
     this.endWatchOfFiles =
         AtomicFileOutputStream.watchFailures(
@@ -80,42 +73,30 @@ final class RaftWatch implements AutoCloseable {
       Supplier<Placement> placements,
       FatalHandler fatal) {
     RaftWatch watch = new RaftWatch(server, groups, settings.directory(), self, fatal);
-    watch.every(LOOK_MILLIS, watch::look);
+    watch.thread.every("check Raft health", LOOK_MILLIS, watch::look);
     FreshConnections connections = new FreshConnections(server, System::nanoTime);
-    watch.every(LOOK_MILLIS, () -> connections.look(groups.values()));
-    watch.every(
+    watch.thread.every(
+        "renew Raft connections", LOOK_MILLIS, () -> connections.look(groups.values()));
+    watch.thread.every(
+        "trigger checkpoints",
         settings.checkpointMillis(),
         () -> {
           for (LocalRaftGroup group : groups.values()) {
             var _ = group.triggerCheckpoint();
           }
         });
-    watch.every(GradualPurge.STEP_MILLIS, () -> GradualPurge.step(groups.values()));
+    watch.thread.every(
+        "purge Raft logs", GradualPurge.STEP_MILLIS, () -> GradualPurge.step(groups.values()));
     if (settings.balanceMillis() > 0) {
       LinkProbe links = LinkProbe.byHandshake(placements);
       CongestedLeader congestion = new CongestedLeader(links, System::nanoTime);
-      watch.every(LOOK_MILLIS, () -> congestion.check(groups.values()));
+      watch.thread.every(
+          "detect congested leaders", LOOK_MILLIS, () -> congestion.check(groups.values()));
       LeaderBalancer balancer =
           new LeaderBalancer(self, placements, settings.balanceMillis(), links, System::nanoTime);
-      watch.every(LOOK_MILLIS, () -> balancer.look(groups.values()));
+      watch.thread.every("balance leaders", LOOK_MILLIS, () -> balancer.look(groups.values()));
     }
     return watch;
-  }
-
-  private void every(long millis, Runnable work) {
-    var _ =
-        thread.scheduleWithFixedDelay(
-            () -> {
-              try {
-                work.run();
-              } catch (RuntimeException e) {
-                // One failed look must not be the last one.
-                LOG.warn("Raft health check failed: {}", SubmissionOutcomes.text(e), e);
-              }
-            },
-            millis,
-            millis,
-            MILLISECONDS);
   }
 
   private void look() {

@@ -4,6 +4,7 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
+import dev.funes.concurrent.TaskFailures;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.UnmappedRead;
 import dev.funes.replication.SteadyPace;
@@ -131,8 +132,8 @@ public final class Compactor implements AutoCloseable {
         more = false;
         try {
           more = round();
-        } catch (RuntimeException e) {
-          LOG.error("compaction failed and will be retried in the next round", e);
+        } catch (RuntimeException | Error e) {
+          TaskFailures.report("compact partitions", e);
         }
       }
     } catch (InterruptedException e) {

@@ -5,6 +5,7 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.replication.apply.DataGroupState;
@@ -22,8 +23,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +40,7 @@ public final class DataGroups {
   private final Supplier<ClusterView> views;
   private final Supplier<Catalog> catalogs;
   private final DataGroupState.Context context;
-  private final ScheduledExecutorService maintenance;
+  private final Scheduler maintenance;
   private final ExecutorService background;
   private final Path directory;
   private final Map<RaftGroupId, Running> running = new ConcurrentSkipListMap<>();
@@ -56,7 +55,7 @@ public final class DataGroups {
   private volatile RetentionFloor floor = (_, _) -> RetentionFloor.UNKNOWN;
 
   private record Running(
-      DataGroup group, PartitionReconciler reconciler, List<Future<?>> repeated) {}
+      DataGroup group, PartitionReconciler reconciler, List<Scheduler.Task> repeated) {}
 
   public DataGroups(
       ReplicaConfig config,
@@ -64,7 +63,7 @@ public final class DataGroups {
       Supplier<ClusterView> views,
       Supplier<Catalog> catalogs,
       FatalHandler fatal,
-      ScheduledExecutorService maintenance,
+      Scheduler maintenance,
       ExecutorService background,
       DiskWatch disk,
       CatchUp catchUp) {
@@ -149,20 +148,21 @@ public final class DataGroups {
             (queueId, partition) -> floor.offset(queueId, partition),
             config.clock(),
             config.limits(),
-            maintenance);
+            maintenance.executor("apply retention and expiry"));
     group
         .groupState()
         .onLeadershipChanged(
             () -> {
               group.leadershipChanged();
               leadershipListeners.forEach(each -> each.accept(group.id()));
-              MaintenanceScheduler.execute(maintenance, reconciler::leadershipChanged);
+              maintenance.execute("reconcile partitions", reconciler::leadershipChanged);
             });
-    List<Future<?>> repeated =
+    List<Scheduler.Task> repeated =
         List.of(
-            MaintenanceScheduler.every(maintenance, config.limits().retentionMillis(), expiry::run),
-            MaintenanceScheduler.every(
-                maintenance,
+            maintenance.every(
+                "apply retention and expiry", config.limits().retentionMillis(), expiry::run),
+            maintenance.every(
+                "unload idle partitions",
                 UNLOAD_MILLIS,
                 () -> background.execute(group.groupState().partitions()::unload)));
     running.put(group.id(), new Running(group, reconciler, repeated));
@@ -173,7 +173,7 @@ public final class DataGroups {
         .partitions()
         .all()
         .forEach(each -> partitionListeners.forEach(listener -> listener.accept(each.id())));
-    MaintenanceScheduler.execute(maintenance, reconciler::leadershipChanged);
+    maintenance.execute("reconcile partitions", reconciler::leadershipChanged);
   }
 
   public void setRetentionFloor(RetentionFloor floor) {
@@ -192,7 +192,7 @@ public final class DataGroups {
       raft.removeRaftGroup(id);
       return;
     }
-    found.repeated.forEach(each -> each.cancel(false));
+    found.repeated.forEach(each -> each.cancel());
     found.group.close();
     try {
       raft.removeRaftGroup(id);

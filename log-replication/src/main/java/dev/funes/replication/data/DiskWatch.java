@@ -1,6 +1,7 @@
 package dev.funes.replication.data;
 
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.raft.FatalHandler;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.state.KeyedState;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -27,7 +27,7 @@ public final class DiskWatch implements AutoCloseable {
   private static final int LOOKS_A_CHECKPOINT = 4;
 
   private final DiskReserve reserve;
-  private final ScheduledExecutorService thread;
+  private final Scheduler thread;
   private volatile Supplier<Collection<DataGroup>> groups = List::of;
   private int shortLooks; // the thread only
 
@@ -42,7 +42,7 @@ public final class DiskWatch implements AutoCloseable {
             () -> sum(DataGroup::pendingBytes),
             () -> sum(group -> ofOpen(group, KeyedState::unwrittenBytes)),
             System::nanoTime);
-    this.thread = MaintenanceScheduler.start("disk-" + config.self());
+    this.thread = new Scheduler("funes-upkeep-disk-" + config.self());
   }
 
   public static DiskWatch of(ReplicaConfig config, Path raftDirectory) throws IOException {
@@ -61,8 +61,8 @@ public final class DiskWatch implements AutoCloseable {
       Consumer<RaftGroupId> triggerCheckpoint,
       FatalHandler fatal) {
     groups = present;
-    var _ = MaintenanceScheduler.every(thread, FAILURES_MILLIS, () -> lookForFailures(fatal));
-    var _ = MaintenanceScheduler.every(thread, LOOK_MILLIS, () -> look(triggerCheckpoint));
+    thread.every("check background writes", FAILURES_MILLIS, () -> lookForFailures(fatal));
+    thread.every("check disk space", LOOK_MILLIS, () -> look(triggerCheckpoint));
   }
 
   private void look(Consumer<RaftGroupId> triggerCheckpoint) {

@@ -4,6 +4,7 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.log.PartitionLog;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.replication.command.Outcome;
@@ -11,8 +12,6 @@ import dev.funes.replication.disk.LocalPartitions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,16 +31,13 @@ final class PartitionReconciler {
   private final DataGroup group;
   private final RaftNode raft;
   private final Supplier<ClusterView> views;
-  private final ScheduledExecutorService maintenance;
+  private final Scheduler maintenance;
   private final AtomicBoolean queued = new AtomicBoolean();
   private boolean retrying; // upkeep thread only
   private boolean asking; // upkeep thread only
 
   PartitionReconciler(
-      DataGroup group,
-      RaftNode raft,
-      Supplier<ClusterView> views,
-      ScheduledExecutorService maintenance) {
+      DataGroup group, RaftNode raft, Supplier<ClusterView> views, Scheduler maintenance) {
     this.group = group;
     this.raft = raft;
     this.views = views;
@@ -65,8 +61,8 @@ final class PartitionReconciler {
   /** Any thread. Many changes in a row are looked at together. */
   void topicsChanged() {
     if (group.leads() && queued.compareAndSet(false, true)) {
-      MaintenanceScheduler.execute(
-          maintenance,
+      maintenance.execute(
+          "reconcile partitions",
           () -> {
             queued.set(false);
             reconcile();
@@ -116,8 +112,8 @@ final class PartitionReconciler {
         raft.readBarrier(RaftGroupId.METADATA)
             .whenComplete(
                 (_, failure) ->
-                    MaintenanceScheduler.execute(
-                        maintenance,
+                    maintenance.execute(
+                        "reconcile partitions",
                         () -> {
                           asking = false;
                           if (failure == null) {
@@ -131,23 +127,22 @@ final class PartitionReconciler {
 
   private void retryUnlessApplied(Outcome outcome) {
     if (!(outcome instanceof Outcome.Applied)) {
-      MaintenanceScheduler.execute(maintenance, this::retry);
+      maintenance.execute("reconcile partitions", this::retry);
     }
   }
 
   private void retry() {
-    if (retrying || maintenance.isShutdown()) {
+    if (retrying) {
       return;
     }
     retrying = true;
-    var _ =
-        maintenance.schedule(
-            () -> {
-              retrying = false;
-              reconcile();
-            },
-            RETRY_MILLIS,
-            TimeUnit.MILLISECONDS);
+    maintenance.after(
+        "reconcile partitions",
+        RETRY_MILLIS,
+        () -> {
+          retrying = false;
+          reconcile();
+        });
   }
 
   private static void addUnlessNull(

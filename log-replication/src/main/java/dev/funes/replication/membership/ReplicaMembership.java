@@ -4,15 +4,16 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.replication.data.DataGroups;
-import dev.funes.replication.data.MaintenanceScheduler;
 import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.disk.Quarantine;
 import dev.funes.replication.disk.ReplicaMarks;
 import dev.funes.replication.metadata.MetadataState;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,7 +51,7 @@ public final class ReplicaMembership implements AutoCloseable {
   private final FatalHandler fatal;
   private final AddedRaftGroups added;
   private final VoterReconciler voterReconciler;
-  private final ScheduledExecutorService thread;
+  private final Scheduler thread;
   private final Set<RaftGroupId> toldToLeave = ConcurrentHashMap.newKeySet();
   private final Map<RaftGroupId, Question> questions = new ConcurrentHashMap<>();
   // Replicas whose files are still in use, until the node restarts. Its own thread only.
@@ -96,28 +95,26 @@ public final class ReplicaMembership implements AutoCloseable {
     this.voterReconciler = voterReconciler;
     this.fatal = fatal;
     this.metadataRuns = metadataRuns;
-    this.thread =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("funes-membership-" + config.self()).factory());
+    this.thread = new Scheduler("funes-membership-" + config.self());
   }
 
   public void start() {
-    var _ = MaintenanceScheduler.every(thread, LOOK_MILLIS, this::look);
-    metadata.addListener(_ -> MaintenanceScheduler.execute(thread, this::look));
+    thread.every("reconcile replicas", LOOK_MILLIS, this::look);
+    metadata.addListener(_ -> thread.execute("reconcile replicas", this::look));
   }
 
   /** Until this is called no other node can be asked. */
   public void connect(ReplicaPeers reached) {
     peers = reached;
-    MaintenanceScheduler.execute(thread, this::look);
+    thread.execute("reconcile replicas", this::look);
   }
 
   /** Any thread: the leader says that this node is not a voter. */
   public void toldToLeave(RaftGroupId id) {
     if (id.isMetadata()) {
       // Everything here hangs on it, so it comes back with a new start.
-      MaintenanceScheduler.execute(
-          thread,
+      thread.execute(
+          "leave the metadata Raft group",
           () -> {
             try {
               marks.setRejoin(id, "this node is not one of its voters any more");
@@ -131,7 +128,7 @@ public final class ReplicaMembership implements AutoCloseable {
       return;
     }
     toldToLeave.add(id);
-    MaintenanceScheduler.execute(thread, this::look);
+    thread.execute("reconcile replicas", this::look);
   }
 
   /**
@@ -166,7 +163,7 @@ public final class ReplicaMembership implements AutoCloseable {
           }
           return Optional.empty();
         },
-        thread);
+        thread.executor("restart a replica"));
   }
 
   /** What is done about a raft group here; empty when nothing is. Any thread. */
@@ -333,7 +330,7 @@ public final class ReplicaMembership implements AutoCloseable {
     thread.shutdown();
     try {
       // A replica may be coming just now; it must be whole before everything is closed.
-      if (!thread.awaitTermination(60, TimeUnit.SECONDS)) {
+      if (!thread.awaitTermination(Duration.ofSeconds(60))) {
         LOG.warn("timed out waiting for a replica to be added or removed");
       }
     } catch (InterruptedException e) {

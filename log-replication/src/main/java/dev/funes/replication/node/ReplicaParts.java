@@ -5,6 +5,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftSettings;
 import dev.funes.raft.RaftVoters;
@@ -14,7 +15,6 @@ import dev.funes.replication.checkpoint.CopyProgress;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.data.DataGroups;
 import dev.funes.replication.data.DiskWatch;
-import dev.funes.replication.data.MaintenanceScheduler;
 import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.data.RetentionFloor;
 import dev.funes.replication.disk.DiskReserve;
@@ -34,8 +34,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +46,7 @@ final class ReplicaParts {
   private final DataGroups dataGroups;
   private final ReplicaMembership membership;
   private final VoterReconciler voterReconciler;
-  private final ScheduledExecutorService maintenance;
+  private final Scheduler maintenance; // Its tasks must not block on a Raft group.
   private final ExecutorService background;
   private final DiskWatch disk;
   private final CatchUp catchUp;
@@ -60,7 +58,7 @@ final class ReplicaParts {
       NodeId self,
       FatalHandler fatal,
       ReplicaStart start,
-      ScheduledExecutorService maintenance,
+      Scheduler maintenance,
       ExecutorService background,
       DiskWatch disk) {
     this.raft = start.raft();
@@ -84,7 +82,7 @@ final class ReplicaParts {
     ExecutorService background =
         Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("funes-checkpoint-" + name).factory());
-    ScheduledExecutorService maintenance = MaintenanceScheduler.start(name);
+    Scheduler maintenance = new Scheduler("funes-upkeep-" + name);
     DiskWatch disk = DiskWatch.of(config, settings.directory());
     boolean started = false;
     try {
@@ -112,12 +110,12 @@ final class ReplicaParts {
   private void beginUpkeep(ReplicaConfig config) {
     ClusterBootstrap bootstrap = new ClusterBootstrap(metadata, config.placement());
     if (metadata.view().members().uuid().isEmpty()) {
-      Future<?> bootstrapping =
-          MaintenanceScheduler.every(maintenance, ClusterBootstrap.LOOK_MILLIS, bootstrap::look);
+      Scheduler.Task bootstrapping =
+          maintenance.every("bootstrap the cluster", ClusterBootstrap.LOOK_MILLIS, bootstrap::look);
       metadata.addListener(
           view -> {
             if (!view.members().uuid().isEmpty()) {
-              bootstrapping.cancel(false);
+              bootstrapping.cancel();
             }
           });
     }

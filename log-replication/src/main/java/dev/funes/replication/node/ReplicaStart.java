@@ -5,6 +5,7 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftSettings;
 import dev.funes.raft.node.RaftNode;
@@ -25,7 +26,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,7 +56,7 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
       ReplicaConfig config,
       RaftSettings settings,
       FatalHandler fatal,
-      ScheduledExecutorService maintenance,
+      Scheduler maintenance,
       ExecutorService background,
       DiskWatch disk)
       throws IOException {
@@ -95,7 +95,7 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
       ReplicaConfig config,
       RaftSettings settings,
       FatalHandler fatal,
-      ScheduledExecutorService maintenance,
+      Scheduler maintenance,
       ExecutorService background,
       DiskWatch disk,
       RaftNode raft,

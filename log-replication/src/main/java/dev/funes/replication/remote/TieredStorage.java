@@ -4,12 +4,12 @@ import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.log.SegmentInfo;
 import dev.funes.replication.TierLimits;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.TierCommand;
 import dev.funes.replication.data.DataGroup;
-import dev.funes.replication.data.MaintenanceScheduler;
 import dev.funes.replication.disk.LocalPartitions.Partition;
 import dev.funes.replication.metadata.MetadataGroup;
 import dev.funes.replication.scrub.Scrubber;
@@ -26,7 +26,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -61,9 +60,9 @@ public final class TieredStorage implements AutoCloseable {
   private final SegmentUploader uploads;
   private final RemoteCache cache;
   private final RemoteReader reader;
-  private final ScheduledExecutorService rounds = MaintenanceScheduler.start("tier");
-  private final ScheduledExecutorService sweeper = MaintenanceScheduler.start("tier-sweep");
-  private final ScheduledExecutorService prober = MaintenanceScheduler.start("tier-probe");
+  private final Scheduler rounds = new Scheduler("funes-upkeep-tier");
+  private final Scheduler sweeper = new Scheduler("funes-upkeep-tier-sweep");
+  private final Scheduler prober = new Scheduler("funes-upkeep-tier-probe");
   private final ExecutorService uploaders = pool("funes-tier-upload-", UPLOAD_THREADS);
   private final ExecutorService downloaders = pool("funes-tier-download-", DOWNLOAD_THREADS);
   private final Set<PartitionId> uploading = ConcurrentHashMap.newKeySet();
@@ -95,10 +94,10 @@ public final class TieredStorage implements AutoCloseable {
   }
 
   public void start() {
-    var _ = MaintenanceScheduler.every(rounds, ROUND_MILLIS, this::round);
-    var _ = MaintenanceScheduler.every(sweeper, ROUND_MILLIS, this::sweep);
-    var _ = MaintenanceScheduler.every(sweeper, REREAD_MILLIS, this::reread);
-    var _ = MaintenanceScheduler.every(prober, ROUND_MILLIS, this::probe);
+    rounds.every("offload segments", ROUND_MILLIS, this::round);
+    sweeper.every("sweep the object store", ROUND_MILLIS, this::sweep);
+    sweeper.every("reread offloaded segments", REREAD_MILLIS, this::reread);
+    prober.every("probe the object store", ROUND_MILLIS, this::probe);
   }
 
   /** Whether some records of a Raft group are only in the object store. */
@@ -309,7 +308,8 @@ public final class TieredStorage implements AutoCloseable {
   /** Interrupts the calls in flight. They use no file channel that the partitions share. */
   @Override
   public void close() {
-    List.of(rounds, sweeper, prober, uploaders, downloaders).forEach(ExecutorService::shutdownNow);
+    List.of(rounds, sweeper, prober).forEach(Scheduler::shutdownNow);
+    List.of(uploaders, downloaders).forEach(ExecutorService::shutdownNow);
     store.close();
   }
 }

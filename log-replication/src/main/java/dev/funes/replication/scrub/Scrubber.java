@@ -1,6 +1,7 @@
 package dev.funes.replication.scrub;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.concurrent.TaskFailures;
 import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
 import dev.funes.raft.FatalHandler;
@@ -121,19 +122,23 @@ public final class Scrubber implements AutoCloseable {
       while (true) {
         pace.sleepMillis(NAP_MILLIS);
         untilPass -= NAP_MILLIS;
-        lookAtSuspects();
-        if (wanted.get() || (limits.intervalMillis() > 0 && untilPass <= 0)) {
-          pass();
-          untilPass = limits.intervalMillis();
+        try {
+          lookAtSuspects();
+          if (wanted.get() || (limits.intervalMillis() > 0 && untilPass <= 0)) {
+            untilPass = limits.intervalMillis(); // A failed pass is not repeated at once.
+            pass();
+          }
+        } catch (UncheckedIOException e) {
+          throw e;
+        } catch (RuntimeException | Error e) {
+          running = false;
+          TaskFailures.report("scrub segments", e);
         }
       }
     } catch (InterruptedException e) {
       LOG.debug("the node is shutting down", e);
     } catch (UncheckedIOException e) {
       fatal.fatal("a repaired segment could not be made durable: " + e.getMessage(), e);
-    } catch (RuntimeException | Error e) {
-      LOG.error("the scrubber has stopped and no longer checks for corruption: this is a bug", e);
-      running = false;
     }
   }
 

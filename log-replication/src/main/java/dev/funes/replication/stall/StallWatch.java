@@ -3,16 +3,14 @@ package dev.funes.replication.stall;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.raft.ReplicaProgress;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.raft.node.ReplicaProbe;
 import dev.funes.replication.checkpoint.CopyProgress;
-import dev.funes.replication.data.MaintenanceScheduler;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +34,7 @@ public final class StallWatch implements AutoCloseable {
   private final Supplier<Placement> placements;
   private final Function<RaftGroupId, @Nullable CopyProgress> copies;
   private final StallRecovery recovery;
-  private final ScheduledExecutorService thread;
+  private final Scheduler thread;
   private final Map<RaftGroupId, Watched> watched = new HashMap<>(); // its own thread only
   private final Map<RaftGroupId, ReplicaStalls> found = new ConcurrentHashMap<>();
 
@@ -53,13 +51,11 @@ public final class StallWatch implements AutoCloseable {
     this.placements = placements;
     this.copies = copies;
     this.recovery = recovery;
-    this.thread =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("funes-stalls-" + self).factory());
+    this.thread = new Scheduler("funes-stalls-" + self);
   }
 
   public void start() {
-    var _ = MaintenanceScheduler.every(thread, StallTimer.CHECK_MILLIS, this::check);
+    thread.every("detect stalled replicas", StallTimer.CHECK_MILLIS, this::check);
   }
 
   /** As of the last check. Any thread. */

@@ -1,0 +1,119 @@
+package dev.funes.concurrent;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs named tasks on one daemon thread (ADR 92). Whatever a task throws goes to {@link
+ * TaskFailures}, and a periodic task runs again. A task whose write or fsync fails must therefore
+ * stop the node itself. Tasks submitted after a shutdown are dropped. Thread-safe.
+ */
+public final class Scheduler implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
+
+  /** A delayed or periodic task. */
+  public interface Task {
+    /** Prevents further runs, without interrupting the current one. */
+    void cancel();
+  }
+
+  private final ScheduledThreadPoolExecutor thread;
+
+  public Scheduler(String threadName) {
+    thread =
+        new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name(threadName).factory());
+    thread.setRemoveOnCancelPolicy(true);
+    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+  }
+
+  /** Runs a task repeatedly, with a pause before each run. */
+  public Task every(String name, long pauseMillis, Runnable task) {
+    return repeat(name, pauseMillis, pauseMillis, task);
+  }
+
+  /** Like {@link #every}, but without a pause before the first run. */
+  public Task nowAndEvery(String name, long pauseMillis, Runnable task) {
+    return repeat(name, 0, pauseMillis, task);
+  }
+
+  /** Runs a task once, after a delay. */
+  public Task after(String name, long delayMillis, Runnable task) {
+    return submit(() -> thread.schedule(() -> run(name, task), delayMillis, MILLISECONDS));
+  }
+
+  /** Runs a task after those that are already due. Returns false if it was dropped. */
+  public boolean execute(String name, Runnable task) {
+    try {
+      executor(name).execute(task);
+      return true;
+    } catch (RejectedExecutionException shutDown) {
+      return false;
+    }
+  }
+
+  /**
+   * Returns an executor for the stages of futures. After a shutdown it throws {@link
+   * RejectedExecutionException}, because a dropped stage would never complete.
+   */
+  public Executor executor(String name) {
+    return task -> thread.execute(() -> run(name, task));
+  }
+
+  /** Cancels periodic and delayed tasks. The running task and due one-time tasks still finish. */
+  public void shutdown() {
+    thread.shutdown();
+  }
+
+  /** Cancels all tasks and interrupts the running one, which closes a file channel that it uses. */
+  public void shutdownNow() {
+    thread.shutdownNow();
+  }
+
+  /** Waits for the last task after a shutdown. Returns false on a timeout. */
+  public boolean awaitTermination(Duration timeout) throws InterruptedException {
+    return thread.awaitTermination(timeout.toMillis(), MILLISECONDS);
+  }
+
+  /** Calls {@link #shutdown} and waits for the last task. */
+  @Override
+  public void close() {
+    thread.close();
+  }
+
+  private Task repeat(String name, long firstMillis, long pauseMillis, Runnable task) {
+    Runnable guarded = () -> run(name, task);
+    return submit(
+        () -> thread.scheduleWithFixedDelay(guarded, firstMillis, pauseMillis, MILLISECONDS));
+  }
+
+  private static Task submit(Supplier<Future<?>> submission) {
+    try {
+      Future<?> future = submission.get();
+      return () -> future.cancel(false);
+    } catch (RejectedExecutionException shutDown) {
+      return () -> {};
+    }
+  }
+
+  private void run(String name, Runnable task) {
+    try {
+      task.run();
+    } catch (Throwable failure) {
+      if (thread.isShutdown() && failure instanceof Exception) {
+        // Expected: the task was interrupted, or what it uses is closing too.
+        FatalErrors.raise(failure);
+        LOG.debug("background task '{}' failed during shutdown", name, failure);
+      } else {
+        TaskFailures.report(name, failure);
+      }
+    }
+  }
+}
