@@ -11,6 +11,7 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
+import dev.funes.concurrent.Pacer;
 import dev.funes.proto.v1.BackupState;
 import dev.funes.proto.v1.BackupStatus;
 import dev.funes.proto.v1.DescribeBackupRequest;
@@ -25,6 +26,7 @@ import dev.funes.store.StoreSettings;
 import dev.funes.store.backup.BackupManifest;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -75,7 +77,8 @@ public final class Backups implements BackupApi, BackupPeerApi, AutoCloseable {
             threads,
             new Semaphore(UPLOADS_MAX),
             new ReentrantLock(),
-            new UploadRate(),
+            // Each backup has its own rate. The burst covers the time that an upload takes.
+            new Pacer(Pacer.NO_LIMIT, Duration.ofMillis(500)),
             meters);
     LocalParts local = new LocalParts(routing.replica(), shared);
     this.context = new BackupRun.Context(routing, peers, local, store, meters, clock);

@@ -1,5 +1,6 @@
 package dev.funes.broker.backup;
 
+import dev.funes.concurrent.Pacer;
 import dev.funes.proto.v1.RunBackupStepRequest;
 import dev.funes.proto.v1.RunBackupStepResponse;
 import dev.funes.replication.backup.GroupCapture;
@@ -33,7 +34,7 @@ final class LocalPart {
       Executor threads,
       Semaphore uploads,
       Lock listing,
-      UploadRate rate,
+      Pacer rate,
       BackupMeters meters) {}
 
   private final GroupCapture capture;
@@ -135,7 +136,7 @@ final class LocalPart {
       progress.setUploadedBytes(progress.getUploadedBytes() + uploadedBytes);
     }
     try {
-      long waitNanos = shared.rate().waitNanos(uploadedBytes, bytesPerSecond);
+      long waitNanos = shared.rate().reserve(uploadedBytes, bytesPerSecond);
       if (discarded.await(waitNanos, TimeUnit.NANOSECONDS)) {
         shared.rate().reset();
         throw new IOException("the upload was cancelled");

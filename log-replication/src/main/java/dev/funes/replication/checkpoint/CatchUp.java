@@ -1,8 +1,10 @@
 package dev.funes.replication.checkpoint;
 
+import dev.funes.concurrent.Pacer;
 import dev.funes.raft.FatalHandler;
 import dev.funes.replication.disk.DiskReserve;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +17,7 @@ public final class CatchUp {
 
   private final AtomicLong completed = new AtomicLong();
   private final AtomicLong failed = new AtomicLong();
-  private final Throttle throttle;
+  private final Pacer pacer;
   private final FatalHandler fatal;
   private final Supplier<DiskReserve.State> disk;
   private volatile @Nullable RemoteCheckpoints remote;
@@ -27,7 +29,7 @@ public final class CatchUp {
   public CatchUp(long bytesPerSecond, FatalHandler fatal, Supplier<DiskReserve.State> disk) {
     this.fatal = fatal;
     this.disk = disk;
-    this.throttle = new Throttle(bytesPerSecond, System::nanoTime);
+    this.pacer = new Pacer(bytesPerSecond, Duration.ofMillis(50));
   }
 
   /** How to reach the other nodes; nothing is copied before that is known. */
@@ -59,7 +61,7 @@ public final class CatchUp {
     return fatal;
   }
 
-  Throttle throttle() {
-    return throttle;
+  Pacer pacer() {
+    return pacer;
   }
 }

@@ -2,6 +2,7 @@ package dev.funes.replication.checkpoint;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Pacer;
 import dev.funes.raft.TermIndexed;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.disk.FsyncFailedException;
@@ -46,17 +47,17 @@ public final class CheckpointCopies implements AutoCloseable {
   /** One copy that is under way. */
   public static final class Running {
     private final NodeId from;
-    private final Throttle throttle;
+    private final Pacer pacer;
     private final Supplier<DiskReserve.State> disk;
     private final CompletableFuture<@Nullable TermIndexed> done = new CompletableFuture<>();
     private final AtomicLong doneBytes = new AtomicLong();
     private volatile long totalBytes;
     private volatile boolean cancelled;
 
-    Running(NodeId from, Throttle throttle, Supplier<DiskReserve.State> disk) {
+    Running(NodeId from, Pacer pacer, Supplier<DiskReserve.State> disk) {
       this.from = from;
       this.disk = disk;
-      this.throttle = throttle;
+      this.pacer = pacer;
     }
 
     public NodeId from() {
@@ -78,7 +79,14 @@ public final class CheckpointCopies implements AutoCloseable {
       if (disk.get().isShort()) {
         throw new DiskFullException("free disk space on this node is below the reserve");
       }
-      throttle.take(bytes);
+      try {
+        pacer.spent(bytes);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        InterruptedIOException interrupted = new InterruptedIOException("interrupted");
+        interrupted.initCause(e);
+        throw interrupted;
+      }
       have(bytes);
     }
 
@@ -123,7 +131,7 @@ public final class CheckpointCopies implements AutoCloseable {
     if (closed) {
       return CompletableFuture.failedFuture(new IOException("this node is shutting down"));
     }
-    Running next = new Running(from, catchUp.throttle(), catchUp.disk());
+    Running next = new Running(from, catchUp.pacer(), catchUp.disk());
     var _ = next.done.whenComplete((copied, _) -> catchUp.copyEnded(copied != null));
     Thread former = thread;
     running = next;

@@ -4,10 +4,10 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
+import dev.funes.concurrent.Pacer;
 import dev.funes.concurrent.TaskFailures;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.UnmappedRead;
-import dev.funes.replication.SteadyPace;
 import dev.funes.replication.apply.CompactionProgress;
 import dev.funes.replication.command.CompactionCommand.DiscardRewrite;
 import dev.funes.replication.data.DataGroup;
@@ -19,6 +19,7 @@ import dev.funes.replication.scrub.Scrubber;
 import dev.funes.state.StateClosedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -46,7 +47,7 @@ public final class Compactor implements AutoCloseable {
 
   private final ReplicaConfig config;
   private final Supplier<Collection<DataGroup>> groups;
-  private final SteadyPace pace;
+  private final Pacer pace;
   private final LeaderHost.Node node;
   private final Thread thread;
   private final CompactionBackoff failures = new CompactionBackoff(System::nanoTime);
@@ -66,7 +67,7 @@ public final class Compactor implements AutoCloseable {
       Scrubber scrubber) {
     this.config = config;
     this.groups = groups;
-    this.pace = new SteadyPace(config.compaction().bytesPerSecond());
+    this.pace = new Pacer(config.compaction().bytesPerSecond(), Duration.ZERO);
     this.node =
         new LeaderHost.Node(metadata, reserve, scrubber, pace, new LongAdder(), new LongAdder());
     this.thread =

@@ -1,18 +1,19 @@
 package dev.funes.replication.scrub;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.concurrent.Pacer;
 import dev.funes.concurrent.TaskFailures;
 import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
 import dev.funes.raft.FatalHandler;
 import dev.funes.replication.ScrubLimits;
-import dev.funes.replication.SteadyPace;
 import dev.funes.replication.apply.SegmentId;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.disk.LocalPartitions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -55,7 +56,7 @@ public final class Scrubber implements AutoCloseable {
 
   private final Supplier<Collection<DataGroup>> groups;
   private final ScrubLimits limits;
-  private final SteadyPace pace;
+  private final Pacer pace;
   private final SegmentRepairer repairer;
   private final FatalHandler fatal;
   private final Thread thread;
@@ -82,7 +83,7 @@ public final class Scrubber implements AutoCloseable {
       FatalHandler fatal) {
     this.groups = groups;
     this.limits = limits;
-    this.pace = new SteadyPace(limits.bytesPerSecond());
+    this.pace = new Pacer(limits.bytesPerSecond(), Duration.ZERO);
     this.repairer = new SegmentRepairer(directory, pace);
     this.fatal = fatal;
     this.thread = Thread.ofPlatform().daemon().name("funes-scrub-" + name).unstarted(this::run);

@@ -1,12 +1,12 @@
 package dev.funes.replication.scrub;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.concurrent.Pacer;
 import dev.funes.log.BatchCorruption;
 import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.SegmentFinding;
 import dev.funes.log.SegmentRepair;
-import dev.funes.replication.SteadyPace;
 import dev.funes.replication.apply.SegmentId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,7 +66,7 @@ final class SegmentRepairer {
 
   private final Path directory;
   private final Path work;
-  private final SteadyPace pace;
+  private final Pacer pace;
   private final Map<SegmentId, Case> cases = new HashMap<>(); // guarded by this, as all below
   private ReplicaBatches others =
       _ ->
@@ -81,7 +81,7 @@ final class SegmentRepairer {
   /**
    * @param directory for a file that is put together; it is made when it is needed
    */
-  SegmentRepairer(Path directory, SteadyPace pace) {
+  SegmentRepairer(Path directory, Pacer pace) {
     this.directory = directory;
     this.work = directory.resolve("segment");
     this.pace = pace;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Pacer;
 import dev.funes.group.GroupRecord;
 import dev.funes.log.SegmentPosition;
 import dev.funes.log.checkpoint.CheckpointStore;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -495,7 +497,7 @@ class CheckpointCopyTest {
 
   private CheckpointCopies.Running running() {
     return new CheckpointCopies.Running(
-        new NodeId(1), new Throttle(1L << 40, System::nanoTime), () -> disk);
+        new NodeId(1), new Pacer(Pacer.NO_LIMIT, Duration.ZERO), () -> disk);
   }
 
   private final class FromLeader implements RemoteCheckpoints {
