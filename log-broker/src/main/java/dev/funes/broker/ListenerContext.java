@@ -1,11 +1,11 @@
 package dev.funes.broker;
 
+import dev.funes.concurrent.Scheduler;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
 
 /**
  * What a node provides to a {@link Listener}.
@@ -17,7 +17,7 @@ import java.util.concurrent.ScheduledExecutorService;
 public record ListenerContext(
     Broker broker,
     Executor executor,
-    ScheduledExecutorService timer,
+    Scheduler timer,
     InstantSource clock,
     List<Object> components) {
   public ListenerContext {

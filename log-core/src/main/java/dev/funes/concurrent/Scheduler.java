@@ -31,7 +31,6 @@ public final class Scheduler implements AutoCloseable {
     thread =
         new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name(threadName).factory());
     thread.setRemoveOnCancelPolicy(true);
-    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
   /** Runs a task repeatedly, with a pause before each run. */
@@ -67,7 +66,9 @@ public final class Scheduler implements AutoCloseable {
     return task -> thread.execute(() -> run(name, task));
   }
 
-  /** Cancels periodic and delayed tasks. The running task and due one-time tasks still finish. */
+  /**
+   * Cancels periodic tasks. The running task and one-time tasks, even delayed ones, still finish.
+   */
   public void shutdown() {
     thread.shutdown();
   }

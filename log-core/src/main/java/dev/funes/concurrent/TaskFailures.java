@@ -26,6 +26,17 @@ public final class TaskFailures {
     }
   }
 
+  /** Wraps a task that must run on a library's thread, such as an event loop. */
+  public static Runnable reporting(String name, Runnable task) {
+    return () -> {
+      try {
+        task.run();
+      } catch (Throwable failure) {
+        report(name, failure);
+      }
+    };
+  }
+
   /** Returns the number of failed runs in this process. */
   public static long count() {
     return COUNT.sum();

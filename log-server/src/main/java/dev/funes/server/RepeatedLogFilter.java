@@ -5,6 +5,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
+import dev.funes.concurrent.TaskFailures;
 import dev.funes.raft.FatalHandler;
 import java.util.HashMap;
 import java.util.List;
@@ -68,7 +69,9 @@ public final class RepeatedLogFilter extends Filter<ILoggingEvent> {
           getContext()
               .getScheduledExecutorService()
               .scheduleWithFixedDelay(
-                  () -> endWindows(System.currentTimeMillis()),
+                  TaskFailures.reporting(
+                      "summarize repeated log messages",
+                      () -> endWindows(System.currentTimeMillis())),
                   SWEEP_SECONDS,
                   SWEEP_SECONDS,
                   TimeUnit.SECONDS);

@@ -8,11 +8,20 @@ import static dev.funes.architecture.ShippedClasses.shippedModules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.lang.ArchRule;
+import dev.funes.concurrent.Scheduler;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.List;
+import java.util.Timer;
+import java.util.TimerTask;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -24,6 +33,22 @@ import org.junit.jupiter.api.TestFactory;
  * allowed-imports.txt}. The compiler inlines constants, so the use of a constant is not seen.
  */
 class ImportRulesTest {
+  /** RepeatedLogFilter runs on Logback's thread, and reports its failures itself. */
+  private static final ArchRule USE_THE_SCHEDULER =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("dev.funes.client")
+          .and()
+          .doNotHaveFullyQualifiedName("dev.funes.concurrent.Scheduler")
+          .and()
+          .doNotHaveFullyQualifiedName("dev.funes.server.RepeatedLogFilter")
+          .should()
+          .accessTargetWhere(
+              DescribedPredicate.describe(
+                  "a periodic task is scheduled outside an event loop",
+                  ImportRulesTest::schedulesPeriodically))
+          .because("one exception would silently cancel the task; use Scheduler");
+
   private static JavaClasses all;
 
   @BeforeAll
@@ -101,6 +126,32 @@ class ImportRulesTest {
         .should()
         .implement(Serializable.class)
         .check(all);
+  }
+
+  @Test
+  void periodicTasksUseTheScheduler() {
+    USE_THE_SCHEDULER.check(all);
+  }
+
+  @Test
+  void directPeriodicSchedulingIsDetected() {
+    JavaClasses violator = new ClassFileImporter().importClasses(DirectScheduling.class);
+    assertThat(USE_THE_SCHEDULER.evaluate(violator).getFailureReport().getDetails()).hasSize(3);
+  }
+
+  static final class DirectScheduling {
+    void start(ScheduledThreadPoolExecutor executor, Timer timer, TimerTask task) {
+      var _ = executor.scheduleWithFixedDelay(task, 1, 1, TimeUnit.SECONDS);
+      var _ = executor.scheduleAtFixedRate(task, 1, 1, TimeUnit.SECONDS);
+      timer.schedule(task, 1, 1);
+    }
+  }
+
+  private static boolean schedulesPeriodically(JavaAccess<?> access) {
+    JavaClass owner = access.getTargetOwner();
+    return owner.isEquivalentTo(Timer.class)
+        || (access.getName().matches("schedule(AtFixedRate|WithFixedDelay)")
+            && !owner.getPackageName().startsWith("io.netty."));
   }
 
   private static void check(String name, List<String> allowed) {

@@ -24,15 +24,11 @@ import dev.funes.broker.group.coordinator.TopicVisibility;
 import dev.funes.broker.queue.NodeQueues;
 import dev.funes.broker.queue.QueueAccess;
 import dev.funes.broker.routing.Routing;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import dev.funes.concurrent.Scheduler;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Puts authorization in front of the APIs of a broker. Without security, it changes nothing. */
 public final class AccessControl {
-  private static final Logger LOG = LoggerFactory.getLogger(AccessControl.class);
   private static final int SWEEP_MILLIS = 250;
 
   private final boolean enabled;
@@ -54,11 +50,9 @@ public final class AccessControl {
   }
 
   /** Starts to end the streams and memberships of revoked principals. */
-  public void start(ScheduledExecutorService timer) {
+  public void start(Scheduler timer) {
     if (enabled) {
-      var _ =
-          timer.scheduleWithFixedDelay(
-              this::sweep, SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
+      timer.every("end revoked streams", SWEEP_MILLIS, this::sweep);
     }
   }
 
@@ -136,12 +130,8 @@ public final class AccessControl {
   }
 
   private void sweep() {
-    try {
-      guard.authorizer().catchUp();
-      streams.sweep();
-      memberships.sweep();
-    } catch (RuntimeException e) { // Otherwise the timer would never run this task again.
-      LOG.error("could not end the streams of revoked principals", e);
-    }
+    guard.authorizer().catchUp();
+    streams.sweep();
+    memberships.sweep();
   }
 }

@@ -10,6 +10,7 @@ import dev.funes.broker.metrics.MonitoredNode;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.traffic.Traffic;
 import dev.funes.cluster.ClusterView;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.proto.v1.GetActivityHistoryRequest;
 import dev.funes.proto.v1.GetActivityHistoryResponse;
 import dev.funes.proto.v1.GetActivityRequest;
@@ -19,18 +20,13 @@ import dev.funes.proto.v1.SampleNodeResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Implements {@link ActivityApi} from memory. Its responses omit the topics and groups that the
  * principal may not describe. Thread-safe.
  */
 public final class ClusterActivity implements ActivityApi, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterActivity.class);
 
   private final Routing routing;
   private final Executor executor;
@@ -38,9 +34,8 @@ public final class ClusterActivity implements ActivityApi, AutoCloseable {
   private final OwnSamples own;
   private final ActivitySampler sampler;
   private final RoundHistory history = new RoundHistory();
-  private final ScheduledThreadPoolExecutor thread =
-      new ScheduledThreadPoolExecutor(
-          1, Thread.ofPlatform().name("funes-activity").daemon().factory());
+  private final Scheduler thread = new Scheduler("funes-activity");
+  private volatile boolean closed;
   private volatile ActivityRound latest;
 
   public ClusterActivity(MonitoredNode node, Traffic traffic, Authorizer authorizer) {
@@ -54,13 +49,13 @@ public final class ClusterActivity implements ActivityApi, AutoCloseable {
 
   /** Starts sampling. */
   public void start() {
-    schedule(TimeUnit.MILLISECONDS.toNanos(ActivitySampler.ROUND_MILLIS / 2));
+    schedule(ActivitySampler.ROUND_MILLIS / 2);
   }
 
   /** Does not interrupt a round, because an interrupt closes the file that a thread is reading. */
   @Override
   public void close() {
-    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    closed = true;
     thread.shutdown();
   }
 
@@ -117,25 +112,22 @@ public final class ClusterActivity implements ActivityApi, AutoCloseable {
 
   /** Unlike a fixed rate, this does not make up for a pause with a burst of rounds. */
   private void run() {
+    if (closed) {
+      return;
+    }
     long startNanos = System.nanoTime();
     try {
       ActivityRound round = sampler.sample();
       history.add(round, view());
       latest = round;
-    } catch (RuntimeException e) {
-      if (!thread.isShutdown()) {
-        LOG.warn("could not sample the activity of the cluster", e);
-      }
+    } finally {
+      long roundMillis = ActivitySampler.ROUND_MILLIS;
+      long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+      schedule(Math.max(roundMillis / 4, roundMillis - tookMillis));
     }
-    long roundNanos = TimeUnit.MILLISECONDS.toNanos(ActivitySampler.ROUND_MILLIS);
-    schedule(Math.max(roundNanos / 4, roundNanos - (System.nanoTime() - startNanos)));
   }
 
-  private void schedule(long delayNanos) {
-    try {
-      var _ = thread.schedule(this::run, delayNanos, TimeUnit.NANOSECONDS);
-    } catch (RejectedExecutionException e) {
-      // The node is stopping.
-    }
+  private void schedule(long delayMillis) {
+    thread.after("sample cluster activity", delayMillis, this::run);
   }
 }

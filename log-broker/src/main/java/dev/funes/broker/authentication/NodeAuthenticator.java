@@ -5,6 +5,7 @@ import dev.funes.broker.Authenticator;
 import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.routing.Routing;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.security.Principal;
 import dev.funes.security.ScramMechanism;
 import dev.funes.security.token.InvalidTokenException;
@@ -13,7 +14,6 @@ import java.security.cert.CertificateException;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLSession;
@@ -48,11 +48,12 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
   }
 
   /** Starts to watch the JWKS file. */
-  public void start(ScheduledExecutorService timer) {
+  public void start(Scheduler timer) {
     if (tokens != null) {
-      var _ =
-          timer.scheduleWithFixedDelay(
-              tokens::reloadIfChanged, KEY_CHECK_SECONDS, KEY_CHECK_SECONDS, TimeUnit.SECONDS);
+      timer.every(
+          "reload token keys",
+          TimeUnit.SECONDS.toMillis(KEY_CHECK_SECONDS),
+          tokens::reloadIfChanged);
     }
   }
 

@@ -12,6 +12,7 @@ import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.concurrent.Pacer;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.proto.v1.BackupState;
 import dev.funes.proto.v1.BackupStatus;
 import dev.funes.proto.v1.DescribeBackupRequest;
@@ -35,7 +36,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -85,9 +85,9 @@ public final class Backups implements BackupApi, BackupPeerApi, AutoCloseable {
   }
 
   /** Call it before the node accepts requests. */
-  public void startTasks(ScheduledExecutorService timer) throws IOException {
+  public void startTasks(Scheduler timer) throws IOException {
     context.local().deleteLeftovers();
-    var _ = timer.scheduleWithFixedDelay(context.local()::discardIdle, 10, 10, TimeUnit.SECONDS);
+    timer.every("discard idle backup parts", 10_000, context.local()::discardIdle);
   }
 
   @Override

@@ -14,6 +14,7 @@ import dev.funes.cluster.NodeDuty;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.proto.v1.AddNodeRequest;
 import dev.funes.proto.v1.AddNodeResponse;
 import dev.funes.proto.v1.AddRaftGroupsRequest;
@@ -40,7 +41,6 @@ import dev.funes.raft.FatalHandler;
 import dev.funes.replication.node.Replica;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 
 /** Implements {@link ClusterApi}. */
 public final class ClusterAdmin implements ClusterApi {
@@ -78,7 +78,7 @@ public final class ClusterAdmin implements ClusterApi {
   }
 
   /** Starts the periodic tasks: disk polls, this node's registration, and replica placement. */
-  public void startTasks(ScheduledExecutorService timer, String dataId, FatalHandler fatal) {
+  public void startTasks(Scheduler timer, String dataId, FatalHandler fatal) {
     new DiskPoller(replica, nodePeers).start(timer);
     new InitialUpgrade(replica, features, cluster, upgrade, timer).start();
     ClusterWatch.start(

@@ -5,6 +5,7 @@ import dev.funes.broker.PeerClient;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.proto.v1.DiskStateRequest;
 import dev.funes.proto.v1.DiskStateResponse;
 import dev.funes.replication.disk.DiskReserve;
@@ -13,8 +14,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Polls the free disk space of followers, so that a leader rejects writes that they cannot store.
@@ -35,8 +34,8 @@ final class DiskPoller {
     this.peers = peers;
   }
 
-  void start(ScheduledExecutorService timer) {
-    var _ = timer.scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+  void start(Scheduler timer) {
+    timer.nowAndEvery("poll follower disks", POLL_MILLIS, this::poll);
   }
 
   private void poll() {

@@ -1,12 +1,11 @@
 package dev.funes.broker.cluster;
 
 import dev.funes.broker.routing.FeatureGate;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.Node;
 import dev.funes.replication.node.Replica;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,14 +23,14 @@ final class InitialUpgrade {
   private final FeatureGate gate;
   private final ClusterStatus status;
   private final FeatureLevelUpgrade upgrade;
-  private final ScheduledExecutorService timer;
+  private final Scheduler timer;
 
   InitialUpgrade(
       Replica replica,
       FeatureGate gate,
       ClusterStatus status,
       FeatureLevelUpgrade upgrade,
-      ScheduledExecutorService timer) {
+      Scheduler timer) {
     this.replica = replica;
     this.gate = gate;
     this.status = status;
@@ -44,7 +43,7 @@ final class InitialUpgrade {
   }
 
   private void schedule(long delayMillis) {
-    var _ = timer.schedule(() -> poll(delayMillis), delayMillis, TimeUnit.MILLISECONDS);
+    timer.after("set the initial feature level", delayMillis, () -> poll(delayMillis));
   }
 
   private void poll(long delayMillis) {

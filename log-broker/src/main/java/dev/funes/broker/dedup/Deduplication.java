@@ -12,6 +12,7 @@ import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.proto.v1.AppendOnceRequest;
 import dev.funes.proto.v1.AppendOnceResponse;
 import dev.funes.record.InvalidBatchException;
@@ -22,7 +23,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** Implements {@link DeduplicationApi}: finds the leader, and there the partition's state. */
@@ -62,9 +62,8 @@ public final class Deduplication implements DeduplicationApi {
     this.meters = DeduplicationMeters.register(registry, memory);
   }
 
-  public void start(ScheduledExecutorService timer) {
-    var _ =
-        timer.scheduleWithFixedDelay(this::sweep, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
+  public void start(Scheduler timer) {
+    timer.every("sweep deduplication state", TimeUnit.SECONDS.toMillis(SWEEP_SECONDS), this::sweep);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.funes.broker.metrics;
 
+import dev.funes.concurrent.TaskFailures;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -27,6 +28,9 @@ final class JvmMeters implements AutoCloseable {
   private static void registerProcessor(MeterRegistry registry) {
     Gauge.builder("process.cpu.cores", Runtime.getRuntime()::availableProcessors)
         .description("CPU cores available to the process")
+        .register(registry);
+    FunctionCounter.builder("process.task.failures", TaskFailures.class, _ -> TaskFailures.count())
+        .description("Runs of background tasks that failed unexpectedly")
         .register(registry);
     FunctionCounter.builder("process.cpu.seconds", ProcessHandle.current(), JvmMeters::cpuSeconds)
         .description("CPU time used by the process")

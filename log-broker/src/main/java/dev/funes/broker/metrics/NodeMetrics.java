@@ -5,6 +5,7 @@ import dev.funes.broker.Readiness;
 import dev.funes.broker.RecentReplication;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.Placement;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.raft.StageTimes.Stage;
 import dev.funes.replication.node.Replica;
 import dev.funes.security.Resource;
@@ -13,19 +14,15 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Implements {@link MetricsApi}. Meters that only read existing values are registered by the first
  * scrape, so they do not slow down the start of the node. Any thread.
  */
 public final class NodeMetrics implements MetricsApi, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeMetrics.class);
   private static final long SAMPLE_MILLIS = 500;
 
   private record Meters(NodeMeters node, ReplicaMeters replicas, JvmMeters jvm) {}
@@ -53,18 +50,14 @@ public final class NodeMetrics implements MetricsApi, AutoCloseable {
   }
 
   /** Starts the periodic tasks. They end when the timer shuts down. */
-  public void start(ScheduledExecutorService timer) {
-    var _ = timer.scheduleWithFixedDelay(this::sample, 0, SAMPLE_MILLIS, TimeUnit.MILLISECONDS);
+  public void start(Scheduler timer) {
+    timer.nowAndEvery("sample replicas", SAMPLE_MILLIS, this::sample);
     int seconds = StageTimers.MARK_SECONDS;
-    var _ = timer.scheduleWithFixedDelay(stages::mark, seconds, seconds, TimeUnit.SECONDS);
+    timer.every("mark stage timers", TimeUnit.SECONDS.toMillis(seconds), stages::mark);
   }
 
   private void sample() {
-    try {
-      sampler.sample(replica.monitor().replicas(), System.nanoTime(), clock.millis());
-    } catch (RuntimeException e) {
-      LOG.warn("failed to sample the replicas", e); // An exception would cancel the task.
-    }
+    sampler.sample(replica.monitor().replicas(), System.nanoTime(), clock.millis());
   }
 
   @Override

@@ -1,9 +1,9 @@
 package dev.funes.broker.node;
 
+import dev.funes.concurrent.Scheduler;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 
 /**
  * The thread pools of a broker.
@@ -21,7 +21,7 @@ record BrokerThreads(
     ExecutorService filters,
     ExecutorService schemas,
     ExecutorService registry,
-    ScheduledExecutorService timer)
+    Scheduler timer)
     implements AutoCloseable {
   static final int SCHEMA_THREADS = Math.max(2, Runtime.getRuntime().availableProcessors());
 
@@ -33,14 +33,13 @@ record BrokerThreads(
         pool("funes-filter", Math.max(2, threads / 4)),
         pool("funes-schema", SCHEMA_THREADS),
         pool("funes-registry", 2),
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("funes-health").daemon().factory()));
+        new Scheduler("funes-health"));
   }
 
   @Override
   public void close() {
-    List.of(requests, fetches, filters, schemas, registry, timer)
-        .forEach(ExecutorService::shutdownNow);
+    timer.shutdownNow();
+    List.of(requests, fetches, filters, schemas, registry).forEach(ExecutorService::shutdownNow);
   }
 
   private static ExecutorService pool(String name, int threads) {

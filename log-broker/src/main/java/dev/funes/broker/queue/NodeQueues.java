@@ -10,6 +10,7 @@ import dev.funes.broker.queue.engine.QueueEngine;
 import dev.funes.broker.quota.FetchBytes;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.proto.v1.DescribeQueueResponse;
 import dev.funes.proto.v1.Queue;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -18,19 +19,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** What the queue operations of a node share, and their periodic tasks. Thread-safe. */
 public final class NodeQueues implements AutoCloseable {
   /** Long enough for an election. */
   private static final long RETRY_MILLIS_MAX = 6_000;
 
-  private static final Logger LOG = LoggerFactory.getLogger(NodeQueues.class);
   private static final long LEADER_CHECK_MILLIS = 500;
 
   final Routing routing;
@@ -75,10 +71,10 @@ public final class NodeQueues implements AutoCloseable {
         registry, NodeQueueSessions.NODE_SESSIONS_MAX, () -> sessions.all().size());
   }
 
-  public void start(ScheduledExecutorService timer) {
-    repeat(timer, LEADER_CHECK_MILLIS, routing.router()::abandonStaleCalls);
-    repeat(timer, LEADER_CHECK_MILLIS, this::updateSessions);
-    repeat(timer, NodeQueueSessions.RENEW_MILLIS, sessions::renew);
+  public void start(Scheduler timer) {
+    timer.every("abandon stale calls", LEADER_CHECK_MILLIS, routing.router()::abandonStaleCalls);
+    timer.every("update queue sessions", LEADER_CHECK_MILLIS, this::updateSessions);
+    timer.every("renew queue sessions", NodeQueueSessions.RENEW_MILLIS, sessions::renew);
   }
 
   /** The operations, without authorization except for these rules. */
@@ -129,17 +125,5 @@ public final class NodeQueues implements AutoCloseable {
         session.update(layout);
       }
     }
-  }
-
-  private void repeat(ScheduledExecutorService timer, long millis, Runnable task) {
-    Runnable guarded =
-        () -> {
-          try {
-            task.run();
-          } catch (RuntimeException e) { // Otherwise the timer would never run the task again.
-            LOG.error("a periodic task of the queue consumers failed", e);
-          }
-        };
-    var _ = timer.scheduleWithFixedDelay(guarded, millis, millis, TimeUnit.MILLISECONDS);
   }
 }

@@ -1,11 +1,10 @@
 package dev.funes.broker.quota;
 
+import dev.funes.concurrent.Scheduler;
 import dev.funes.security.SecurityView;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -45,17 +44,15 @@ public final class NodeLoad {
   }
 
   /** Starts the periodic task that resumes waiting streams and removes idle principals. */
-  public void start(ScheduledExecutorService timer) {
-    var _ =
-        timer.scheduleWithFixedDelay(
-            () -> {
-              fromClients.tick();
-              fromNodes.tick();
-              principals.removeIdle();
-            },
-            TICK_MILLIS,
-            TICK_MILLIS,
-            TimeUnit.MILLISECONDS);
+  public void start(Scheduler timer) {
+    timer.every(
+        "maintain quotas",
+        TICK_MILLIS,
+        () -> {
+          fromClients.tick();
+          fromNodes.tick();
+          principals.removeIdle();
+        });
   }
 
   BrokerLimits limits() {

@@ -21,6 +21,7 @@ import dev.funes.cluster.Placement;
 import dev.funes.cluster.PollRounds;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.log.PartitionLog;
 import dev.funes.proto.v1.NodeReportRequest;
 import dev.funes.proto.v1.NodeReportResponse;
@@ -36,7 +37,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -74,17 +74,15 @@ public final class NodeReports implements TopologyApi {
   }
 
   /** Starts the periodic polls. A node without optional listeners has no use for them. */
-  public void start(ScheduledExecutorService timer) {
+  public void start(Scheduler timer) {
     if (hasListeners) {
       PollRounds rounds = new PollRounds(replica.self());
-      var _ =
-          timer.scheduleWithFixedDelay(
-              () -> {
-                var _ = refresh(rounds.next(replica.placement()));
-              },
-              0,
-              POLL_MILLIS,
-              TimeUnit.MILLISECONDS);
+      timer.nowAndEvery(
+          "poll node reports",
+          POLL_MILLIS,
+          () -> {
+            var _ = refresh(rounds.next(replica.placement()));
+          });
     }
   }
 

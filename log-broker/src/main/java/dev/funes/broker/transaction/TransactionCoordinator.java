@@ -7,6 +7,7 @@ import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.TransactionPeerApi;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.routing.Routing;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.proto.v1.CloseSlotsRequest;
 import dev.funes.proto.v1.CloseSlotsResponse;
 import dev.funes.proto.v1.EnlistRequest;
@@ -20,15 +21,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /** The transaction coordinator of a node. It owns the driver's thread. Thread-safe. */
 public final class TransactionCoordinator implements TransactionPeerApi, AutoCloseable {
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("funes-transactions").daemon().factory());
+  private final Scheduler thread = new Scheduler("funes-transactions");
   private final SlotClosing slots;
   private final DecisionDeliveries deliveries;
   private final TransactionEnlistments enlistments;
@@ -70,9 +66,7 @@ public final class TransactionCoordinator implements TransactionPeerApi, AutoClo
   }
 
   public void start() {
-    var _ =
-        thread.scheduleWithFixedDelay(
-            driver, 0, TransactionDriver.ROUND_MILLIS, TimeUnit.MILLISECONDS);
+    thread.nowAndEvery("drive transactions", TransactionDriver.ROUND_MILLIS, driver);
   }
 
   /** The operations, without authorization. */

@@ -70,7 +70,7 @@ final class TransactionDriver implements Runnable {
         }
       } catch (StateClosedException e) {
         LOG.debug("Raft group {} has stopped on this node", group.id(), e);
-      } catch (RuntimeException e) { // Otherwise no further round would run.
+      } catch (RuntimeException e) { // The other Raft groups must still make progress.
         LOG.error("could not drive the transactions of Raft group {}", group.id(), e);
       }
     }

@@ -1,5 +1,6 @@
 package dev.funes.gateway.forward;
 
+import dev.funes.concurrent.TaskFailures;
 import dev.funes.gateway.GatewayException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -35,9 +36,9 @@ public final class ForwardingWorkers implements AutoCloseable {
       GatewayException cause = GatewayException.from(e); // Logs what is unexpected.
       LOG.debug("cannot {} now: {}", action, cause.getMessage());
       return false;
-    } catch (Error e) { // The task's future would hide it.
-      LOG.error("cannot {}", action, e);
-      throw e;
+    } catch (Error e) {
+      TaskFailures.report(action, e);
+      return false;
     }
   }
 

@@ -13,6 +13,7 @@ import dev.funes.broker.NamedPartition;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.Topic;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.gateway.Futures;
 import dev.funes.record.Murmur2;
 import dev.funes.record.RecordBatch;
@@ -26,7 +27,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ final class GatewayPublisher implements AutoCloseable {
   private final RequestContext context;
   private final Executor executor;
   private final PublisherIdentities identities;
-  private final ScheduledFuture<?> ticks;
+  private final Scheduler.Task ticks;
 
   /** Queued copies of a message share its bytes, but encoded batches do not. */
   private final long sentBytesMax;
@@ -72,7 +72,7 @@ final class GatewayPublisher implements AutoCloseable {
     this.identities =
         new PublisherIdentities(
             () -> broker.log().allocateProducerId(context), () -> execute(this::tick));
-    this.ticks = node.timer().scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+    this.ticks = node.timer().every("maintain publishers", 1_000, this::tick);
   }
 
   /** Throws a {@link BrokerException} if the record would make the topic reject its batch. */
@@ -131,7 +131,7 @@ final class GatewayPublisher implements AutoCloseable {
 
   @Override
   public void close() {
-    ticks.cancel(false);
+    ticks.cancel();
     synchronized (this) {
       closed = true;
       BrokerError error = BrokerErrors.unknownOutcome("this node is shutting down");

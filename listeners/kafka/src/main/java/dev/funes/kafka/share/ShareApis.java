@@ -31,13 +31,11 @@ public record ShareApis(List<KafkaApi> apis, ShareAdmin admin) {
     SessionAccess access = new SessionAccess(broker, clock, groups, queues);
     OffsetChanges changes = new OffsetChanges(broker, groups, queues, members);
     new ShareExpiry(node, groups, queues, members).start();
-    var _ =
-        node.timer()
-            .scheduleWithFixedDelay(
-                () -> members.expire(clock.millis()),
-                EXPIRY_INTERVAL_SECONDS,
-                EXPIRY_INTERVAL_SECONDS,
-                TimeUnit.SECONDS);
+    node.timer()
+        .every(
+            "expire share group members",
+            TimeUnit.SECONDS.toMillis(EXPIRY_INTERVAL_SECONDS),
+            () -> members.expire(clock.millis()));
     List<KafkaApi> apis =
         Stream.of(
                 KafkaApi.of(

@@ -60,9 +60,7 @@ final class ShareExpiry {
   }
 
   void start() {
-    var _ =
-        node.timer()
-            .scheduleWithFixedDelay(this::pass, passMillis, passMillis, TimeUnit.MILLISECONDS);
+    node.timer().every("expire share groups", passMillis, this::pass);
   }
 
   private void pass() {

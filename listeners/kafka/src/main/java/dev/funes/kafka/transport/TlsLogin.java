@@ -6,6 +6,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.RequestContext;
+import dev.funes.concurrent.TaskFailures;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.sasl.SaslExchange;
 import dev.funes.listener.AcceptedClient;
@@ -234,11 +235,13 @@ final class TlsLogin implements KafkaLogin {
         channel
             .eventLoop()
             .scheduleWithFixedDelay(
-                () -> {
-                  if (isRevoked()) {
-                    close(REVOKED);
-                  }
-                },
+                TaskFailures.reporting(
+                    "close a revoked connection",
+                    () -> {
+                      if (isRevoked()) {
+                        close(REVOKED);
+                      }
+                    }),
                 REVOCATION_CHECK_SECONDS,
                 REVOCATION_CHECK_SECONDS,
                 TimeUnit.SECONDS);

@@ -53,7 +53,7 @@ final class ClassicCoordinator implements AutoCloseable {
     this.replica = replica;
     this.limits = new ClassicLimits(configured.membersMax(), initialDelayMillis);
     this.clock = new Clocks(new ElapsedClock(), wallClock);
-    thread.every(TICK_MILLIS, this::tick);
+    thread.every("check classic group timeouts", TICK_MILLIS, this::tick);
   }
 
   /** Runs an operation on a group. The operation passes its future to the group to complete. */

@@ -1,47 +1,31 @@
 package dev.funes.broker.group.coordinator;
 
+import dev.funes.concurrent.Scheduler;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The thread on which a coordinator runs its consumer groups. Any thread may call. */
 public final class CoordinatorThread implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(CoordinatorThread.class);
 
-  private final ScheduledExecutorService executor;
+  private final Scheduler executor;
 
   public CoordinatorThread(String name) {
-    executor =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name(name).daemon().factory());
+    executor = new Scheduler(name);
   }
 
   /** Behind everything that was handed in before; false when the node closes. */
   public boolean execute(Runnable task) {
-    try {
-      executor.execute(safe(task));
-      return true;
-    } catch (RejectedExecutionException e) {
-      return false;
-    }
+    return executor.execute("coordinate groups", task);
   }
 
   void later(long millis, Runnable task) {
-    try {
-      var _ = executor.schedule(safe(task), millis, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("the coordinator is closed", e);
-    }
+    executor.after("retry a group change", millis, task);
   }
 
-  public void every(long millis, Runnable task) {
-    var _ = executor.scheduleWithFixedDelay(safe(task), millis, millis, TimeUnit.MILLISECONDS);
+  public void every(String name, long millis, Runnable task) {
+    executor.every(name, millis, task);
   }
 
   /** On this thread, whichever one completes the future; null when it fails. */
@@ -54,23 +38,12 @@ public final class CoordinatorThread implements AutoCloseable {
   public void close() {
     executor.shutdown();
     try {
-      if (!executor.awaitTermination(1, TimeUnit.SECONDS)) {
+      if (!executor.awaitTermination(Duration.ofSeconds(1))) {
         executor.shutdownNow();
       }
     } catch (InterruptedException e) {
       executor.shutdownNow();
       Thread.currentThread().interrupt();
     }
-  }
-
-  /** An exception would end a repeated task without a word. */
-  private static Runnable safe(Runnable task) {
-    return () -> {
-      try {
-        task.run();
-      } catch (RuntimeException e) {
-        LOG.error("a coordinator task failed; other tasks continue", e);
-      }
-    };
   }
 }

@@ -1,12 +1,12 @@
 package dev.funes.broker.queue.engine;
 
 import dev.funes.broker.QueueLookup;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.Queue;
 import dev.funes.replication.node.Replica;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongSupplier;
 import java.util.function.ObjIntConsumer;
 
@@ -24,7 +24,7 @@ record EngineContext(
     Executor fetches,
     Executor filters,
     ValueDecoder decoder,
-    ScheduledExecutorService timer,
+    Scheduler timer,
     InstantSource clock,
     LongSupplier elapsedMillis,
     NodeMemory memory,

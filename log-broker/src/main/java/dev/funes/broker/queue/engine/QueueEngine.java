@@ -10,6 +10,7 @@ import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.group.coordinator.ElapsedClock;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.PartitionId;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.DescribePartsRequest;
 import dev.funes.proto.v1.DescribePartsResponse;
@@ -46,8 +47,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 
@@ -74,10 +73,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
       Executor filters,
       ValueDecoder decoder,
       InstantSource clock) {
-    ScheduledThreadPoolExecutor timer =
-        new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().name("funes-queue-timer").daemon().factory());
-    timer.setRemoveOnCancelPolicy(true);
+    Scheduler timer = new Scheduler("funes-queue-timer");
     this.context =
         new EngineContext(
             routing.replica(),
@@ -95,11 +91,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
   }
 
   public void start() {
-    var _ =
-        context
-            .timer()
-            .scheduleWithFixedDelay(
-                this::elapsedMillis, 0, CLOCK_READING_MILLIS, TimeUnit.MILLISECONDS);
+    context.timer().nowAndEvery("read the queue clock", CLOCK_READING_MILLIS, this::elapsedMillis);
     leaderships.start();
     context.replica().setRetentionFloor(this::retentionFloor);
   }

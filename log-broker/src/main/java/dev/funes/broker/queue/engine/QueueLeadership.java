@@ -14,7 +14,6 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -96,11 +95,10 @@ final class QueueLeadership {
                     shards().forEach(QueueRunner::wake);
                     context.queues().all().values().forEach(this::refresh);
                   } else {
-                    var _ =
-                        context.timer().schedule(this::start, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+                    context.timer().after("load queues", RETRY_MILLIS, this::start);
                   }
                 },
-                context.timer());
+                context.timer().executor("load queues"));
   }
 
   /** Runs a step of the queue, if it has partitions in this Raft group. */

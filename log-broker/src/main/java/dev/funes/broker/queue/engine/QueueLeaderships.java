@@ -11,7 +11,6 @@ import dev.funes.replication.node.Replica;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,10 +110,6 @@ final class QueueLeaderships {
 
   /** The notifications arrive on apply threads, which must not wait for a lock. */
   private void later(Runnable task) {
-    try {
-      context.timer().execute(task);
-    } catch (RejectedExecutionException e) {
-      // The engine has closed.
-    }
+    context.timer().execute("update queue leadership", task);
   }
 }

@@ -1,8 +1,6 @@
 package dev.funes.broker.queue.engine;
 
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
+import dev.funes.concurrent.Scheduler;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -14,17 +12,17 @@ final class QueueTurnScheduler {
   /** Deadlines follow the wall clock, which can jump. */
   private static final long SLEEP_MILLIS_MAX = 10_000;
 
-  private final ScheduledExecutorService timer;
+  private final Scheduler timer;
   private final Runnable begin;
 
   // Guarded by this.
   private boolean busy;
   private boolean wanted;
-  private @Nullable ScheduledFuture<?> alarm;
+  private Scheduler.@Nullable Task alarm;
   private long alarmNanos;
 
   /** The action starts a turn, and must not block. */
-  QueueTurnScheduler(ScheduledExecutorService timer, Runnable begin) {
+  QueueTurnScheduler(Scheduler timer, Runnable begin) {
     this.timer = timer;
     this.begin = begin;
   }
@@ -62,14 +60,10 @@ final class QueueTurnScheduler {
       return;
     }
     if (alarm != null) {
-      alarm.cancel(false);
+      alarm.cancel();
     }
-    try {
-      alarm = timer.schedule(this::ring, millis, TimeUnit.MILLISECONDS);
-      alarmNanos = nanos;
-    } catch (RejectedExecutionException e) {
-      alarm = null; // The engine has closed.
-    }
+    alarm = timer.after("wake a queue", millis, this::ring);
+    alarmNanos = nanos;
   }
 
   private void ring() {

@@ -5,6 +5,7 @@ import dev.funes.broker.PeerClient;
 import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PollRounds;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.proto.v1.AddressServiceGrpc;
 import dev.funes.proto.v1.AdvertisedAddressRequest;
 import dev.funes.proto.v1.AdvertisedAddressResponse;
@@ -13,8 +14,6 @@ import dev.funes.replication.node.Replica;
 import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The addresses that nodes advertise to clients, where they differ from the internal ones.
@@ -70,8 +69,8 @@ final class AdvertisedAddresses extends AddressServiceGrpc.AddressServiceImplBas
     responses.onCompleted();
   }
 
-  void start(ScheduledExecutorService timer) {
-    var _ = timer.scheduleWithFixedDelay(this::pollRound, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+  void start(Scheduler timer) {
+    timer.nowAndEvery("poll advertised addresses", POLL_MILLIS, this::pollRound);
   }
 
   private void pollRound() {

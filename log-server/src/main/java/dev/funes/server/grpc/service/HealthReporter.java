@@ -1,11 +1,10 @@
 package dev.funes.server.grpc.service;
 
 import dev.funes.broker.Broker;
+import dev.funes.concurrent.Scheduler;
 import io.grpc.BindableService;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /** Reports the node's readiness through the standard gRPC health service. */
 final class HealthReporter {
@@ -23,8 +22,8 @@ final class HealthReporter {
     return health.getHealthService();
   }
 
-  void start(ScheduledExecutorService timer) {
-    var _ = timer.scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+  void start(Scheduler timer) {
+    timer.nowAndEvery("report gRPC health", POLL_MILLIS, this::poll);
   }
 
   /** Reports NOT_SERVING from now on, so that clients move before the node closes. */
