@@ -45,7 +45,7 @@ public record GatewayCaller(Broker broker, RequestContext context, String virtua
         .exceptionallyCompose(
             failure ->
                 failedFuture(
-                    Futures.failedWith(failure, ErrorCode.PERMISSION_DENIED)
+                    BrokerCalls.failedWith(failure, ErrorCode.PERMISSION_DENIED)
                         ? new GatewayException(
                             Kind.ACCESS_DENIED,
                             "user %s has no WRITE permission on the topic of %s"

@@ -46,7 +46,7 @@ public final class MoveTasks {
 
   /** Returns the latest tasks of a queue, newest first. */
   public CompletableFuture<List<Task>> list(Queue source) {
-    return Futures.retryIdempotent(broker.catalog()::sync)
+    return BrokerCalls.retryIdempotent(broker.catalog()::sync)
         .thenApply(catalog -> tasks(catalog.get(key(source))));
   }
 
@@ -114,7 +114,7 @@ public final class MoveTasks {
   }
 
   private CompletableFuture<List<Task>> change(Queue source, UnaryOperator<List<Task>> change) {
-    return Futures.retryIdempotent(
+    return BrokerCalls.retryIdempotent(
         () -> broker.catalog().sync().thenCompose(catalog -> attempt(catalog, source, change)));
   }
 

@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.TransferLeaderRequest;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
@@ -47,7 +48,7 @@ class GatewayClusterTest {
       assertThat(a.ready("raced")).isEqualTo(1);
       onEach(all, api -> api.unbind(toQueue("raced", "raced", api.toString())));
       assertThat(
-              Futures.retryIdempotent(b.broker.catalog()::sync)
+              BrokerCalls.retryIdempotent(b.broker.catalog()::sync)
                   .join()
                   .get(CatalogKind.EXCHANGE, "exchange.raced"))
           .isNull();
@@ -116,8 +117,8 @@ class GatewayClusterTest {
     List<CompletableFuture<PublishResult>> second = new ArrayList<>();
     try (TestClient a = new TestClient(CLUSTER, leader % 3 + 1);
         TestClient b = new TestClient(CLUSTER, (leader + 1) % 3 + 1)) {
-      Futures.retryIdempotent(a.broker.catalog()::sync).join();
-      Futures.retryIdempotent(b.broker.catalog()::sync).join();
+      BrokerCalls.retryIdempotent(a.broker.catalog()::sync).join();
+      BrokerCalls.retryIdempotent(b.broker.catalog()::sync).join();
       for (int i = 0; i < count; i++) {
         first.add(publishOnce(a, i, "a" + i));
         second.add(publishOnce(b, i, "b" + i));
@@ -209,7 +210,7 @@ class GatewayClusterTest {
               .setRaftGroup(groupOf("moved").value())
               .setNodeId(leaderOf("moved") % 3 + 1)
               .build();
-      Futures.retryIdempotent(
+      BrokerCalls.retryIdempotent(
               () -> client.broker.cluster().transferLeader(client.context, transfer))
           .join();
 

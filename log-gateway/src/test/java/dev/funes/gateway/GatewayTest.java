@@ -21,6 +21,7 @@ import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogKind;
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayException.Difference;
 import dev.funes.gateway.GatewayException.Kind;
 import dev.funes.gateway.GatewayException.Setting;
@@ -375,7 +376,7 @@ class GatewayTest {
       }
       if ((i + 1) % 500 == 0) {
         CatalogChange change = new CatalogChange(steps);
-        Futures.retryIdempotent(() -> client.broker.catalog().change(change)).join();
+        BrokerCalls.retryIdempotent(() -> client.broker.catalog().change(change)).join();
         steps.clear();
       }
     }
@@ -541,7 +542,8 @@ class GatewayTest {
             .setEffect(AclEffect.ACL_EFFECT_ALLOW);
       }
     }
-    Futures.retryIdempotent(() -> client.broker.security().addAcls(client.context, request.build()))
+    BrokerCalls.retryIdempotent(
+            () -> client.broker.security().addAcls(client.context, request.build()))
         .join();
   }
 

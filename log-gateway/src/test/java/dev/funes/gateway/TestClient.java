@@ -10,6 +10,7 @@ import dev.funes.broker.ListenerContext;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.RequestContext;
+import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.ExchangeType;
 import dev.funes.security.Principal;
 import dev.funes.server.testing.FunesCluster;
@@ -113,7 +114,7 @@ final class TestClient implements AutoCloseable {
   }
 
   long endOffset(String topic) {
-    return Futures.retryIdempotent(
+    return BrokerCalls.retryIdempotent(
             () ->
                 broker
                     .log()

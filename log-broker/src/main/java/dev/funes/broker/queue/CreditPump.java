@@ -2,6 +2,7 @@ package dev.funes.broker.queue;
 
 import dev.funes.broker.QueueSink;
 import dev.funes.broker.Retry;
+import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.LeaseRecordsResponse;
@@ -106,7 +107,7 @@ final class CreditPump {
         interrupt(source);
       }
     }
-    return Futures.ended(calls);
+    return Futures.allEnded(calls);
   }
 
   void resume() {

@@ -8,6 +8,7 @@ import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
 import dev.funes.broker.Retry;
+import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.HolderRenewal;
 import dev.funes.proto.v1.LeaseRecordsRequest;
@@ -258,7 +259,7 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
 
   /** Never fails: a leader that cannot be reached forgets the holder by itself. */
   private CompletableFuture<Void> onEveryLink(Function<LeaderLink, CompletableFuture<Void>> call) {
-    return Futures.ended(
+    return Futures.allEnded(
         links.values().stream().map(link -> retry.idempotent(() -> call.apply(link))).toList());
   }
 
@@ -294,7 +295,11 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
   }
 
   private <T> CompletableFuture<T> whileOpen(Supplier<CompletableFuture<T>> operation) {
-    return serially(() -> ended.isDone() ? Futures.failed(ended.join()) : operation.get());
+    return serially(
+        () ->
+            ended.isDone()
+                ? CompletableFuture.failedFuture(new BrokerException(ended.join()))
+                : operation.get());
   }
 
   private <T> CompletableFuture<T> serially(Supplier<CompletableFuture<T>> operation) {

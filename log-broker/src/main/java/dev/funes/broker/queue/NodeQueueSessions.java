@@ -6,6 +6,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.QueueSink;
 import dev.funes.broker.quota.ConnectionQuota;
+import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.HolderRenewal;
 import dev.funes.proto.v1.OpenConsumer;
 import dev.funes.proto.v1.RenewHoldersRequest;
@@ -90,7 +91,7 @@ final class NodeQueueSessions {
           }
         };
     var _ =
-        Futures.ended(open.stream().map(session -> session.keepAlive(collector)).toList())
+        Futures.allEnded(open.stream().map(session -> session.keepAlive(collector)).toList())
             .thenRun(() -> byGroup.forEach(this::sendAll));
   }
 

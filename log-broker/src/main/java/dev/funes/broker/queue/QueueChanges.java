@@ -2,6 +2,7 @@ package dev.funes.broker.queue;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
@@ -9,6 +10,7 @@ import dev.funes.broker.PeerClient;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.Retry;
 import dev.funes.broker.routing.OffsetLookup;
+import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.ForwardingReport;
 import dev.funes.proto.v1.PurgePartsRequest;
 import dev.funes.proto.v1.PurgeQueueRequest;
@@ -154,16 +156,17 @@ final class QueueChanges {
       Retry retry, List<Q> requests, Function<Q, CompletableFuture<R>> change) {
     List<CompletableFuture<R>> calls =
         requests.stream().map(request -> retry.nonIdempotent(() -> change.apply(request))).toList();
-    return Futures.all(calls)
+    return Futures.results(calls)
         .exceptionallyCompose(
             failure -> {
               BrokerError error = BrokerErrors.from(failure);
               boolean partly = !calls.stream().allMatch(QueueChanges::wasRejected);
-              return Futures.failed(
-                  partly && error.code() != ErrorCode.UNKNOWN_OUTCOME
-                      ? BrokerErrors.unknownOutcome(
-                          "not every partition was changed: " + error.message())
-                      : error);
+              return CompletableFuture.failedFuture(
+                  new BrokerException(
+                      partly && error.code() != ErrorCode.UNKNOWN_OUTCOME
+                          ? BrokerErrors.unknownOutcome(
+                              "not every partition was changed: " + error.message())
+                          : error));
             });
   }
 

@@ -5,6 +5,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.Retry;
+import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.DescribePartsRequest;
 import dev.funes.proto.v1.DescribePartsResponse.Parts;
 import dev.funes.proto.v1.DescribeQueueResponse;
@@ -67,7 +68,7 @@ final class QueueDescriptions {
                             }
                           }));
             });
-    return Futures.ended(calls)
+    return Futures.allEnded(calls)
         .thenApply(_ -> queues.stream().map(queue -> merge(queue, reports, errors)).toList());
   }
 

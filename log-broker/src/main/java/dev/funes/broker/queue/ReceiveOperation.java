@@ -1,6 +1,7 @@
 package dev.funes.broker.queue;
 
 import dev.funes.broker.Retry;
+import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.LeaseRecordsResponse;
@@ -86,7 +87,7 @@ final class ReceiveOperation {
                     }
                   }));
     }
-    var _ = Futures.ended(watches).thenRun(() -> result.complete(false));
+    var _ = Futures.allEnded(watches).thenRun(() -> result.complete(false));
     var _ = result.whenComplete((_, _) -> calls.forEach(Futures::cancel));
     return result;
   }
@@ -129,7 +130,7 @@ final class ReceiveOperation {
                 .setRecordsMax(recordsLeft)
                 .setBytesMax(bytesLeft)
                 .build());
-    return Futures.ended(List.of(call))
+    return Futures.ended(call)
         .thenCompose(
             _ -> {
               if (call.isCompletedExceptionally()) {

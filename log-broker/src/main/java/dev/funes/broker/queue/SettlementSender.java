@@ -6,6 +6,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.Retry;
+import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.QueueParts;
 import dev.funes.proto.v1.SettlePartsRequest;
@@ -52,7 +53,7 @@ final class SettlementSender {
                                 results[indexes.get(i)] = some.get(i);
                               }
                             })));
-    return Futures.all(calls)
+    return Futures.results(calls)
         .thenApply(_ -> SettleResponse.newBuilder().addAllResults(Arrays.asList(results)).build());
   }
 

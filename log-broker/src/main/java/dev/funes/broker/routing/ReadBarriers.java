@@ -4,8 +4,10 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.SharedCall;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +21,8 @@ public final class ReadBarriers {
 
   private final Replica replica;
   private final Executor executor;
-  private final SharedBarrier<ClusterView> shared = new SharedBarrier<>(this::view);
+  private final SharedCall<ClusterView> shared =
+      new SharedCall<>(this::view, Duration.ofMillis(20));
 
   ReadBarriers(Replica replica, Executor executor) {
     this.replica = replica;
@@ -39,7 +42,7 @@ public final class ReadBarriers {
    * where any client can cause a call, such as to confirm a denial.
    */
   public CompletableFuture<ClusterView> sharedView() {
-    return shared.await();
+    return shared.call();
   }
 
   /**

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Retry;
 import dev.funes.proto.v1.SettleResponse;
@@ -51,7 +52,10 @@ final class SettlementSenderTest {
   void aChangeThatSomeLeadersMadeHasAnUnknownOutcome() {
     BrokerError full = BrokerErrors.of(ErrorCode.DISK_FULL, "full");
     Function<Boolean, CompletableFuture<Boolean>> change =
-        succeeds -> succeeds ? CompletableFuture.completedFuture(true) : Futures.failed(full);
+        succeeds ->
+            succeeds
+                ? CompletableFuture.completedFuture(true)
+                : CompletableFuture.failedFuture(new BrokerException(full));
 
     assertThat(
             BrokerErrors.from(

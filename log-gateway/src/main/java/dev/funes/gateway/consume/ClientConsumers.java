@@ -2,9 +2,9 @@ package dev.funes.gateway.consume;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.Disposition;
-import dev.funes.gateway.Futures;
 import dev.funes.gateway.GetResult;
 import dev.funes.gateway.MessageSink;
 import dev.funes.gateway.ReceivedMessage;

@@ -5,8 +5,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.ConsumerSubscription;
-import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.MessageSink;
 import dev.funes.gateway.ReceivedMessage;
@@ -56,7 +57,7 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
     this.queue = queue;
     this.sink = sink;
     this.settler =
-        new LeaseSettler(queue::settle, Futures::retryIdempotent, executor, this::release);
+        new LeaseSettler(queue::settle, BrokerCalls::retryIdempotent, executor, this::release);
     this.onEnd = onEnd;
   }
 
@@ -142,7 +143,7 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
       unsettled++; // Keeps the session while the call is in flight.
     }
     return session
-        .thenCompose(opened -> Futures.retryIdempotent(() -> opened.receive(1)))
+        .thenCompose(opened -> BrokerCalls.retryIdempotent(() -> opened.receive(1)))
         .thenApply(deliveries -> leases(deliveries).stream().findFirst())
         .whenComplete((_, _) -> release(1));
   }

@@ -3,7 +3,8 @@ package dev.funes.gateway.consume;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.ErrorCode;
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayException;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
@@ -115,7 +116,7 @@ final class LeaseSettler {
     }
     AtomicReference<List<Settlement>> open = new AtomicReference<>(request.settlements());
     var _ =
-        Futures.ignoring(ErrorCode.UNKNOWN_QUEUE, retry.apply(() -> attempt(open)))
+        BrokerCalls.ignoring(ErrorCode.UNKNOWN_QUEUE, retry.apply(() -> attempt(open)))
             .whenComplete(
                 (_, failure) -> {
                   List<Settlement> repeated =

@@ -10,7 +10,7 @@ import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.gateway.BindingSpec;
-import dev.funes.gateway.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.route.BindingRouter;
@@ -57,7 +57,7 @@ public final class ClientBindings {
   }
 
   public CompletableFuture<Void> bind(BindingSpec spec) {
-    return Futures.retryIdempotent(
+    return BrokerCalls.retryIdempotent(
         () ->
             authorize(spec)
                 .thenCompose(
@@ -71,7 +71,7 @@ public final class ClientBindings {
   }
 
   public CompletableFuture<Void> unbind(BindingSpec spec) {
-    return Futures.retryIdempotentRemoval(
+    return BrokerCalls.retryIdempotentRemoval(
         () -> authorize(spec).thenCompose(to -> remove(stored(spec, to))));
   }
 

@@ -6,8 +6,8 @@ import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.ExchangeSpec;
-import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayException.Kind;
@@ -58,7 +58,7 @@ public final class ClientExchanges {
         .thenCompose(found -> found.isPresent() ? completedFuture(found.get()) : create(wanted))
         .thenCompose(
             exchange ->
-                Futures.retryIdempotent(() -> definitions.requireRouter(exchange.getTopic()))
+                BrokerCalls.retryIdempotent(() -> definitions.requireRouter(exchange.getTopic()))
                     .thenApply(_ -> exchange));
   }
 
@@ -99,7 +99,7 @@ public final class ClientExchanges {
   /** A repeated attempt leaves a later exchange with the same name alone. */
   private CompletableFuture<Void> remove(String name, boolean ifUnused) {
     AtomicLong firstId = new AtomicLong();
-    return Futures.retryIdempotent(
+    return BrokerCalls.retryIdempotent(
         () -> routes.sync().thenCompose(_ -> remove(name, ifUnused, firstId)));
   }
 
@@ -132,7 +132,7 @@ public final class ClientExchanges {
                 "DeclareExchange",
                 topic,
                 "",
-                Futures.retryIdempotent(() -> definitions.createIfAbsent(wanted))));
+                BrokerCalls.retryIdempotent(() -> definitions.createIfAbsent(wanted))));
   }
 
   private CompletableFuture<Void> requireCreate(Resource topic) {

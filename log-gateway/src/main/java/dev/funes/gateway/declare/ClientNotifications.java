@@ -5,8 +5,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.ExchangeSpec;
-import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayException.Kind;
@@ -79,7 +80,7 @@ public final class ClientNotifications implements NotificationApi {
         .broker()
         .authorizer()
         .ready(caller.context())
-        .thenCompose(_ -> Futures.retryIdempotent(routes::sync))
+        .thenCompose(_ -> BrokerCalls.retryIdempotent(routes::sync))
         .thenApply(
             _ ->
                 routes.exchanges().stream()
@@ -95,7 +96,7 @@ public final class ClientNotifications implements NotificationApi {
   @Override
   public CompletableFuture<Void> alter(
       String name, Function<Exchange, Map<String, String>> attributes) {
-    return Futures.retryIdempotent(
+    return BrokerCalls.retryIdempotent(
         () ->
             use(Operation.ALTER, name, true)
                 .thenCompose(
@@ -124,7 +125,8 @@ public final class ClientNotifications implements NotificationApi {
   CompletableFuture<Exchange> use(Operation operation, String name, boolean latest) {
     return caller
         .requireOnExchange(operation, name)
-        .thenCompose(_ -> latest ? Futures.retryIdempotent(routes::sync) : completedFuture(null))
+        .thenCompose(
+            _ -> latest ? BrokerCalls.retryIdempotent(routes::sync) : completedFuture(null))
         .thenCompose(_ -> definitions.use(caller.virtualHost(), name))
         .thenApply(
             found ->

@@ -4,8 +4,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.broker.ErrorCode;
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.DeclaredQueue;
-import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayException.Kind;
@@ -66,7 +67,7 @@ public final class ClientQueues {
                 given.autoDelete(),
                 given.arguments())
             : given;
-    return Futures.retryIdempotent(
+    return BrokerCalls.retryIdempotent(
         () ->
             requireDescribe(spec.name())
                 .thenCompose(_ -> routes.ready())
@@ -178,7 +179,7 @@ public final class ClientQueues {
             response -> routes.ready().thenCompose(_ -> created(response.getQueue(), empty)))
         .exceptionallyCompose(
             failure ->
-                Futures.failedWith(failure, ErrorCode.QUEUE_EXISTS)
+                BrokerCalls.failedWith(failure, ErrorCode.QUEUE_EXISTS)
                     ? definitions.conflict()
                     : failedFuture(failure));
   }

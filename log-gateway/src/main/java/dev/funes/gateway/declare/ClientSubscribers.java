@@ -3,7 +3,8 @@ package dev.funes.gateway.declare;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.exchange.ShownBindings;
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayException.Kind;
@@ -48,7 +49,7 @@ public final class ClientSubscribers implements SubscriberApi {
   @Override
   public CompletableFuture<Subscriber> subscribe(String name, Subscriber wanted) {
     Subscriber owned = wanted.toBuilder().setOwner(caller.context().principal().name()).build();
-    return Futures.retryIdempotent(
+    return BrokerCalls.retryIdempotent(
         () ->
             exchanges
                 .use(Operation.READ, name, true)
@@ -60,7 +61,7 @@ public final class ClientSubscribers implements SubscriberApi {
 
   @Override
   public CompletableFuture<Subscriber> confirm(String name, String token) {
-    return Futures.retryIdempotent(
+    return BrokerCalls.retryIdempotent(
             () ->
                 routes
                     .sync()
@@ -88,7 +89,7 @@ public final class ClientSubscribers implements SubscriberApi {
 
   @Override
   public CompletableFuture<Void> alter(String name, String id, UnaryOperator<Subscriber> change) {
-    return Futures.retryIdempotent(
+    return BrokerCalls.retryIdempotent(
         () ->
             authorizeChange(name, id)
                 .thenCompose(
@@ -114,7 +115,7 @@ public final class ClientSubscribers implements SubscriberApi {
 
   @Override
   public CompletableFuture<Void> unsubscribe(String name, String id) {
-    return Futures.retryIdempotentRemoval(
+    return BrokerCalls.retryIdempotentRemoval(
         () ->
             authorizeChange(name, id)
                 .thenCompose(

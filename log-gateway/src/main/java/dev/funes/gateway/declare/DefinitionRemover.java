@@ -11,9 +11,10 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.DeclaredQueue.ExchangeName;
-import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.route.RoutingTable;
 import dev.funes.proto.v1.DeleteQueueRequest;
@@ -54,7 +55,7 @@ public final class DefinitionRemover {
   /** Leaves a later tap with the same name alone. */
   public CompletableFuture<Void> deleteTap(StoredTap tap) {
     CatalogKey key = ExchangeEntries.key(tap);
-    return Futures.retryIdempotent(
+    return BrokerCalls.retryIdempotent(
         () -> {
           CatalogEntry entry = routes.catalog().get(key);
           return entry == null || !ExchangeEntries.tap(entry).equals(tap)
@@ -68,7 +69,7 @@ public final class DefinitionRemover {
    * of such an exchange gives it a new version, so one that is added meanwhile keeps it.
    */
   public CompletableFuture<Void> deleteIfAbandoned(String topic) {
-    return Futures.retryIdempotent(
+    return BrokerCalls.retryIdempotent(
         () -> {
           Catalog catalog = routes.catalog();
           CatalogEntry entry = catalog.get(CatalogKind.EXCHANGE, topic);
@@ -88,9 +89,9 @@ public final class DefinitionRemover {
     return deadLettersForwarded(queue)
         .thenCompose(
             _ ->
-                Futures.retryIdempotent(
+                BrokerCalls.retryIdempotent(
                     () ->
-                        Futures.ignoring(
+                        BrokerCalls.ignoring(
                             ErrorCode.UNKNOWN_QUEUE,
                             Futures.call(() -> broker.queues().delete(context, request.build())))))
         .thenCompose(_ -> deleteAbandoned(sources));
@@ -123,7 +124,7 @@ public final class DefinitionRemover {
         exists.thenCompose(
             found ->
                 found
-                    ? Futures.retryIdempotent(() -> requireNoDeadLetters(queue))
+                    ? BrokerCalls.retryIdempotent(() -> requireNoDeadLetters(queue))
                     : completedFuture(null)));
   }
 

@@ -15,7 +15,8 @@ import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogResult;
 import dev.funes.cluster.Topic;
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.route.RoutingTable;
@@ -33,7 +34,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>An operation reads this node's catalog, and proposes a change that expects the versions it has
  * read. If another node was faster, the change fails with UNAVAILABLE once this node has caught up,
- * and {@link Futures#retryIdempotent} runs the operation again.
+ * and {@link BrokerCalls#retryIdempotent} runs the operation again.
  */
 public final class DefinitionWriter {
   static final String RESERVED_PREFIX = "amq.";
@@ -65,11 +66,12 @@ public final class DefinitionWriter {
             found -> {
               Optional<Exchange> builtIn = builtIn(virtualHost, name);
               if (found.isPresent() && found.get().getOrdered()) {
-                return Futures.retryIdempotent(() -> requireRouter(topic)).thenApply(_ -> found);
+                return BrokerCalls.retryIdempotent(() -> requireRouter(topic))
+                    .thenApply(_ -> found);
               }
               return found.isPresent() || builtIn.isEmpty()
                   ? completedFuture(found)
-                  : Futures.retryIdempotent(() -> createIfAbsent(builtIn.get()))
+                  : BrokerCalls.retryIdempotent(() -> createIfAbsent(builtIn.get()))
                       .thenApply(Optional::of);
             });
   }
@@ -118,8 +120,8 @@ public final class DefinitionWriter {
         .thenApply(result -> result instanceof CatalogResult.Changed)
         .exceptionallyCompose(
             failure ->
-                Futures.failedWith(failure, ErrorCode.TOPIC_EXISTS)
-                        || Futures.failedWith(failure, ErrorCode.UNKNOWN_TOPIC)
+                BrokerCalls.failedWith(failure, ErrorCode.TOPIC_EXISTS)
+                        || BrokerCalls.failedWith(failure, ErrorCode.UNKNOWN_TOPIC)
                     ? completedFuture(false)
                     : failedFuture(failure))
         .thenCompose(changed -> changed ? routes.ready() : conflict());

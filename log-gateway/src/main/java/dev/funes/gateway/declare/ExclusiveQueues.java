@@ -8,8 +8,9 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.DeclaredQueue;
-import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.QueueArguments;
@@ -127,7 +128,7 @@ public final class ExclusiveQueues {
             .setTapId(tap.address().id())
             .build();
     TapQueue queue = add(tap, spec, () -> removals.deleteTap(entry));
-    return Futures.retryIdempotent(() -> put(entry))
+    return BrokerCalls.retryIdempotent(() -> put(entry))
         .whenComplete(
             (created, _) -> {
               if (created == null || !created) {

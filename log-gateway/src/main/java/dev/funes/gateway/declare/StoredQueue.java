@@ -8,8 +8,9 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.DeclaredQueue;
-import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.QueueStatus;
@@ -130,7 +131,8 @@ final class StoredQueue implements QueueHandle {
   @Override
   public CompletableFuture<Long> purge() {
     PurgeQueueRequest request = PurgeQueueRequest.newBuilder().setQueue(resource).build();
-    return withClientName(Futures.retryNonIdempotent(() -> queues.purge(caller.context(), request)))
+    return withClientName(
+            BrokerCalls.retryNonIdempotent(() -> queues.purge(caller.context(), request)))
         .thenApply(PurgeQueueResponse::getCount);
   }
 
@@ -207,7 +209,7 @@ final class StoredQueue implements QueueHandle {
   }
 
   private <T> CompletableFuture<T> idempotent(Supplier<CompletableFuture<T>> operation) {
-    return withClientName(Futures.retryIdempotent(operation));
+    return withClientName(BrokerCalls.retryIdempotent(operation));
   }
 
   /** Replaces the broker's name for a missing queue with the client's. */
@@ -215,7 +217,7 @@ final class StoredQueue implements QueueHandle {
     return operation.exceptionallyCompose(
         failure ->
             failedFuture(
-                Futures.failedWith(failure, ErrorCode.UNKNOWN_QUEUE)
+                BrokerCalls.failedWith(failure, ErrorCode.UNKNOWN_QUEUE)
                     ? caller.noQueue(name())
                     : failure));
   }

@@ -1,8 +1,8 @@
 package dev.funes.gateway.forward;
 
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.DeathHistory;
 import dev.funes.gateway.DeclaredQueue;
-import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.MoveTasks;

@@ -2,11 +2,11 @@ package dev.funes.gateway.node;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.ExchangeSpec;
-import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GetResult;

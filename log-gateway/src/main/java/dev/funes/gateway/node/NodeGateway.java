@@ -6,9 +6,10 @@ import dev.funes.broker.ListenerContext;
 import dev.funes.broker.NodeService;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.NodeId;
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.AllowedUrls;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.DeclaredQueue;
-import dev.funes.gateway.Futures;
 import dev.funes.gateway.Gateway;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayClient;
@@ -111,7 +112,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
                 GatewayException.Kind.INVALID, "the virtual host must not be empty");
           }
           GatewayLimits.requireName("a virtual host", virtualHost);
-          return Futures.retryIdempotent(broker.catalog()::requireFeatureLevel)
+          return BrokerCalls.retryIdempotent(broker.catalog()::requireFeatureLevel)
               .thenApply(_ -> client(new GatewayCaller(broker, context, virtualHost)));
         });
   }

@@ -5,7 +5,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.quota.ConnectionThrottle;
 import dev.funes.cluster.Topic;
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
@@ -185,7 +186,7 @@ public final class ClientPublisher {
                   RouteTargets targets = lookup.get();
                   return !targets.isEmpty() || routes.hasSyncedRecently()
                       ? completedFuture(targets)
-                      : Futures.retryIdempotent(routes::sync).thenApply(_ -> lookup.get());
+                      : BrokerCalls.retryIdempotent(routes::sync).thenApply(_ -> lookup.get());
                 });
     return byName && !caller.context().principal().isUnrestricted()
         ? found.thenCompose(targets -> authorizeQueues(keys, targets).thenApply(_ -> targets))

@@ -5,7 +5,8 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.InternalNames;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.route.RoutingDropReason;
 import dev.funes.proto.v1.ForwardingReport;
 import dev.funes.proto.v1.Queue;
@@ -68,7 +69,7 @@ public final class DropCounts {
     return Futures.call(() -> broker.queues().report(queue, report))
         .exceptionally(
             failure -> {
-              if (!Futures.failedWith(failure, ErrorCode.UNKNOWN_OUTCOME)) {
+              if (!BrokerCalls.failedWith(failure, ErrorCode.UNKNOWN_OUTCOME)) {
                 counts.forEach((reason, count) -> add(queue.getQueueId(), reason, count));
               }
               return null;

@@ -7,7 +7,8 @@ import dev.funes.broker.ListenerContext;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.Topic;
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
@@ -284,7 +285,7 @@ public final class MessageDispatcher implements AutoCloseable {
     for (MessageCopy copy : copies) {
       last = publisher.append(copy.topic(), copy.record(), copy.bytes(), sender);
       // A queue that is deleted meanwhile would have lost the message anyway.
-      appends.add(Futures.ignoring(ErrorCode.UNKNOWN_TOPIC, last.committed()));
+      appends.add(BrokerCalls.ignoring(ErrorCode.UNKNOWN_TOPIC, last.committed()));
     }
     CompletableFuture<Void> all = appends.size() == 1 ? appends.getFirst() : Futures.all(appends);
     return new Dispatched(

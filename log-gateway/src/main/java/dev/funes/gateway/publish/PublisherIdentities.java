@@ -1,7 +1,7 @@
 package dev.funes.gateway.publish;
 
 import dev.funes.broker.ProducerGrant;
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.Futures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package dev.funes.gateway.publish;
 
 import dev.funes.broker.SchemaCheck;
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.route.RoutingDropReason;
 import java.util.List;

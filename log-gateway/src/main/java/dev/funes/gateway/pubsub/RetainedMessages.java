@@ -4,7 +4,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.ByteString;
 import dev.funes.broker.RowApi;
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.SharedCall;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.PatternTrie;
@@ -96,7 +97,7 @@ public final class RetainedMessages {
         literal.size() == pattern.size()
             ? RowTableClient.after(prefix)
             : RowTableClient.endOf(prefix);
-    return Futures.retryIdempotent(() -> progress.require(topicId, offset))
+    return BrokerCalls.retryIdempotent(() -> progress.require(topicId, offset))
         .thenCompose(
             _ ->
                 rows.scan(

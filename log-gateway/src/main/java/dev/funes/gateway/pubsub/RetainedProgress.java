@@ -2,6 +2,7 @@ package dev.funes.gateway.pubsub;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.funes.concurrent.SharedCall;
 import dev.funes.gateway.GatewayException;
 import dev.funes.proto.v1.RetainedPosition;
 import java.util.List;

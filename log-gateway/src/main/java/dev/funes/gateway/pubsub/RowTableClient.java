@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import dev.funes.broker.RowApi;
-import dev.funes.gateway.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.proto.v1.AccessRowsRequest;
 import dev.funes.proto.v1.AccessRowsResponse;
 import dev.funes.proto.v1.RowTable;
@@ -87,6 +87,6 @@ public record RowTableClient(RowApi api, RowTable table) {
 
   private CompletableFuture<AccessRowsResponse> access(AccessRowsRequest.Builder builder) {
     AccessRowsRequest request = builder.build();
-    return Futures.retryIdempotent(() -> api.access(request));
+    return BrokerCalls.retryIdempotent(() -> api.access(request));
   }
 }

@@ -1,6 +1,7 @@
 package dev.funes.gateway.pubsub;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.concurrent.SharedCall;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.PatternTrie;
 import dev.funes.gateway.transientqueue.PartitionFollower;

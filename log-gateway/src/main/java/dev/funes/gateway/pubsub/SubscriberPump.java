@@ -3,7 +3,7 @@ package dev.funes.gateway.pubsub;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.quota.ConnectionThrottle;
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.TopicDelivery;

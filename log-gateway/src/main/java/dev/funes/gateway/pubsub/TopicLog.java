@@ -8,7 +8,7 @@ import dev.funes.broker.FetchRange;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.Topic;
-import dev.funes.gateway.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.transientqueue.PartitionFollower;
 import dev.funes.record.LogRecord;
 import io.micrometer.core.instrument.Counter;
@@ -93,7 +93,7 @@ record TopicLog(
   }
 
   private CompletableFuture<Long> offset(OffsetQuery query) {
-    return Futures.retryIdempotent(
+    return BrokerCalls.retryIdempotent(
         () ->
             broker
                 .log()

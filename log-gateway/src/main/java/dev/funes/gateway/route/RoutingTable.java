@@ -9,7 +9,7 @@ import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogUpdate;
-import dev.funes.gateway.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.NotificationFormat;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.StoredBinding;
@@ -80,7 +80,7 @@ public final class RoutingTable {
   public CompletableFuture<Void> ready() {
     return hasSynced && catalog.current().version() <= indexedVersion.get()
         ? completedFuture(null)
-        : Futures.retryIdempotent(this::sync);
+        : BrokerCalls.retryIdempotent(this::sync);
   }
 
   /** False if this node may have missed a change because it was cut off from the others. */
@@ -96,7 +96,7 @@ public final class RoutingTable {
               T known = lookup.get();
               return known != null
                   ? completedFuture(Optional.of(known))
-                  : Futures.retryIdempotent(this::sync)
+                  : BrokerCalls.retryIdempotent(this::sync)
                       .thenApply(_ -> Optional.ofNullable(lookup.get()));
             });
   }

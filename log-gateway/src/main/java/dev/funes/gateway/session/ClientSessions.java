@@ -1,6 +1,6 @@
 package dev.funes.gateway.session;
 
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.TopicSession;

@@ -5,7 +5,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.funes.broker.HolderApi;
 import dev.funes.broker.SessionKeys;
 import dev.funes.cluster.NodeId;
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.session.SessionRows.Stored;
 import dev.funes.proto.v1.StoredProgress;
@@ -40,7 +41,7 @@ record SessionAcquisition(
 
   /** Returns the session if it is resumed. */
   CompletableFuture<Optional<Stored>> run() {
-    return Futures.retryIdempotent(
+    return BrokerCalls.retryIdempotent(
         () -> node.rows().read(name).thenCompose(this::recall).thenCompose(this::claim), abandoned);
   }
 

@@ -7,7 +7,7 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.forward.NodeAbsences;
 import dev.funes.gateway.session.SessionRows.Indexed;

@@ -2,9 +2,9 @@ package dev.funes.gateway.session;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.Futures;
+import dev.funes.concurrent.SharedCall;
 import dev.funes.gateway.GatewayException;
-import dev.funes.gateway.pubsub.SharedCall;
 import dev.funes.proto.v1.StoredSession;
 import dev.funes.proto.v1.StoredWill;
 import dev.funes.proto.v1.TableRow;

@@ -2,7 +2,7 @@ package dev.funes.gateway.session;
 
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.Topic;
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;

@@ -9,7 +9,7 @@ import dev.funes.broker.FetchRange;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.Topic;
-import dev.funes.gateway.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.proto.v1.CreateTopicRequest;
 import dev.funes.proto.v1.TopicSettings;
 import dev.funes.record.LogRecord;
@@ -60,8 +60,8 @@ final class InboxReader implements PartitionFollower.Reader {
   CompletableFuture<Void> start() {
     if (started == null || started.isCompletedExceptionally()) {
       started =
-          Futures.retryIdempotent(this::create)
-              .thenCompose(_ -> Futures.retryIdempotent(this::endOffset))
+          BrokerCalls.retryIdempotent(this::create)
+              .thenCompose(_ -> BrokerCalls.retryIdempotent(this::endOffset))
               .thenAcceptAsync(this::follow, thread);
     }
     return started;
@@ -69,7 +69,7 @@ final class InboxReader implements PartitionFollower.Reader {
 
   /** Completes once every record that was committed before this call has been read. */
   CompletableFuture<Void> catchUp() {
-    return Futures.retryIdempotent(this::endOffset).thenComposeAsync(this::whenRead, thread);
+    return BrokerCalls.retryIdempotent(this::endOffset).thenComposeAsync(this::whenRead, thread);
   }
 
   /** The first offset that has not been passed to the taps. */

@@ -13,9 +13,9 @@ import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import dev.funes.gateway.BindingSpec;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.ExchangeSpec;
-import dev.funes.gateway.Futures;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.QueueArguments;
 import dev.funes.gateway.ReplyAddress;
@@ -345,7 +345,7 @@ class ForwardingAccessTest {
   private void add(AclRule.Builder... rules) {
     var request = AddAclsRequest.newBuilder();
     List.of(rules).forEach(request::addRules);
-    Futures.retryIdempotent(() -> root.broker.security().addAcls(root.context, request.build()))
+    BrokerCalls.retryIdempotent(() -> root.broker.security().addAcls(root.context, request.build()))
         .join();
   }
 }

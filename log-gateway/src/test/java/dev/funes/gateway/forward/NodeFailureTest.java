@@ -18,7 +18,7 @@ import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import dev.funes.cluster.CatalogChange;
-import dev.funes.gateway.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.QueueArguments;
 import dev.funes.gateway.route.RoutingTable;
@@ -138,7 +138,7 @@ class NodeFailureTest {
       // The entry returns, as if the node had restarted before any other had swept.
       var change =
           CatalogChange.NONE.put(ExchangeEntries.key(tap), CatalogChange.ANY, tap.toByteArray());
-      Futures.retryIdempotent(() -> first.broker.catalog().change(change)).join();
+      BrokerCalls.retryIdempotent(() -> first.broker.catalog().change(change)).join();
     } finally {
       CLUSTER.restart(3);
     }
@@ -153,7 +153,8 @@ class NodeFailureTest {
             .setRaftGroup(view.placement().raftGroupOf(view.topic(topic).partition(0)).value())
             .setNodeId(node)
             .build();
-    Futures.retryIdempotent(() -> client.broker.cluster().transferLeader(client.context, request))
+    BrokerCalls.retryIdempotent(
+            () -> client.broker.cluster().transferLeader(client.context, request))
         .join();
   }
 

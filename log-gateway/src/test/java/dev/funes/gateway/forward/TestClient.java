@@ -7,10 +7,10 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.RequestContext;
 import dev.funes.gateway.BindingSpec;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.ExchangeSpec;
-import dev.funes.gateway.Futures;
 import dev.funes.gateway.Gateway;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
@@ -62,7 +62,9 @@ final class TestClient {
     node = NodeContexts.of(cluster, nodeId);
     broker = node.broker();
     context = RequestContext.ofClient(principal, broker.connect("test", host));
-    api = Futures.retryIdempotent(() -> node.component(Gateway.class).connect(context, "/")).join();
+    api =
+        BrokerCalls.retryIdempotent(() -> node.component(Gateway.class).connect(context, "/"))
+            .join();
   }
 
   static void await(ThrowingRunnable assertion) {

@@ -8,7 +8,7 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.SchemaCheck;
-import dev.funes.gateway.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.proto.v1.AppendOnceResponse;
 import dev.funes.state.ProducerState;
 import java.util.ArrayList;
@@ -174,7 +174,7 @@ class PartitionPublisherTest {
             .as("record %d is confirmed and stored", i)
             .isTrue();
         assertThat(log.get((int) queued.get(i).position().orElseThrow().offset())).isEqualTo(i);
-      } else if (!Futures.failedWith(result.exceptionNow(), ErrorCode.UNKNOWN_OUTCOME)) {
+      } else if (!BrokerCalls.failedWith(result.exceptionNow(), ErrorCode.UNKNOWN_OUTCOME)) {
         assertThat(stored.contains((long) i)).as("rejected record %d is stored", i).isFalse();
       }
     }

@@ -10,7 +10,7 @@ import com.google.protobuf.ByteString;
 import dev.funes.broker.Broker;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.RowApi;
-import dev.funes.gateway.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.NodeContexts;
 import dev.funes.gateway.declare.DefinitionWriter;
@@ -181,7 +181,7 @@ abstract class RowLimitCases {
           .getChangeBuilder()
           .setShardBytesMax(request.getChange().getShardBytesMax() - pretendedBytes);
     }
-    return Futures.retryIdempotent(() -> broker.rows().access(moved.build()))
+    return BrokerCalls.retryIdempotent(() -> broker.rows().access(moved.build()))
         .thenApply(
             response ->
                 response.toBuilder()

@@ -1,6 +1,6 @@
 package dev.funes.aws.api;
 
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.Futures;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

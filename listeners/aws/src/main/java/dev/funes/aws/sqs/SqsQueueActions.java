@@ -11,7 +11,7 @@ import dev.funes.aws.api.AwsText;
 import dev.funes.aws.api.CollectionShape;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.QueueLookup;
-import dev.funes.gateway.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayException;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.CreateQueueRequest;
@@ -78,7 +78,7 @@ final class SqsQueueActions {
                       .putAllAttributes(tags)
                       .setClaimTopic(true)
                       .build();
-              return Futures.retryIdempotent(
+              return BrokerCalls.retryIdempotent(
                   () ->
                       call.caller()
                           .broker()
@@ -87,7 +87,7 @@ final class SqsQueueActions {
                           .<Void>thenApply(_ -> null)
                           .exceptionallyCompose(
                               failure ->
-                                  Futures.failedWith(failure, ErrorCode.QUEUE_EXISTS)
+                                  BrokerCalls.failedWith(failure, ErrorCode.QUEUE_EXISTS)
                                       ? completedFuture(null)
                                       : failedFuture(failure)));
             })
@@ -162,7 +162,7 @@ final class SqsQueueActions {
   /** Waits out a change of leadership, because a partial count would look like an emptier queue. */
   static CompletableFuture<QueueFigures> figures(AwsCall call, SqsQueue queue) {
     var request = DescribeQueueRequest.newBuilder().setName(queue.resource()).build();
-    return Futures.retryIdempotent(
+    return BrokerCalls.retryIdempotent(
         () ->
             call.caller()
                 .broker()
@@ -207,7 +207,7 @@ final class SqsQueueActions {
   static CompletableFuture<ActionResult> alter(
       AwsCall call, SqsQueue queue, AlterQueueRequest.Builder change) {
     var request = change.setName(queue.resource()).setQueueId(queue.id()).build();
-    return Futures.retryIdempotent(
+    return BrokerCalls.retryIdempotent(
             () -> call.caller().broker().queues().alter(call.context(), request))
         .thenApply(_ -> ActionResult.none());
   }
@@ -221,9 +221,9 @@ final class SqsQueueActions {
                       .setName(queue.resource())
                       .setQueueId(queue.id())
                       .build();
-              return Futures.retryIdempotent(
+              return BrokerCalls.retryIdempotent(
                   () ->
-                      Futures.ignoring(
+                      BrokerCalls.ignoring(
                           ErrorCode.UNKNOWN_QUEUE,
                           call.caller().broker().queues().delete(call.context(), request)));
             })

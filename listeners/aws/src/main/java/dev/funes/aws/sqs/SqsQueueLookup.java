@@ -7,7 +7,7 @@ import dev.funes.aws.api.AwsCall;
 import dev.funes.aws.api.AwsException;
 import dev.funes.broker.QueueLookup;
 import dev.funes.broker.exchange.ResourceNames;
-import dev.funes.gateway.Futures;
+import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.proto.v1.Queue;
@@ -94,7 +94,7 @@ final class SqsQueueLookup {
         .broker()
         .authorizer()
         .ready(caller.context())
-        .thenCompose(_ -> Futures.retryIdempotent(lookup::sync))
+        .thenCompose(_ -> BrokerCalls.retryIdempotent(lookup::sync))
         .thenApply(
             _ ->
                 lookup.all().tailMap(after, false).values().stream()

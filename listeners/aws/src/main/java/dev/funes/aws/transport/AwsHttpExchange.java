@@ -16,7 +16,7 @@ import dev.funes.aws.wire.XmlReplies;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.listener.AcceptedClient;
 import dev.funes.listener.CrossSite;

@@ -2,7 +2,7 @@ package dev.funes.mqtt.session;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import dev.funes.gateway.Futures;
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;

@@ -3,8 +3,8 @@ package dev.funes.stomp.session;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BindingSpec;
-import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;

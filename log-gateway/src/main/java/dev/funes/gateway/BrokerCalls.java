@@ -6,29 +6,20 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Retry;
-import java.util.Collection;
+import dev.funes.concurrent.Futures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Operations on futures that the parts of the gateway share. */
-public final class Futures {
+/** Retries the gateway's calls to the broker, and classifies their failures. */
+public final class BrokerCalls {
   /** How long an operation is repeated while the cluster is unavailable or the catalog changes. */
   private static final Retry RETRY = Retry.forMillis(20_000);
 
-  private static final Retry RETRY_CONFLICTS = RETRY.alsoAfter(Futures::isUnavailable);
+  private static final Retry RETRY_CONFLICTS = RETRY.alsoAfter(BrokerCalls::isUnavailable);
 
-  private Futures() {}
-
-  /** Returns the operation's future, which has failed if the operation threw. */
-  public static <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> operation) {
-    try {
-      return operation.get();
-    } catch (RuntimeException e) {
-      return failedFuture(e);
-    }
-  }
+  private BrokerCalls() {}
 
   /** Repeats an operation that may safely take effect twice, while it fails with UNAVAILABLE. */
   public static <T> CompletableFuture<T> retryIdempotent(Supplier<CompletableFuture<T>> operation) {
@@ -55,7 +46,7 @@ public final class Futures {
       Supplier<CompletableFuture<Void>> removal) {
     return retryIdempotent(
         () ->
-            call(removal)
+            Futures.call(removal)
                 .exceptionallyCompose(
                     failure ->
                         GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
@@ -76,16 +67,6 @@ public final class Futures {
           }
           return null;
         });
-  }
-
-  /** Completes after all of the futures, and fails if one of them has failed. */
-  public static CompletableFuture<Void> all(Collection<? extends CompletableFuture<?>> futures) {
-    return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new));
-  }
-
-  /** Completes after the future, also if that fails. */
-  public static CompletableFuture<Void> ended(CompletableFuture<?> future) {
-    return future.handle((_, _) -> null);
   }
 
   private static boolean isUnavailable(Throwable failure) {
