@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 
 /** The classes of the distribution and of {@code funes-chaos}, imported once for all tests. */
 final class ShippedClasses {
-  /** The patched Ratis jars have no Funes packages, and the other two are not shipped. */
+  /** The patched Ratis jars have no Funes packages, and the other modules are not shipped. */
   private static final Pattern NOT_READ_FROM_DISTRIBUTION =
-      Pattern.compile("third-party/.*|benchmarks/.*|system-tests");
+      Pattern.compile("third-party/.*|benchmarks/.*|system-tests|test-support");
 
   private static JavaClasses all;
 
