@@ -36,12 +36,12 @@ class WriteBackTest {
   @TempDir private Path directory;
 
   @Test
-  void writesWhatItIsAskedForWithoutAForce() throws Exception {
+  void writesTheRequestedRangeWithoutAnFsync() throws Exception {
     awaitWrittenBack();
   }
 
   @Test
-  void goesOnAfterAFileThatIsGone() throws Exception {
+  void continuesAfterADeletedFile() throws Exception {
     WriteBack.request(directory.resolve("gone"), 0, 1);
 
     awaitWrittenBack();
@@ -66,7 +66,7 @@ class WriteBackTest {
   }
 
   @Test
-  void aPartitionAsksByItself() throws Exception {
+  void appendsRequestWriteBack() throws Exception {
     assumeThat(SystemCalls.linked()).isNotNull();
     assumeThat(Files.getFileStore(directory).type()).isNotEqualTo("tmpfs");
     LogSettings settings =

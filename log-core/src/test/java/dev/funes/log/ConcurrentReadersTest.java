@@ -28,7 +28,7 @@ class ConcurrentReadersTest {
   @TempDir Path directory;
 
   @Test
-  void seeEveryRecordWholeOrAreToldThatItIsGone() throws Exception {
+  void readersSeeIntactBatchesOrAnOffsetBelowTheStart() throws Exception {
     AtomicBoolean done = new AtomicBoolean();
     try (PartitionLog log = PartitionLog.create(directory, SETTINGS);
         ExecutorService threads = Executors.newFixedThreadPool(READERS)) {

@@ -62,13 +62,13 @@ class DirectWriterTest {
     return new Written(place, RecordBatch.at(stamped, 0));
   }
 
-  private boolean append(Written written, boolean isWhole) throws IOException {
+  private boolean append(Written written, boolean isVerified) throws IOException {
     RecordBatch header = RecordBatch.headerAt(written.batch.bytes(), 0);
-    return log.appendWritten(written.place, header, 0, isWhole);
+    return log.appendWritten(written.place, header, 0, isVerified);
   }
 
   @Test
-  void isSeenOnceItIsAppendedAndIsTheSameAsAnyOther() throws IOException {
+  void isInvisibleUntilAppendedAndThenEqualsANormalAppend() throws IOException {
     Written second = write("second");
     assertThat(log.fetch(1, MIB)).isEqualTo(new Fetch.AtEnd(1));
 
@@ -85,7 +85,7 @@ class DirectWriterTest {
   }
 
   @Test
-  void leavesThePageCacheWhenNobodyIsLikelyToReadIt() throws IOException {
+  void anUncachedWriteLeavesThePageCache() throws IOException {
     assumeTrue(Set.of("ext4", "xfs").contains(Files.getFileStore(parent).type()), "needs a disk");
     ByteBuffer bytes = ByteBuffer.allocate(4 * MIB).put(MIB, (byte) 7);
 
@@ -102,7 +102,7 @@ class DirectWriterTest {
   }
 
   @Test
-  void isInTheFileAsItWasWrittenLastWhicheverWayItWentAndWhoeverHasItMapped() throws IOException {
+  void aMappingSeesTheLatestCachedOrUncachedWrite() throws IOException {
     long seed = Long.getLong("funes.seed", System.nanoTime());
     Random random = new Random(seed);
     byte[] expected = new byte[6 * MIB];
@@ -116,13 +116,13 @@ class DirectWriterTest {
         byte[] bytes = new byte[nearABlock(random, random.nextBoolean() ? 3 * MIB : 9000)];
         random.nextBytes(bytes);
         int cut = random.nextInt(bytes.length + 1);
-        List<ByteBuffer> pieces =
+        List<ByteBuffer> chunks =
             List.of(
                 ByteBuffer.wrap(bytes, 0, cut), ByteBuffer.wrap(bytes, cut, bytes.length - cut));
         if (random.nextInt(3) == 0) {
-          writer.write(directory, new AppendPlace(1, position), pieces);
+          writer.write(directory, new AppendPlace(1, position), chunks);
         } else {
-          writer.writeUncached(directory, new AppendPlace(1, position), pieces);
+          writer.writeUncached(directory, new AppendPlace(1, position), chunks);
         }
         if (random.nextBoolean()) {
           writer.force();
@@ -160,7 +160,7 @@ class DirectWriterTest {
   }
 
   @Test
-  void isNotAppendedWhereTheLogDoesNotEnd() throws IOException {
+  void isAppendedOnlyAtTheEndOfTheLog() throws IOException {
     Written second = write("second");
     ContentDigest before = log.digest();
 
@@ -171,7 +171,7 @@ class DirectWriterTest {
   }
 
   @Test
-  void aSegmentThatWasBegunForNothingGoesWithTheRecordsAroundIt() throws IOException {
+  void anAbandonedSegmentIsDeletedWhenItsOffsetsAreTrimmed() throws IOException {
     for (long offset : new long[] {1, 3}) {
       writer.write(
           directory,
@@ -202,7 +202,7 @@ class DirectWriterTest {
   }
 
   @Test
-  void isReadWhereALeaderHasPutItBeyondTheSizeOfTheSegment() throws IOException {
+  void isReadableBeyondTheSegmentSizeLimit() throws IOException {
     for (int offset = 1; offset <= 8; offset++) {
       Written next = write("x".repeat(MIB / 3));
       assertThat(append(next, true)).isTrue();
@@ -212,7 +212,7 @@ class DirectWriterTest {
   }
 
   @Test
-  void canBeReadBehindASegmentThatWasSealedBeforeIt() throws IOException {
+  void canBeReadBackAfterTheEndOfASealedSegment() throws IOException {
     Written second = write("second");
     log.append(Batches.of(2, "another"), EPOCH, SETTINGS.segmentMillis());
     PartitionCheckpoint checkpoint = log.checkpoint();
@@ -224,7 +224,7 @@ class DirectWriterTest {
   }
 
   @Test
-  void hasNoPlaceWhereASegmentBegins() throws IOException {
+  void doesNotFitWhenTheSegmentMustRoll() throws IOException {
     AppendPlace end = Objects.requireNonNull(log.endPlace());
     assertThat(log.fits(end, 100, 1, 0)).isTrue();
     assertThat(log.fits(end.plus(MIB - 150), 100, 1, 0)).as("behind others").isFalse();
@@ -250,7 +250,7 @@ class DirectWriterTest {
   }
 
   @Test
-  void survivesTheStartThatComesBeforeItIsAppended() throws IOException {
+  void survivesARestartBeforeItIsAppended() throws IOException {
     PartitionCheckpoint checkpoint = log.checkpoint();
     log.force();
     Written second = write("second");
@@ -271,7 +271,7 @@ class DirectWriterTest {
   }
 
   @Test
-  void isThereBeforeItsPartitionAndItsSegment() throws IOException {
+  void canBeWrittenBeforeItsPartitionExists() throws IOException {
     Path early = parent.resolve("early");
     ByteBuffer stamped = Batches.stamped(Batches.of(2, "second"), 1, EPOCH);
     ByteBuffer first = Batches.of(1, "first");

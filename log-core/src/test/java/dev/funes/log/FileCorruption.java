@@ -11,7 +11,7 @@ final class FileCorruption {
   private FileCorruption() {}
 
   /** Truncates a file. Never extends it. */
-  static void cut(Path file, long bytes) throws IOException {
+  static void truncate(Path file, long bytes) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.truncate(bytes);
     }

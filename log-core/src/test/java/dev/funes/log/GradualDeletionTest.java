@@ -33,7 +33,7 @@ class GradualDeletionTest {
   }
 
   @Test
-  void takesTheNamesAtOnceAndTheContentStepByStep() throws IOException {
+  void unlinksImmediatelyAndTruncatesGradually() throws IOException {
     try (FileChannel reader = FileChannel.open(log, StandardOpenOption.READ)) {
       GradualDeletion.delete(log);
 
@@ -61,7 +61,7 @@ class GradualDeletionTest {
   }
 
   @Test
-  void leavesTheContentToWhoHasItByAnotherName() throws IOException {
+  void doesNotTruncateAHardLinkedFile() throws IOException {
     Path copy = Files.createLink(directory.resolve("copy"), log);
 
     GradualDeletion.delete(log);
@@ -72,7 +72,7 @@ class GradualDeletionTest {
   }
 
   @Test
-  void takesWhatIsSmallOrMissingAtOnce() throws IOException {
+  void deletesSmallFilesImmediatelyAndIgnoresMissingOnes() throws IOException {
     Files.write(log, new byte[10]);
 
     GradualDeletion.delete(log);

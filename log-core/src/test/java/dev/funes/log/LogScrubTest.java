@@ -29,7 +29,7 @@ class LogScrubTest {
       new LogSettings(1 << 20, 1_000, LogSettings.UNLIMITED, LogSettings.UNLIMITED);
   private static final int SEGMENTS = 4;
   private static final int BATCHES = 40;
-  private static final BatchSource NOBODY =
+  private static final BatchSource NO_REPLICA =
       (offset, generation) -> {
         throw new IOException("there is no other replica");
       };
@@ -87,7 +87,7 @@ class LogScrubTest {
   }
 
   @Test
-  void knowsTheSegmentsThatItFound() throws IOException {
+  void listsTheSegmentsThatExistedAtStartup() throws IOException {
     assertThat(scrub.foundSegments()).isEmpty();
 
     PartitionCheckpoint checkpoint = log.checkpoint();
@@ -102,7 +102,7 @@ class LogScrubTest {
   }
 
   @Test
-  void findsEveryKindOfRotServesNoneOfItAndRepairsIt() throws Exception {
+  void detectsAndRepairsEveryKindOfCorruptionWithoutServingIt() throws Exception {
     long seed = Long.getLong("funes.seed", System.nanoTime());
     System.out.println("funes.seed=" + seed);
     SplittableRandom random = new SplittableRandom(seed);
@@ -110,13 +110,13 @@ class LogScrubTest {
       List<Long> bases = scrub.segments();
       long base = bases.get(random.nextInt(bases.size()));
       Path file = SegmentFiles.log(parent.resolve("log"), base);
-      String rot = rot(file, scrub.bytes(base), random);
-      String what = "seed " + seed + " round " + round + ": " + rot + " of " + file.getFileName();
+      String corruptFile = corruptFile(file, scrub.bytes(base), random);
+      String what = "seed " + seed + " round " + round + ": " + corruptFile + " of " + file.getFileName();
 
-      assertReadsAreRightOrDamaged(what);
+      assertReadsAreCorrectOrReportCorruption(what);
       SegmentFinding found = scrub.check(base, random.nextBoolean(), Pace.UNLIMITED);
       assertThat(found).as(what).isInstanceOf(SegmentFinding.Corrupt.class);
-      assertThat(repair(base, NOBODY)).as(what).isInstanceOf(SegmentRepair.Failed.class);
+      assertThat(repair(base, NO_REPLICA)).as(what).isInstanceOf(SegmentRepair.Failed.class);
       assertThat(scrub.check(base, false, Pace.UNLIMITED))
           .as("it says so again: " + what)
           .isInstanceOf(SegmentFinding.Corrupt.class);
@@ -151,7 +151,7 @@ class LogScrubTest {
   }
 
   /** Randomly corrupts the first {@code bytes} of a file. */
-  private static String rot(Path file, long bytes, SplittableRandom random) throws IOException {
+  private static String corruptFile(Path file, long bytes, SplittableRandom random) throws IOException {
     int kind = random.nextInt(5);
     if (kind == 0) {
       Files.delete(file);
@@ -184,7 +184,7 @@ class LogScrubTest {
     }
   }
 
-  private void assertReadsAreRightOrDamaged(String what) {
+  private void assertReadsAreCorrectOrReportCorruption(String what) {
     long offset = 0;
     int corrupt = 0;
     while (offset < log.endOffset()) {
@@ -208,7 +208,7 @@ class LogScrubTest {
   }
 
   @Test
-  void trustsWhatWasJustWrittenAndLooksAgainLater() throws Exception {
+  void skipsVerificationUntilTheCheckMarkExpires() throws Exception {
     try (PartitionLog trusting =
         PartitionLog.restore(
             parent.resolve("trusting"),
@@ -229,7 +229,7 @@ class LogScrubTest {
   }
 
   @Test
-  void doesNotBelieveATimeInADamagedBatch() throws Exception {
+  void aTimestampLookupFailsOnACorruptBatch() throws Exception {
     flip(SegmentFiles.log(parent.resolve("log"), 0), 65);
     assertThat(catchThrowable(() -> log.findByTimestamp(0)))
         .isInstanceOf(CorruptSegmentException.class)
@@ -238,17 +238,17 @@ class LogScrubTest {
   }
 
   @Test
-  void writesADamagedIndexAnew() throws Exception {
+  void rebuildsACorruptIndex() throws Exception {
     long base = scrub.segments().get(1);
     Path index = SegmentFiles.indexOf(SegmentFiles.log(parent.resolve("log"), base));
     byte[] right = Files.readAllBytes(index);
-    List<Runnable> rots =
+    List<Runnable> corruptions =
         List.of(
             () -> unchecked(() -> flip(index, 5)),
             () -> unchecked(() -> Files.delete(index)),
-            () -> unchecked(() -> FileCorruption.cut(index, 20)));
-    for (Runnable rot : rots) {
-      rot.run();
+            () -> unchecked(() -> FileCorruption.truncate(index, 20)));
+    for (Runnable corruptFile : corruptions) {
+      corruptFile.run();
       assertThat(scrub.check(base, true, Pace.UNLIMITED))
           .isInstanceOfSatisfying(
               SegmentFinding.Intact.class, intact -> assertThat(intact.indexRebuilt()).isTrue());
@@ -317,22 +317,22 @@ class LogScrubTest {
       }
       position += batch.sizeBytes();
     }
-    int[] questions = new int[1];
+    int[] requests = new int[1];
     BatchSource counted =
         (offset, generation) -> {
-          questions[0]++;
+          requests[0]++;
           return fromPeer(offset, generation);
         };
 
     assertThat(repair(base, counted)).isEqualTo(new SegmentRepair.Done(corrupt, position));
 
     assertThat(corrupt).isGreaterThan(1);
-    assertThat(questions[0]).isEqualTo(1);
+    assertThat(requests[0]).isEqualTo(1);
     assertThat(log.digest()).isEqualTo(peer.digest());
   }
 
   @Test
-  void isGoneWhenTheSegmentIs() throws Exception {
+  void reportsASegmentThatIsTrimmedDuringRepairAsGone() throws Exception {
     long first = scrub.segments().getFirst();
     Path file = SegmentFiles.log(parent.resolve("log"), first);
     flip(file, 100);
@@ -348,7 +348,7 @@ class LogScrubTest {
   }
 
   @Test
-  void takesNoBatchesOfAnotherHistory() throws Exception {
+  void rejectsFetchedBatchesWithAnotherLeaderEpoch() throws Exception {
     long base = scrub.segments().getFirst();
     Path file = SegmentFiles.log(parent.resolve("log"), base);
     flip(file, 100);

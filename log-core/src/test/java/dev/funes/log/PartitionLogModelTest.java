@@ -156,7 +156,7 @@ class PartitionLogModelTest {
       log.close();
       try (Stream<Path> files = Files.list(directory)) {
         for (Path file : files.toList()) {
-          damageBeyondTheCheckpoint(file);
+          corruptAfterTheCheckpoint(file);
         }
       }
       RestoreVerification[] levels = RestoreVerification.values();
@@ -174,7 +174,7 @@ class PartitionLogModelTest {
       assertThat(log.checkpoint()).isEqualTo(checkpoint);
     }
 
-    private void damageBeyondTheCheckpoint(Path file) throws IOException {
+    private void corruptAfterTheCheckpoint(Path file) throws IOException {
       long keep =
           checkpoint.segments().stream()
               .filter(segment -> SegmentFiles.log(directory, segment.baseOffset()).equals(file))

@@ -44,7 +44,7 @@ class PartitionLogTest {
   }
 
   @Test
-  void answersWithTheBytesThatWereAppendedAndItsOwnOffsetAndEpoch() throws IOException {
+  void returnsAppendedBatchesWithTheirOffsetAndEpoch() throws IOException {
     try (PartitionLog log = PartitionLog.create(directory(), SMALL)) {
       assertThat(log.append(Batches.of(5, "a", "b"), 7, 0)).isZero();
       assertThat(log.append(Batches.of(6, "c"), 8, 0)).isEqualTo(2);
@@ -64,7 +64,7 @@ class PartitionLogTest {
   }
 
   @Test
-  void leavesTheBatchThatIsAppendedAsItWas() throws IOException {
+  void appendDoesNotModifyItsInput() throws IOException {
     ByteBuffer batch = Batches.of(5, "a");
     ByteBuffer before = ByteBuffer.allocate(batch.remaining()).put(batch.duplicate()).flip();
 
@@ -209,7 +209,7 @@ class PartitionLogTest {
   }
 
   @Test
-  void goesOnAfterEverythingWasTrimmed() throws IOException {
+  void continuesAfterEverythingWasTrimmed() throws IOException {
     PartitionCheckpoint empty;
     try (PartitionLog log = PartitionLog.create(directory(), SMALL)) {
       log.append(Batches.of(1, "a", "b"), 1, 0);
@@ -265,7 +265,7 @@ class PartitionLogTest {
   }
 
   @Test
-  void dropsWhatIsTooOldOrTooMuchInWholeSegments() throws IOException {
+  void retentionDropsWholeSegmentsByAgeAndSize() throws IOException {
     try (PartitionLog log = PartitionLog.create(directory(), SMALL)) {
       for (int i = 0; i < 5; i++) {
         log.append(Batches.ofBytes(0, 100_000), 1, i * SEGMENT_MILLIS);
@@ -286,7 +286,7 @@ class PartitionLogTest {
   }
 
   @Test
-  void givesTheSameDigestForTheSameBatchesHoweverTheyAreCutIntoSegments() throws IOException {
+  void theDigestDoesNotDependOnSegmentBoundaries() throws IOException {
     try (PartitionLog log = PartitionLog.create(directory(), SMALL);
         PartitionLog peer = PartitionLog.create(parent.resolve("peer"), SMALL)) {
       for (int i = 0; i < 5; i++) {
@@ -303,7 +303,7 @@ class PartitionLogTest {
   }
 
   @Test
-  void tellsListenersOfEveryAppend() throws IOException {
+  void notifiesListenersOfEveryAppend() throws IOException {
     try (PartitionLog log = PartitionLog.create(directory(), SMALL)) {
       List<Long> seen = new ArrayList<>();
       Runnable listener = () -> seen.add(log.endOffset());
@@ -318,7 +318,7 @@ class PartitionLogTest {
   }
 
   @Test
-  void failsALateReaderOfADeletedSegmentWithAnExceptionAndAnswersItsNextFetch() throws IOException {
+  void aReaderOfADeletedSegmentGetsAnExceptionAndCanFetchAgain() throws IOException {
     try (PartitionLog log = PartitionLog.create(directory(), SMALL)) {
       log.append(Batches.of(1, "a"), 1, 0);
       log.append(Batches.of(1, "b"), 1, SEGMENT_MILLIS);
@@ -334,7 +334,7 @@ class PartitionLogTest {
   }
 
   @Test
-  void neverCallsAForceASuccessAfterOneHasFailed() throws IOException {
+  void everyFsyncFailsAfterTheFirstFailure() throws IOException {
     try (PartitionLog log = PartitionLog.create(directory(), SMALL)) {
       log.append(Batches.of(1, "a"), 1, 0);
       Directories.deleteTree(directory());
@@ -350,7 +350,7 @@ class PartitionLogTest {
 
   /** The kernel reports a write error only once, so the later fsync itself succeeds. */
   @Test
-  void doesNotCallAForceASuccessWhenThePagesWereLostBefore() throws IOException {
+  void fsyncFailsAfterAWriteBackError() throws IOException {
     try (PartitionLog log = PartitionLog.create(directory(), SMALL)) {
       log.append(Batches.of(1, "a"), 1, 0);
       WriteBackFaults.fail(SegmentFiles.log(directory(), 0));
@@ -360,7 +360,7 @@ class PartitionLogTest {
   }
 
   @Test
-  void isNotTakenForAnEmptyLogWhenItIsClosed() throws IOException {
+  void aClosedLogDoesNotLookEmpty() throws IOException {
     PartitionLog log = PartitionLog.create(directory(), SMALL);
     log.append(Batches.of(1, "a"), 1, 0);
     log.delete();

@@ -43,7 +43,7 @@ class RestoreTest {
       atEnd = log.digest();
     }
     for (Path file : SegmentFiles.logs(original)) {
-      FileCorruption.cut(file, 400); // Keeps all batches; trailing zeros add no coverage.
+      FileCorruption.truncate(file, 400); // Keeps all batches; trailing zeros add no coverage.
     }
   }
 
@@ -53,12 +53,12 @@ class RestoreTest {
   }
 
   @Test
-  void goesBackToTheCheckpointAndOnToTheSameBytes() throws IOException {
-    assertHeals(copy());
+  void restoreAndReplayProduceTheSameBytes() throws IOException {
+    assertRecovers(copy());
   }
 
   @Test
-  void restoresTwiceToTheSame() throws IOException {
+  void restoreIsIdempotent() throws IOException {
     Path directory = copy();
     for (int i = 0; i < 2; i++) {
       try (PartitionLog log = PartitionLog.restore(directory, SETTINGS, checkpoint)) {
@@ -69,27 +69,27 @@ class RestoreTest {
   }
 
   @Test
-  void healsWhateverHappenedToTheBytesAfterTheCheckpoint() throws IOException {
+  void recoversFromAnyCorruptionAfterTheCheckpoint() throws IOException {
     SegmentPosition active = checkpoint.segments().getLast();
     Path file = SegmentFiles.log(original, active.baseOffset());
     for (int at = active.positionBytes(); at < Files.size(file); at++) {
       Path flipped = copy();
       flip(SegmentFiles.log(flipped, active.baseOffset()), at);
-      assertHeals(flipped);
+      assertRecovers(flipped);
       Path cut = copy();
-      FileCorruption.cut(SegmentFiles.log(cut, active.baseOffset()), at);
-      assertHeals(cut);
+      FileCorruption.truncate(SegmentFiles.log(cut, active.baseOffset()), at);
+      assertRecovers(cut);
     }
     Path segmentAfter = SegmentFiles.log(original, 5);
     assertThat(segmentAfter).exists();
     for (int size = 0; size < 200; size += 13) {
       Path cut = copy();
-      FileCorruption.cut(SegmentFiles.log(cut, 5), size);
-      assertHeals(cut);
+      FileCorruption.truncate(SegmentFiles.log(cut, 5), size);
+      assertRecovers(cut);
     }
   }
 
-  private void assertHeals(Path directory) throws IOException {
+  private void assertRecovers(Path directory) throws IOException {
     try (PartitionLog log = PartitionLog.restore(directory, SETTINGS, checkpoint)) {
       assertThat(log.digest()).isEqualTo(atCheckpoint);
       appendTheRest(log);
@@ -99,24 +99,24 @@ class RestoreTest {
   }
 
   @Test
-  void refusesEveryChangedByteBeforeTheCheckpointAndNamesFileAndPosition() throws IOException {
+  void rejectsEveryChangedByteBeforeTheCheckpointAndNamesFileAndPosition() throws IOException {
     for (SegmentPosition segment : checkpoint.segments()) {
       for (int at = 0; at < segment.positionBytes(); at++) {
         Path directory = copy();
         Path file = SegmentFiles.log(directory, segment.baseOffset());
         flip(file, at, 1 << at % Byte.SIZE);
-        assertRefused(directory, file, at, RestoreVerification.EVERYTHING);
+        assertRejected(directory, file, at, RestoreVerification.EVERYTHING);
       }
     }
   }
 
   @Test
-  void refusesEveryChangedHeaderOfASealedSegmentWithoutReadingAllOfIt() throws IOException {
+  void rejectsEveryChangedHeaderOfASealedSegmentWithoutReadingAllOfIt() throws IOException {
     Path directory = copy();
     Path file = SegmentFiles.log(directory, 0);
     for (int at = 0; at < BatchWalk.PREFIX_BYTES; at++) {
       flip(file, at);
-      assertThat(refusal(directory, RestoreVerification.HEADERS).file())
+      assertThat(rejection(directory, RestoreVerification.HEADERS).file())
           .as("byte %d", at)
           .isEqualTo(file);
       flip(file, at);
@@ -124,23 +124,23 @@ class RestoreTest {
   }
 
   @Test
-  void refusesEveryFileThatIsShorterThanTheCheckpointSays() throws IOException {
+  void rejectsEveryFileThatIsShorterThanTheCheckpointSays() throws IOException {
     for (SegmentPosition segment : checkpoint.segments()) {
       for (int size = 0; size < segment.positionBytes(); size++) {
         Path directory = copy();
         Path file = SegmentFiles.log(directory, segment.baseOffset());
-        FileCorruption.cut(file, size);
-        assertRefused(directory, file, size, RestoreVerification.HEADERS);
+        FileCorruption.truncate(file, size);
+        assertRejected(directory, file, size, RestoreVerification.HEADERS);
       }
     }
   }
 
   @Test
-  void leavesALogThatItRefusesAsItWas() throws IOException {
+  void leavesARejectedLogUnchanged() throws IOException {
     Files.delete(SegmentFiles.log(original, 0));
     List<Path> before = SegmentFiles.all(original);
 
-    assertThat(refusal(original, RestoreVerification.HEADERS)).hasMessageContaining("missing");
+    assertThat(rejection(original, RestoreVerification.HEADERS)).hasMessageContaining("missing");
 
     assertThat(SegmentFiles.all(original)).containsExactlyInAnyOrderElementsOf(before);
   }
@@ -149,16 +149,16 @@ class RestoreTest {
    * The reported position is that of the corrupt batch, or 0 if only the header checksum detects
    * it.
    */
-  private void assertRefused(Path directory, Path file, int at, RestoreVerification verification)
+  private void assertRejected(Path directory, Path file, int at, RestoreVerification verification)
       throws IOException {
-    CorruptLogException refusal = refusal(directory, verification);
-    assertThat(refusal.file()).as("byte %d", at).isEqualTo(file);
-    assertThat(refusal.position()).as("byte %d", at).isBetween(0L, (long) at);
-    assertThat(refusal).hasMessageContaining(file.toString());
+    CorruptLogException rejection = rejection(directory, verification);
+    assertThat(rejection.file()).as("byte %d", at).isEqualTo(file);
+    assertThat(rejection.position()).as("byte %d", at).isBetween(0L, (long) at);
+    assertThat(rejection).hasMessageContaining(file.toString());
     Directories.deleteTree(directory);
   }
 
-  private CorruptLogException refusal(Path directory, RestoreVerification verification) {
+  private CorruptLogException rejection(Path directory, RestoreVerification verification) {
     return catchThrowableOfType(
         CorruptLogException.class,
         () ->
@@ -173,7 +173,7 @@ class RestoreTest {
   }
 
   @Test
-  void rebuildsAnIndexThatIsMissingOrDamaged() throws IOException {
+  void rebuildsAnIndexThatIsMissingOrCorrupt() throws IOException {
     Path index = SegmentFiles.indexOf(SegmentFiles.log(original, 0));
     byte[] right = Files.readAllBytes(index);
     for (int at = -1; at < right.length; at++) {

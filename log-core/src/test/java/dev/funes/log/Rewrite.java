@@ -37,10 +37,10 @@ record Rewrite(long fromOffset, long toOffset, ByteBuffer bytes) {
     return new Rewrite(from, to, out.flip());
   }
 
-  StagedSegment stage(PartitionLog log, int pieceBytes) throws IOException {
+  StagedSegment stage(PartitionLog log, int chunkBytes) throws IOException {
     StagedSegment staged = log.stage(fromOffset);
-    for (int at = 0; at < bytes.limit(); at += pieceBytes) {
-      staged.append(bytes.duplicate().position(at).limit(Math.min(at + pieceBytes, bytes.limit())));
+    for (int at = 0; at < bytes.limit(); at += chunkBytes) {
+      staged.append(bytes.duplicate().position(at).limit(Math.min(at + chunkBytes, bytes.limit())));
     }
     return staged;
   }

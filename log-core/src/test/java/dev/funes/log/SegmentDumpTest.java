@@ -45,7 +45,7 @@ class SegmentDumpTest {
   }
 
   @Test
-  void saysWhereDamageBegins() throws IOException {
+  void reportsWhereCorruptionBegins() throws IOException {
     flip(segment(0), 70);
 
     assertThat(findings(segment(0), null)).containsExactly("damaged at 0");
@@ -57,10 +57,10 @@ class SegmentDumpTest {
   }
 
   @Test
-  void missesWhatTheCheckpointLists() throws IOException {
-    FileCorruption.cut(segment(2), 10);
+  void reportsMissingCheckpointedData() throws IOException {
+    FileCorruption.truncate(segment(2), 10);
     assertThat(findings(checkpoint)).containsExactly("whole 0", "whole 1", "damaged at 0");
-    FileCorruption.cut(segment(2), 0);
+    FileCorruption.truncate(segment(2), 0);
     assertThat(findings(null)).as("nothing says that there was more").hasSize(2);
     assertThat(findings(checkpoint)).containsExactly("whole 0", "whole 1", "damaged at 0");
     Files.delete(segment(0));
@@ -128,7 +128,7 @@ class SegmentDumpTest {
   }
 
   @Test
-  void refusesAFileThatIsNoSegment() throws IOException {
+  void rejectsAFileThatIsNotASegment() throws IOException {
     Path other = Files.createFile(directory.resolve("manifest"));
     assertThatThrownBy(() -> SegmentDump.walk(other, null, _ -> {}))
         .isInstanceOf(IllegalArgumentException.class);

@@ -22,7 +22,7 @@ class SegmentNamesTest {
   private final List<Path> synced = new CopyOnWriteArrayList<>();
 
   @Test
-  void forcesBothDirectoriesOnceForEachFile() throws IOException {
+  void fsyncsBothDirectoriesOncePerFile() throws IOException {
     SegmentNames names = new SegmentNames(synced::add);
 
     assertThat(syncedFor(names, new AppendPlace(700, 100))).containsExactly(PARTITION, ALL);
@@ -32,7 +32,7 @@ class SegmentNamesTest {
   }
 
   @Test
-  void onlyWhoAwaitsThemWaitsForTheDisk() throws Exception {
+  void onlyAwaitBlocksOnTheDisk() throws Exception {
     CompletableFuture<Boolean> disk = new CompletableFuture<>();
     SegmentNames names = new SegmentNames(_ -> disk.join());
     names.add(PARTITION, new AppendPlace(0, 0));
@@ -51,7 +51,7 @@ class SegmentNamesTest {
   }
 
   @Test
-  void aFailureIsToldAndNeverForgotten() {
+  void aFailureIsReportedByEveryLaterAwait() {
     IOException failure = new IOException("Input/output error");
     SegmentNames names =
         new SegmentNames(

@@ -68,12 +68,12 @@ class SegmentSwapTest {
   }
 
   @Test
-  void takesPiecesOfEverySize() throws IOException {
+  void acceptsChunksOfEverySize() throws IOException {
     Rewrite rewrite = Rewrite.of(log, 0, 8, offset -> offset % 3 == 0);
     int headersCrc = rewrite.stage(log, 10_000).headersCrc();
-    for (int pieceBytes = 1; pieceBytes < rewrite.bytes().limit(); pieceBytes++) {
-      StagedSegment staged = rewrite.stage(log, pieceBytes);
-      assertThat(staged.isComplete(8)).as("pieces of %d bytes", pieceBytes).isTrue();
+    for (int chunkBytes = 1; chunkBytes < rewrite.bytes().limit(); chunkBytes++) {
+      StagedSegment staged = rewrite.stage(log, chunkBytes);
+      assertThat(staged.isComplete(8)).as("pieces of %d bytes", chunkBytes).isTrue();
       assertThat(staged.headersCrc()).isEqualTo(headersCrc);
       staged.discard();
     }
@@ -117,7 +117,7 @@ class SegmentSwapTest {
     log.swap(staged, 12, 9, 0, 0);
     crashes.add(crash());
     Path powerLoss = crash();
-    FileCorruption.cut(powerLoss.resolve(SegmentFiles.name(4, 9)), 10);
+    FileCorruption.truncate(powerLoss.resolve(SegmentFiles.name(4, 9)), 10);
     crashes.add(powerLoss);
     PartitionCheckpoint after = log.checkpoint();
 
@@ -322,9 +322,9 @@ class SegmentSwapTest {
 
       rewrite.swapInto(peer, 5);
       for (int at = 0; at < intact.length; at++) {
-        byte[] rotten = intact.clone();
-        rotten[at] ^= 4;
-        Files.write(file, rotten);
+        byte[] corrupt = intact.clone();
+        corrupt[at] ^= 4;
+        Files.write(file, corrupt);
         assertThat(scrub.check(0, false, Pace.UNLIMITED))
             .as("byte %d", at)
             .isInstanceOf(SegmentFinding.Corrupt.class);

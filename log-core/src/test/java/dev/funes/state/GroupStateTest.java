@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Records, history and bookmarks of consumer groups. */
 class GroupStateTest {
   private static final OffsetChange FIRST = new OffsetChange(1, 0, null, 5L);
-  private static final OffsetChange FORGOTTEN = new OffsetChange(1, 3, 7L, null);
+  private static final OffsetChange DELETED = new OffsetChange(1, 3, 7L, null);
 
   @TempDir Path parent;
   private KeyedState state;
@@ -47,7 +47,7 @@ class GroupStateTest {
   }
 
   private static long reset(StateChanges changes, String group, long timeMillis) {
-    return changes.addHistory(group, timeMillis, OffsetCause.RESET, "", 0, List.of(FORGOTTEN));
+    return changes.addHistory(group, timeMillis, OffsetCause.RESET, "", 0, List.of(DELETED));
   }
 
   private List<Long> ids(String group, long beforeId, int countMax) {
@@ -113,13 +113,13 @@ class GroupStateTest {
   }
 
   @Test
-  void tellsTheHistoryAsItWasAdded() throws IOException {
+  void readsBackTheHistory() throws IOException {
     write(
         changes -> {
           assertThat(commit(changes, "a", 10)).isEqualTo(1);
           assertThat(commit(changes, "b", 11)).isEqualTo(1);
           assertThat(
-                  changes.addHistory("a", 12, OffsetCause.UNDO, "", 1, List.of(FIRST, FORGOTTEN)))
+                  changes.addHistory("a", 12, OffsetCause.UNDO, "", 1, List.of(FIRST, DELETED)))
               .as("counted on before it is written")
               .isEqualTo(2);
         });
@@ -128,7 +128,7 @@ class GroupStateTest {
     assertThat(state.history("a", 0, 10))
         .containsExactly(
             new HistoryEntry(3, 13, OffsetCause.COMMIT, "m-1", 0, List.of(FIRST)),
-            new HistoryEntry(2, 12, OffsetCause.UNDO, "", 1, List.of(FIRST, FORGOTTEN)),
+            new HistoryEntry(2, 12, OffsetCause.UNDO, "", 1, List.of(FIRST, DELETED)),
             new HistoryEntry(1, 10, OffsetCause.COMMIT, "m-1", 0, List.of(FIRST)));
     assertThat(state.historyBounds("a")).isEqualTo(new HistoryBounds(3, 1));
     assertThat(state.historyBounds("nobody")).isEqualTo(new HistoryBounds(0, 1));
@@ -157,7 +157,7 @@ class GroupStateTest {
   }
 
   @Test
-  void trimsCommitsAndKeepsWhatWasNoCommit() throws IOException {
+  void trimsCommitsAndKeepsOtherEntries() throws IOException {
     write(
         changes -> {
           for (int i = 1; i <= 9; i++) {
@@ -183,7 +183,7 @@ class GroupStateTest {
   }
 
   @Test
-  void findsWhatIsTooMuchAndTooOld() throws IOException {
+  void findsHistoryToTrimByCountAndAge() throws IOException {
     assertThat(state.commitsToTrim("a", 1, 100)).isZero();
     assertThat(state.resetsToTrim("a", 1, 100)).isZero();
     write(
@@ -231,7 +231,7 @@ class GroupStateTest {
   }
 
   @Test
-  void forgetsAGroupWithAllThatItHas() throws IOException {
+  void deletesAllStateOfAGroup() throws IOException {
     List<Consumer<StateChanges>> parts = partsOf("a");
     for (Consumer<StateChanges> part : parts) {
       write(part);
@@ -257,7 +257,7 @@ class GroupStateTest {
   }
 
   @Test
-  void seesWhatAnEntryDidBeforeItIsWritten() throws IOException {
+  void readsPendingChanges() throws IOException {
     write(changes -> changes.putOffset("a", 1, 0, at(5)));
     write(changes -> changes.putOffset("a", 1, 9, at(5)));
     try (StateChanges changes = state.changes()) {
@@ -283,7 +283,7 @@ class GroupStateTest {
   }
 
   @Test
-  void listsAGroupWhateverItHas() throws IOException {
+  void listsAGroupWithAnyKindOfState() throws IOException {
     write(changes -> changes.putOffset("offset", 1, 0, at(1)));
     write(changes -> changes.putGroupRecord("record", new byte[1]));
     write(changes -> commit(changes, "commit", 1));
@@ -308,7 +308,7 @@ class GroupStateTest {
   }
 
   @Test
-  void hasAnotherDigestForEachPart() throws IOException {
+  void theDigestCoversEveryKindOfState() throws IOException {
     List<ContentDigest> digests = new ArrayList<>();
     digests.add(state.digest());
     for (Consumer<StateChanges> part : partsOf("a")) {
@@ -320,7 +320,7 @@ class GroupStateTest {
   }
 
   @Test
-  void goesBackToACheckpoint() throws IOException {
+  void restoresACheckpoint() throws IOException {
     for (Consumer<StateChanges> part : partsOf("a")) {
       write(part);
     }

@@ -41,7 +41,7 @@ class KeyedStateTest {
 
   /** RocksDB opens a truncated manifest as a valid older state. */
   @Test
-  void aCheckpointWhoseManifestWasCutIsNeverAnOlderState() throws IOException {
+  void aTruncatedManifestNeverRestoresAnOlderState() throws IOException {
     ContentDigest digest;
     try (KeyedState state = KeyedState.open(directory())) {
       for (int round = 1; round < 5; round++) {
@@ -56,18 +56,18 @@ class KeyedStateTest {
       manifest =
           files.filter(file -> file.toString().contains("MANIFEST-")).findFirst().orElseThrow();
     }
-    byte[] whole = Files.readAllBytes(manifest);
-    int refused = 0;
-    for (int end = 0; end < whole.length; end += 11) {
-      Files.write(manifest, Arrays.copyOf(whole, end));
+    byte[] intact = Files.readAllBytes(manifest);
+    int rejected = 0;
+    for (int end = 0; end < intact.length; end += 11) {
+      Files.write(manifest, Arrays.copyOf(intact, end));
       try (KeyedState restored = KeyedState.restore(last, directory())) {
-        assertThat(restored.digest()).as("cut at %d of %d", end, whole.length).isEqualTo(digest);
+        assertThat(restored.digest()).as("cut at %d of %d", end, intact.length).isEqualTo(digest);
       } catch (CorruptStateException e) {
-        refused++;
+        rejected++;
       }
     }
-    assertThat(refused).isPositive();
-    Files.write(manifest, whole);
+    assertThat(rejected).isPositive();
+    Files.write(manifest, intact);
     try (KeyedState restored = KeyedState.restore(last, directory())) {
       assertThat(restored.digest()).isEqualTo(digest);
     }
@@ -75,7 +75,7 @@ class KeyedStateTest {
 
   /** If a checkpoint's tables are due for compaction, RocksDB would start it on open. */
   @Test
-  void tablesThatAreCompactedAtOnceAreNoDamage() throws Exception {
+  void tablesDueForCompactionAreNotReportedAsCorrupt() throws Exception {
     Path saved = Files.createDirectories(saved());
     int large;
     try (Options options = new Options().setCreateIfMissing(true).setDisableAutoCompactions(true);
@@ -157,7 +157,7 @@ class KeyedStateTest {
   }
 
   @Test
-  void forgetsOffsetsProducersAndPartitions() throws IOException {
+  void deletesOffsetsProducersAndPartitions() throws IOException {
     try (KeyedState state = KeyedState.open(directory())) {
       StateChanges changes = state.changes();
       changes.putOffset("a", 1, 0, at(1));
@@ -220,7 +220,7 @@ class KeyedStateTest {
   }
 
   @Test
-  void goesBackToACheckpointAndLeavesItAsItIs() throws IOException {
+  void restoresACheckpointWithoutModifyingIt() throws IOException {
     ContentDigest atCheckpoint;
     try (KeyedState state = KeyedState.open(directory())) {
       write(state, "a", 10, 5);
@@ -241,7 +241,7 @@ class KeyedStateTest {
   }
 
   @Test
-  void refusesACheckpointWithADamagedTable() throws IOException {
+  void rejectsACheckpointWithACorruptTable() throws IOException {
     try (KeyedState state = KeyedState.open(directory())) {
       for (int i = 0; i < 200; i++) {
         write(state, "group " + i, i, i);
@@ -266,7 +266,7 @@ class KeyedStateTest {
   }
 
   @Test
-  void hasTheSameDigestForTheSameContentHoweverItCameAbout() throws IOException {
+  void theDigestDependsOnlyOnTheContent() throws IOException {
     try (KeyedState state = KeyedState.open(directory());
         KeyedState peer = KeyedState.open(parent.resolve("peer"))) {
       write(state, "a", 1, 1);
@@ -280,7 +280,7 @@ class KeyedStateTest {
   }
 
   @Test
-  void keepsWhatItHadWhenItWasClosedInOrder() throws IOException {
+  void keepsItsContentAfterACleanClose() throws IOException {
     try (KeyedState state = KeyedState.open(directory())) {
       write(state, "a", 3, 9);
     }
@@ -291,7 +291,7 @@ class KeyedStateTest {
   }
 
   @Test
-  void refusesReadsAfterItWasClosed() throws IOException {
+  void rejectsReadsAfterItWasClosed() throws IOException {
     KeyedState state = KeyedState.open(directory());
     state.close();
     state.close();

@@ -21,13 +21,13 @@ class ProducerStateTest {
   }
 
   @Test
-  void takesTheFirstBatchOfAnUnknownProducerOnlyFromSequenceZero() {
+  void anUnknownProducerMustStartAtSequenceZero() {
     assertThat(ProducerState.judge(null, EPOCH, 0, 9)).isEqualTo(new Check.Next());
     assertThat(ProducerState.judge(null, EPOCH, 10, 19)).isEqualTo(new Check.UnknownProducer());
   }
 
   @Test
-  void answersEachOfTheLastFiveBatchesWithItsOffset() {
+  void detectsDuplicatesOfTheLastFiveBatches() {
     ProducerState state = after(8);
     for (int n = 3; n < 8; n++) {
       assertThat(ProducerState.judge(state, EPOCH, 10 * n, 10 * n + 9))
@@ -39,7 +39,7 @@ class ProducerStateTest {
   }
 
   @Test
-  void refusesGapsAndBatchesThatOverlap() {
+  void rejectsGapsAndBatchesThatOverlap() {
     ProducerState state = after(2);
     assertThat(state.check(EPOCH, 21, 30)).isEqualTo(new Check.OutOfOrder(20));
     assertThat(state.check(EPOCH, 15, 24)).isEqualTo(new Check.OutOfOrder(20));
@@ -61,7 +61,7 @@ class ProducerStateTest {
   }
 
   @Test
-  void goesOnFromZeroAfterTheGreatestSequence() {
+  void sequencesWrapToZero() {
     int max = Integer.MAX_VALUE;
     ProducerState full = ProducerState.first(EPOCH, max - 9, max, 1000, 1);
     assertThat(full.check(EPOCH, 0, 9)).isEqualTo(new Check.Next());
@@ -81,7 +81,7 @@ class ProducerStateTest {
   }
 
   @Test
-  void refusesToBeWithoutABatch() {
+  void requiresAtLeastOneBatch() {
     assertThatThrownBy(() -> new ProducerState(EPOCH, List.of(), 1))
         .isInstanceOf(IllegalArgumentException.class);
   }

@@ -44,7 +44,7 @@ class ClusterViewTest {
   }
 
   @Test
-  void refusesTwoTopicsOfOneNameOrId() {
+  void rejectsTwoTopicsOfOneNameOrId() {
     assertThatThrownBy(() -> empty.with(topic("a", 1, 1)).with(topic("a", 2, 1)))
         .hasMessage("topic a already exists with a different id");
     assertThatThrownBy(

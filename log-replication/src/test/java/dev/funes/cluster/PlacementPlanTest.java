@@ -27,7 +27,7 @@ class PlacementPlanTest {
   }
 
   @Test
-  void aNewNodeGetsNothingUnlessSomebodyAsks() {
+  void aNewNodeGetsNothingWithoutBalancing() {
     assertThat(
             PlacementPlan.of(
                 new Placement("c", nodes(3), 3, 6).with(node(4, "")), ClusterMembers.NONE))
@@ -70,7 +70,7 @@ class PlacementPlanTest {
   }
 
   @Test
-  void whateverTheClusterItsPlanEndsEvenlyAndMovesNoMoreThanMust() {
+  void everyPlanEndsBalancedWithoutUnnecessaryMoves() {
     long seed = Long.getLong("funes.seed", System.nanoTime());
     Random random = new Random(seed);
     for (int round = 0; round < ROUNDS; round++) {
@@ -98,7 +98,7 @@ class PlacementPlanTest {
       assertThat(moves.stream().filter(Move::movesData).count())
           .as(what)
           .isLessThanOrEqualTo(movesNeededAtMost(placement, members));
-      assertLeadsAreSpread(after, what);
+      assertLeadershipIsBalanced(after, what);
     }
   }
 
@@ -146,7 +146,7 @@ class PlacementPlanTest {
   }
 
   /** Asserts that no single leadership transfer would improve the balance. */
-  private static void assertLeadsAreSpread(Placement after, String what) {
+  private static void assertLeadershipIsBalanced(Placement after, String what) {
     Map<NodeId, Integer> leads = new TreeMap<>();
     after.nodes().forEach(node -> leads.put(node.id(), 0));
     after

@@ -91,7 +91,7 @@ class PlacementTest {
   }
 
   @Test
-  void refusesWhatCannotBePlaced() {
+  void rejectsWhatCannotBePlaced() {
     NodeEndpoint one = new NodeEndpoint(new NodeId(1), "h", 1, 2);
     assertThatThrownBy(() -> Placement.of("c", List.of())).hasMessageContaining("nodes");
     assertThatThrownBy(() -> Placement.of("c", nodes(3), 4))

@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 class TopicNameTest {
 
   @Test
-  void takesWhatIsSafeAsAFileName() {
+  void acceptsSafeFileNames() {
     assertThat(TopicName.problem("orders.v2_EU-1")).isNull();
     assertThat(TopicName.problem("...")).isNull();
     assertThat(TopicName.problem("a".repeat(249))).isNull();
   }
 
   @Test
-  void refusesEverythingElseInOnePrintableLine() {
+  void rejectsEverythingElseInOnePrintableLine() {
     String[] names = {
       "",
       ".",

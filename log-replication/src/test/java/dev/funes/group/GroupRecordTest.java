@@ -24,8 +24,8 @@ class GroupRecordTest {
   }
 
   @Test
-  void recordsComeBackAsTheyWere() {
-    Random random = random("recordsComeBackAsTheyWere");
+  void recordsRoundTrip() {
+    Random random = random("recordsRoundTrip");
     GroupRecord record = GroupRecord.empty(17);
     for (int run = 0; run < 1_000; run++) {
       assertThat(GroupRecord.decode(record.encode())).isEqualTo(record);
@@ -44,7 +44,7 @@ class GroupRecordTest {
   }
 
   @Test
-  void extremeNumbersComeBack() {
+  void extremeNumbersRoundTrip() {
     GroupRecord record =
         new GroupRecord(
             Long.MAX_VALUE,
@@ -58,8 +58,8 @@ class GroupRecordTest {
   }
 
   @Test
-  void everyCutIsRefused() {
-    Random random = random("everyCutIsRefused");
+  void everyTruncationIsRejected() {
+    Random random = random("everyTruncationIsRejected");
     byte[] whole =
         RandomRecords.after(RandomRecords.after(GroupRecord.empty(0), random), random).encode();
     for (int cut = 0; cut < whole.length; cut++) {
@@ -74,8 +74,8 @@ class GroupRecordTest {
   }
 
   @Test
-  void garbageIsARecordOrRefusedButNothingElse() {
-    Random random = random("garbageIsARecordOrRefusedButNothingElse");
+  void garbageIsARecordOrRejectedButNothingElse() {
+    Random random = random("garbageIsARecordOrRejectedButNothingElse");
     GroupRecord record = GroupRecord.empty(0);
     for (int run = 0; run < 5_000; run++) {
       record = RandomRecords.after(record, random);
@@ -83,14 +83,14 @@ class GroupRecordTest {
       for (int flips = 1 + random.nextInt(4); flips > 0; flips--) {
         bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
       }
-      onlyRefused(bytes);
+      decodeOrReject(bytes);
       random.nextBytes(bytes);
       bytes[0] = 1;
-      onlyRefused(bytes);
+      decodeOrReject(bytes);
     }
   }
 
-  private static void onlyRefused(byte[] bytes) {
+  private static void decodeOrReject(byte[] bytes) {
     try {
       GroupRecord.decode(bytes);
     } catch (IllegalArgumentException e) {
@@ -99,7 +99,7 @@ class GroupRecordTest {
   }
 
   @Test
-  void aNewerLayoutIsNotTakenForGarbage() {
+  void aNewerLayoutIsReportedAsUnknown() {
     byte[] bytes = GroupRecord.empty(0).encode();
     bytes[0] = 2;
 
@@ -119,7 +119,7 @@ class GroupRecordTest {
   }
 
   @Test
-  void aMemberIsThereOnce() {
+  void memberIdsAreUnique() {
     Member one = member("one", new OwnedPartition(1, false));
     Member again = one.withHeld(new TreeMap<>());
 
@@ -131,7 +131,7 @@ class GroupRecordTest {
   }
 
   @Test
-  void whatIsTheSameForManyMembersIsWrittenOnce() {
+  void sharedStringsAreWrittenOnce() {
     List<Member> members = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {
       TreeMap<PartitionId, OwnedPartition> held = new TreeMap<>();

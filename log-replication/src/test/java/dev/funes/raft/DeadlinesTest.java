@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class DeadlinesTest {
 
   @Test
-  void allThatAreNotDoneInTimeGetTheAnswer() {
+  void expiredFuturesGetTheFallback() {
     AtomicReference<CompletableFuture<String>> late = new AtomicReference<>();
     FutureDeadlines<String> deadlines = new FutureDeadlines<>(20, () -> late.get().join());
     for (int round = 0; round < 3; round++) {
@@ -29,7 +29,7 @@ class DeadlinesTest {
   }
 
   @Test
-  void whatIsDoneAlreadyStaysAsItIs() {
+  void aCompletedFutureIsUnchanged() {
     CompletableFuture<String> done = CompletableFuture.completedFuture("done");
     assertThat(new FutureDeadlines<>(1, () -> "late").watch(done))
         .isSameAs(done)
@@ -37,7 +37,7 @@ class DeadlinesTest {
   }
 
   @Test
-  void oneThatWaitsForLongHoldsUpNoOther() {
+  void aPendingFutureDoesNotBlockLaterTimeouts() {
     FutureDeadlines<String> deadlines = new FutureDeadlines<>(50, () -> "late");
     CompletableFuture<String> first = deadlines.watch(new CompletableFuture<>());
     for (int i = 0; i < 1_000; i++) {

@@ -31,7 +31,7 @@ class FatalHandlerTest {
   }
 
   @Test
-  void endsWhenTheLogTakesNothingAnyMore() throws Exception {
+  void exitsWhenLoggingIsBlocked() throws Exception {
     Process process = start(EndsMute.class, ProcessBuilder.Redirect.PIPE); // never read
 
     assertThat(process.waitFor(SECONDS_MAX, TimeUnit.SECONDS)).isTrue();
@@ -69,7 +69,7 @@ class FatalHandlerTest {
 
   /** Fills its output pipe, so that a thread blocks while it holds the stream's lock. */
   static final class EndsMute {
-    private static final int LOOKS = 1_000;
+    private static final int POLLS = 1_000;
     private static volatile int lines;
 
     private EndsMute() {}
@@ -78,9 +78,9 @@ class FatalHandlerTest {
       FatalHandler fatal = FatalHandler.halt();
       Thread writer = Thread.ofPlatform().daemon().start(EndsMute::fill);
       int before = -1;
-      for (int looks = 0; looks < LOOKS; looks++) {
+      for (int polls = 0; polls < POLLS; polls++) {
         if (lines != before || writer.getStackTrace().length == 0) {
-          looks = 0;
+          polls = 0;
           before = lines;
         }
       }

@@ -66,7 +66,7 @@ class CheckpointStoreTest {
   }
 
   @Test
-  void leavesTheOldOrTheNewCheckpointWholeWhereverItCrashes() throws IOException {
+  void aCrashAtAnyStepLeavesTheOldOrTheNewCheckpointIntact() throws IOException {
     boolean crashed = true;
     int olds = 0;
     int news = 0;
@@ -118,18 +118,18 @@ class CheckpointStoreTest {
   }
 
   @Test
-  void refusesAManifestThatIsDamagedAnywhereOrMissing() throws IOException {
+  void rejectsAManifestThatIsCorruptAnywhereOrMissing() throws IOException {
     CheckpointStore store = new CheckpointStore(checkpoints());
     save(store, 6);
     save(store, 7);
     Path file = checkpoints().resolve("7/manifest");
-    byte[] whole = Files.readAllBytes(file);
-    for (int at = 0; at < whole.length; at++) {
-      byte[] flipped = whole.clone();
+    byte[] intact = Files.readAllBytes(file);
+    for (int at = 0; at < intact.length; at++) {
+      byte[] flipped = intact.clone();
       flipped[at] ^= 0x20;
       Files.write(file, flipped);
       assertThatThrownBy(store::newest).as("byte %d", at).isInstanceOf(CorruptLogException.class);
-      Files.write(file, Arrays.copyOf(whole, at));
+      Files.write(file, Arrays.copyOf(intact, at));
       assertThatThrownBy(store::newest).as("cut at %d", at).isInstanceOf(CorruptLogException.class);
     }
     Files.delete(file);

@@ -127,12 +127,12 @@ final class EntryStreamTest {
   }
 
   @Test
-  void theLeaderIsToldWhyTheFollowerRefuses() {
+  void theLeaderReceivesTheFollowersErrorStatus() {
     Leader leader = new Leader();
     Metadata.Key<String> callId = Metadata.Key.of("call-id", Metadata.ASCII_STRING_MARSHALLER);
     Metadata trailers = new Metadata();
     trailers.put(callId, "7");
-    follower.refusal = Status.ABORTED.withDescription("not now").asRuntimeException(trailers);
+    follower.rejection = Status.ABORTED.withDescription("not now").asRuntimeException(trailers);
 
     leader.begin().onNext(request("a", 7, new byte[0]));
 
@@ -169,7 +169,7 @@ final class EntryStreamTest {
   }
 
   @Test
-  void aFollowerThatReadsNothingIsGivenUp() {
+  void aFollowerThatStopsReadingIsDisconnected() {
     Leader leader = new Leader();
     CallStreamObserver<AppendEntriesRequestProto> stream = leader.begin();
     CountDownLatch blocked = new CountDownLatch(1);
@@ -195,7 +195,7 @@ final class EntryStreamTest {
   }
 
   @Test
-  void aStreamThatIsBegunAnewEndsTheOneBeforeInSilence() {
+  void aNewStreamSilentlyClosesThePreviousOne() {
     Leader replaced = new Leader();
     replaced.begin().onNext(request("a", 0, new byte[0]));
     Leader other = new Leader();
@@ -227,7 +227,7 @@ final class EntryStreamTest {
   }
 
   @Test
-  void aCallThatIsGivenUpBeforeItIsReadyEndsInSilence() {
+  void aCallAbandonedBeforeItIsReadyClosesSilently() {
     Leader leader = new Leader();
     var stream =
         (CallStreamObserver<AppendEntriesRequestProto>)
@@ -259,7 +259,7 @@ final class EntryStreamTest {
   }
 
   @Test
-  void aLeaderOfAnotherVersionIsRefused() throws IOException {
+  void aLeaderOfAnotherVersionIsRejected() throws IOException {
     Server strict =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
             .addService(follower)
@@ -320,7 +320,7 @@ final class EntryStreamTest {
   }
 
   @Test
-  void strangersAreTurnedAwayAndTheOthersGoOn() throws IOException {
+  void invalidConnectionsAreClosedWithoutAffectingOthers() throws IOException {
     Leader leader = new Leader();
     CallStreamObserver<AppendEntriesRequestProto> stream = leader.begin();
     for (String hello : List.of("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n", "FnE")) {
@@ -377,7 +377,7 @@ final class EntryStreamTest {
   private static final class Follower extends RaftServerProtocolServiceImplBase {
     private final List<AppendEntriesRequestProto> requests = new CopyOnWriteArrayList<>();
     private final List<String> threads = new CopyOnWriteArrayList<>();
-    private volatile @Nullable StatusRuntimeException refusal;
+    private volatile @Nullable StatusRuntimeException rejection;
     private volatile @Nullable CountDownLatch blocked;
 
     /** Never responds. */
@@ -401,8 +401,8 @@ final class EntryStreamTest {
           }
           requests.add(request);
           threads.add(Thread.currentThread().getName());
-          if (refusal != null) {
-            replies.onError(refusal);
+          if (rejection != null) {
+            replies.onError(rejection);
             return;
           }
           replies.onNext(

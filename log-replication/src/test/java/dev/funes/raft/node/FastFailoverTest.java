@@ -25,7 +25,7 @@ class FastFailoverTest {
   @TempDir private Path directory;
 
   @Test
-  void whoHasMoreAsksFirstWhateverTheOrder() throws Exception {
+  void theReplicaWithTheLongerLogGoesFirst() throws Exception {
     try (TestCluster cluster = start()) {
       NodeId leader = cluster.awaitLeader(GROUP);
       NodeId shorter = cluster.otherThan(leader);
@@ -38,7 +38,7 @@ class FastFailoverTest {
       cluster.startNode(shorter);
       cluster.startNode(longer);
 
-      meet(cluster, shorter, longer);
+      connect(cluster, shorter, longer);
       assertThat(isTurn(cluster, shorter, longer, 0)).isFalse();
       assertThat(isTurn(cluster, longer, shorter, 1)).isTrue();
       cluster.stopNode(longer);
@@ -47,7 +47,7 @@ class FastFailoverTest {
   }
 
   @Test
-  void ofThoseThatHaveAsMuchTheFirstAsks() throws Exception {
+  void theOrderDecidesBetweenEqualLogs() throws Exception {
     try (TestCluster cluster = start()) {
       NodeId leader = cluster.awaitLeader(GROUP);
       cluster.commit(GROUP, leader, "all have this");
@@ -59,7 +59,7 @@ class FastFailoverTest {
           .until(
               () -> others.stream().noneMatch(id -> cluster.state(id, GROUP).applied().isEmpty()));
 
-      meet(cluster, one, other);
+      connect(cluster, one, other);
       assertThat(isTurn(cluster, one, other, 0)).isTrue();
       assertThat(isTurn(cluster, other, one, 1)).isFalse();
     }
@@ -71,7 +71,7 @@ class FastFailoverTest {
   }
 
   /** Opens the connections, which can take longer than the response timeout. */
-  private static void meet(TestCluster cluster, NodeId one, NodeId other) {
+  private static void connect(TestCluster cluster, NodeId one, NodeId other) {
     isTurn(cluster, one, other, 0);
     isTurn(cluster, other, one, 0);
   }

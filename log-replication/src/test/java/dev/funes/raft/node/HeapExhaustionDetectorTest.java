@@ -20,7 +20,7 @@ class HeapExhaustionDetectorTest {
   private long millis;
 
   @Test
-  void onlyAWindowFullOfCollectionsOfTheWholeHeapIsOne() {
+  void exhaustionNeedsManyFullCollectionsAndMuchGcTime() {
     assertThat(window(0, 0)).isFalse();
     assertThat(window(0, MUCH)).as("a busy node").isFalse();
     assertThat(window(FEW, MUCH)).isFalse();
@@ -30,7 +30,7 @@ class HeapExhaustionDetectorTest {
   }
 
   @Test
-  void nothingIsSaidBeforeAWindowHasEnded() {
+  void reportsNothingBeforeAWindowEnds() {
     nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(HeapExhaustionDetector.WINDOW_MILLIS - 1));
     assertThat(heap.look(new Collections(1_000, MUCH))).isFalse();
     nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(1));

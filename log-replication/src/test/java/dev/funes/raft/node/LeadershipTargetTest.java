@@ -36,51 +36,51 @@ class LeadershipTargetTest {
   @TempDir private Path directory;
 
   @Test
-  void theLeadGoesToAReplicaOnlyWhenItHasApplied() throws Exception {
+  void aTransferRequiresAShortApplyBacklog() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId leader = cluster.awaitLeader(GROUP);
-      NodeId heir = cluster.otherThan(leader);
+      NodeId successor = cluster.otherThan(leader);
       cluster
           .node(leader)
           .askAppliedIndexes(
               (node, id) ->
                   CompletableFuture.completedFuture(cluster.node(node).status(id).appliedIndex()));
       CountDownLatch applies = new CountDownLatch(1);
-      cluster.state(heir, GROUP).holdApplies(applies);
+      cluster.state(successor, GROUP).holdApplies(applies);
       try {
         submit(cluster, leader, ENTRIES);
         await()
             .atMost(PATIENCE)
-            .until(() -> cluster.node(leader).status(GROUP).keepsUp(heir, 10_000));
+            .until(() -> cluster.node(leader).status(GROUP).keepsUp(successor, 10_000));
 
-        assertThatThrownBy(() -> transfer(cluster, leader, heir))
+        assertThatThrownBy(() -> transfer(cluster, leader, successor))
             .hasCauseInstanceOf(ReplicaBehindException.class)
             .hasMessageFindingMatch(
-                "raft group 1: node " + heir + " has yet to apply \\d{3} entries");
+                "raft group 1: node " + successor + " has yet to apply \\d{3} entries");
         assertThat(cluster.node(leader).isLeaderReady(GROUP)).isTrue();
       } finally {
         applies.countDown();
       }
 
-      await().atMost(PATIENCE).until(() -> cluster.state(heir, GROUP).applied().size() == ENTRIES);
-      transfer(cluster, leader, heir);
-      await().atMost(PATIENCE).until(() -> cluster.node(heir).isLeaderReady(GROUP));
+      await().atMost(PATIENCE).until(() -> cluster.state(successor, GROUP).applied().size() == ENTRIES);
+      transfer(cluster, leader, successor);
+      await().atMost(PATIENCE).until(() -> cluster.node(successor).isLeaderReady(GROUP));
     }
   }
 
   @Test
-  void theLeadStaysWhenAReplicaDoesNotSayWhatItHasApplied() throws Exception {
+  void aTransferFailsIfTheTargetDoesNotReportItsAppliedIndex() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId leader = cluster.awaitLeader(GROUP);
-      NodeId heir = cluster.otherThan(leader);
+      NodeId successor = cluster.otherThan(leader);
 
       cluster
           .node(leader)
           .askAppliedIndexes(
               (_, _) -> CompletableFuture.failedFuture(new IOException("connection refused")));
-      assertThatThrownBy(() -> transfer(cluster, leader, heir))
+      assertThatThrownBy(() -> transfer(cluster, leader, successor))
           .hasCauseInstanceOf(RaftUnavailableException.class)
-          .hasMessageContaining("node " + heir + " did not report its applied index")
+          .hasMessageContaining("node " + successor + " did not report its applied index")
           .hasRootCauseMessage("connection refused");
       cluster
           .node(leader)
@@ -88,15 +88,15 @@ class LeadershipTargetTest {
               (_, _) -> {
                 throw new IllegalStateException("the node closes");
               });
-      assertThatThrownBy(() -> transfer(cluster, leader, heir))
+      assertThatThrownBy(() -> transfer(cluster, leader, successor))
           .hasRootCauseMessage("the node closes");
 
       assertThat(cluster.node(leader).isLeaderReady(GROUP)).isTrue();
     }
   }
 
-  private static void transfer(TestCluster cluster, NodeId leader, NodeId heir) throws Exception {
-    cluster.node(leader).transferLeadership(GROUP, heir).get(30, TimeUnit.SECONDS);
+  private static void transfer(TestCluster cluster, NodeId leader, NodeId successor) throws Exception {
+    cluster.node(leader).transferLeadership(GROUP, successor).get(30, TimeUnit.SECONDS);
   }
 
   private static void submit(TestCluster cluster, NodeId leader, int count) throws Exception {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class PauseDetectorTest {
 
   @Test
-  void onlyALongPauseIsOne() {
+  void reportsOnlyLongPauses() {
     AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 5);
     PauseDetector pauses = new PauseDetector(nanos::get);
 

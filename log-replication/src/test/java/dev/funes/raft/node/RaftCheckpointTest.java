@@ -32,7 +32,7 @@ class RaftCheckpointTest {
   @TempDir private Path directory;
 
   @Test
-  void appliesAgainFromTheCheckpointOn() throws Exception {
+  void replaysTheLogFromTheCheckpoint() throws Exception {
     NodeId one = new NodeId(1);
     TestCluster cluster = TestCluster.start(directory, 1);
     try (cluster) {
@@ -60,7 +60,7 @@ class RaftCheckpointTest {
   }
 
   @Test
-  void keepsTheRaftLogBehindTheCheckpointAsFarAsItIsTold() throws Exception {
+  void purgesOnlyUpToThePurgeBound() throws Exception {
     NodeId one = new NodeId(1);
     try (TestCluster cluster = TestCluster.start(directory, 1)) {
       cluster.awaitLeader(GROUP);
@@ -116,7 +116,7 @@ class RaftCheckpointTest {
   }
 
   @Test
-  void keepsLittleOfWhatItAppliesAgainInMemory() throws Exception {
+  void evictsReplayedEntries() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId leader = cluster.awaitLeader(GROUP);
       NodeId follower = cluster.otherThan(leader);
@@ -151,7 +151,7 @@ class RaftCheckpointTest {
   }
 
   @Test
-  void asksForACheckpointWhenItWasAwayForMoreThanTheRaftLogHolds() throws Exception {
+  void fetchesACheckpointWhenItsNextEntriesArePurged() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId leader = cluster.awaitLeader(GROUP);
       NodeId away = cluster.otherThan(leader);
@@ -184,7 +184,7 @@ class RaftCheckpointTest {
   }
 
   @Test
-  void goesOverToACheckpointThatTheNextLeaderDoesNotAskFor() throws Exception {
+  void installsAFetchedCheckpointAfterALeaderChange() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId leader = cluster.awaitLeader(GROUP);
       NodeId away = cluster.otherThan(leader);
@@ -216,7 +216,7 @@ class RaftCheckpointTest {
 
   /** A leader that steps down holds that lock until its appender threads exit. */
   @Test
-  void aLeaderTellsOfItsCheckpointWithoutTheLockOfItsServer() throws Exception {
+  void checkpointNotificationsDoNotNeedTheServerLock() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId leader = cluster.awaitLeader(GROUP);
       NodeId away = cluster.otherThan(leader);
@@ -239,7 +239,7 @@ class RaftCheckpointTest {
   /** If the follower has a checkpoint of its whole log, Ratis would respond that it needs none. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void asksForACheckpointWhenTheRaftLogOfTheLeaderBeginsJustBehindItsOwn(boolean hasOne)
+  void fetchesACheckpointWhenTheLeadersLogStartsRightAfterItsOwn(boolean hasOne)
       throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId leader = cluster.awaitLeader(GROUP);

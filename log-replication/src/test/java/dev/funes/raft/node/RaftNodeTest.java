@@ -80,7 +80,7 @@ class RaftNodeTest {
   }
 
   @Test
-  void answersWithWhatApplyReturned() throws Exception {
+  void returnsTheResultOfApply() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 1)) {
       NodeId leader = cluster.awaitLeader(GROUP);
 
@@ -115,16 +115,16 @@ class RaftNodeTest {
   }
 
   @Test
-  void namesTheLeaderWhenAFollowerRefuses() throws Exception {
+  void aFollowerRejectsACommandAndNamesTheLeader() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId leader = cluster.awaitLeader(GROUP);
       NodeId follower = cluster.otherThan(leader);
       await().atMost(PATIENCE).until(() -> leader.equals(cluster.node(follower).leader(GROUP)));
 
-      SubmissionOutcome answer =
+      SubmissionOutcome outcome =
           cluster.node(follower).submit(GROUP, bytes("x")).get(30, TimeUnit.SECONDS);
 
-      assertThat(answer).isEqualTo(new SubmissionOutcome.NotLeader(leader, false));
+      assertThat(outcome).isEqualTo(new SubmissionOutcome.NotLeader(leader, false));
       assertThat(cluster.commit(GROUP, leader, "y")).as("x was surely not written").isEqualTo("0");
       cluster.node(follower).readBarrier(GROUP).get(30, TimeUnit.SECONDS);
       assertThat(cluster.state(follower, GROUP).applied()).containsExactly("y");
@@ -136,7 +136,7 @@ class RaftNodeTest {
   }
 
   @Test
-  void goesOnWithoutItsLeaderAndTakesItBack() throws Exception {
+  void failsOverAndTheOldLeaderRejoins() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId first = cluster.awaitLeader(GROUP);
       cluster.commit(GROUP, first, "before");
@@ -167,7 +167,7 @@ class RaftNodeTest {
 
   /** Another node may have become leader and committed more. */
   @Test
-  void confirmsNoReadByAnEarlierOneWhenNobodyFollowsAnyMore() throws Exception {
+  void anIsolatedLeaderCannotReuseAnEarlierReadConfirmation() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId leader = cluster.awaitLeader(GROUP);
       cluster.commit(GROUP, leader, "x");
@@ -187,14 +187,14 @@ class RaftNodeTest {
       NodeId leader = cluster.awaitLeader(GROUP);
       cluster.commit(GROUP, leader, "fine");
 
-      CompletableFuture<SubmissionOutcome> answer =
+      CompletableFuture<SubmissionOutcome> outcome =
           cluster.node(leader).submit(GROUP, bytes(ListState.POISON));
 
       await().atMost(PATIENCE).until(() -> !cluster.fatals().isEmpty());
       assertThat(cluster.fatals().getFirst())
           .isEqualTo(
               "raft group 1 cannot apply index 2: NoSuchFileException: /data/groups/1/segment.log");
-      assertThat(answer.get(30, TimeUnit.SECONDS))
+      assertThat(outcome.get(30, TimeUnit.SECONDS))
           .isNotInstanceOf(SubmissionOutcome.Committed.class);
       await()
           .atMost(PATIENCE)
@@ -206,7 +206,7 @@ class RaftNodeTest {
   }
 
   @Test
-  void answersUnknownWhenThereIsNoQuorum() throws Exception {
+  void theOutcomeIsUnknownWithoutAQuorum() throws Exception {
     // Elections slow enough that the leader still leads after the other node is down.
     try (TestCluster cluster =
         TestCluster.start(
@@ -217,14 +217,14 @@ class RaftNodeTest {
       NodeId leader = cluster.awaitLeader(GROUP);
       cluster.stopNode(cluster.otherThan(leader));
 
-      SubmissionOutcome answer =
+      SubmissionOutcome outcome =
           cluster.node(leader).submit(GROUP, bytes("x")).get(30, TimeUnit.SECONDS);
 
-      switch (answer) {
+      switch (outcome) {
         case SubmissionOutcome.Unknown(String why) -> assertThat(why).contains("500 ms");
         case SubmissionOutcome.NotLeader(NodeId now, boolean outcomeUnknown) ->
             assertThat(outcomeUnknown).as("leader %s", now).isTrue();
-        default -> throw new AssertionError("expected an unknown outcome, was " + answer);
+        default -> throw new AssertionError("expected an unknown outcome, was " + outcome);
       }
       assertThatThrownBy(() -> cluster.node(leader).readBarrier(GROUP).get(30, TimeUnit.SECONDS))
           .hasCauseInstanceOf(RaftUnavailableException.class);
@@ -232,7 +232,7 @@ class RaftNodeTest {
   }
 
   @Test
-  void refusesACommandThatDoesNotFitAndTakesTheGreatestThatDoes() throws Exception {
+  void enforcesTheExactCommandSizeLimit() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 1)) {
       NodeId leader = cluster.awaitLeader(GROUP);
       RaftNode node = cluster.node(leader);
@@ -251,7 +251,7 @@ class RaftNodeTest {
   }
 
   @Test
-  void movesEachLeaderToWhereItBelongs() throws Exception {
+  void movesLeadershipToThePreferredLeaders() throws Exception {
     try (TestCluster cluster =
         TestCluster.start(directory, 3, 3, settings -> settings.withBalanceMillis(500))) {
       for (RaftGroupId group : cluster.node(new NodeId(1)).raftGroups()) {
@@ -263,7 +263,7 @@ class RaftNodeTest {
   }
 
   @Test
-  void givesItsLeadAwayWithoutAnElectionTimeout() throws Exception {
+  void transfersLeadershipWithoutAnElectionTimeout() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId first = cluster.awaitLeader(GROUP);
       cluster.commit(GROUP, first, "before");
@@ -281,7 +281,7 @@ class RaftNodeTest {
   }
 
   @Test
-  void keepsItsLeadWhenNobodyElseCouldTakeIt() throws Exception {
+  void theOnlyVoterKeepsLeadership() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 1)) {
       NodeId only = cluster.awaitLeader(GROUP);
 

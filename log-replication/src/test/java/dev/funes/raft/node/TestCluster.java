@@ -269,14 +269,14 @@ public final class TestCluster implements AutoCloseable {
 
   /** Commits a command, and returns the result of apply. */
   public String commit(RaftGroupId group, NodeId node, String command) throws Exception {
-    SubmissionOutcome answer =
+    SubmissionOutcome outcome =
         node(node)
             .submit(group, ByteBuffer.wrap(command.getBytes(UTF_8)))
             .get(30, TimeUnit.SECONDS);
-    if (answer instanceof SubmissionOutcome.Committed(ByteBuffer reply)) {
+    if (outcome instanceof SubmissionOutcome.Committed(ByteBuffer reply)) {
       return UTF_8.decode(reply).toString();
     }
-    throw new AssertionError("expected it committed, was " + answer);
+    throw new AssertionError("expected it committed, was " + outcome);
   }
 
   /** Waits for a leader that accepts commands. */

@@ -126,7 +126,7 @@ class VotersTest {
   }
 
   @Test
-  void aVoterThatIsRemovedIsToldAndStops() throws Exception {
+  void aRemovedVoterIsNotifiedAndStops() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId leader = cluster.awaitLeader(GROUP);
       NodeId other = cluster.otherThan(leader);

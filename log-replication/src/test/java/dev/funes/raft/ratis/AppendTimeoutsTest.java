@@ -22,13 +22,13 @@ class AppendTimeoutsTest {
 
   private final Queue<Timed> timed =
       new PriorityQueue<>(Comparator.comparingLong(Timed::dueMillis));
-  private final List<String> over = new ArrayList<>();
+  private final List<String> expired = new ArrayList<>();
   private long nowMillis;
   private final AppendTimeouts timeouts =
       new AppendTimeouts(new Timer(), () -> TimeUnit.MILLISECONDS.toNanos(nowMillis));
 
   @Test
-  void entriesWithoutAnAnswerTimeOutEachAtTheirTime() throws Throwable {
+  void eachRequestWithoutAResponseTimesOutAtItsDeadline() throws Throwable {
     send("first", true, true);
     pass(30);
     send("second", true, false);
@@ -36,12 +36,12 @@ class AppendTimeoutsTest {
     send("after a pause", true, true);
     pass(500);
 
-    assertThat(over).containsExactly("first 100", "second 130", "after a pause 630");
+    assertThat(expired).containsExactly("first 100", "second 130", "after a pause 630");
     assertThat(timed).isEmpty();
   }
 
   @Test
-  void nothingIsKeptOfEntriesThatWereAnswered() throws Throwable {
+  void dropsTheTimeoutsOfAcknowledgedEntries() throws Throwable {
     for (int i = 0; i < 250; i++) {
       send("entry " + i, true, true);
       pass(1);
@@ -50,22 +50,22 @@ class AppendTimeoutsTest {
     }
     pass(500);
 
-    assertThat(over).containsExactly("entry 249 349");
+    assertThat(expired).containsExactly("entry 249 349");
   }
 
   @Test
-  void aHeartbeatTimesOutThoughEntriesAreAnswered() throws Throwable {
+  void aHeartbeatTimesOutEvenIfEntriesAreAcknowledged() throws Throwable {
     send("heartbeat", false, true);
     pass(10);
     send("entry", true, true);
     pass(500);
 
-    assertThat(over).containsExactly("heartbeat 100", "entry 110");
+    assertThat(expired).containsExactly("heartbeat 100", "entry 110");
   }
 
-  private void send(String name, boolean hasEntries, boolean answered) {
-    timeouts.sending(hasEntries, answered);
-    timeouts.onTimeout(TIMEOUT, () -> over.add(name + " " + nowMillis), _ -> {});
+  private void send(String name, boolean hasEntries, boolean noneInFlight) {
+    timeouts.sending(hasEntries, noneInFlight);
+    timeouts.onTimeout(TIMEOUT, () -> expired.add(name + " " + nowMillis), _ -> {});
   }
 
   private void pass(int millis) throws Throwable {

@@ -24,7 +24,7 @@ class AppliedEntriesTest {
 
   /** The leader reads them from its open file. */
   @Test
-  void aLeaderReadsWhatItHasLetGoOfForAFollowerThatMissedIt() throws Exception {
+  void aLeaderRereadsEvictedEntriesForALaggingFollower() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId first = cluster.awaitLeader(GROUP);
       NodeId away = cluster.otherThan(first);

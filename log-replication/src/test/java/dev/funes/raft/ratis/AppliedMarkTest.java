@@ -47,21 +47,21 @@ class AppliedMarkTest {
   }
 
   @Test
-  void aDamagedOneIsNotBelieved() throws IOException {
+  void aCorruptMarkIsDiscarded() throws IOException {
     try (AppliedMark mark = new AppliedMark(directory)) {
       mark.advance(76_543);
     }
     Path file = directory.resolve(AppliedMark.FILE);
-    byte[] whole = Files.readAllBytes(file);
-    for (int bit = 0; bit < whole.length * Byte.SIZE; bit++) {
-      byte[] flipped = whole.clone();
+    byte[] intact = Files.readAllBytes(file);
+    for (int bit = 0; bit < intact.length * Byte.SIZE; bit++) {
+      byte[] flipped = intact.clone();
       flipped[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
       Files.write(file, flipped);
 
       assertThat(AppliedMark.read(directory, true)).as("bit %d", bit).isEqualTo(-1);
       assertThat(file).as("bit %d", bit).doesNotExist();
     }
-    for (byte[] wrong : new byte[][] {new byte[8], new byte[0], Arrays.copyOf(whole, 9)}) {
+    for (byte[] wrong : new byte[][] {new byte[8], new byte[0], Arrays.copyOf(intact, 9)}) {
       Files.write(file, wrong);
 
       assertThat(AppliedMark.read(directory, true)).isEqualTo(-1);
@@ -69,7 +69,7 @@ class AppliedMarkTest {
   }
 
   @Test
-  void aRaftLogThatEndsBeforeItIsDamaged() throws Exception {
+  void aRaftLogThatEndsBeforeItIsCorrupt() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 1)) {
       cluster.awaitLeader(GROUP);
       for (int i = 0; i < 5; i++) {

@@ -13,21 +13,21 @@ class ByteStringsTest {
   private static final int HEADER_BYTES = 61;
 
   @Test
-  void largePiecesStayWhereTheyLie() {
+  void largeChunksAreNotCopied() {
     byte[] request = new byte[1000];
     ByteBuffer records = ByteBuffer.wrap(request, 100, 800);
 
-    List<ByteBuffer> pieces =
+    List<ByteBuffer> chunks =
         ByteStrings.chunks(ByteStrings.join(List.of(ByteBuffer.allocate(HEADER_BYTES), records)));
 
-    assertThat(pieces).hasSize(2);
-    assertThat(pieces.getLast().array()).isSameAs(request);
-    assertThat(pieces.getLast().arrayOffset()).isEqualTo(100);
-    assertThat(pieces.getLast().remaining()).isEqualTo(800);
+    assertThat(chunks).hasSize(2);
+    assertThat(chunks.getLast().array()).isSameAs(request);
+    assertThat(chunks.getLast().arrayOffset()).isEqualTo(100);
+    assertThat(chunks.getLast().remaining()).isEqualTo(800);
   }
 
   @Test
-  void noneIsDividedAndAllKeepTheirOrder() {
+  void chunksKeepTheirOrderAndAreNotSplit() {
     Random random = new Random(1);
     List<ByteBuffer> given = new ArrayList<>();
     List<Integer> ends = new ArrayList<>();
@@ -35,16 +35,16 @@ class ByteStringsTest {
     random.nextBytes(all);
     for (int end = 0; end < all.length; end += given.getLast().remaining()) {
       int bytes = Math.min(all.length - end, random.nextInt(1, 200));
-      ByteBuffer piece = ByteBuffer.wrap(all, end, bytes);
-      given.add(random.nextBoolean() ? piece : piece.asReadOnlyBuffer());
+      ByteBuffer chunk = ByteBuffer.wrap(all, end, bytes);
+      given.add(random.nextBoolean() ? chunk : chunk.asReadOnlyBuffer());
       ends.add(end + bytes);
     }
 
     ByteString joined = ByteStrings.join(given);
 
     ByteBuffer found = ByteBuffer.allocate(all.length);
-    for (ByteBuffer piece : ByteStrings.chunks(joined)) {
-      assertThat(ends).contains(found.put(piece).position());
+    for (ByteBuffer chunk : ByteStrings.chunks(joined)) {
+      assertThat(ends).contains(found.put(chunk).position());
     }
     assertThat(found.array()).isEqualTo(all);
     assertThat(joined.toByteArray()).isEqualTo(all);

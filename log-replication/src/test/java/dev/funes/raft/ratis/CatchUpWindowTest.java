@@ -12,7 +12,7 @@ class CatchUpWindowTest {
   private final CatchUpWindow window = new CatchUpWindow(nanos::get);
 
   @Test
-  void waitsUntilApplyHasMadeRoom() {
+  void waitsUntilApplyFreesCapacity() {
     for (int index = 1; index <= 20; index++) {
       window.received(index, MIB);
     }
@@ -24,7 +24,7 @@ class CatchUpWindowTest {
   }
 
   @Test
-  void smallMessagesAddUpAndAStuckApplyDoesNotBlockForEver() {
+  void smallMessagesAddUpAndAStuckApplyDoesNotBlockForever() {
     for (int index = 1; index <= 20 << 10; index++) {
       window.received(index, 1 << 10);
     }

@@ -39,7 +39,7 @@ class CoalescingAppenderTest {
   @TempDir private Path directory;
 
   @Test
-  void aFollowerThatNoCommitWaitsForGetsSmallEntriesTogether() throws Exception {
+  void theSpareFollowerGetsSmallEntriesInBatches() throws Exception {
     Map<NodeId, AtomicInteger> together = new ConcurrentHashMap<>();
     CodeInjectionForTesting.put(
         GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST,
@@ -75,7 +75,7 @@ class CoalescingAppenderTest {
   }
 
   @Test
-  void itGetsThemAtOnceWhenTheOtherOneIsGone() throws Exception {
+  void theSpareFollowerTakesOverWhenTheOtherIsDown() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId leader = cluster.awaitLeader(GROUP);
       cluster.commit(GROUP, leader, "before");
@@ -94,7 +94,7 @@ class CoalescingAppenderTest {
    * must get this one sooner, even though the earlier pending entries are committed.
    */
   @Test
-  void itGetsThemSoonWhenTheOtherOnePauses() throws Exception {
+  void theSpareFollowerTakesOverWhenTheOtherPauses() throws Exception {
     AtomicReference<CountDownLatch> pause = new AtomicReference<>(new CountDownLatch(0));
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId leader = cluster.awaitLeader(GROUP);

@@ -21,7 +21,7 @@ class CommitWaitTest {
   }
 
   @Test
-  void eachCommitBeginsItAnew() {
+  void eachCommitRestartsTheWait() {
     assertThat(wait.nanos(4, 6)).isZero();
     now += 3;
     assertThat(wait.nanos(5, 6)).isZero();
@@ -30,7 +30,7 @@ class CommitWaitTest {
   }
 
   @Test
-  void nobodyWaitsWhileThereIsNothingToCommit() {
+  void theWaitIsZeroWhileEverythingIsCommitted() {
     assertThat(wait.nanos(4, 5)).isZero();
     now += 3;
     assertThat(wait.nanos(5, 5)).isZero();

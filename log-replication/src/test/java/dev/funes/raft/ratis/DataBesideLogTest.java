@@ -25,19 +25,19 @@ class DataBesideLogTest {
 
   private final List<String> written = new ArrayList<>();
   private boolean diskFails;
-  private boolean whole = true;
+  private boolean intact = true;
   private long committedIndex;
   private long nowNanos;
 
   private final EntryData data =
       new EntryData() {
         @Override
-        public void write(long term, long index, ByteBuffer command, List<ByteBuffer> pieces)
+        public void write(long term, long index, ByteBuffer command, List<ByteBuffer> chunks)
             throws IOException {
           if (diskFails) {
             throw new IOException("no space left on device");
           }
-          ByteBuffer bytes = pieces.getFirst();
+          ByteBuffer bytes = chunks.getFirst();
           written.add(term + "/" + index + " " + UTF_8.decode(command) + " " + UTF_8.decode(bytes));
         }
 
@@ -48,7 +48,7 @@ class DataBesideLogTest {
 
         @Override
         public Found read(long term, ByteBuffer command) {
-          return new Found(ByteBuffer.wrap("from the file".getBytes(UTF_8)), whole);
+          return new Found(ByteBuffer.wrap("from the file".getBytes(UTF_8)), intact);
         }
       };
 
@@ -79,7 +79,7 @@ class DataBesideLogTest {
   }
 
   @Test
-  void isWrittenByWhoWaitsForIt() throws Exception {
+  void isWrittenByTheWaitingThread() throws Exception {
     CompletableFuture<?> write = beside.write(entry(2, 7, "data"), null);
     assertThat(written).isEmpty();
 
@@ -103,7 +103,7 @@ class DataBesideLogTest {
   }
 
   @Test
-  void saysOnceWhenTheEntriesOfAFileHaveEnough() throws Exception {
+  void reportsAFullFileOnce() throws Exception {
     beside.write(entry(2, 7, "x".repeat(40)), null).get(1, TimeUnit.SECONDS);
     assertThat(beside.isFileFull()).isFalse();
 
@@ -129,7 +129,7 @@ class DataBesideLogTest {
   }
 
   @Test
-  void isForcedOnceWithWhatComesNext() throws Exception {
+  void queuedWritesShareOneFsync() throws Exception {
     CompletableFuture<?> droppedByTheRaftLog = beside.write(entry(2, 7, "a"), null);
     CompletableFuture<?> first = beside.write(entry(3, 7, "b"), null);
     CompletableFuture<?> second = beside.write(entry(3, 8, "c"), null);
@@ -143,8 +143,8 @@ class DataBesideLogTest {
   }
 
   @Test
-  void aStandInIsSentOnlyForWhatIsCommitted() {
-    whole = false;
+  void aPlaceholderIsSentOnlyForCommittedEntries() {
+    intact = false;
     committedIndex = 6;
     assertThat(beside.read(entry(2, 7, ""), null)).isNotDone();
 
@@ -153,8 +153,8 @@ class DataBesideLogTest {
   }
 
   @Test
-  void aLeaderStopsThatHasToWithholdAnEntryWithoutABreak() {
-    whole = false;
+  void aLeaderStopsAfterWithholdingAnEntryForTooLong() {
+    intact = false;
     assertThat(beside.read(entry(2, 7, ""), null)).isNotDone();
     nowNanos += DataBesideLog.WITHHELD_NANOS_MAX;
     assertThat(beside.read(entry(2, 7, ""), null)).as("after a break").isNotDone();

@@ -22,7 +22,7 @@ class EntryCoalescerTest {
   }
 
   @Test
-  void whatNobodyNeedsWaitsForMore() {
+  void delaysEntriesThatNoCommitNeeds() {
     bytes += 100;
     assertThat(coalescer.leftNanos(false, 0)).isEqualTo(COMMIT_WAIT_NANOS_MAX);
     now += NANOS_MAX - 1;
@@ -36,7 +36,7 @@ class EntryCoalescerTest {
   }
 
   @Test
-  void muchGoesAtOnce() {
+  void sendsImmediatelyAtTheSizeLimit() {
     bytes += BYTES_MAX - 1;
     assertThat(coalescer.leftNanos(false, 0)).isPositive();
     bytes += 1;
@@ -44,7 +44,7 @@ class EntryCoalescerTest {
   }
 
   @Test
-  void whatSomebodyWaitsForGoesSoonAndNothingIsHeldBackForAWhile() {
+  void aSlowCommitSuspendsCoalescing() {
     assertThat(coalescer.leftNanos(true, 0)).isEqualTo(COMMIT_WAIT_NANOS_MAX);
     assertThat(coalescer.leftNanos(true, COMMIT_WAIT_NANOS_MAX - 1)).isEqualTo(1);
     assertThat(coalescer.leftNanos(true, COMMIT_WAIT_NANOS_MAX)).isZero();
@@ -59,7 +59,7 @@ class EntryCoalescerTest {
 
   /** Otherwise a pause of the first follower would stall the commit for the full delay. */
   @Test
-  void itGoesAlsoWhenOnlyTheLastOfItIsWaitedFor() {
+  void sendsWhenACommitNeedsOnlyTheLastEntry() {
     assertThat(coalescer.leftNanos(false, 0)).isPositive();
     now += COMMIT_WAIT_NANOS_MAX;
     assertThat(coalescer.leftNanos(false, COMMIT_WAIT_NANOS_MAX - 1)).isEqualTo(1);
@@ -67,7 +67,7 @@ class EntryCoalescerTest {
   }
 
   @Test
-  void thatWhileGrowsUntilSomethingWasDoneWithoutIt() {
+  void theSuspensionDoublesUntilACommitSucceedsWithoutThisFollower() {
     long suspendNanos = SUSPEND_NANOS_MIN;
     for (int i = 0; i < 10; i++) {
       assertThat(coalescer.leftNanos(true, 0)).isPositive();
@@ -89,7 +89,7 @@ class EntryCoalescerTest {
   }
 
   @Test
-  void nothingWaitsWhileSomethingWasLeft() {
+  void doesNotDelayAfterAPartialSend() {
     coalescer.sent(false);
     assertThat(coalescer.leftNanos(false, 0)).isZero();
     assertThat(coalescer.leftNanos(true, 0)).isZero();
@@ -98,7 +98,7 @@ class EntryCoalescerTest {
   }
 
   @Test
-  void oneTimerIsAskedForEachTimeThatSomethingWaits() {
+  void requestsOneTimerPerDelay() {
     for (int i = 0; i < 3; i++) {
       assertThat(coalescer.leftNanos(false, 0)).isPositive();
       assertThat(coalescer.beginTimer()).isTrue();

@@ -90,14 +90,14 @@ class EntryIntakeTest {
 
     await().atMost(PATIENCE).until(() -> !leader.replies.isEmpty());
     assertThat(vote.get())
-        .satisfies(answer -> assertThat(answer.getServerReply().getSuccess()).isTrue());
+        .satisfies(response -> assertThat(response.getServerReply().getSuccess()).isTrue());
     assertThat(leader.replies.getFirst().getResult()).isEqualTo(AppendResult.NOT_LEADER);
     assertThat(leader.replies.getFirst().getServerReply().getSuccess()).isFalse();
     assertThat(leader.replies.getFirst().getTerm()).isEqualTo(TERM + 1);
   }
 
   @Test
-  void entriesOfATermThatLastsAreConfirmed() {
+  void entriesOfTheCurrentTermAreConfirmed() {
     Leader leader = new Leader();
 
     leader.begin().onNext(entry(FIRST, TERM));
@@ -125,7 +125,7 @@ class EntryIntakeTest {
 
   /** Else the old entry could replace the new one, which may be committed. */
   @Test
-  void entriesOfTwoLeadersAreTakenOneAfterTheOther() throws Exception {
+  void appendsFromTwoLeadersAreSerialized() throws Exception {
     CountDownLatch held = new CountDownLatch(1);
     CountDownLatch resume = new CountDownLatch(1);
     AtomicBoolean secondBegun = new AtomicBoolean();
@@ -159,7 +159,7 @@ class EntryIntakeTest {
 
   /** As leader it would append its own entries, which the incoming entry would overwrite. */
   @Test
-  void theLeadIsNotAskedForWhileEntriesComeIn() throws Exception {
+  void anElectionWaitsForARunningAppend() throws Exception {
     CountDownLatch held = new CountDownLatch(1);
     CountDownLatch resume = new CountDownLatch(1);
     onceInLog(

@@ -19,25 +19,25 @@ class PurgeableFilesTest {
           () -> 0,
           new RaftProperties());
 
-  private final PurgeableFiles files = new PurgeableFiles(() -> "n1", this::look);
-  private int looks;
+  private final PurgeableFiles files = new PurgeableFiles(() -> "n1", this::lookUp);
+  private int lookups;
 
-  private RaftLog look() {
-    looks++;
-    if (looks == 1) {
+  private RaftLog lookUp() {
+    lookups++;
+    if (lookups == 1) {
       files.setBound(20);
     }
     return log;
   }
 
   @Test
-  void looksAgainWhenMoreWasReachedMeanwhileAndOnlyThen() {
+  void repeatsTheLookupOnlyIfTheBoundChanged() {
     files.setBound(10);
 
     for (int i = 0; i < 4; i++) {
       assertThat(files.count()).isZero();
     }
 
-    assertThat(looks).isEqualTo(2);
+    assertThat(lookups).isEqualTo(2);
   }
 }

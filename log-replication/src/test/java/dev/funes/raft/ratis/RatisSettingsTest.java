@@ -22,7 +22,7 @@ class RatisSettingsTest {
   /** By default Ratis retries every 2.5 to 7.5 s, and eventually without any delay. */
   @ParameterizedTest
   @ValueSource(ints = {11, 31, 1_031, 10_000_000})
-  void aNodeIsLookedForTwiceASecondHoweverLongItIsAway(int attempts) {
+  void anUnreachableNodeIsRetriedTwiceASecondIndefinitely(int attempts) {
     RetryPolicy policy = RetryPolicy.parse(Log.Appender.retryPolicy(properties()), "retry");
 
     assertThat(
@@ -35,7 +35,7 @@ class RatisSettingsTest {
 
   /** The first retry is immediate, because a broken connection may recover at once. */
   @Test
-  void aNodeThatHasJustGoneIsLookedForAtOnce() {
+  void theFirstRetryIsImmediate() {
     RetryPolicy policy = RetryPolicy.parse(Log.Appender.retryPolicy(properties()), "retry");
 
     assertThat(policy.handleAttemptFailure(() -> 1).getSleepTime().toLong(TimeUnit.MILLISECONDS))

@@ -30,7 +30,7 @@ class LostTailTest {
 
   /** Ratis alone would only send heartbeats, and never resend the lost entries. */
   @Test
-  void aFollowerIsGivenAgainWhatItHadAndHasLost() throws Exception {
+  void theLeaderResendsEntriesThatAFollowerLost() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId leader = cluster.awaitLeader(GROUP);
       NodeId follower = cluster.otherThan(leader);
@@ -42,7 +42,7 @@ class LostTailTest {
           .until(() -> cluster.state(follower, GROUP).applied().size() == BEFORE);
 
       cluster.stopNode(follower);
-      cutInHalf(cluster.openRaftLog(follower, GROUP));
+      truncateToHalf(cluster.openRaftLog(follower, GROUP));
       // Otherwise the follower would detect the loss of applied entries and reject its log.
       RatisFixtures.deleteAppliedMark(cluster.raftFiles(follower, GROUP));
       // Causes enough errors that the leader backs off.
@@ -64,7 +64,7 @@ class LostTailTest {
     }
   }
 
-  private static void cutInHalf(Path log) throws IOException {
+  private static void truncateToHalf(Path log) throws IOException {
     byte[] bytes = Files.readAllBytes(log);
     int end = bytes.length;
     while (bytes[end - 1] == 0) {

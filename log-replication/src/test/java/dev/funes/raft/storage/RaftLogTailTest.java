@@ -71,7 +71,7 @@ class RaftLogTailTest {
   }
 
   @Test
-  void leavesAWholeLogAlone() throws IOException {
+  void leavesAnIntactLogUnchanged() throws IOException {
     Path file = write("whole", log);
 
     RaftLogTail.repair(directory.resolve("whole"), -1, RECORDS - 1);
@@ -80,7 +80,7 @@ class RaftLogTailTest {
   }
 
   @Test
-  void cutsTheLastRecordWhereverItsWriteStopped() throws IOException {
+  void truncatesTheLastRecordWhereverItsWriteStopped() throws IOException {
     for (int cut = lastRecord + 1; cut < end; cut++) {
       byte[] zeroed = log.clone();
       Arrays.fill(zeroed, cut, end, (byte) 0);
@@ -92,7 +92,7 @@ class RaftLogTailTest {
   }
 
   @Test
-  void cutsTheLastRecordWhicheverOfItsBytesIsMissing() throws IOException {
+  void truncatesTheLastRecordWhicheverOfItsBytesIsMissing() throws IOException {
     for (int at = lastRecord; at < end; at++) {
       byte[] flipped = log.clone();
       flipped[at] ^= 0x55;
@@ -101,7 +101,7 @@ class RaftLogTailTest {
   }
 
   @Test
-  void cutsGarbageBehindTheLastRecord() throws IOException {
+  void truncatesGarbageAfterTheLastRecord() throws IOException {
     byte[] garbage = log.clone();
     new Random(17).nextBytes(garbage);
     System.arraycopy(log, 0, garbage, 0, end);
@@ -113,7 +113,7 @@ class RaftLogTailTest {
   }
 
   @Test
-  void refusesDamageThatHasAWholeRecordBehindIt() throws IOException {
+  void rejectsCorruptionFollowedByAnIntactRecord() throws IOException {
     for (int at = 0; at < lastRecord; at++) {
       byte[] flipped = log.clone();
       flipped[at] ^= 0x55;
@@ -135,7 +135,7 @@ class RaftLogTailTest {
 
   /** A disk may reorder the writes that one fsync covers. */
   @Test
-  void cutsARecordThatWasNotAppliedWithWholeOnesBehindIt() throws IOException {
+  void truncatesAnUnappliedTornRecordFollowedByIntactOnes() throws IOException {
     byte[] torn = log.clone();
     RaftLogScan first = RaftLogScan.of(ByteBuffer.wrap(Arrays.copyOf(log, lastRecord - 1)), 0);
     torn[first.end() + 10] ^= 0x55;
@@ -152,7 +152,7 @@ class RaftLogTailTest {
   }
 
   @Test
-  void refusesToCutWhatWasApplied() throws IOException {
+  void neverTruncatesAppliedEntries() throws IOException {
     write("applied", Arrays.copyOf(log, end - 1));
 
     assertThatThrownBy(() -> RaftLogTail.repair(directory.resolve("applied"), -1, RECORDS - 1))
@@ -178,7 +178,7 @@ class RaftLogTailTest {
   }
 
   @Test
-  void refusesTwoOpenFiles() throws IOException {
+  void rejectsTwoOpenFiles() throws IOException {
     Path file = write("two", log);
     Files.write(file.resolveSibling("log_inprogress_77"), log);
 
@@ -189,7 +189,7 @@ class RaftLogTailTest {
 
   /** A power loss can leave every node in this state, so each must recover on its own. */
   @Test
-  void aNodeStartsWithATornRecordThatHasAWholeOneBehindIt() throws Exception {
+  void aNodeStartsWithATornRecordFollowedByAnIntactOne() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 1)) {
       cluster.awaitLeader(GROUP);
       submit(cluster, "kept");
@@ -216,7 +216,7 @@ class RaftLogTailTest {
   }
 
   @Test
-  void lastOfAllANodeStartsWithATornTail() throws Exception {
+  void aNodeStartsWithATornTail() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 1)) {
       cluster.awaitLeader(GROUP);
       submit(cluster, "kept");
