@@ -45,7 +45,7 @@ public final class LogScrub {
   }
 
   /** Expires all check marks, so that even recent batches are verified before the next read. */
-  public void distrust() {
+  public void expireCheckMarks() {
     log.view().segments().forEach(segment -> segment.marks().clear());
   }
 

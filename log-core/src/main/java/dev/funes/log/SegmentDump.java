@@ -140,7 +140,7 @@ public final class SegmentDump {
       long baseOffset = SegmentFiles.baseOffset(file);
       if (SegmentFiles.generation(file) != 0) {
         long nextOffset =
-            SegmentPrefix.wholeBatches(file, baseOffset, Integer.MAX_VALUE, false).nextOffset();
+            SegmentPrefix.intactBatches(file, baseOffset, Integer.MAX_VALUE, false).nextOffset();
         files.subMap(baseOffset, nextOffset).clear();
       }
       files.put(baseOffset, file);

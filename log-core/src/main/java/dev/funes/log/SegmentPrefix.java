@@ -42,7 +42,7 @@ public final class SegmentPrefix {
    *
    * @param checksums true to verify every byte, false to read only the headers
    */
-  public static Found wholeBatches(Path file, long baseOffset, int positionMax, boolean checksums)
+  public static Found intactBatches(Path file, long baseOffset, int positionMax, boolean checksums)
       throws IOException {
     try (BatchFile batches = BatchFile.open(file)) {
       BatchWalk walk = new BatchWalk(batches, batches.size(positionMax), baseOffset, checksums);

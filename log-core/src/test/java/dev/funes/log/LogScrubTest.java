@@ -111,7 +111,8 @@ class LogScrubTest {
       long base = bases.get(random.nextInt(bases.size()));
       Path file = SegmentFiles.log(parent.resolve("log"), base);
       String corruptFile = corruptFile(file, scrub.bytes(base), random);
-      String what = "seed " + seed + " round " + round + ": " + corruptFile + " of " + file.getFileName();
+      String what =
+          "seed " + seed + " round " + round + ": " + corruptFile + " of " + file.getFileName();
 
       assertReadsAreCorrectOrReportCorruption(what);
       SegmentFinding found = scrub.check(base, random.nextBoolean(), Pace.UNLIMITED);
@@ -151,7 +152,8 @@ class LogScrubTest {
   }
 
   /** Randomly corrupts the first {@code bytes} of a file. */
-  private static String corruptFile(Path file, long bytes, SplittableRandom random) throws IOException {
+  private static String corruptFile(Path file, long bytes, SplittableRandom random)
+      throws IOException {
     int kind = random.nextInt(5);
     if (kind == 0) {
       Files.delete(file);

@@ -118,8 +118,7 @@ class GroupStateTest {
         changes -> {
           assertThat(commit(changes, "a", 10)).isEqualTo(1);
           assertThat(commit(changes, "b", 11)).isEqualTo(1);
-          assertThat(
-                  changes.addHistory("a", 12, OffsetCause.UNDO, "", 1, List.of(FIRST, DELETED)))
+          assertThat(changes.addHistory("a", 12, OffsetCause.UNDO, "", 1, List.of(FIRST, DELETED)))
               .as("counted on before it is written")
               .isEqualTo(2);
         });

@@ -23,14 +23,14 @@ public interface FatalHandler {
   void fatal(String message, @Nullable Throwable cause);
 
   /** Time limit for logging the final message, in case logging is slow or blocked. */
-  long LAST_WORDS_MILLIS_MAX = 300;
+  long LOG_MILLIS_MAX = 300;
 
   /**
    * Returns a handler that logs the message and halts the process within milliseconds. Shutdown
    * hooks and other threads must not get to write after the failure. Create it at startup.
    */
   static FatalHandler halt() {
-    return halt(LAST_WORDS_MILLIS_MAX);
+    return halt(LOG_MILLIS_MAX);
   }
 
   /** Like {@link #halt()}, with the given time limit for logging the message. */

@@ -173,7 +173,7 @@ final class PartitionReader {
           ? fail(BrokerErrors.unknownTopic(range.topic())) // dropped while it was read
           : continueElsewhere(MOVED);
     } catch (UncheckedIOException | InvalidBatchException e) {
-      new LogScrub(open.log()).distrust(); // The next look at it is a careful one.
+      new LogScrub(open.log()).expireCheckMarks(); // The next look at it is a careful one.
       replica.scrubber().suspect(id, open.log(), offset);
       return continueElsewhere(
           BrokerErrors.unavailable("the replica on this node cannot be read: " + e.getMessage()));
@@ -259,7 +259,7 @@ final class PartitionReader {
       if (chunk.nextOffset() == offset) {
         if (e instanceof InvalidBatchException && isolated != null && doubted != offset) {
           doubted = offset;
-          new LogScrub(isolated.log()).distrust();
+          new LogScrub(isolated.log()).expireCheckMarks();
           wake.run(); // The next look at it is a careful one.
           return null;
         }

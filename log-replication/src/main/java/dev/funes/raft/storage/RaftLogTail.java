@@ -70,7 +70,7 @@ final class RaftLogTail {
       // But the process may have been killed before its fsync, and after a failed fsync the page
       // cache holds data that is not on disk. So fsync, and reread from the disk.
       force(channel);
-      CachedEntries.forgetPages(file.toFile(), channel.size());
+      CachedEntries.evictPages(file.toFile(), channel.size());
       try (Arena arena = Arena.ofConfined()) {
         truncateAt = findTornTail(file, channel, arena, firstIndex, checkpointIndex, appliedIndex);
       }

@@ -97,7 +97,7 @@ public final class DirectData implements EntryData {
     }
     if (!whole) {
       LogScrub scrub = new LogScrub(log);
-      scrub.distrust();
+      scrub.expireCheckMarks();
       missing.add(
           new SegmentId(append.partition(), scrub.segmentOf(header.baseOffset())),
           header.baseOffset());

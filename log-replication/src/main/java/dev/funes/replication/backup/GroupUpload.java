@@ -89,7 +89,7 @@ public final class GroupUpload {
       return;
     }
     // Verify first, or corrupt data would be stored with a valid chunk checksum.
-    if (!SegmentPrefix.wholeBatches(file, segment.baseOffset(), segment.positionBytes(), true)
+    if (!SegmentPrefix.intactBatches(file, segment.baseOffset(), segment.positionBytes(), true)
         .is(segment)) {
       throw new IOException(file + " is corrupt; repair it with 'funes cluster scrub'");
     }

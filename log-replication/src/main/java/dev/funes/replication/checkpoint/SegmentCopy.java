@@ -150,14 +150,14 @@ final class SegmentCopy {
     int from = 0;
     if (Files.exists(part)) {
       from =
-          SegmentPrefix.wholeBatches(part, segment.baseOffset(), segment.positionBytes(), true)
+          SegmentPrefix.intactBatches(part, segment.baseOffset(), segment.positionBytes(), true)
               .positionBytes();
     }
     running.have(from);
     long got = CopiedFile.receive(remote, running, group, index, name(file), part, from);
     heardNanos = nanos.getAsLong();
     SegmentPrefix.Found found =
-        SegmentPrefix.wholeBatches(part, segment.baseOffset(), segment.positionBytes(), true);
+        SegmentPrefix.intactBatches(part, segment.baseOffset(), segment.positionBytes(), true);
     if (got == segment.positionBytes() && found.is(segment)) {
       return true;
     }
@@ -177,7 +177,7 @@ final class SegmentCopy {
       throws IOException {
     try {
       return Files.size(file) == segment.positionBytes()
-          && SegmentPrefix.wholeBatches(
+          && SegmentPrefix.intactBatches(
                   file, segment.baseOffset(), segment.positionBytes(), checksums)
               .is(segment);
     } catch (NoSuchFileException e) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who may open an entry connection to a node that has security on. */
+/** Tests which peers may open an entry connection when security is on. */
 final class EntryTlsTest {
   private final Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();

@@ -62,7 +62,9 @@ class LeadershipTargetTest {
         applies.countDown();
       }
 
-      await().atMost(PATIENCE).until(() -> cluster.state(successor, GROUP).applied().size() == ENTRIES);
+      await()
+          .atMost(PATIENCE)
+          .until(() -> cluster.state(successor, GROUP).applied().size() == ENTRIES);
       transfer(cluster, leader, successor);
       await().atMost(PATIENCE).until(() -> cluster.node(successor).isLeaderReady(GROUP));
     }
@@ -95,7 +97,8 @@ class LeadershipTargetTest {
     }
   }
 
-  private static void transfer(TestCluster cluster, NodeId leader, NodeId successor) throws Exception {
+  private static void transfer(TestCluster cluster, NodeId leader, NodeId successor)
+      throws Exception {
     cluster.node(leader).transferLeadership(GROUP, successor).get(30, TimeUnit.SECONDS);
   }
 

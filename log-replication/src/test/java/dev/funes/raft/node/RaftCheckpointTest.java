@@ -239,8 +239,7 @@ class RaftCheckpointTest {
   /** If the follower has a checkpoint of its whole log, Ratis would respond that it needs none. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void fetchesACheckpointWhenTheLeadersLogStartsRightAfterItsOwn(boolean hasOne)
-      throws Exception {
+  void fetchesACheckpointWhenTheLeadersLogStartsRightAfterItsOwn(boolean hasOne) throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId leader = cluster.awaitLeader(GROUP);
       NodeId away = cluster.otherThan(leader);

@@ -212,7 +212,8 @@ final class ReplicaLog implements QueuePartitionLog {
       throw unreadable("a segment was removed during the read");
     } catch (UncheckedIOException | InvalidBatchException e) {
       new LogScrub(log.log())
-          .distrust(); // The next fetch verifies the batches, and stops before a corrupt one.
+          .expireCheckMarks(); // The next fetch verifies the batches, and stops before a corrupt
+      // one.
       replica.scrubber().suspect(id, log.log(), offset);
       throw unreadable(String.valueOf(e.getMessage()));
     }
