@@ -47,9 +47,17 @@ final class ShippedClasses {
         .toList();
   }
 
-  /** The artifact id is the module's directory, or listener-NAME for listeners/NAME. */
+  private static String artifactId(String module) throws IOException {
+    return Pattern.compile("(?s)</parent>.*?<artifactId>(.*?)</artifactId>")
+        .matcher(Files.readString(Path.of("..", module, "pom.xml")))
+        .results()
+        .findFirst()
+        .orElseThrow()
+        .group(1);
+  }
+
   static Path jarOf(String module) throws IOException {
-    String jar = module.replace("listeners/", "listener-") + "-\\d.*\\.jar";
+    String jar = artifactId(module) + "-\\d.*\\.jar";
     try (Stream<Path> files =
         Files.list(Distribution.launcher().getParent().resolveSibling("lib"))) {
       List<Path> found = files.filter(file -> file.getFileName().toString().matches(jar)).toList();
