@@ -152,7 +152,7 @@ COMPARISONS: tuple[Comparison, ...] = (
     ),
     Comparison(
         "P10",
-        "Node CPU during P1",
+        "Node CPU while producing",
         "s/GB",
         "produce",
         "cpu.nodes_s_per_gb",

@@ -150,6 +150,22 @@ def markdown(results: Results) -> str:
     return "\n".join([*before, "", *table, "", *_said_after(results)]) + "\n"
 
 
+def page(results: Results) -> str:
+    """The short form for the manual, without scenario codes, targets and details of the run."""
+    headline = _kafka_client_cells(results)
+    headings = KAFKA_CLIENT_HEADINGS if headline else HEADINGS
+    cells = headline or [row.cells() for row in rows(results)]
+    kept = [i for i, heading in enumerate(headings) if heading != "#" and "target" not in heading.lower()]
+    table = [_line(line[i] for i in kept) for line in (headings, ["---"] * len(headings), *cells)]
+    machine, java = results.header["machine"], results.header["java"]
+    conditions = (
+        f"Machine: {machine['cpus']} x {machine['cpu']}, {machine['memory_gib']} GiB of memory. "
+        f"JDK: Kafka {java['kafka']}, Funes {java['funes']}.\n"
+    )
+    warnings = _blemishes(results, brief=True)
+    return "\n".join([*table, "", conditions, *warnings, f"Command: `{results.header['command']}`"]) + "\n"
+
+
 def _line(cells: Iterable[str]) -> str:
     return "| " + " | ".join(cells) + " |"
 
@@ -211,7 +227,7 @@ def _flags(results: Results) -> list[str]:
     return [f"JVM flags of a {system.capitalize()} node: `{flags[system]}`\n" for system in flags]
 
 
-def _blemishes(results: Results) -> list[str]:
+def _blemishes(results: Results, brief: bool = False) -> list[str]:
     """What a reader must know before trusting the table."""
     measured = [record for record in results.records if "watch" in record]
     failed = [
@@ -228,9 +244,13 @@ def _blemishes(results: Results) -> list[str]:
         "The disk's fsync times did not become steady before": uneven,
         "A node had exited and was restarted before": revived,
     }
-    lines = [f"{what}: {_names(records)}.\n" for what, records in said.items() if records]
+    lines = [
+        f"{what}.\n" if brief and records is disturbed else f"{what}: {_names(records)}.\n"
+        for what, records in said.items()
+        if records
+    ]
     stolen = sum(record["watch"]["steal_s"] for record in measured)
-    if stolen >= 1:
+    if stolen >= 1 and not brief:
         wall = sum(record["watch"]["wall_s"] for record in measured)
         lines.append(f"The hypervisor took {stolen:,.0f} s of CPU in {wall:,.0f} s.\n")
     return lines

@@ -134,6 +134,20 @@ class ReportTest(ResultsCase):
         self.assertIn("failed and are not in the table: events (funes, pair 1)", text)
         self.assertIn("not sent in time in: produce (funes, pair 1)", text)
 
+    def test_the_page_omits_codes_and_targets_but_keeps_warnings(self):
+        results = self.results(kafka=[50], funes=[100])
+        row = "\n| Produce 1 KiB records, 6 partitions | MiB/s | 50.0 |"
+        self.assertIn(f"{row} 100 | 2.00 | 2.00 |\n", report.page(results))
+        results.add(1, "funes", "produce-kafka-client", {**throughput(55), "watch": {**QUIET, "disturbed": True}})
+        results.add(1, "funes", "events", {"error": "no"})
+
+        text = report.page(results)
+
+        self.assertIn(f"{row} 55.0 | 1.10 | 100 | 2.00 |\n", text)
+        self.assertIn("in 1 of 3 measurements.", text)
+        self.assertIn("failed and are not in the table: events", text)
+        self.assertNotRegex(text, r"P\d|Target|2026|/dev/sda")
+
     def test_replaces_what_is_between_the_markers_and_nothing_else(self):
         page = self.file.with_suffix(".md")
         page.write_text(f"before\n{report.BEGIN}\nold\n{report.END}\nafter\n")
