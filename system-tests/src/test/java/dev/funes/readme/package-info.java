@@ -1,4 +1,4 @@
-/** Tests that run the README's commands against the built distribution. */
+/** Tests of the documentation: its links, and the README's commands. */
 @NullMarked
 package dev.funes.readme;
 
