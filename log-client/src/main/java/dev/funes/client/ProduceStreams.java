@@ -125,6 +125,7 @@ final class ProduceStreams {
       return false;
     }
     connections.failed(stream.address);
+    routes.invalidateLeader(stream.address);
     return true;
   }
 

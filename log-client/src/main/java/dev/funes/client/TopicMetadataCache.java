@@ -175,4 +175,9 @@ final class TopicMetadataCache {
   void invalidate(String topic) {
     routes.remove(topic);
   }
+
+  /** Removes a failed node from all routes, so that another node is asked for the leader. */
+  void invalidateLeader(ServerAddress failed) {
+    routes.values().forEach(route -> route.leaders.values().removeIf(failed::equals));
+  }
 }

@@ -27,7 +27,7 @@ final class CongestedLeader {
 
   private static final Logger LOG = LoggerFactory.getLogger(CongestedLeader.class);
   private static final int SLOW_ROUNDS = 3;
-  private static final int TRANSFER_MILLIS_MAX = 3_000;
+
   private static final int SILENT_MILLIS_MAX = 3_000;
 
   /** If the whole network is slow, no other leader is better, so attempts back off. */
@@ -39,8 +39,8 @@ final class CongestedLeader {
   interface Group {
     RaftGroupStatus status();
 
-    /** Skips the check of the follower's backlog, which would also cross the congested link. */
-    CompletableFuture<Void> transferNow(NodeId to, int millisMax);
+    /** Gives up leadership in favor of a follower, even if no response passes the link. */
+    CompletableFuture<Void> resign(NodeId to);
   }
 
   private final LinkProbe links;
@@ -128,7 +128,7 @@ final class CongestedLeader {
         to);
     var _ =
         group
-            .transferNow(to, TRANSFER_MILLIS_MAX)
+            .resign(to)
             .exceptionally(
                 failure -> {
                   LOG.info(

@@ -133,6 +133,32 @@ final class FastFailover {
     }
   }
 
+  /**
+   * Asks a follower to start an election if it has all committed entries. Unlike a transfer, this
+   * waits for no acknowledgement. Does not block.
+   *
+   * @param term the term in which this node leads
+   */
+  void nominate(NodeId follower, long term) {
+    long committed = division.getRaftLog().getLastCommittedIndex();
+    StartLeaderElectionRequestProto request =
+        StartLeaderElectionRequestProto.newBuilder()
+            .setServerRequest(header(server.getId(), RatisIds.peerId(follower)))
+            .setLeaderLastEntry(proto(TermIndex.valueOf(term, committed)))
+            .build();
+    Thread.ofPlatform()
+        .daemon()
+        .name("raft-nomination-" + id)
+        .start(
+            () -> {
+              try {
+                server.getServerRpc().startLeaderElection(request);
+              } catch (IOException | RuntimeException e) {
+                LOG.debug("raft group {}: node {} did not confirm its nomination", id, follower, e);
+              }
+            });
+  }
+
   private RaftRpcRequestProto.Builder header(RaftPeerId from, RaftPeerId to) {
     return RaftRpcRequestProto.newBuilder()
         .setRequestorId(from.toByteString())

@@ -4,11 +4,14 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.RaftGroupStatus;
+import dev.funes.raft.RemoteLinks;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +34,7 @@ final class LeaderBalancer {
   private final Supplier<Placement> placements;
   private final int balanceMillis;
   private final LinkProbe links;
+  private final RemoteLinks remote;
   private final LongSupplier nanoTime;
   private final Map<RaftGroupId, Wait> waits = new HashMap<>();
   private CompletableFuture<Void> moving = CompletableFuture.completedFuture(null);
@@ -53,11 +57,13 @@ final class LeaderBalancer {
       Supplier<Placement> placements,
       int balanceMillis,
       LinkProbe links,
+      RemoteLinks remote,
       LongSupplier nanoTime) {
     this.self = self;
     this.placements = placements;
     this.balanceMillis = balanceMillis;
     this.links = links;
+    this.remote = remote;
     this.nanoTime = nanoTime;
   }
 
@@ -74,13 +80,14 @@ final class LeaderBalancer {
         RaftGroupId id = status.group();
         NodeId to = preferred(status);
         moving =
-            links
-                .isSlow(to)
+            hasBadLink(to, status)
                 .thenCompose(
-                    slow -> {
-                      if (slow) {
+                    bad -> {
+                      if (bad) {
                         LOG.info(
-                            "raft group {}: the link to preferred leader node {} is slow", id, to);
+                            "raft group {}: preferred leader node {} has a slow or broken link",
+                            id,
+                            to);
                         return CompletableFuture.<Void>completedFuture(null);
                       }
                       LOG.info(
@@ -135,6 +142,18 @@ final class LeaderBalancer {
         .filter(node -> !status.isListener(node))
         .findFirst()
         .orElse(self);
+  }
+
+  /** The successor must reach the voters that this leader reaches, or it would resign again. */
+  private CompletableFuture<Boolean> hasBadLink(NodeId to, RaftGroupStatus status) {
+    Set<NodeId> others =
+        status.followers().stream()
+            .map(RaftGroupStatus.Follower::node)
+            .filter(node -> !node.equals(to) && status.keepsUp(node, balanceMillis))
+            .collect(Collectors.toSet());
+    // A node of an earlier release cannot be asked.
+    CompletableFuture<Boolean> connected = remote.reaches(to, others).exceptionally(_ -> true);
+    return links.isSlow(to).thenCombine(connected, (slow, reaches) -> slow || !reaches);
   }
 
   private long balanceNanos(Wait wait) {

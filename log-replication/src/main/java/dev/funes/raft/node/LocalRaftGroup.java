@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -50,6 +51,9 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
 
   private static final Logger LOG = LoggerFactory.getLogger(LocalRaftGroup.class);
   private static final long CHECKPOINT_MILLIS_MAX = 60_000;
+
+  /** How long a resigning leader admits no commands, so that its successor gets the whole log. */
+  private static final int RESIGN_MILLIS = 300;
 
   /** A node must catch up before it becomes a voter, which may mean copying gigabytes. */
   private static final int VOTERS_MILLIS_MAX = 30 * 60_000;
@@ -173,7 +177,24 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
   }
 
   @Override
-  public CompletableFuture<Void> transferNow(NodeId to, int millisMax) {
+  public CompletableFuture<Void> resign(NodeId to) {
+    long term = info().getCurrentTerm();
+    return transferNow(to, RESIGN_MILLIS)
+        .exceptionallyCompose(
+            _ -> {
+              if (!isLeader() || info().getCurrentTerm() != term) {
+                return CompletableFuture.completedFuture(null);
+              }
+              failover.nominate(to, term);
+              // Without heartbeats, the followers elect a leader even if the nomination is lost.
+              return transferNow(null, proposalMillisMax);
+            });
+  }
+
+  /**
+   * @param to null to step down without a successor
+   */
+  private CompletableFuture<Void> transferNow(@Nullable NodeId to, int millisMax) {
     return ratis.make(
         "transfer",
         2 * millisMax,
@@ -184,7 +205,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
                     server.getId(),
                     division.getMemberId().getGroupId(),
                     calls.incrementAndGet(),
-                    RatisIds.peerId(to),
+                    to == null ? null : RatisIds.peerId(to),
                     millisMax)));
   }
 
@@ -270,6 +291,11 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
         .filter(follower -> follower.silentMillis() <= millisMax)
         .map(follower -> RatisIds.peerId(follower.node()))
         .collect(Collectors.toSet());
+  }
+
+  /** Returns the time since the last Raft message of each node that should send some. */
+  Map<NodeId, Long> silentMillis() {
+    return PeerSilence.of(division);
   }
 
   boolean isLeader() {

@@ -62,6 +62,7 @@ public final class RaftNode implements AutoCloseable {
   private final ApplyBacklogs backlogs = new ApplyBacklogs();
   private final StageTimes times = new StageTimes();
   private final RaftWatch watch;
+  private final NodeLinks links;
   private final LeaderLoss leaderLoss;
   private final EntryListener entries;
 
@@ -85,7 +86,8 @@ public final class RaftNode implements AutoCloseable {
     this.adapters = adapters;
     this.leaderLoss = leaderLoss;
     this.entries = entries;
-    this.watch = RaftWatch.start(server, groups, settings, endpoint.id(), placements, fatal);
+    this.links = new NodeLinks(placements);
+    this.watch = RaftWatch.start(server, groups, settings, endpoint.id(), placements, links, fatal);
     leaderLoss.watch(groups.values());
   }
 
@@ -306,6 +308,10 @@ public final class RaftNode implements AutoCloseable {
     backlogs.ask(others);
   }
 
+  public NodeLinks links() {
+    return links;
+  }
+
   /**
    * Checks that another replica of a group that this node leads could take over promptly. Fails
    * with {@link dev.funes.raft.ReplicaBehindException} if it has a long apply backlog, and with
@@ -390,7 +396,7 @@ public final class RaftNode implements AutoCloseable {
     return local == null
         ? CompletableFuture.failedFuture(
             new RaftUnavailableException("raft group " + group + " has no replica on this node"))
-        : local.readBarrier();
+        : links.whileReachable(local.leader(), local::readBarrier);
   }
 
   /**

@@ -71,6 +71,7 @@ final class RaftWatch implements AutoCloseable {
       RaftSettings settings,
       NodeId self,
       Supplier<Placement> placements,
+      NodeLinks links,
       FatalHandler fatal) {
     RaftWatch watch = new RaftWatch(server, groups, settings.directory(), self, fatal);
     watch.thread.every("check Raft health", LOOK_MILLIS, watch::look);
@@ -87,16 +88,40 @@ final class RaftWatch implements AutoCloseable {
         });
     watch.thread.every(
         "purge Raft logs", GradualPurge.STEP_MILLIS, () -> GradualPurge.step(groups.values()));
+    // Leaders send a heartbeat after half of the election timeout.
+    LinkMonitor monitor =
+        new LinkMonitor(
+            links.unreachable(),
+            links.probe(LinkMonitor.PROBE_MILLIS_MAX),
+            settings.electionMillisMin() * 2L / 3,
+            System::nanoTime);
+    watch.thread.every(
+        "detect unreachable nodes", LOOK_MILLIS, () -> monitor.check(watch.silentMillis()));
     if (settings.balanceMillis() > 0) {
-      LinkProbe links = LinkProbe.byHandshake(placements);
-      CongestedLeader congestion = new CongestedLeader(links, System::nanoTime);
+      PartitionedLeader partitioned =
+          new PartitionedLeader(links.unreachable(), links.remote(), System::nanoTime);
+      watch.thread.every(
+          "detect partitioned leaders", LOOK_MILLIS, () -> partitioned.check(groups.values()));
+      LinkProbe probe = links.probe(LinkProbe.ROUND_TRIP_MILLIS_MAX);
+      CongestedLeader congestion = new CongestedLeader(probe, System::nanoTime);
       watch.thread.every(
           "detect congested leaders", LOOK_MILLIS, () -> congestion.check(groups.values()));
       LeaderBalancer balancer =
-          new LeaderBalancer(self, placements, settings.balanceMillis(), links, System::nanoTime);
+          new LeaderBalancer(
+              self, placements, settings.balanceMillis(), probe, links.remote(), System::nanoTime);
       watch.thread.every("balance leaders", LOOK_MILLIS, () -> balancer.look(groups.values()));
     }
     return watch;
+  }
+
+  private Map<NodeId, Long> silentMillis() {
+    Map<NodeId, Long> shortest = new HashMap<>();
+    for (LocalRaftGroup group : groups.values()) {
+      if (group.lifeCycle() == LifeCycle.State.RUNNING) {
+        group.silentMillis().forEach((node, millis) -> shortest.merge(node, millis, Math::min));
+      }
+    }
+    return shortest;
   }
 
   private void look() {

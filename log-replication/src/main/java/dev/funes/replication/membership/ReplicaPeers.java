@@ -3,6 +3,7 @@ package dev.funes.replication.membership;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Calls the replicas on other nodes. */
@@ -20,4 +21,7 @@ public interface ReplicaPeers {
    * respond in time.
    */
   CompletableFuture<Long> appliedIndex(NodeEndpoint of, RaftGroupId id);
+
+  /** See {@link dev.funes.raft.RemoteLinks#reaches}. */
+  CompletableFuture<Boolean> reaches(NodeEndpoint from, Set<NodeId> targets);
 }

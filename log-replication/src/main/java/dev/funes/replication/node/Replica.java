@@ -8,6 +8,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
+import dev.funes.cluster.UnreachableNodes;
 import dev.funes.log.LogSettings;
 import dev.funes.log.PartitionLog;
 import dev.funes.raft.FatalHandler;
@@ -37,6 +38,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -291,6 +293,15 @@ public final class Replica implements AutoCloseable {
 
   public ReplicaMonitor monitor() {
     return monitor;
+  }
+
+  public UnreachableNodes unreachable() {
+    return parts.raft().links().unreachable();
+  }
+
+  /** Returns whether this node can connect promptly to all of the targets. */
+  public CompletableFuture<Boolean> reaches(Set<NodeId> targets) {
+    return parts.raft().links().reaches(targets);
   }
 
   ReplicaParts parts() {

@@ -183,6 +183,14 @@ final class ReplicaParts {
             stalls(id).followers().containsKey(node)
                 ? CompletableFuture.failedFuture(new IOException("node " + node + " is stalled"))
                 : appliedIndex(node, id));
+    raft.links()
+        .connect(
+            (node, targets) -> {
+              NodeEndpoint from = metadata.view().placement().node(node);
+              return from == null
+                  ? CompletableFuture.completedFuture(false)
+                  : reached.reaches(from, targets);
+            });
     membership.connect(reached);
   }
 

@@ -98,7 +98,7 @@ class CongestedLeaderTest {
     }
 
     @Override
-    public CompletableFuture<Void> transferNow(NodeId to, int millisMax) {
+    public CompletableFuture<Void> resign(NodeId to) {
       transfers.add(to);
       return CompletableFuture.completedFuture(null);
     }

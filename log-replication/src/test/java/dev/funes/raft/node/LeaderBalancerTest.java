@@ -8,6 +8,7 @@ import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftUnavailableException;
+import dev.funes.raft.RemoteLinks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -32,9 +33,11 @@ class LeaderBalancerTest {
 
   private final AtomicLong nanos = new AtomicLong();
   private boolean slowLink;
+  private CompletableFuture<Boolean> reachesOthers = CompletableFuture.completedFuture(true);
+  private final RemoteLinks remote = (_, _) -> reachesOthers;
   private final LinkProbe links = _ -> CompletableFuture.completedFuture(slowLink);
   private final LeaderBalancer balancer =
-      new LeaderBalancer(SELF, () -> PLACEMENT, 1_000, links, nanos::get);
+      new LeaderBalancer(SELF, () -> PLACEMENT, 1_000, links, remote, nanos::get);
 
   @Test
   void waitsUntilThePreferredLeaderHasKeptUpForAWhile() {
@@ -120,7 +123,8 @@ class LeaderBalancerTest {
         new Asked(
             new RaftGroupStatus(RaftGroupId.METADATA, 1, 1, 1, 1, third, true, followers),
             new CompletableFuture<>());
-    LeaderBalancer onThird = new LeaderBalancer(third, () -> PLACEMENT, 1_000, links, nanos::get);
+    LeaderBalancer onThird =
+        new LeaderBalancer(third, () -> PLACEMENT, 1_000, links, remote, nanos::get);
 
     onThird.look(List.of(metadata));
     nanos.set(1_000_000_000L);
@@ -139,6 +143,21 @@ class LeaderBalancerTest {
     assertThat(group.leads).isEmpty();
 
     slowLink = false;
+    nanos.set(3_000_000_000L);
+    balancer.look(List.of(group));
+    assertThat(group.leads).containsExactly(PREFERRED);
+  }
+
+  @Test
+  void keepsLeadershipOnlyIfThePreferredLeaderReportsABrokenLink() {
+    Asked group = new Asked(leading(1, 1, 0), new CompletableFuture<>());
+    reachesOthers = CompletableFuture.completedFuture(false);
+    balancer.look(List.of(group));
+    nanos.set(1_000_000_000L);
+    balancer.look(List.of(group));
+    assertThat(group.leads).isEmpty();
+
+    reachesOthers = CompletableFuture.failedFuture(new UnsupportedOperationException());
     nanos.set(3_000_000_000L);
     balancer.look(List.of(group));
     assertThat(group.leads).containsExactly(PREFERRED);

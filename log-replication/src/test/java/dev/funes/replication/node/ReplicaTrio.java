@@ -38,6 +38,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -158,6 +159,12 @@ public final class ReplicaTrio implements AutoCloseable {
       return asked == null
           ? down(of)
           : CompletableFuture.completedFuture(asked.status(id).appliedIndex());
+    }
+
+    @Override
+    public CompletableFuture<Boolean> reaches(NodeEndpoint from, Set<NodeId> targets) {
+      Replica asked = replicas.get(from.id());
+      return asked == null ? down(from) : asked.reaches(targets);
     }
 
     private static <T> CompletableFuture<T> down(NodeEndpoint node) {

@@ -114,6 +114,7 @@ public final class GrpcPeerClient implements PeerClient {
 
   @Override
   public AppendStream openAppendStream(NodeId node) {
+    peers.requireReachable(node);
     return new ProduceForward(node, channel(node));
   }
 
@@ -191,9 +192,10 @@ public final class GrpcPeerClient implements PeerClient {
       Function<String, BrokerError> noResponse) {
     Channel channel;
     try {
+      peers.requireReachable(node);
       channel = channel(node);
     } catch (BrokerException e) {
-      return CompletableFuture.failedFuture(e); // The node has left the cluster.
+      return CompletableFuture.failedFuture(e);
     }
     CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(millisMax, TimeUnit.MILLISECONDS);
     return FutureObserver.<Message>call(

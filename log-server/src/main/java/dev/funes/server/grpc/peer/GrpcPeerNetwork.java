@@ -23,7 +23,8 @@ public final class GrpcPeerNetwork implements PeerNetwork {
 
   @Override
   public PeerClient newClient() {
-    return new GrpcPeerClient(new PeerChannels(replica::placement, peers.dialer()));
+    return new GrpcPeerClient(
+        new PeerChannels(replica::placement, peers.dialer(), replica.unreachable()));
   }
 
   @Override

@@ -8,6 +8,8 @@ import dev.funes.proto.v1.DescribeReplicaRequest;
 import dev.funes.proto.v1.DescribeReplicaResponse;
 import dev.funes.proto.v1.ForgetReplicaRequest;
 import dev.funes.proto.v1.ForgetReplicaResponse;
+import dev.funes.proto.v1.ProbeLinksRequest;
+import dev.funes.proto.v1.ProbeLinksResponse;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.raft.NodeStoppingException;
 import dev.funes.replication.membership.ReplicaPeers;
@@ -18,6 +20,7 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -31,6 +34,8 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
 
   /** What is asked is whether a node can lead soon; one that does not say so soon cannot. */
   private static final int APPLIED_MILLIS_MAX = 1_000;
+
+  private static final int PROBE_MILLIS_MAX = 2_000;
 
   private final Map<NodeEndpoint, ManagedChannel> channels = new HashMap<>();
   private final PeerDialer dialer;
@@ -74,6 +79,19 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
                     ? CompletableFuture.failedFuture(
                         new NodeStoppingException("node " + of.id() + " is shutting down"))
                     : CompletableFuture.completedFuture(response.getAppliedIndex()));
+  }
+
+  @Override
+  public CompletableFuture<Boolean> reaches(NodeEndpoint from, Set<NodeId> targets) {
+    ProbeLinksRequest.Builder request = ProbeLinksRequest.newBuilder();
+    targets.forEach(node -> request.addNodeIds(node.value()));
+    RaftGroupServiceGrpc.RaftGroupServiceStub stub =
+        RaftGroupServiceGrpc.newStub(channel(from))
+            .withWaitForReady()
+            .withDeadlineAfter(PROBE_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    return FutureObserver.<ProbeLinksResponse>call(
+            observer -> stub.probeLinks(request.build(), observer))
+        .thenApply(ProbeLinksResponse::getAllReached);
   }
 
   private static VoterRemovalOutcome outcome(ForgetReplicaResponse response) {

@@ -15,6 +15,8 @@ import dev.funes.proto.v1.DescribeReplicaRequest;
 import dev.funes.proto.v1.DescribeReplicaResponse;
 import dev.funes.proto.v1.ForgetReplicaRequest;
 import dev.funes.proto.v1.ForgetReplicaResponse;
+import dev.funes.proto.v1.ProbeLinksRequest;
+import dev.funes.proto.v1.ProbeLinksResponse;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.proto.v1.ReadCheckpointFileRequest;
 import dev.funes.proto.v1.ReadCheckpointFileResponse;
@@ -28,8 +30,10 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -142,6 +146,23 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
           BrokerErrors.unavailable("this node does not have the cluster metadata yet"));
     }
     return replica.status(id).appliedIndex();
+  }
+
+  @Override
+  public void probeLinks(ProbeLinksRequest request, StreamObserver<ProbeLinksResponse> responses) {
+    unary.respond(
+        responses,
+        () ->
+            replica
+                .reaches(nodes(request))
+                .thenApply(all -> ProbeLinksResponse.newBuilder().setAllReached(all).build()));
+  }
+
+  private static Set<NodeId> nodes(ProbeLinksRequest request) {
+    if (request.getNodeIdsList().stream().anyMatch(id -> id < 1)) {
+      throw new BrokerException(BrokerErrors.invalid("node_ids", "node_ids must be 1 or more"));
+    }
+    return request.getNodeIdsList().stream().map(NodeId::new).collect(Collectors.toSet());
   }
 
   @Override

@@ -68,7 +68,8 @@ public final class GrpcListener implements Listener {
     ApiAddresses addresses = context.component(ApiAddresses.class);
     NodeSecurity security = broker.nodeSecurity().orElse(null);
     PeerDialer dialer = context.component(PeerDialer.class);
-    Supplier<PeerChannels> newPeers = () -> new PeerChannels(replica::placement, dialer);
+    Supplier<PeerChannels> newPeers =
+        () -> new PeerChannels(replica::placement, dialer, replica.unreachable());
     PeerClient peers = new GrpcPeerClient(newPeers.get());
     ExecutorService blocking =
         Executors.newCachedThreadPool(

@@ -5,6 +5,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
+import dev.funes.cluster.UnreachableNodes;
 import dev.funes.proto.RotatingChannel;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Channels to the other nodes, opened on first use. Thread-safe. */
 public final class PeerChannels implements AutoCloseable {
@@ -23,13 +25,30 @@ public final class PeerChannels implements AutoCloseable {
   private final Supplier<Placement> placements;
   private final PeerDialer dialer;
   private final Map<NodeId, PeerChannel> channels = new HashMap<>();
+  private final UnreachableNodes unreachable;
+  private @Nullable Runnable stopListening;
   private boolean closed;
 
   private record PeerChannel(NodeEndpoint endpoint, ManagedChannel channel) {}
 
+  /** Creates channels whose calls to an unreachable node end only by their timeouts. */
   public PeerChannels(Supplier<Placement> placements, PeerDialer dialer) {
+    this(placements, dialer, new UnreachableNodes());
+  }
+
+  /** Creates channels whose calls fail as soon as their node is unreachable. */
+  public PeerChannels(
+      Supplier<Placement> placements, PeerDialer dialer, UnreachableNodes unreachable) {
     this.dialer = dialer;
     this.placements = placements;
+    this.unreachable = unreachable;
+  }
+
+  /** Throws {@link BrokerException} with an error that shows that no request was sent. */
+  public void requireReachable(NodeId id) {
+    if (unreachable.contains(id)) {
+      throw new BrokerException(BrokerErrors.unavailable("node " + id + " is unreachable"));
+    }
   }
 
   public synchronized ManagedChannel channel(NodeId id) {
@@ -40,6 +59,12 @@ public final class PeerChannels implements AutoCloseable {
     if (node == null) {
       throw new BrokerException(
           BrokerErrors.unavailable("node " + id + " is not in the cluster now"));
+    }
+    if (stopListening == null) {
+      stopListening = unreachable.listen(this::disconnect);
+    }
+    if (unreachable.contains(id)) {
+      return open(node).shutdownNow(); // Fails calls in the same way as a refused connection.
     }
     PeerChannel known = channels.get(id);
     if (known == null || !known.endpoint.equals(node)) {
@@ -76,11 +101,24 @@ public final class PeerChannels implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
+    if (stopListening != null) {
+      stopListening.run();
+    }
     channels.values().forEach(known -> known.channel.shutdownNow());
   }
 
   public PeerDialer dialer() {
     return dialer;
+  }
+
+  private void disconnect(NodeId id) {
+    PeerChannel known;
+    synchronized (this) {
+      known = channels.remove(id);
+    }
+    if (known != null) {
+      known.channel.shutdownNow();
+    }
   }
 
   private ManagedChannel open(NodeEndpoint node) {

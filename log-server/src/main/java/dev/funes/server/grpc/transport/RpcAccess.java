@@ -181,7 +181,8 @@ public enum RpcAccess {
                   "DescribeCheckpoint",
                   "ReadCheckpointFile",
                   "ForgetReplica",
-                  "DescribeReplica"))
+                  "DescribeReplica",
+                  "ProbeLinks"))
           .flatMap(Function.identity())
           .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
