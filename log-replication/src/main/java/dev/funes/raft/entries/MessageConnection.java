@@ -42,8 +42,8 @@ final class MessageConnection implements Closeable {
 
   private final EntrySocket socket;
   private final int messageBytesMax;
-  private final ReentrantLock sending = new ReentrantLock();
-  private final OutputStream encoded = new Encoded();
+  private final ReentrantLock sendLock = new ReentrantLock();
+  private final OutputStream encoded = new EncoderOutput();
   private ByteBuffer out;
   private ByteBuffer in;
   private volatile long writingSince; // System.nanoTime(), or 0 while no write is in progress
@@ -63,9 +63,9 @@ final class MessageConnection implements Closeable {
   void send(MessageLite message) throws IOException {
     int sizeBytes = message.getSerializedSize();
     boolean sent = false;
-    sending.lock();
+    sendLock.lock();
     try {
-      out = roomFor(out, sizeBytes).clear();
+      out = ensureCapacity(out, sizeBytes).clear();
       out.putInt(sizeBytes);
       CodedOutputStream coder = CodedOutputStream.newInstance(encoded, ENCODER_BYTES);
       message.writeTo(coder);
@@ -73,7 +73,7 @@ final class MessageConnection implements Closeable {
       write();
       sent = true;
     } finally {
-      sending.unlock();
+      sendLock.unlock();
       if (!sent) {
         close(); // A partial message may have been sent.
       }
@@ -81,7 +81,7 @@ final class MessageConnection implements Closeable {
   }
 
   /** Buffers the protobuf encoder's output, which consists mostly of entire payload arrays. */
-  private final class Encoded extends OutputStream {
+  private final class EncoderOutput extends OutputStream {
 
     @Override
     public void write(int b) throws IOException {
@@ -122,7 +122,7 @@ final class MessageConnection implements Closeable {
    */
   <M> @Nullable M receive(Parser<M> parser) throws IOException {
     while (in.remaining() < Integer.BYTES) {
-      if (!more()) {
+      if (!readMore()) {
         if (in.hasRemaining()) {
           throw new IOException("the connection closed in the middle of a message length prefix");
         }
@@ -142,8 +142,8 @@ final class MessageConnection implements Closeable {
       if (done == sizeBytes) {
         break;
       }
-      in = roomFor(in, sizeBytes - done);
-      if (!more()) {
+      in = ensureCapacity(in, sizeBytes - done);
+      if (!readMore()) {
         throw new IOException("the connection closed in the middle of a message");
       }
     }
@@ -152,7 +152,7 @@ final class MessageConnection implements Closeable {
     return parser.parseFrom(coder);
   }
 
-  private boolean more() throws IOException {
+  private boolean readMore() throws IOException {
     in.compact();
     try {
       return socket.read(in);
@@ -165,7 +165,7 @@ final class MessageConnection implements Closeable {
    * Returns the buffer, or a larger copy if the message does not fit. The capacity at least
    * doubles, up to {@link #BUFFER_BYTES_MAX}.
    */
-  private ByteBuffer roomFor(ByteBuffer buffer, int sizeBytes) {
+  private ByteBuffer ensureCapacity(ByteBuffer buffer, int sizeBytes) {
     int wanted = Math.min(sizeBytes + Integer.BYTES, BUFFER_BYTES_MAX);
     if (buffer.capacity() >= wanted) {
       return buffer;
