@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the copies of checkpoints that a node makes at one time share. Any thread. */
+/** The rate limit, connection and counters that a node's checkpoint copies share. Thread-safe. */
 public final class CatchUp {
 
   /** The copies that have ended since the node started. A cancelled copy has failed. */
@@ -23,8 +23,8 @@ public final class CatchUp {
   private volatile @Nullable RemoteCheckpoints remote;
 
   /**
-   * @param fatal told when the disk fails
-   * @param disk how the disk stands: nothing is copied below the reserve, or what has no room
+   * @param fatal is called if the disk fails
+   * @param disk the free disk space; a copy must fit without using the reserve
    */
   public CatchUp(long bytesPerSecond, FatalHandler fatal, Supplier<DiskReserve.State> disk) {
     this.fatal = fatal;
@@ -32,7 +32,7 @@ public final class CatchUp {
     this.pacer = new Pacer(bytesPerSecond, Duration.ofMillis(50));
   }
 
-  /** How to reach the other nodes; nothing is copied before that is known. */
+  /** Sets the source of other nodes' checkpoints. Copies fail until it is set. */
   public void readFrom(RemoteCheckpoints others) {
     remote = others;
   }

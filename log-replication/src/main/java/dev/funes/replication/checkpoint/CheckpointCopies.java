@@ -16,11 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies checkpoints of one raft group from its leader, one after the other, each on a thread of
- * its own. What is here already of one that did not come to its end is not copied again.
+ * Copies checkpoints of one Raft group from its leader, one at a time and each on a new thread. A
+ * copy reuses the data of an interrupted one.
  *
- * <p>The raft group goes over to a copy some time after it was made. The leader may have the next
- * one copied before that; it waits, as it would change the same files.
+ * <p>The Raft group installs a copy some time after it completes. If the leader requests another
+ * copy before that, it waits, because it would change the same files.
  */
 public final class CheckpointCopies implements AutoCloseable {
 
@@ -31,11 +31,11 @@ public final class CheckpointCopies implements AutoCloseable {
   /** Makes one copy. */
   @FunctionalInterface
   public interface Job {
-    /** Null when the node has nothing that would help. */
+    /** Returns null if the other node has no usable checkpoint. */
     @Nullable TermIndexed copy(RemoteCheckpoints remote, Running running) throws IOException;
   }
 
-  /** The disk has become full meanwhile. */
+  /** Thrown if the copy would use the disk reserve. */
   static final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -44,7 +44,7 @@ public final class CheckpointCopies implements AutoCloseable {
     }
   }
 
-  /** One copy that is under way. */
+  /** A copy in progress. */
   public static final class Running {
     private final NodeId from;
     private final Pacer pacer;
@@ -68,12 +68,12 @@ public final class CheckpointCopies implements AutoCloseable {
       totalBytes = bytes;
     }
 
-    /** Is here, wherever it came from; negative for what turned out to be damaged. */
+    /** Counts downloaded or reused bytes. A negative value retracts bytes that proved corrupt. */
     void have(long bytes) {
       doneBytes.addAndGet(bytes);
     }
 
-    /** Before bytes from the other node are written. */
+    /** Checks for cancellation and disk space, and throttles. Call it before writing the bytes. */
     public void receive(int bytes) throws IOException {
       requireGoingOn();
       if (disk.get().isShort()) {
@@ -90,7 +90,7 @@ public final class CheckpointCopies implements AutoCloseable {
       have(bytes);
     }
 
-    /** So much is still to come. */
+    /** Throws unless this many bytes fit on the disk without using the reserve. */
     void requireRoom(long bytes) throws IOException {
       DiskReserve.State now = disk.get();
       long room = now.freeBytes() - now.reserveBytes();
@@ -111,10 +111,10 @@ public final class CheckpointCopies implements AutoCloseable {
 
   private final RaftGroupId group;
   private final CatchUp catchUp;
-  private @Nullable Running running; // guarded by this, as all below
+  private @Nullable Running running; // This field and those below are guarded by this.
   private @Nullable Thread thread;
   private int failures;
-  private boolean awaited; // a copy that was made, and not gone over to yet
+  private boolean awaited; // A copy is complete but not installed yet.
   private boolean closed;
 
   public CheckpointCopies(RaftGroupId group, CatchUp catchUp) {
@@ -123,8 +123,8 @@ public final class CheckpointCopies implements AutoCloseable {
   }
 
   /**
-   * Begins a copy; one that is still under way is given up. The future is completed by the thread
-   * of the copy, or at once when it is given up.
+   * Starts a copy and cancels any running one. The future completes on the copy's thread, or
+   * immediately on cancellation.
    */
   public synchronized CompletableFuture<@Nullable TermIndexed> start(NodeId from, Job job) {
     giveUp("superseded by a newer copy");
@@ -143,7 +143,7 @@ public final class CheckpointCopies implements AutoCloseable {
     return next.done;
   }
 
-  /** A copy from another node than this is of no use to Ratis any more. */
+  /** Cancels a copy from a former leader, because Ratis no longer accepts it. */
   public synchronized void leaderIs(NodeId leader) {
     Running now = running;
     if (now != null && !now.from.equals(leader)) {
@@ -151,7 +151,7 @@ public final class CheckpointCopies implements AutoCloseable {
     }
   }
 
-  /** The raft group has gone over to the copy that was made last. */
+  /** Signals that the Raft group has installed the last copy. */
   public synchronized void goneOver() {
     awaited = false;
     notifyAll();
@@ -168,13 +168,13 @@ public final class CheckpointCopies implements AutoCloseable {
     }
   }
 
-  /** Null when nothing is copied. */
+  /** Returns null if no copy is running. */
   public synchronized @Nullable CopyProgress progress() {
     Running now = running;
     return now == null ? null : new CopyProgress(now.from, now.doneBytes.get(), now.totalBytes);
   }
 
-  /** Waits for the thread, so that nothing is written any more. */
+  /** Cancels the copy and waits for its thread, so that no write follows. */
   @Override
   public void close() {
     Thread last;
@@ -194,7 +194,7 @@ public final class CheckpointCopies implements AutoCloseable {
       if (thread != null) {
         thread.interrupt();
       }
-      // Not with our lock held by who hangs on it: Ratis only notes it.
+      // Completing under the lock is safe: the callback in Ratis only records the failure.
       now.done.completeExceptionally(new IOException(why));
     }
   }
@@ -223,7 +223,7 @@ public final class CheckpointCopies implements AutoCloseable {
     }
   }
 
-  /** The leader asks again at once, so the answer waits a little, and longer each time. */
+  /** Reports a failure after an exponential backoff, because the leader retries immediately. */
   private void failed(Running now, Exception failure) {
     if (failure instanceof FsyncFailedException) {
       catchUp.fatal().fatal("raft group " + group + ": " + failure.getMessage(), failure);
@@ -253,7 +253,7 @@ public final class CheckpointCopies implements AutoCloseable {
     }
     if (now.equals(running)) {
       running = null;
-      awaited = made; // Nobody goes over to one that was given up.
+      awaited = made; // A cancelled copy is never installed.
     }
   }
 

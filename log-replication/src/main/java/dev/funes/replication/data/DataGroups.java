@@ -27,7 +27,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The data raft groups that run on this node, and what looks after each. Any thread looks. */
+/**
+ * Starts and stops this node's data Raft groups and their maintenance tasks. Lookups are
+ * thread-safe.
+ */
 public final class DataGroups {
 
   private static final int UNLOAD_MILLIS = 2_000;
@@ -110,10 +113,10 @@ public final class DataGroups {
   }
 
   /**
-   * Goes back to the newest checkpoint of a raft group, or begins empty, and joins it.
+   * Starts a replica from its newest checkpoint, or empty if it has none.
    *
    * @param founders see {@link RaftNode#addRaftGroup}
-   * @throws IOException if its files are corrupt or unreadable; the Raft group does not run then
+   * @throws IOException if its files are corrupt or unreadable; the replica is not started then
    */
   public void start(RaftGroupId id, List<NodeEndpoint> founders) throws IOException {
     int placed = views.get().placement().dataRaftGroupsOf(config.self()).size();
@@ -166,7 +169,7 @@ public final class DataGroups {
                 UNLOAD_MILLIS,
                 () -> background.execute(group.groupState().partitions()::unload)));
     running.put(group.id(), new Running(group, reconciler, repeated));
-    // Leadership and partitions may have come before anyone listened.
+    // Report the leadership and partitions that appeared before the group was registered.
     leadershipListeners.forEach(each -> each.accept(group.id()));
     group
         .groupState()
@@ -180,12 +183,11 @@ public final class DataGroups {
     this.floor = floor;
   }
 
-  /** The topics have changed. */
   public void topicsChanged() {
     running.values().forEach(each -> each.reconciler.topicsChanged());
   }
 
-  /** Stops a raft group here, if it runs; its files stay. */
+  /** Stops the local replica of a Raft group, if it is running, and keeps its files. */
   public void stop(RaftGroupId id) throws IOException {
     Running found = running.remove(id);
     if (found == null) {
@@ -197,7 +199,7 @@ public final class DataGroups {
     try {
       raft.removeRaftGroup(id);
     } finally {
-      // By the topics: the logs may have gone before, when Ratis stopped the raft group itself.
+      // List the partitions from the view: the logs are already closed if Ratis stopped the group.
       views
           .get()
           .partitionsOf(id)
@@ -206,7 +208,7 @@ public final class DataGroups {
     }
   }
 
-  /** Takes no more commands. The raft groups themselves go with the {@link RaftNode}. */
+  /** Stops accepting commands. Closing the {@link RaftNode} stops the Raft groups themselves. */
   public void close() {
     running.values().forEach(each -> each.group.close());
   }

@@ -16,9 +16,9 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * Looks at the disk, or the two disks, on a thread of its own: the calls may hang with the disk.
- * While the disk is short of room, it has checkpoints made often, for what was trimmed, dropped or
- * purged leaves the disk with a checkpoint only.
+ * Polls the free space of the data and Raft log disks. It has its own thread, because the calls can
+ * hang on a failing disk. While space is low, it triggers frequent checkpoints, because only a
+ * checkpoint frees trimmed, dropped or purged data.
  */
 public final class DiskWatch implements AutoCloseable {
 
@@ -29,7 +29,7 @@ public final class DiskWatch implements AutoCloseable {
   private final DiskReserve reserve;
   private final Scheduler thread;
   private volatile Supplier<Collection<DataGroup>> groups = List::of;
-  private int shortLooks; // the thread only
+  private int shortLooks; // Polling thread only.
 
   private DiskWatch(ReplicaConfig config, Path raftDirectory) throws IOException {
     this.reserve =
@@ -50,11 +50,11 @@ public final class DiskWatch implements AutoCloseable {
   }
 
   /**
-   * Begins to look.
+   * Starts polling.
    *
-   * @param present the data raft groups of this node, at any time
-   * @param triggerCheckpoint has one made soon
-   * @param fatal is told when keyed state could not be written in the background
+   * @param present returns the node's current data Raft groups
+   * @param triggerCheckpoint requests a checkpoint of a Raft group
+   * @param fatal is called if a background write of the keyed state fails
    */
   public void begin(
       Supplier<Collection<DataGroup>> present,
@@ -103,7 +103,7 @@ public final class DiskWatch implements AutoCloseable {
     return groups.get().stream().mapToLong(bytes).sum();
   }
 
-  /** 0 of a raft group that is leaving. */
+  /** Returns 0 for a Raft group whose state is closed. */
   private static long ofOpen(DataGroup group, ToLongFunction<KeyedState> question) {
     try {
       return question.applyAsLong(group.state());
@@ -120,7 +120,7 @@ public final class DiskWatch implements AutoCloseable {
     return there;
   }
 
-  /** Each record goes to both, so the one with less room counts; they may be the same. */
+  /** Reports the fuller file system, because records go to both. They may be the same. */
   private record FullerOf(FileStore data, FileStore raftLogs) implements DiskReserve.FileSystem {
     @Override
     public long usableBytes() throws IOException {

@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the partitions of a data raft group in line with the topics, while this node leads it: on
- * every change of the topics, on becoming leader, and again after a while when a proposal did not
- * come through. Runs on the upkeep thread.
+ * Creates, updates and drops the partitions of a data Raft group to match the topics, while this
+ * node leads it. Runs on the maintenance thread: when the topics change, when the node becomes
+ * leader, and shortly after a failed proposal.
  */
 final class PartitionReconciler {
 
@@ -33,8 +33,8 @@ final class PartitionReconciler {
   private final Supplier<ClusterView> views;
   private final Scheduler maintenance;
   private final AtomicBoolean queued = new AtomicBoolean();
-  private boolean retrying; // upkeep thread only
-  private boolean asking; // upkeep thread only
+  private boolean retrying; // Maintenance thread only.
+  private boolean asking; // Maintenance thread only.
 
   PartitionReconciler(
       DataGroup group, RaftNode raft, Supplier<ClusterView> views, Scheduler maintenance) {
@@ -44,7 +44,6 @@ final class PartitionReconciler {
     this.maintenance = maintenance;
   }
 
-  /** Leadership came or went. */
   void leadershipChanged() {
     if (group.leads()) {
       if (group.lacksObjectStore()) {
@@ -58,7 +57,7 @@ final class PartitionReconciler {
     }
   }
 
-  /** Any thread. Many changes in a row are looked at together. */
+  /** Schedules a reconciliation. Consecutive changes are coalesced. Thread-safe. */
   void topicsChanged() {
     if (group.leads() && queued.compareAndSet(false, true)) {
       maintenance.execute(

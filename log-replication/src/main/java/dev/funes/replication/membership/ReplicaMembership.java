@@ -27,14 +27,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has this node replicate what the placement puts here, and nothing else. One thread of its own,
- * which may wait for the disk, but not for other nodes.
+ * Creates and deletes this node's replicas to match the placement. Runs on its own thread, which
+ * may block on the disk but never on other nodes.
  *
- * <p>A replica comes empty, and only after the raft group has confirmed that it does not count on
- * one here: a voter that has lost what it acknowledged must not vote. For a damaged replica that
- * means that the others remove this node from their voters first; the {@link VoterReconciler} of
- * their leader then adds it again. A replica goes only when it has stopped and the raft group has
- * confirmed that this node is not a voter.
+ * <p>A replica is created empty, and only after the Raft group has confirmed that this node is not
+ * a member: a voter that has lost acknowledged entries must not vote. A node with a corrupt replica
+ * is therefore first removed from the voters, and the leader's {@link VoterReconciler} then adds it
+ * again. A replica is deleted only after it has stopped and the Raft group has confirmed that this
+ * node is not a voter.
  */
 public final class ReplicaMembership implements AutoCloseable {
 
@@ -54,12 +54,12 @@ public final class ReplicaMembership implements AutoCloseable {
   private final Scheduler thread;
   private final Set<RaftGroupId> toldToLeave = ConcurrentHashMap.newKeySet();
   private final Map<RaftGroupId, Question> questions = new ConcurrentHashMap<>();
-  // Replicas whose files are still in use, until the node restarts. Its own thread only.
+  // Replicas whose files stay in use until the node restarts. Membership thread only.
   private final Set<RaftGroupId> notStopped = new HashSet<>();
   private volatile @Nullable ReplicaPeers peers;
   private volatile boolean metadataRuns;
 
-  /** What the raft group is being asked before a replica may come or go. */
+  /** A pending request for the leader's approval to create or delete a replica. */
   private static final class Question {
     private final String doing;
     private final LeaderSearch search = new LeaderSearch();
@@ -103,16 +103,16 @@ public final class ReplicaMembership implements AutoCloseable {
     metadata.addListener(_ -> thread.execute("reconcile replicas", this::look));
   }
 
-  /** Until this is called no other node can be asked. */
+  /** Sets the connection to other nodes. No approval can be requested before that. */
   public void connect(ReplicaPeers reached) {
     peers = reached;
     thread.execute("reconcile replicas", this::look);
   }
 
-  /** Any thread: the leader says that this node is not a voter. */
+  /** Handles the leader's notice that this node is not a voter. Thread-safe. */
   public void toldToLeave(RaftGroupId id) {
     if (id.isMetadata()) {
-      // Everything here hangs on it, so it comes back with a new start.
+      // The whole node depends on this group, so rejoining it requires a restart.
       thread.execute(
           "leave the metadata Raft group",
           () -> {
@@ -132,9 +132,9 @@ public final class ReplicaMembership implements AutoCloseable {
   }
 
   /**
-   * Stops a stalled data replica and starts it again from its files. If it is to be new, or does
-   * not start, it stays stopped and joins as any missing replica does: its files stay in place
-   * until the raft group has removed this node from its voters. Any thread.
+   * Stops a stalled data replica and restarts it from its files. If {@code asNew} is set or the
+   * restart fails, it stays stopped and joins like a missing replica: its files stay in place until
+   * the Raft group has removed this node from its voters. Thread-safe.
    *
    * @return the failure, if the replica did not stop
    */
@@ -166,7 +166,7 @@ public final class ReplicaMembership implements AutoCloseable {
         thread.executor("restart a replica"));
   }
 
-  /** What is done about a raft group here; empty when nothing is. Any thread. */
+  /** Describes the membership change in progress; empty if there is none. Thread-safe. */
   public String doing(RaftGroupId id) {
     Question question = questions.get(id);
     if (question != null) {
@@ -209,7 +209,7 @@ public final class ReplicaMembership implements AutoCloseable {
     return question != null && question.stopped;
   }
 
-  /** A replica that is to come, once nobody counts on one here. */
+  /** Creates an empty replica once the leader confirms that this node is not a member. */
   private void come(RaftGroupId id, String doing) {
     Question question = questions.computeIfAbsent(id, _ -> new Question(doing));
     if (!(answer(id, question, false) instanceof VoterRemovalOutcome.Removed)) {
@@ -232,7 +232,7 @@ public final class ReplicaMembership implements AutoCloseable {
     }
   }
 
-  /** A replica that is to go, once nobody counts on it. */
+  /** Stops and deletes a replica once the leader confirms that this node is not a member. */
   private void go(RaftGroupId id) {
     Question question = questions.computeIfAbsent(id, _ -> new Question("leaving"));
     if (!(answer(id, question, true) instanceof VoterRemovalOutcome.Removed)) {
@@ -240,11 +240,11 @@ public final class ReplicaMembership implements AutoCloseable {
     }
     try {
       if (!question.stopped) {
-        // It might have been made a voter since the answer; from here on it cannot be.
+        // The node may have become a voter since the response. Once stopped, it cannot become one.
         LOG.info("raft group {}: stopping the local replica because this node is not a voter", id);
         dataGroups.stop(id);
         question.stopped = true;
-        return; // to ask once more
+        return; // Request approval again before deleting.
       }
       toldToLeave.remove(id);
       questions.remove(id);
@@ -256,7 +256,7 @@ public final class ReplicaMembership implements AutoCloseable {
     }
   }
 
-  /** The answer to the question, if there is one by now; it is asked again when there is not. */
+  /** Returns the response, or null if there is none. Retries a failed or denied request. */
   private @Nullable VoterRemovalOutcome answer(RaftGroupId id, Question question, boolean onlyAsk) {
     CompletableFuture<VoterRemovalOutcome> asked = question.answer;
     VoterRemovalOutcome outcome = null;
@@ -280,7 +280,7 @@ public final class ReplicaMembership implements AutoCloseable {
     return outcome;
   }
 
-  /** It was made a voter just before it stopped, and still has everything. */
+  /** Restarts a replica that became a voter just before it stopped. Its files are intact. */
   private void restart(RaftGroupId id, Question question) {
     try {
       questions.remove(id);
@@ -329,7 +329,7 @@ public final class ReplicaMembership implements AutoCloseable {
   public void close() {
     thread.shutdown();
     try {
-      // A replica may be coming just now; it must be whole before everything is closed.
+      // A replica that is being created must be complete before the node closes.
       if (!thread.awaitTermination(Duration.ofSeconds(60))) {
         LOG.warn("timed out waiting for a replica to be added or removed");
       }

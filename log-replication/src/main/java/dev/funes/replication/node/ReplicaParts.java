@@ -38,7 +38,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What a {@link Replica} is made of, and the order in which it goes down. */
+/** Holds the components of a {@link Replica}, and closes them in the required order. */
 final class ReplicaParts {
 
   private final RaftNode raft;

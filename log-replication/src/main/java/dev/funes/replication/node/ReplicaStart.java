@@ -32,9 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the replicas of a node up: the metadata raft group first, then each data raft group that
- * has a Raft log here. A damaged one is set aside and does not hold up the others; {@link
- * ReplicaMembership} gets it back from them.
+ * Starts the replicas of a node: first the metadata Raft group, then each data Raft group that has
+ * a local Raft log. A corrupt replica is quarantined and does not block the others; {@link
+ * ReplicaMembership} rebuilds it from its peers.
  */
 final class ReplicaStart implements AddedRaftGroups.Replicas {
 
@@ -150,11 +150,11 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
             new AddedRaftGroups(placement.get().dataRaftGroupCount(), this, fatal));
   }
 
-  /** Null when the metadata raft group has to be joined first. */
+  /** Returns null if the node must first join the metadata Raft group. */
   private @Nullable MetadataState startMetadata(boolean founding) throws IOException {
     RaftGroupId id = RaftGroupId.METADATA;
     if (!mayStart(id, founding)) {
-      quarantine.keep(id); // a snapshot without a Raft log is of no use
+      quarantine.keep(id); // A snapshot is useless without its Raft log.
       return null;
     }
     try {
@@ -238,11 +238,12 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
   }
 
   /**
-   * A replica without a Raft log here is made only in a new cluster, or after asking the others.
+   * A replica without a Raft log may start only in a new Raft group. Otherwise it must contact its
+   * peers first.
    */
   private boolean mayStart(RaftGroupId id, boolean founding) throws IOException {
     if (marks.mustRejoin(id)) {
-      List<Path> kept = quarantine.keep(id); // A crash may have come before.
+      List<Path> kept = quarantine.keep(id); // A crash may have interrupted the quarantine.
       LOG.warn(
           "raft group {}: the local replica was quarantined earlier and must rejoin; its files are in {}",
           id,
@@ -271,7 +272,7 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
         kept);
   }
 
-  /** There is nobody to take a copy from. */
+  /** Returns true if there is no other replica to copy from. */
   private boolean isAlone(Placement placement, RaftGroupId id) {
     return placement.replicas(id).equals(List.of(config.self()));
   }

@@ -30,18 +30,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads every segment of a node again now and then, on one thread and slowly, and has damage
- * repaired. Damage that a reader comes upon is looked at first.
+ * Periodically verifies every segment of a node, on one thread and at a limited rate, and repairs
+ * corruption. Segments that readers report as corrupt are checked first.
  *
- * <p>The first time it reads only what the node found when it started. What was written since is
- * hardly damaged yet, and to read it past the page cache holds up those who write.
+ * <p>The first periodic pass reads only the segments found at startup. Newer data is unlikely to be
+ * corrupt yet, and reading it with direct I/O slows down writers.
  *
  * <p>Thread-safe.
  */
 public final class Scrubber implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
 
-  /** After a start there is other work; and a node that starts again and again reads on at last. */
+  /**
+   * Delays the first pass past the startup load, but briefly, so that a node that restarts often is
+   * still scrubbed.
+   */
   private static final long FIRST_MILLIS_MAX = 60_000;
 
   private static final long NAP_MILLIS = 100;
@@ -70,10 +73,10 @@ public final class Scrubber implements AutoCloseable {
   private long askedForMissingNanos = System.nanoTime();
 
   /**
-   * A scrubber that does nothing before {@link #begin}.
+   * Creates a scrubber that does nothing before {@link #begin}.
    *
-   * @param directory for files that it makes, on the same file system as the segments
-   * @param fatal is told when a repaired file could not be forced
+   * @param directory for temporary files, on the same file system as the segments
+   * @param fatal is called if a repaired file cannot be fsynced
    */
   public Scrubber(
       String name,
@@ -89,18 +92,18 @@ public final class Scrubber implements AutoCloseable {
     this.thread = Thread.ofPlatform().daemon().name("funes-scrub-" + name).unstarted(this::run);
   }
 
-  /** Goes to work. Once. */
+  /** Starts the scrubber's thread. Call it once. */
   public void begin(ReplicaBatches others) {
     repairer.repairFrom(others);
     thread.start();
   }
 
-  /** Reads everything now, or once more when it is at it. */
+  /** Requests a full pass. If one is running, another follows it. */
   public void startNow() {
     wanted.set(true);
   }
 
-  /** A reader came upon damage at this offset: it is looked at soon. Any thread, at no cost. */
+  /** Queues a check of the segment in which a reader found corruption. Thread-safe and cheap. */
   public void suspect(PartitionId partition, PartitionLog log, long offset) {
     long base = new LogScrub(log).segmentOf(offset);
     Task task = new Task(partition, log, base);
@@ -172,7 +175,7 @@ public final class Scrubber implements AutoCloseable {
         after.damagedSegments());
   }
 
-  /** In no order: a node that never comes to the end reads all of it in time nevertheless. */
+  /** Shuffles the segments, so that a node that never completes a pass eventually checks all. */
   private List<Task> tasks(boolean everything) {
     List<Task> tasks = new ArrayList<>();
     for (DataGroup group : groups.get()) {
@@ -242,7 +245,7 @@ public final class Scrubber implements AutoCloseable {
     }
   }
 
-  /** Ends the work under way, soon. */
+  /** Cancels the running check and waits briefly for the thread to end. */
   @Override
   public void close() {
     pace.close();

@@ -31,7 +31,7 @@ final class SegmentRepairer {
 
   private static final int LOGGED_MAX = 5;
 
-  /** What a repair leaves free for others. */
+  /** The disk space that a repair must leave free. */
   private static final long ROOM_BYTES = 64L << 20;
 
   private static final long RETRY_MILLIS_MIN = 1_000;
@@ -44,7 +44,7 @@ final class SegmentRepairer {
     }
   }
 
-  /** What is known of a segment that is damaged. */
+  /** The corrupt positions and the retry state of one segment. */
   private static final class Case {
     final Target target;
     final long generation;
@@ -67,7 +67,8 @@ final class SegmentRepairer {
   private final Path directory;
   private final Path work;
   private final Pacer pace;
-  private final Map<SegmentId, Case> cases = new HashMap<>(); // guarded by this, as all below
+  // This field and those below are guarded by this.
+  private final Map<SegmentId, Case> cases = new HashMap<>();
   private ReplicaBatches others =
       _ ->
           (_, _) -> {
@@ -79,7 +80,7 @@ final class SegmentRepairer {
   private long repairedIndexes;
 
   /**
-   * @param directory for a file that is put together; it is made when it is needed
+   * @param directory holds the segment that is being rebuilt; created on demand
    */
   SegmentRepairer(Path directory, Pacer pace) {
     this.directory = directory;
@@ -114,12 +115,12 @@ final class SegmentRepairer {
             .orElse(""));
   }
 
-  /** Removes the cases of deleted partitions, whose logs stay open until a later checkpoint. */
+  /** Stops tracking deleted partitions, whose logs stay open until a later checkpoint. */
   synchronized void retainPartitions(Predicate<PartitionId> exists) {
     cases.keySet().removeIf(segment -> !exists.test(segment.partition()));
   }
 
-  /** Returns the corrupt segments that are due for a retry, and forgets those that are gone. */
+  /** Returns the corrupt segments that are due for a retry, and removes the obsolete ones. */
   synchronized List<Target> due() {
     cases.values().removeIf(Case::isObsolete);
     long now = System.nanoTime();
@@ -129,7 +130,6 @@ final class SegmentRepairer {
         .toList();
   }
 
-  /** Checks a segment and repairs it when it is damaged. */
   void look(Target target, boolean fromDisk) throws IOException, InterruptedException {
     long generation = new LogScrub(target.log).generation(target.baseOffset);
     switch (check(target, fromDisk)) {
@@ -155,7 +155,7 @@ final class SegmentRepairer {
     try {
       return new LogScrub(target.log).check(target.baseOffset, fromDisk, pace);
     } catch (UncheckedIOException e) {
-      throw new IOException(e.getMessage(), e); // Of a check, and no reason to stop the node.
+      throw new IOException(e.getMessage(), e); // A failed check must not stop the node.
     }
   }
 
@@ -164,7 +164,8 @@ final class SegmentRepairer {
     repairedIndexes += indexes;
     Case known = cases.remove(target.place());
     if (known != null && bytes > 0 && !known.isObsolete()) {
-      repairedBatches += known.positions.size(); // It can be read again, whatever it was.
+      // The segment is readable again, even if no repair ran.
+      repairedBatches += known.positions.size();
     }
   }
 

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the stalled replicas of this node, and the stalled followers of the raft groups that it
+ * Finds the stalled replicas of this node, and the stalled followers of the Raft groups that it
  * leads, and has {@link StallRecovery} act on them. Runs on a thread of its own, which waits for
  * nothing that a stalled replica may hold.
  */
@@ -58,7 +58,7 @@ public final class StallWatch implements AutoCloseable {
     thread.every("detect stalled replicas", StallTimer.CHECK_MILLIS, this::check);
   }
 
-  /** As of the last check. Any thread. */
+  /** As of the last check. Thread-safe. */
   public ReplicaStalls stalls(RaftGroupId id) {
     return found.getOrDefault(id, ReplicaStalls.NONE);
   }

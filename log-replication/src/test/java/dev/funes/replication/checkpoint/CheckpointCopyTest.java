@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A checkpoint on its way from one replica's directory into another's. */
+/** Copies checkpoints from one replica's directory to another's. */
 @Tag("slow")
 class CheckpointCopyTest {
 
@@ -340,7 +340,7 @@ class CheckpointCopyTest {
     follower.abandon();
   }
 
-  /** Else the other node would take this one for gone, and the checkpoint would be. */
+  /** Otherwise the pin would expire, and the other node could delete the checkpoint. */
   @Test
   void whoLooksThroughItsOwnFilesForLongIsHeardOf() throws IOException {
     StateHarness follower = follower();
