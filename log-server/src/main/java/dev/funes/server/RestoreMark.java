@@ -56,7 +56,7 @@ record RestoreMark(String backupId, UUID dataId, boolean finished) {
     Path temporary = data.resolve(UNFINISHED + ".tmp");
     Files.writeString(temporary, backupId + " " + dataId + "\n");
     try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-      DirectoryOperations.force(channel, temporary);
+      DirectoryOperations.fsync(channel, temporary);
     }
     DirectoryOperations.move(temporary, data.resolve(UNFINISHED));
   }

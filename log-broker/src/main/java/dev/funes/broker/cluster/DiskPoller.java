@@ -72,7 +72,7 @@ final class DiskPoller {
                 response ->
                     replica
                         .diskReserve()
-                        .heard(
+                        .updatePeer(
                             node,
                             new DiskReserve.State(
                                 response.getFreeBytes(),

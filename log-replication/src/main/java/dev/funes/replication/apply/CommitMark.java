@@ -88,7 +88,7 @@ final class CommitMark {
       out.getFD().sync();
     }
     if (durable == NONE) {
-      DirectoryOperations.forceDirectory(file.toAbsolutePath().getParent());
+      DirectoryOperations.fsyncDirectory(file.toAbsolutePath().getParent());
     }
     durable = index;
   }

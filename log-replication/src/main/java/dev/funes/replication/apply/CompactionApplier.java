@@ -6,7 +6,7 @@ import dev.funes.log.StagedSegment;
 import dev.funes.replication.command.CompactionCommand;
 import dev.funes.replication.command.CompactionCommand.DiscardRewrite;
 import dev.funes.replication.command.CompactionCommand.PassDone;
-import dev.funes.replication.command.CompactionCommand.RewritePiece;
+import dev.funes.replication.command.CompactionCommand.RewriteChunk;
 import dev.funes.replication.command.CompactionCommand.SwapSegments;
 import dev.funes.replication.command.Outcome.Applied;
 import dev.funes.replication.command.Outcome.Done;
@@ -37,7 +37,7 @@ final class CompactionApplier implements AutoCloseable {
   private final LocalPartitions partitions;
   private final EntryChanges changes;
   private volatile @Nullable Rewrite open;
-  private long lastPieceMillis;
+  private long lastChunkMillis;
   private long term;
   private long index;
   private long timeMillis;
@@ -65,14 +65,14 @@ final class CompactionApplier implements AutoCloseable {
     this.timeMillis = timeMillis;
     Rewrite rewrite = open;
     if (rewrite != null
-        && (rewrite.term != term || timeMillis - lastPieceMillis > IDLE_MILLIS_MAX)) {
+        && (rewrite.term != term || timeMillis - lastChunkMillis > IDLE_MILLIS_MAX)) {
       discard();
     }
   }
 
   Applied apply(CompactionCommand command) throws IOException {
     return switch (command) {
-      case RewritePiece piece -> stage(piece);
+      case RewriteChunk chunk -> stage(chunk);
       case SwapSegments swap -> {
         Applied outcome = swap(swap);
         discard();
@@ -86,25 +86,25 @@ final class CompactionApplier implements AutoCloseable {
     };
   }
 
-  private Applied stage(RewritePiece piece) throws IOException {
-    PartitionLog log = partitions.log(piece.partition());
+  private Applied stage(RewriteChunk chunk) throws IOException {
+    PartitionLog log = partitions.log(chunk.partition());
     if (log == null) {
       return new UnknownPartition();
     }
-    if (piece.position() == 0) {
+    if (chunk.position() == 0) {
       discard();
-      open = new Rewrite(piece.partition(), term, log.stage(piece.baseOffset()), new CRC32C());
+      open = new Rewrite(chunk.partition(), term, log.stage(chunk.baseOffset()), new CRC32C());
     }
     Rewrite rewrite = open;
     if (rewrite == null
-        || !rewrite.isOf(piece.partition(), piece.baseOffset())
-        || rewrite.staged.sizeBytes() != piece.position()) {
+        || !rewrite.isOf(chunk.partition(), chunk.baseOffset())
+        || rewrite.staged.sizeBytes() != chunk.position()) {
       discard();
-      return new Invalid("no open rewrite ends at position " + piece.position());
+      return new Invalid("no open rewrite ends at position " + chunk.position());
     }
-    rewrite.staged.append(piece.bytes().duplicate());
-    rewrite.crc.update(piece.bytes().duplicate());
-    lastPieceMillis = timeMillis;
+    rewrite.staged.append(chunk.bytes().duplicate());
+    rewrite.crc.update(chunk.bytes().duplicate());
+    lastChunkMillis = timeMillis;
     return new Done();
   }
 

@@ -270,7 +270,7 @@ public final class DataGroupState implements GroupStateMachine {
 
   @Override
   public void leaderChanged(NodeId leader) {
-    copies.leaderIs(leader);
+    copies.leaderChanged(leader);
   }
 
   /** Installs a copied checkpoint. Reads of the old state fail, and a retry sees the new state. */
@@ -286,7 +286,7 @@ public final class DataGroupState implements GroupStateMachine {
     LOG.info("raft group {}: installed the checkpoint of index {}", group, applied.index());
     former.partitions().all().forEach(partition -> listener.accept(partition.id()));
     next.partitions().all().forEach(partition -> listener.accept(partition.id()));
-    copies.goneOver();
+    copies.installed();
   }
 
   @Override

@@ -44,7 +44,7 @@ public final class DirectData implements EntryData {
   private final MissingBatches missing = new MissingBatches();
 
   /** This process wrote all batches from this Raft index on, and their checksums were valid. */
-  private volatile long wholeFrom = Long.MAX_VALUE;
+  private volatile long intactFrom = Long.MAX_VALUE;
 
   /** Batches before this Raft index may have left the page cache. */
   private volatile long cachedFrom;
@@ -88,7 +88,7 @@ public final class DirectData implements EntryData {
   void append(DirectAppend append, PartitionLog log, long index, long timeMillis)
       throws IOException {
     RecordBatch header = append.batch();
-    boolean whole = index >= wholeFrom || read(List.of(append)).whole();
+    boolean whole = index >= intactFrom || read(List.of(append)).whole();
     if (!log.appendWritten(append.place(), header, timeMillis, whole && index >= cachedFrom)) {
       Found found = read(List.of(append));
       discard(index);
@@ -129,7 +129,7 @@ public final class DirectData implements EntryData {
     if (isOfAnotherTerm(appends, term)) {
       return;
     }
-    boolean whole = isWhole(appends, new BufferChain(data));
+    boolean whole = checksumsMatch(appends, new BufferChain(data));
     if (!whole) {
       committed.sync(index); // A leader sends placeholders only for committed entries.
     }
@@ -141,13 +141,13 @@ public final class DirectData implements EntryData {
       }
     }
     if (!whole) {
-      wholeFrom = index + 1;
-    } else if (wholeFrom > index) {
-      wholeFrom = index;
+      intactFrom = index + 1;
+    } else if (intactFrom > index) {
+      intactFrom = index;
     }
   }
 
-  private static boolean isWhole(List<DirectAppend> appends, BufferChain data) {
+  private static boolean checksumsMatch(List<DirectAppend> appends, BufferChain data) {
     return appends.stream()
         .allMatch(each -> RecordBatch.crcMatches(data.take(each.batch().sizeBytes())));
   }
@@ -215,8 +215,8 @@ public final class DirectData implements EntryData {
         ByteBuffer.allocate(appends.stream().mapToInt(each -> each.batch().sizeBytes()).sum());
     boolean whole = true;
     for (DirectAppend each : appends) {
-      if (!isThere(each, data)) {
-        putStandIn(each, data);
+      if (!tryRead(each, data)) {
+        putPlaceholder(each, data);
         whole = false;
       }
     }
@@ -227,12 +227,12 @@ public final class DirectData implements EntryData {
    * Writes the header followed by zeros, which fails the checksum. Usually the batch was rejected
    * and overwritten; it may also have been trimmed or corrupted.
    */
-  private static void putStandIn(DirectAppend append, ByteBuffer into) {
+  private static void putPlaceholder(DirectAppend append, ByteBuffer into) {
     into.put(append.header().duplicate());
     into.put(new byte[append.batch().sizeBytes() - RecordBatch.HEADER_BYTES]);
   }
 
-  private boolean isThere(DirectAppend append, ByteBuffer into) {
+  private boolean tryRead(DirectAppend append, ByteBuffer into) {
     try {
       return DirectWriter.read(directory(append), append.place(), append.batch(), into);
     } catch (IOException e) {

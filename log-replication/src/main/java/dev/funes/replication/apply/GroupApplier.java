@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupApplier {
 
-  private static final String NOBODY = "";
+  private static final String NO_MEMBER = "";
   private static final int EPOCH_UNKNOWN = -1;
 
   private final KeyedState keyed;
@@ -282,7 +282,7 @@ final class GroupApplier {
         put(group, new GroupOffset(target.topicId(), target.partition(), offset));
       }
     }
-    return addHistory(group, update.cause(), NOBODY, update.undoneId(), changed);
+    return addHistory(group, update.cause(), NO_MEMBER, update.undoneId(), changed);
   }
 
   private void put(String group, GroupOffset each) {

@@ -9,11 +9,11 @@ import java.util.Map;
  */
 public final class MissingBatches {
   private final Map<SegmentId, Long> lastOffsets = new HashMap<>();
-  private boolean addedSinceAsked;
+  private boolean addedSinceLastPoll;
 
   synchronized void add(SegmentId segment, long offset) {
     lastOffsets.put(segment, offset);
-    addedSinceAsked = true;
+    addedSinceLastPoll = true;
   }
 
   /**
@@ -25,9 +25,9 @@ public final class MissingBatches {
    *     segment, and moved that batch to another one
    */
   public synchronized Map<SegmentId, Long> takeSettled() {
-    Map<SegmentId, Long> settled = addedSinceAsked ? Map.of() : Map.copyOf(lastOffsets);
+    Map<SegmentId, Long> settled = addedSinceLastPoll ? Map.of() : Map.copyOf(lastOffsets);
     lastOffsets.keySet().removeAll(settled.keySet());
-    addedSinceAsked = false;
+    addedSinceLastPoll = false;
     return settled;
   }
 }

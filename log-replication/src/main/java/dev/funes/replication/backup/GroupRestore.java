@@ -74,7 +74,7 @@ record GroupRestore(BackupChunks chunks, List<BackupFile> files, Path directory)
     Files.createFile(checkpoint.resolve(CheckpointSwitch.COPIED));
     store.commit(manifest.index(), manifest);
     DirectoryOperations.deleteTree(staged);
-    DirectoryOperations.forceTree(directory);
+    DirectoryOperations.fsyncTree(directory);
     return new TermIndexed(manifest.term(), manifest.index());
   }
 
@@ -120,7 +120,7 @@ record GroupRestore(BackupChunks chunks, List<BackupFile> files, Path directory)
         progress.accept(file.chunkBytes(i));
       }
       channel.truncate(file.sizeBytes());
-      DirectoryOperations.force(channel, path);
+      DirectoryOperations.fsync(channel, path);
     }
   }
 

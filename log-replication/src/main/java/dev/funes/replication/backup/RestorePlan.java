@@ -192,7 +192,7 @@ public final class RestorePlan {
     }
     metadata.write(layout.groupFiles(RaftGroupId.METADATA));
     writeRaftLog(target, RaftGroupId.METADATA, metadata.at());
-    DirectoryOperations.forceDirectory(layout.groupFiles(RaftGroupId.METADATA).getParent());
+    DirectoryOperations.fsyncDirectory(layout.groupFiles(RaftGroupId.METADATA).getParent());
   }
 
   private void writeRaftLog(Target target, RaftGroupId group, TermIndexed at) throws IOException {

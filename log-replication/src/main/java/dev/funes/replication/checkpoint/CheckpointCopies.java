@@ -69,13 +69,13 @@ public final class CheckpointCopies implements AutoCloseable {
     }
 
     /** Counts downloaded or reused bytes. A negative value retracts bytes that proved corrupt. */
-    void have(long bytes) {
+    void addProgress(long bytes) {
       doneBytes.addAndGet(bytes);
     }
 
     /** Checks for cancellation and disk space, and throttles. Call it before writing the bytes. */
     public void receive(int bytes) throws IOException {
-      requireGoingOn();
+      requireNotCancelled();
       if (disk.get().isShort()) {
         throw new DiskFullException("free disk space on this node is below the reserve");
       }
@@ -87,21 +87,21 @@ public final class CheckpointCopies implements AutoCloseable {
         interrupted.initCause(e);
         throw interrupted;
       }
-      have(bytes);
+      addProgress(bytes);
     }
 
     /** Throws unless this many bytes fit on the disk without using the reserve. */
-    void requireRoom(long bytes) throws IOException {
-      DiskReserve.State now = disk.get();
-      long room = now.freeBytes() - now.reserveBytes();
-      if (bytes > room) {
+    void requireDiskSpace(long bytes) throws IOException {
+      DiskReserve.State current = disk.get();
+      long availableBytes = current.freeBytes() - current.reserveBytes();
+      if (bytes > availableBytes) {
         throw new DiskFullException(
             "the copy needs %d more bytes, but this node has only %d bytes free above its disk reserve"
-                .formatted(bytes, Math.max(0, room)));
+                .formatted(bytes, Math.max(0, availableBytes)));
       }
     }
 
-    void requireGoingOn() throws IOException {
+    void requireNotCancelled() throws IOException {
       if (cancelled) {
         throw new IOException(
             "node " + from + " is no longer the leader, or this node is shutting down");
@@ -114,7 +114,7 @@ public final class CheckpointCopies implements AutoCloseable {
   private @Nullable Running running; // This field and those below are guarded by this.
   private @Nullable Thread thread;
   private int failures;
-  private boolean awaited; // A copy is complete but not installed yet.
+  private boolean installPending; // A copy is complete but not installed yet.
   private boolean closed;
 
   public CheckpointCopies(RaftGroupId group, CatchUp catchUp) {
@@ -127,7 +127,7 @@ public final class CheckpointCopies implements AutoCloseable {
    * immediately on cancellation.
    */
   public synchronized CompletableFuture<@Nullable TermIndexed> start(NodeId from, Job job) {
-    giveUp("superseded by a newer copy");
+    cancel("superseded by a newer copy");
     if (closed) {
       return CompletableFuture.failedFuture(new IOException("this node is shutting down"));
     }
@@ -144,22 +144,22 @@ public final class CheckpointCopies implements AutoCloseable {
   }
 
   /** Cancels a copy from a former leader, because Ratis no longer accepts it. */
-  public synchronized void leaderIs(NodeId leader) {
-    Running now = running;
-    if (now != null && !now.from.equals(leader)) {
-      giveUp("node " + now.from + " is no longer the leader");
+  public synchronized void leaderChanged(NodeId leader) {
+    Running current = running;
+    if (current != null && !current.from.equals(leader)) {
+      cancel("node " + current.from + " is no longer the leader");
     }
   }
 
   /** Signals that the Raft group has installed the last copy. */
-  public synchronized void goneOver() {
-    awaited = false;
+  public synchronized void installed() {
+    installPending = false;
     notifyAll();
   }
 
-  private synchronized void awaitGoneOver() throws InterruptedIOException {
+  private synchronized void awaitInstalled() throws InterruptedIOException {
     try {
-      while (awaited) {
+      while (installPending) {
         wait();
       }
     } catch (InterruptedException e) {
@@ -170,8 +170,10 @@ public final class CheckpointCopies implements AutoCloseable {
 
   /** Returns null if no copy is running. */
   public synchronized @Nullable CopyProgress progress() {
-    Running now = running;
-    return now == null ? null : new CopyProgress(now.from, now.doneBytes.get(), now.totalBytes);
+    Running current = running;
+    return current == null
+        ? null
+        : new CopyProgress(current.from, current.doneBytes.get(), current.totalBytes);
   }
 
   /** Cancels the copy and waits for its thread, so that no write follows. */
@@ -180,58 +182,58 @@ public final class CheckpointCopies implements AutoCloseable {
     Thread last;
     synchronized (this) {
       closed = true;
-      giveUp("this node is shutting down");
+      cancel("this node is shutting down");
       last = thread;
     }
     join(last);
   }
 
-  private void giveUp(String why) {
-    Running now = running;
-    if (now != null) {
+  private void cancel(String why) {
+    Running current = running;
+    if (current != null) {
       running = null;
-      now.cancelled = true;
+      current.cancelled = true;
       if (thread != null) {
         thread.interrupt();
       }
       // Completing under the lock is safe: the callback in Ratis only records the failure.
-      now.done.completeExceptionally(new IOException(why));
+      current.done.completeExceptionally(new IOException(why));
     }
   }
 
-  private void run(Running now, Job job, @Nullable Thread former) {
+  private void run(Running current, Job job, @Nullable Thread former) {
     join(former);
     try {
-      awaitGoneOver();
-      now.requireGoingOn();
-      LOG.info("raft group {}: copying a checkpoint from node {}", group, now.from);
-      TermIndexed copied = job.copy(catchUp.remote(), now);
+      awaitInstalled();
+      current.requireNotCancelled();
+      LOG.info("raft group {}: copying a checkpoint from node {}", group, current.from);
+      TermIndexed copied = job.copy(catchUp.remote(), current);
       LOG.info(
           "raft group {}: {}",
           group,
           copied == null
-              ? "node " + now.from + " has no usable checkpoint"
-              : "copied the checkpoint of index " + copied.index() + " from node " + now.from);
-      ended(now, true, copied != null);
-      now.done.complete(copied);
+              ? "node " + current.from + " has no usable checkpoint"
+              : "copied the checkpoint of index " + copied.index() + " from node " + current.from);
+      ended(current, true, copied != null);
+      current.done.complete(copied);
     } catch (IOException | RuntimeException e) {
-      failed(now, e);
+      failed(current, e);
     } catch (Error e) {
-      ended(now, false, false);
-      now.done.completeExceptionally(e);
+      ended(current, false, false);
+      current.done.completeExceptionally(e);
       throw e;
     }
   }
 
   /** Reports a failure after an exponential backoff, because the leader retries immediately. */
-  private void failed(Running now, Exception failure) {
+  private void failed(Running current, Exception failure) {
     if (failure instanceof FsyncFailedException) {
       catchUp.fatal().fatal("raft group " + group + ": " + failure.getMessage(), failure);
-    } else if (!now.cancelled) {
+    } else if (!current.cancelled) {
       LOG.warn(
           "raft group {}: copying a checkpoint from node {} failed and will be retried: {}",
           group,
-          now.from,
+          current.from,
           failure.toString());
       try {
         Thread.sleep(retryMillis());
@@ -239,21 +241,21 @@ public final class CheckpointCopies implements AutoCloseable {
         LOG.debug("retry backoff interrupted", e);
       }
     }
-    ended(now, false, false);
-    now.done.completeExceptionally(failure);
+    ended(current, false, false);
+    current.done.completeExceptionally(failure);
   }
 
   private synchronized long retryMillis() {
     return Math.min(RETRY_MILLIS << Math.min(failures++, 10), RETRY_MILLIS_MAX);
   }
 
-  private synchronized void ended(Running now, boolean well, boolean made) {
-    if (well) {
+  private synchronized void ended(Running current, boolean succeeded, boolean needsInstall) {
+    if (succeeded) {
       failures = 0;
     }
-    if (now.equals(running)) {
+    if (current.equals(running)) {
       running = null;
-      awaited = made; // A cancelled copy is never installed.
+      installPending = needsInstall; // A cancelled copy is never installed.
     }
   }
 

@@ -61,9 +61,11 @@ public final class CheckpointCopy {
    * @return the checkpoint to install; null if the other node has no newer one
    */
   public @Nullable TermIndexed copy(long firstIndex, TermIndexed own) throws IOException {
-    CheckpointManifest made = files.arrivedManifest();
-    if (made != null && made.index() > own.index() && made.index() + 1 >= firstIndex) {
-      return new TermIndexed(made.term(), made.index());
+    CheckpointManifest sealedCopy = files.arrivedManifest();
+    if (sealedCopy != null
+        && sealedCopy.index() > own.index()
+        && sealedCopy.index() + 1 >= firstIndex) {
+      return new TermIndexed(sealedCopy.term(), sealedCopy.index());
     }
     files.unseal();
     CheckpointListing listing = remote.describe(running.from(), group);
@@ -82,7 +84,7 @@ public final class CheckpointCopy {
       DirectoryOperations.deleteTree(incoming);
       throw e;
     }
-    running.requireGoingOn();
+    running.requireNotCancelled();
     files.seal();
     return new TermIndexed(manifest.term(), manifest.index());
   }
@@ -99,7 +101,7 @@ public final class CheckpointCopy {
       while (bytes.hasRemaining()) {
         out.write(bytes);
       }
-      DirectoryOperations.force(out, arriving);
+      DirectoryOperations.fsync(out, arriving);
     }
     CheckpointManifest manifest = CheckpointStore.manifest(arriving);
     if (manifest.index() != listing.index() || manifest.term() != listing.term()) {
@@ -124,31 +126,32 @@ public final class CheckpointCopy {
       throws IOException {
     long total = listing.files().stream().mapToLong(CheckpointFile::sizeBytes).sum();
     long missing = total;
-    Path former = Quarantine.newest(group, directory);
+    Path quarantined = Quarantine.newest(group, directory);
     PartitionFiles copied = new PartitionFiles(incoming.resolve(PartitionFiles.DIRECTORY));
     for (ManifestPartition each : manifest.partitions()) {
       PartitionId id = new PartitionId(each.topicId(), each.partition());
-      List<SegmentCopy.Own> here = own(id, each.topicName(), former);
-      Path there = copied.directory(id, each.topicName());
+      List<SegmentCopy.LocalSource> sources = own(id, each.topicName(), quarantined);
+      Path target = copied.directory(id, each.topicName());
       for (SegmentPosition segment : each.checkpoint().segments()) {
         total += segment.positionBytes();
-        missing += SegmentCopy.missingBytes(here, there, segment);
+        missing += SegmentCopy.missingBytes(sources, target, segment);
       }
     }
     running.total(total);
-    running.requireRoom(missing);
+    running.requireDiskSpace(missing);
   }
 
   /**
    * Returns the local directories that may hold segments of a partition.
    *
-   * @param former the directory of a quarantined replica
+   * @param quarantined the directory of a quarantined replica
    */
-  private List<SegmentCopy.Own> own(PartitionId id, String topicName, @Nullable Path former) {
-    List<SegmentCopy.Own> own = new ArrayList<>();
-    own.add(new SegmentCopy.Own(partition(directory, id, topicName), false));
-    if (former != null) {
-      own.add(new SegmentCopy.Own(partition(former, id, topicName), true));
+  private List<SegmentCopy.LocalSource> own(
+      PartitionId id, String topicName, @Nullable Path quarantined) {
+    List<SegmentCopy.LocalSource> own = new ArrayList<>();
+    own.add(new SegmentCopy.LocalSource(partition(directory, id, topicName), false));
+    if (quarantined != null) {
+      own.add(new SegmentCopy.LocalSource(partition(quarantined, id, topicName), true));
     }
     return own;
   }
@@ -169,15 +172,15 @@ public final class CheckpointCopy {
       CopiedFile.copy(remote, running, group, listing.index(), file, named);
     }
     deleteOthers(target, wanted);
-    Path tried = files.incoming().resolve("tried");
+    Path scratch = files.incoming().resolve("tried");
     // Verify the state by reading all of it from a scratch copy.
-    KeyedState.restore(target, tried).close();
-    DirectoryOperations.deleteTree(tried);
+    KeyedState.restore(target, scratch).close();
+    DirectoryOperations.deleteTree(scratch);
   }
 
   private void copySegments(CheckpointManifest manifest, Path target) throws IOException {
     DirectoryOperations.createDirectories(target);
-    Path former = Quarantine.newest(group, directory);
+    Path quarantined = Quarantine.newest(group, directory);
     PartitionFiles copied = new PartitionFiles(target);
     SegmentCopy copy = new SegmentCopy(remote, running, group, manifest.index(), System::nanoTime);
     Set<Path> partitions = new HashSet<>();
@@ -186,7 +189,7 @@ public final class CheckpointCopy {
       Path partition = copied.directory(id, each.topicName());
       partitions.add(partition);
       Files.createDirectories(partition);
-      List<SegmentCopy.Own> own = own(id, each.topicName(), former);
+      List<SegmentCopy.LocalSource> own = own(id, each.topicName(), quarantined);
       Set<Path> segments = new HashSet<>();
       for (SegmentPosition segment : each.checkpoint().segments()) {
         copy.copy(own, partition, segment);

@@ -59,7 +59,7 @@ final class CheckpointPins {
   // Pins are added under this object's lock, which is also held while files are read or deleted.
   // Any thread may read or expire them without it.
   private final NavigableMap<Long, Pin> pins = new ConcurrentSkipListMap<>();
-  private volatile @Nullable TermIndexed next; // The checkpoint that is being pinned.
+  private volatile @Nullable TermIndexed pinning; // The checkpoint that is being pinned.
 
   /**
    * @param directory the Raft group's directory
@@ -77,12 +77,12 @@ final class CheckpointPins {
     }
     Pin known = pins.get(newest.manifest().index());
     if (known == null) {
-      next = new TermIndexed(newest.manifest().term(), newest.manifest().index());
+      pinning = new TermIndexed(newest.manifest().term(), newest.manifest().index());
       try {
         known = pin(newest);
         pins.put(newest.manifest().index(), known);
       } finally {
-        next = null;
+        pinning = null;
       }
     }
     known.readNanos = nanos.getAsLong();
@@ -95,7 +95,7 @@ final class CheckpointPins {
    * @throws IOException if the pin has expired or the checkpoint has no such file
    */
   synchronized CheckpointReader open(long index, String name, long position) throws IOException {
-    dropOld();
+    removeExpired();
     Pin pin = pins.get(index);
     if (pin == null) {
       throw new IOException("the checkpoint of index " + index + " is no longer retained");
@@ -111,7 +111,7 @@ final class CheckpointPins {
 
   /** Runs a deletion unless a pin or a hold exists. The next checkpoint then retries it. */
   synchronized void deleteUnlessPinned(Deletion deletion) throws IOException {
-    dropOld();
+    removeExpired();
     if (pins.isEmpty() && !isHeld()) {
       deletion.run();
     }
@@ -140,14 +140,14 @@ final class CheckpointPins {
    */
   TermIndexed oldest(TermIndexed bound) {
     // Read this before the map, or a pin that moves into the map could be missed.
-    TermIndexed coming = next;
-    dropOld();
+    TermIndexed pending = pinning;
+    removeExpired();
     Map.Entry<Long, Pin> first = pins.firstEntry();
-    TermIndexed oldest = first == null ? coming : first.getValue().at;
+    TermIndexed oldest = first == null ? pending : first.getValue().at;
     return oldest == null || oldest.index() > bound.index() ? bound : oldest;
   }
 
-  private void dropOld() {
+  private void removeExpired() {
     long now = nanos.getAsLong();
     pins.values().removeIf(pin -> now - pin.readNanos > LEASE_NANOS);
   }

@@ -12,10 +12,10 @@ public final class CheckpointReader implements AutoCloseable {
 
   private final FileChannel channel;
   private final long end;
-  private final Runnable stillRead;
+  private final Runnable renewPin;
   private long position;
 
-  CheckpointReader(Path file, long position, long end, Runnable stillRead) throws IOException {
+  CheckpointReader(Path file, long position, long end, Runnable renewPin) throws IOException {
     if (position < 0 || position > end) {
       throw new IOException(
           "expected a position from 0 to "
@@ -28,7 +28,7 @@ public final class CheckpointReader implements AutoCloseable {
     this.channel = FileChannel.open(file, StandardOpenOption.READ);
     this.position = position;
     this.end = end;
-    this.stillRead = stillRead;
+    this.renewPin = renewPin;
   }
 
   /** Reads up to {@code bytesMax} bytes. Returns null at the end of the file. */
@@ -43,7 +43,7 @@ public final class CheckpointReader implements AutoCloseable {
       }
     }
     position += bytes.capacity();
-    stillRead.run();
+    renewPin.run();
     return bytes.flip();
   }
 

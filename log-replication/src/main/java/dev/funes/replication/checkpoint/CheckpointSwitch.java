@@ -75,11 +75,11 @@ public final class CheckpointSwitch {
       Files.createFile(mark);
     }
     steps.before("sync the names");
-    DirectoryOperations.forceTree(incoming());
+    DirectoryOperations.fsyncTree(incoming());
     steps.before("say that it is whole");
     Files.move(incoming(), arrived(), StandardCopyOption.ATOMIC_MOVE);
     steps.before("sync that");
-    DirectoryOperations.forceDirectory(directory);
+    DirectoryOperations.fsyncDirectory(directory);
     steps.before("end of the copy");
   }
 
@@ -103,14 +103,14 @@ public final class CheckpointSwitch {
       return;
     }
     Path partitions = directory.resolve(PartitionFiles.DIRECTORY);
-    Path theirs = arrived().resolve(PartitionFiles.DIRECTORY);
+    Path copiedPartitions = arrived().resolve(PartitionFiles.DIRECTORY);
     Checkpoint newest = store.newest();
     if (newest != null && newest.manifest().index() >= copied.index()) {
       steps.before("drop a copy that is too old");
       DirectoryOperations.deleteTree(arrived());
       return;
     }
-    if (Files.exists(theirs)) {
+    if (Files.exists(copiedPartitions)) {
       if (Files.exists(partitions)) {
         steps.before("make room");
         DirectoryOperations.deleteTree(directory.resolve(REPLACED));
@@ -118,21 +118,21 @@ public final class CheckpointSwitch {
         DirectoryOperations.move(partitions, directory.resolve(REPLACED));
       }
       steps.before("put the new partitions in their place");
-      Files.move(theirs, partitions, StandardCopyOption.ATOMIC_MOVE);
+      Files.move(copiedPartitions, partitions, StandardCopyOption.ATOMIC_MOVE);
       steps.before("sync the place they left");
-      DirectoryOperations.forceDirectory(arrived());
+      DirectoryOperations.fsyncDirectory(arrived());
       steps.before("sync their place");
-      DirectoryOperations.forceDirectory(directory);
+      DirectoryOperations.fsyncDirectory(directory);
     }
-    Path named = store.directoryOf(copied.index());
+    Path target = store.directoryOf(copied.index());
     steps.before("make room for checkpoints");
     DirectoryOperations.createDirectories(directory.resolve(Checkpointer.CHECKPOINTS));
     steps.before("name the checkpoint");
-    Files.move(arrived(), named, StandardCopyOption.ATOMIC_MOVE);
+    Files.move(arrived(), target, StandardCopyOption.ATOMIC_MOVE);
     steps.before("sync its name");
-    DirectoryOperations.forceDirectory(named.getParent());
+    DirectoryOperations.fsyncDirectory(target.getParent());
     steps.before("sync the end of the copy");
-    DirectoryOperations.forceDirectory(directory);
+    DirectoryOperations.fsyncDirectory(directory);
     steps.before("delete older checkpoints");
     store.deleteOlderThan(copied.index());
     steps.before("delete the old partitions");

@@ -33,7 +33,7 @@ public final class Checkpointer {
   public static final String CHECKPOINTS = "checkpoints";
 
   public static final String STATE = "state";
-  private static final long SHORT_CHECKPOINT_MILLIS = 3_000;
+  private static final long LOW_DISK_CHECKPOINT_MILLIS = 3_000;
   static final long DROPPED_CHECKPOINT_MILLIS = 30_000;
 
   /** Dropping this many bytes triggers a checkpoint, which frees their disk space. */
@@ -50,7 +50,7 @@ public final class Checkpointer {
   private final InstantSource clock;
   private final Executor background;
   private final FatalHandler fatal;
-  private final RaftLogRetention keeping;
+  private final RaftLogRetention logRetention;
   private final BooleanSupplier diskIsShort;
   private final CheckpointPins pins;
   private final CheckpointSwitch copied;
@@ -61,7 +61,7 @@ public final class Checkpointer {
   private volatile boolean running;
   private volatile boolean keepsDropped; // written under the lock
   private boolean closed; // guarded by this
-  private @Nullable Job undeleted; // guarded by this
+  private @Nullable Job pendingCleanup; // guarded by this
   // Only the apply thread uses this field and those below.
   private TermIndexed captured = TermIndexed.NONE;
   private @Nullable Job lastJob;
@@ -92,7 +92,7 @@ public final class Checkpointer {
     this.background = background;
     this.fatal = fatal;
     this.diskIsShort = diskIsShort;
-    this.keeping = new RaftLogRetention(limits.raftLogKeepMillis(), limits.raftLogKeepBytes());
+    this.logRetention = new RaftLogRetention(limits.raftLogKeepMillis(), limits.raftLogKeepBytes());
     this.pins = new CheckpointPins(directory, System::nanoTime);
     this.copied = new CheckpointSwitch(directory);
     this.capturedMillis = clock.millis();
@@ -105,7 +105,7 @@ public final class Checkpointer {
     latest = new TermIndexed(manifest.term(), manifest.index());
     latestMillis = manifest.timeMillis();
     captured = latest;
-    keeping.add(latest, manifest.timeMillis(), 0);
+    logRetention.add(latest, manifest.timeMillis(), 0);
   }
 
   /** Returns true if the newest checkpoint was copied from another node. Thread-safe. */
@@ -151,11 +151,11 @@ public final class Checkpointer {
    * or dropped files.
    */
   private long checkpointMillis() {
-    long most =
+    long millisMax =
         diskIsShort.getAsBoolean()
-            ? SHORT_CHECKPOINT_MILLIS
+            ? LOW_DISK_CHECKPOINT_MILLIS
             : partitions.hasDropped() ? DROPPED_CHECKPOINT_MILLIS : Long.MAX_VALUE;
-    return Math.min(limits.checkpointMillis(), most);
+    return Math.min(limits.checkpointMillis(), millisMax);
   }
 
   /** Takes the final checkpoint on the apply thread, bypassing the checkpoint thread's queue. */
@@ -177,7 +177,8 @@ public final class Checkpointer {
   /** Returns the entry up to which the Raft log may be purged. Thread-safe. */
   public TermIndexed purgeBound(long appliedIndex, long appliedBytes) {
     return pins.oldest(
-        keeping.purgeBound(clock.millis(), appliedIndex, appliedBytes, diskIsShort.getAsBoolean()));
+        logRetention.purgeBound(
+            clock.millis(), appliedIndex, appliedBytes, diskIsShort.getAsBoolean()));
   }
 
   /** Pins the newest checkpoint for a copy. Returns null if there is none. Thread-safe. */
@@ -269,10 +270,10 @@ public final class Checkpointer {
     totals =
         new CheckpointTotals(
             totals.count() + 1, totals.nanos() + System.nanoTime() - job.startNanos);
-    keeping.add(job.at, job.timeMillis, job.appliedBytes);
-    undeleted = job;
+    logRetention.add(job.at, job.timeMillis, job.appliedBytes);
+    pendingCleanup = job;
     deleteObsolete();
-    if (undeleted != null && job.dropped) {
+    if (pendingCleanup != null && job.dropped) {
       keepsDropped = true;
     }
     copied.dropIncoming(index);
@@ -288,13 +289,13 @@ public final class Checkpointer {
 
   /** Deletes what only checkpoints before the newest one need, unless it is pinned or held. */
   private synchronized void deleteObsolete() throws IOException {
-    Job job = undeleted;
+    Job job = pendingCleanup;
     if (!closed && job != null) {
       pins.deleteUnlessPinned(
           () -> {
             partitions.deleteRetired(job.partitions, job.at.index());
             store.deleteOlderThan(job.at.index());
-            undeleted = null;
+            pendingCleanup = null;
             keepsDropped = false;
           });
     }

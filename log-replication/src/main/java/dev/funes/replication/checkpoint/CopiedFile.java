@@ -43,7 +43,7 @@ final class CopiedFile {
               out.write(bytes);
             }
           });
-      DirectoryOperations.force(out, file);
+      DirectoryOperations.fsync(out, file);
       return out.position();
     }
   }
@@ -60,7 +60,7 @@ final class CopiedFile {
     if (Files.exists(file)
         && Files.size(file) == wanted.sizeBytes()
         && CheckpointPins.crc(file) == wanted.crc32c()) {
-      running.have(wanted.sizeBytes());
+      running.addProgress(wanted.sizeBytes());
       return;
     }
     long size = receive(remote, running, group, index, wanted.name(), file, 0);

@@ -24,14 +24,14 @@ public final class RaftLogRetention {
    */
   static final long ENTRIES_MAX = 32_768;
 
-  private static final long SHORT_MILLIS = 30_000;
-  private static final long SHORT_BYTES = 16L << 20;
+  private static final long LOW_DISK_MILLIS = 30_000;
+  private static final long LOW_DISK_BYTES = 16L << 20;
 
-  private record Durable(TermIndexed at, long timeMillis, long appliedBytes) {}
+  private record DurableCheckpoint(TermIndexed at, long timeMillis, long appliedBytes) {}
 
   private final long keepMillis;
   private final long keepBytes;
-  private final Deque<Durable> checkpoints = new ArrayDeque<>(); // oldest first
+  private final Deque<DurableCheckpoint> checkpoints = new ArrayDeque<>(); // oldest first
   private TermIndexed bound = TermIndexed.NONE; // Never decreases.
 
   public RaftLogRetention(long keepMillis, long keepBytes) {
@@ -41,7 +41,7 @@ public final class RaftLogRetention {
 
   /** Records a durable checkpoint. {@code appliedBytes} counts from the start of the node. */
   public synchronized void add(TermIndexed at, long timeMillis, long appliedBytes) {
-    checkpoints.addLast(new Durable(at, timeMillis, appliedBytes));
+    checkpoints.addLast(new DurableCheckpoint(at, timeMillis, appliedBytes));
   }
 
   /** Returns the checkpoint up to which the log may be purged, or {@link TermIndexed#NONE}. */
@@ -52,10 +52,10 @@ public final class RaftLogRetention {
   /** Returns the purge bound, with tighter limits if disk space is low. */
   synchronized TermIndexed purgeBound(
       long nowMillis, long appliedIndex, long appliedBytes, boolean diskIsShort) {
-    long millis = diskIsShort ? Math.min(keepMillis, SHORT_MILLIS) : keepMillis;
-    long bytes = diskIsShort ? Math.min(keepBytes, SHORT_BYTES) : keepBytes;
+    long millis = diskIsShort ? Math.min(keepMillis, LOW_DISK_MILLIS) : keepMillis;
+    long bytes = diskIsShort ? Math.min(keepBytes, LOW_DISK_BYTES) : keepBytes;
     while (!checkpoints.isEmpty()) {
-      Durable oldest = checkpoints.getFirst();
+      DurableCheckpoint oldest = checkpoints.getFirst();
       if (nowMillis - oldest.timeMillis < millis
           && appliedBytes - oldest.appliedBytes < bytes
           && appliedIndex - oldest.at.index() < ENTRIES_MAX) {

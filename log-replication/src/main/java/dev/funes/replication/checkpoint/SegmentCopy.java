@@ -30,14 +30,14 @@ final class SegmentCopy {
   private static final int TRIES_MAX = 3;
 
   /** The keep-alive interval for the pin on the other node. */
-  private static final long SILENT_NANOS_MAX = CheckpointPins.LEASE_NANOS / 3;
+  private static final long KEEP_ALIVE_NANOS = CheckpointPins.LEASE_NANOS / 3;
 
   /**
    * A local directory of the partition, which may not exist.
    *
    * @param corrupt true if every batch of a file must be verified before the file is reused
    */
-  record Own(Path partition, boolean corrupt) {
+  record LocalSource(Path partition, boolean corrupt) {
 
     Path file(SegmentPosition segment) {
       return SegmentPrefix.file(partition, segment);
@@ -49,7 +49,7 @@ final class SegmentCopy {
   private final RaftGroupId group;
   private final long index;
   private final LongSupplier nanos;
-  private long heardNanos;
+  private long lastRequestNanos;
 
   /**
    * @param index the checkpoint's Raft index
@@ -65,16 +65,17 @@ final class SegmentCopy {
     this.group = group;
     this.index = index;
     this.nanos = nanos;
-    this.heardNanos = nanos.getAsLong();
+    this.lastRequestNanos = nanos.getAsLong();
   }
 
   /** Estimates from file sizes how much more disk space a segment needs. */
-  static long missingBytes(List<Own> own, Path target, SegmentPosition segment) throws IOException {
+  static long missingBytes(List<LocalSource> local, Path target, SegmentPosition segment)
+      throws IOException {
     Path file = SegmentPrefix.file(target, segment);
     long size = segment.positionBytes();
-    for (Own each : own) {
-      Path here = each.file(segment);
-      if (Files.exists(SegmentPrefix.indexFile(here)) && sizeBytes(here) == size) {
+    for (LocalSource each : local) {
+      Path localFile = each.file(segment);
+      if (Files.exists(SegmentPrefix.indexFile(localFile)) && sizeBytes(localFile) == size) {
         return 0; // It can be hard-linked.
       }
     }
@@ -96,30 +97,30 @@ final class SegmentCopy {
   /**
    * Copies and fsyncs a segment.
    *
-   * @param own the local directories that may hold it, in order of preference
+   * @param local the local directories that may hold it, in order of preference
    * @param target the partition's directory in the copy
    */
-  void copy(List<Own> own, Path target, SegmentPosition segment) throws IOException {
-    running.requireGoingOn();
+  void copy(List<LocalSource> local, Path target, SegmentPosition segment) throws IOException {
+    running.requireNotCancelled();
     Path file = SegmentPrefix.file(target, segment);
     Path part = part(file);
     keepAlive(file, segment);
-    if (isWhole(file, segment, true)) {
-      running.have(segment.positionBytes());
+    if (isIntact(file, segment, true)) {
+      running.addProgress(segment.positionBytes());
       return;
     }
-    if (!Files.exists(file) && linkAny(own, file, segment)) {
-      running.have(segment.positionBytes());
+    if (!Files.exists(file) && linkAny(local, file, segment)) {
+      running.addProgress(segment.positionBytes());
       return;
     }
     if (Files.exists(file) && !Files.exists(part)) {
-      begin(file, part, segment);
+      copyPrefix(file, part, segment);
     } else if (!Files.exists(part)) {
-      beginByOwn(own, part, segment);
+      copyLocalPrefix(local, part, segment);
     }
     Files.deleteIfExists(file);
     for (int tries = 1; !complete(file, part, segment); tries++) {
-      running.have(-segment.positionBytes());
+      running.addProgress(-segment.positionBytes());
       Files.delete(part);
       if (tries == TRIES_MAX) {
         throw new IOException(
@@ -137,9 +138,9 @@ final class SegmentCopy {
 
   /** Renews the pin with an empty read. Verifying local files can take longer than its lease. */
   private void keepAlive(Path file, SegmentPosition segment) throws IOException {
-    if (nanos.getAsLong() - heardNanos > SILENT_NANOS_MAX) {
+    if (nanos.getAsLong() - lastRequestNanos > KEEP_ALIVE_NANOS) {
       remote.read(running.from(), group, index, name(file), segment.positionBytes(), bytes -> {});
-      heardNanos = nanos.getAsLong();
+      lastRequestNanos = nanos.getAsLong();
     }
   }
 
@@ -153,12 +154,12 @@ final class SegmentCopy {
           SegmentPrefix.intactBatches(part, segment.baseOffset(), segment.positionBytes(), true)
               .positionBytes();
     }
-    running.have(from);
-    long got = CopiedFile.receive(remote, running, group, index, name(file), part, from);
-    heardNanos = nanos.getAsLong();
+    running.addProgress(from);
+    long receivedEnd = CopiedFile.receive(remote, running, group, index, name(file), part, from);
+    lastRequestNanos = nanos.getAsLong();
     SegmentPrefix.Found found =
         SegmentPrefix.intactBatches(part, segment.baseOffset(), segment.positionBytes(), true);
-    if (got == segment.positionBytes() && found.is(segment)) {
+    if (receivedEnd == segment.positionBytes() && found.is(segment)) {
       return true;
     }
     LOG.warn(
@@ -169,11 +170,11 @@ final class SegmentCopy {
         found.positionBytes(),
         segment.positionBytes(),
         from);
-    running.have(segment.positionBytes() - got);
+    running.addProgress(segment.positionBytes() - receivedEnd);
     return false;
   }
 
-  private static boolean isWhole(Path file, SegmentPosition segment, boolean checksums)
+  private static boolean isIntact(Path file, SegmentPosition segment, boolean checksums)
       throws IOException {
     try {
       return Files.size(file) == segment.positionBytes()
@@ -185,43 +186,43 @@ final class SegmentCopy {
     }
   }
 
-  private static boolean linkAny(List<Own> own, Path file, SegmentPosition segment)
+  private static boolean linkAny(List<LocalSource> local, Path file, SegmentPosition segment)
       throws IOException {
-    for (Own each : own) {
-      Path here = each.file(segment);
-      if (isWhole(each, segment) && link(here, file)) {
+    for (LocalSource each : local) {
+      Path localFile = each.file(segment);
+      if (isIntact(each, segment) && link(localFile, file)) {
         return true;
       }
     }
     return false;
   }
 
-  private static boolean isWhole(Own own, SegmentPosition segment) throws IOException {
-    Path here = own.file(segment);
-    if (!own.corrupt()) {
-      return isWhole(here, segment, false);
+  private static boolean isIntact(LocalSource local, SegmentPosition segment) throws IOException {
+    Path localFile = local.file(segment);
+    if (!local.corrupt()) {
+      return isIntact(localFile, segment, false);
     }
     try {
-      return isWhole(here, segment, true);
+      return isIntact(localFile, segment, true);
     } catch (IOException e) {
-      LOG.info("{} cannot be read; copying it from the other node", here, e);
+      LOG.info("{} cannot be read; copying it from the other node", localFile, e);
       return false;
     }
   }
 
-  private static void beginByOwn(List<Own> own, Path part, SegmentPosition segment)
+  private static void copyLocalPrefix(List<LocalSource> local, Path part, SegmentPosition segment)
       throws IOException {
-    for (Own each : own) {
-      Path here = each.file(segment);
-      if (Files.exists(here)) {
+    for (LocalSource each : local) {
+      Path localFile = each.file(segment);
+      if (Files.exists(localFile)) {
         try {
-          begin(here, part, segment);
+          copyPrefix(localFile, part, segment);
           return;
         } catch (IOException e) {
           if (!each.corrupt()) {
             throw e;
           }
-          LOG.info("{} can be read only in part", here, e);
+          LOG.info("{} can be read only in part", localFile, e);
           Files.deleteIfExists(part);
         }
       }
@@ -229,14 +230,14 @@ final class SegmentCopy {
   }
 
   /** Hard-links a closed segment. A file that may still be appended to must not be shared. */
-  private static boolean link(Path here, Path file) throws IOException {
-    if (!Files.exists(SegmentPrefix.indexFile(here))) {
+  private static boolean link(Path localFile, Path file) throws IOException {
+    if (!Files.exists(SegmentPrefix.indexFile(localFile))) {
       return false;
     }
-    try (FileChannel channel = FileChannel.open(here, StandardOpenOption.WRITE)) {
+    try (FileChannel channel = FileChannel.open(localFile, StandardOpenOption.WRITE)) {
       // Data applied after the last checkpoint may not be fsynced yet.
-      DirectoryOperations.force(channel, here);
-      Files.createLink(file, here);
+      DirectoryOperations.fsync(channel, localFile);
+      Files.createLink(file, localFile);
       return true;
     } catch (UnsupportedOperationException | NoSuchFileException e) {
       return false;
@@ -244,7 +245,7 @@ final class SegmentCopy {
   }
 
   /** Copies the local data into the partial file, which is verified later. */
-  private static void begin(Path from, Path part, SegmentPosition segment) throws IOException {
+  private static void copyPrefix(Path from, Path part, SegmentPosition segment) throws IOException {
     try (FileChannel in = FileChannel.open(from, StandardOpenOption.READ);
         FileChannel out =
             FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

@@ -125,7 +125,7 @@ public final class CommandCodec {
   static Command decode(ByteBuffer in) {
     byte type = WireFormat.readByte(in);
     int length = WireFormat.readInt(in);
-    WireFormat.need(in, length);
+    WireFormat.requireRemaining(in, length);
     ByteBuffer body = in.slice(in.position(), length);
     in.position(in.position() + length);
     Command command =
@@ -136,12 +136,12 @@ public final class CommandCodec {
           }
           case APPEND_EXPECTING -> {
             PartitionId partition = WireFormat.readPartition(body);
-            long expected = WireFormat.readPositive(body);
+            long expected = WireFormat.readNonNegative(body);
             yield new Append(partition, WireFormat.readRest(body), expected);
           }
           case APPEND_IN_TERM -> {
             PartitionId partition = WireFormat.readPartition(body);
-            long term = WireFormat.readPositive(body);
+            long term = WireFormat.readNonNegative(body);
             yield new AppendInTerm(partition, WireFormat.readRest(body), term);
           }
           case DIRECT_APPEND -> decodeDirect(body);
@@ -188,7 +188,7 @@ public final class CommandCodec {
     }
     try {
       AppendPlace place = new AppendPlace(WireFormat.readLong(body), WireFormat.readInt(body));
-      WireFormat.need(body, RecordBatch.HEADER_BYTES);
+      WireFormat.requireRemaining(body, RecordBatch.HEADER_BYTES);
       ByteBuffer header = body.slice(body.position(), RecordBatch.HEADER_BYTES);
       body.position(body.position() + RecordBatch.HEADER_BYTES);
       DirectAppend append = new DirectAppend(partition, topicName, place, header);

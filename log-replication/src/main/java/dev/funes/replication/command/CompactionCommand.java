@@ -12,7 +12,7 @@ public sealed interface CompactionCommand extends Command {
    * The next chunk of a rewritten segment. The chunk at position 0 opens a rewrite and discards any
    * other.
    */
-  record RewritePiece(PartitionId partition, long baseOffset, int position, ByteBuffer bytes)
+  record RewriteChunk(PartitionId partition, long baseOffset, int position, ByteBuffer bytes)
       implements CompactionCommand {}
 
   /**

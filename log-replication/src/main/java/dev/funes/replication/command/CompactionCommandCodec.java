@@ -3,14 +3,14 @@ package dev.funes.replication.command;
 import dev.funes.replication.command.CompactionCommand.DiscardRewrite;
 import dev.funes.replication.command.CompactionCommand.Expected;
 import dev.funes.replication.command.CompactionCommand.PassDone;
-import dev.funes.replication.command.CompactionCommand.RewritePiece;
+import dev.funes.replication.command.CompactionCommand.RewriteChunk;
 import dev.funes.replication.command.CompactionCommand.SwapSegments;
 import java.nio.ByteBuffer;
 
 /** The bodies of {@link CompactionCommand}s. */
 final class CompactionCommandCodec {
   private static final byte DISCARD_REWRITE = 30;
-  private static final byte REWRITE_PIECE = 31;
+  private static final byte REWRITE_CHUNK = 31;
   private static final byte SWAP_SEGMENTS = 32;
   private static final byte PASS_DONE = 33;
 
@@ -23,8 +23,8 @@ final class CompactionCommandCodec {
   static int sizeBytes(CompactionCommand command) {
     return switch (command) {
       case DiscardRewrite _ -> 0;
-      case RewritePiece piece ->
-          WireFormat.PARTITION_BYTES + Long.BYTES + Integer.BYTES + piece.bytes().remaining();
+      case RewriteChunk chunk ->
+          WireFormat.PARTITION_BYTES + Long.BYTES + Integer.BYTES + chunk.bytes().remaining();
       case SwapSegments _ ->
           WireFormat.PARTITION_BYTES + 6 * Long.BYTES + Integer.BYTES + Byte.BYTES;
       case PassDone _ -> WireFormat.PARTITION_BYTES + 3 * Long.BYTES + Byte.BYTES;
@@ -35,10 +35,10 @@ final class CompactionCommandCodec {
   static byte encode(CompactionCommand command, ByteBuffer out) {
     return switch (command) {
       case DiscardRewrite _ -> DISCARD_REWRITE;
-      case RewritePiece piece -> {
-        WireFormat.putPartition(out, piece.partition());
-        out.putLong(piece.baseOffset()).putInt(piece.position()).put(piece.bytes().duplicate());
-        yield REWRITE_PIECE;
+      case RewriteChunk chunk -> {
+        WireFormat.putPartition(out, chunk.partition());
+        out.putLong(chunk.baseOffset()).putInt(chunk.position()).put(chunk.bytes().duplicate());
+        yield REWRITE_CHUNK;
       }
       case SwapSegments swap -> {
         WireFormat.putPartition(out, swap.partition());
@@ -70,30 +70,30 @@ final class CompactionCommandCodec {
   static CompactionCommand decode(byte type, ByteBuffer body) {
     return switch (type) {
       case DISCARD_REWRITE -> new DiscardRewrite();
-      case REWRITE_PIECE ->
-          new RewritePiece(
+      case REWRITE_CHUNK ->
+          new RewriteChunk(
               WireFormat.readPartition(body),
-              WireFormat.readPositive(body),
+              WireFormat.readNonNegative(body),
               WireFormat.readInt(body),
               WireFormat.readRest(body));
       case SWAP_SEGMENTS ->
           new SwapSegments(
               WireFormat.readPartition(body),
-              WireFormat.readPositive(body),
-              WireFormat.readPositive(body),
+              WireFormat.readNonNegative(body),
+              WireFormat.readNonNegative(body),
               WireFormat.readInt(body),
               WireFormat.readLong(body),
               WireFormat.readLong(body),
               new Expected(
-                  WireFormat.readPositive(body),
-                  WireFormat.readPositive(body),
+                  WireFormat.readNonNegative(body),
+                  WireFormat.readNonNegative(body),
                   WireFormat.readFlag(body)));
       case PASS_DONE ->
           new PassDone(
               WireFormat.readPartition(body),
-              WireFormat.readPositive(body),
-              WireFormat.readPositive(body),
-              WireFormat.readPositive(body),
+              WireFormat.readNonNegative(body),
+              WireFormat.readNonNegative(body),
+              WireFormat.readNonNegative(body),
               WireFormat.readFlag(body));
       default -> throw new IllegalArgumentException("not a compaction command: type " + type);
     };

@@ -151,7 +151,7 @@ public record EntryReply(List<Applied> outcomes) {
       case UNKNOWN_PARTITION -> new UnknownPartition();
       case OUT_OF_ORDER -> new OutOfOrder(WireFormat.readInt(in), WireFormat.readInt(in));
       case FENCED -> {
-        WireFormat.need(in, Short.BYTES);
+        WireFormat.requireRemaining(in, Short.BYTES);
         yield new Fenced(in.getShort());
       }
       case UNKNOWN_PRODUCER -> new UnknownProducer();

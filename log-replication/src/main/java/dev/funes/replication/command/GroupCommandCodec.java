@@ -56,7 +56,7 @@ final class GroupCommandCodec {
   private static final int UPDATE_BYTES = 1 + Long.BYTES + Integer.BYTES;
   private static final int TARGET_BYTES = WireFormat.PARTITION_BYTES + Long.BYTES;
   private static final byte NO_OFFSETS = 0;
-  private static final long FORGOTTEN = -1;
+  private static final long DELETED_OFFSET = -1;
 
   private GroupCommandCodec() {}
 
@@ -217,7 +217,7 @@ final class GroupCommandCodec {
       Long offset = target.offset();
       out.putLong(target.topicId())
           .putInt(target.partition())
-          .putLong(offset == null ? FORGOTTEN : offset);
+          .putLong(offset == null ? DELETED_OFFSET : offset);
     }
   }
 
@@ -347,12 +347,14 @@ final class GroupCommandCodec {
     for (int i = 0; i < count; i++) {
       PartitionId partition = WireFormat.readPartition(in);
       long offset = WireFormat.readLong(in);
-      if (offset < FORGOTTEN) {
+      if (offset < DELETED_OFFSET) {
         throw new MalformedEntryException("offset " + offset);
       }
       targets.add(
           new OffsetTarget(
-              partition.topicId(), partition.partition(), offset == FORGOTTEN ? null : offset));
+              partition.topicId(),
+              partition.partition(),
+              offset == DELETED_OFFSET ? null : offset));
     }
     return new OffsetUpdate(OffsetCause.of(cause), undoneId, targets);
   }

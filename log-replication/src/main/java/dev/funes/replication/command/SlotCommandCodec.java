@@ -59,7 +59,7 @@ final class SlotCommandCodec {
           new OpenSlot(
               WireFormat.readPartition(in),
               WireFormat.readString(in),
-              WireFormat.readPositive(in),
+              WireFormat.readNonNegative(in),
               WireFormat.readShort(in),
               WireFormat.readLong(in));
       case CLOSE_SLOT ->

@@ -57,10 +57,10 @@ public final class TierCommandCodec {
       case ADD_REMOTE_SEGMENT ->
           new AddRemoteSegment(
               WireFormat.readPartition(body),
-              WireFormat.readPositive(body),
-              WireFormat.readPositive(body),
+              WireFormat.readNonNegative(body),
+              WireFormat.readNonNegative(body),
               readSegment(body));
-      case OFFLOAD -> new Offload(WireFormat.readPartition(body), WireFormat.readPositive(body));
+      case OFFLOAD -> new Offload(WireFormat.readPartition(body), WireFormat.readNonNegative(body));
       default -> throw new IllegalArgumentException("not a tier command: type " + type);
     };
   }
@@ -77,10 +77,10 @@ public final class TierCommandCodec {
 
   public static RemoteSegment readSegment(ByteBuffer in) {
     return new RemoteSegment(
-        WireFormat.readPositive(in),
-        WireFormat.readPositive(in),
+        WireFormat.readNonNegative(in),
+        WireFormat.readNonNegative(in),
         WireFormat.readInt(in),
-        WireFormat.readPositive(in),
+        WireFormat.readNonNegative(in),
         WireFormat.readLong(in),
         WireFormat.readLong(in),
         WireFormat.readString(in));

@@ -175,7 +175,7 @@ final class TransactionCommandCodec {
   }
 
   private static ProducerPair readPair(ByteBuffer in) {
-    WireFormat.need(in, PAIR_BYTES);
+    WireFormat.requireRemaining(in, PAIR_BYTES);
     return new ProducerPair(in.getLong(), in.getShort());
   }
 

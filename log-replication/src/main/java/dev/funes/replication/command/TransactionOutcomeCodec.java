@@ -30,7 +30,7 @@ final class TransactionOutcomeCodec {
     if (!WireFormat.readFlag(in)) {
       return Rejection.valueOf(WireFormat.readString(in));
     }
-    WireFormat.need(in, TransactionRecordCodec.BYTES);
+    WireFormat.requireRemaining(in, TransactionRecordCodec.BYTES);
     return new Accepted(TransactionRecordCodec.decode(in));
   }
 }

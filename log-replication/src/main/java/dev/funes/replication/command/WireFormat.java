@@ -22,7 +22,7 @@ public final class WireFormat {
 
   private WireFormat() {}
 
-  static void need(ByteBuffer in, int bytes) {
+  static void requireRemaining(ByteBuffer in, int bytes) {
     if (bytes < 0 || in.remaining() < bytes) {
       throw new MalformedEntryException(
           "expected " + bytes + " bytes at position " + in.position() + ", had " + in.remaining());
@@ -30,26 +30,26 @@ public final class WireFormat {
   }
 
   public static byte readByte(ByteBuffer in) {
-    need(in, Byte.BYTES);
+    requireRemaining(in, Byte.BYTES);
     return in.get();
   }
 
   static short readShort(ByteBuffer in) {
-    need(in, Short.BYTES);
+    requireRemaining(in, Short.BYTES);
     return in.getShort();
   }
 
   public static int readInt(ByteBuffer in) {
-    need(in, Integer.BYTES);
+    requireRemaining(in, Integer.BYTES);
     return in.getInt();
   }
 
   public static long readLong(ByteBuffer in) {
-    need(in, Long.BYTES);
+    requireRemaining(in, Long.BYTES);
     return in.getLong();
   }
 
-  static long readPositive(ByteBuffer in) {
+  static long readNonNegative(ByteBuffer in) {
     long number = readLong(in);
     if (number < 0) {
       throw new MalformedEntryException("expected a number from 0 on, was " + number);
@@ -59,7 +59,7 @@ public final class WireFormat {
 
   /** Copies the next bytes. */
   public static byte[] readBytes(ByteBuffer in, int length) {
-    need(in, length);
+    requireRemaining(in, length);
     byte[] bytes = new byte[length];
     in.get(bytes);
     return bytes;
@@ -114,9 +114,9 @@ public final class WireFormat {
   }
 
   public static String readString(ByteBuffer in) {
-    need(in, Short.BYTES);
+    requireRemaining(in, Short.BYTES);
     int length = Short.toUnsignedInt(in.getShort());
-    need(in, length);
+    requireRemaining(in, length);
     ByteBuffer bytes = in.slice(in.position(), length);
     in.position(in.position() + length);
     try {
@@ -146,7 +146,7 @@ public final class WireFormat {
   }
 
   static TransactionEnd readTransactionEnd(ByteBuffer in) {
-    return new TransactionEnd(readPositive(in), readShort(in), readLong(in), readFlag(in));
+    return new TransactionEnd(readNonNegative(in), readShort(in), readLong(in), readFlag(in));
   }
 
   public static void putSettings(ByteBuffer out, LogSettings settings) {

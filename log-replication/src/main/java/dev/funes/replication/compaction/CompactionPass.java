@@ -18,17 +18,17 @@ import java.util.List;
  */
 final class CompactionPass {
   /** A segment below this fraction of the segment size is merged even if it loses nothing. */
-  private static final int SMALL_PART = 8;
+  private static final int SMALL_DIVISOR = 8;
 
   /**
    * A rewrite below this fraction of the segment size takes the next segment, whatever its size.
    */
-  private static final int SHORT_PART = 4;
+  private static final int SHORT_DIVISOR = 4;
 
   /**
    * A merge delays retention for the older records by at most this fraction of the retention time.
    */
-  private static final int RETENTION_PART = 4;
+  private static final int RETENTION_DIVISOR = 4;
 
   private final PassHost host;
   private final PassPlan plan;
@@ -67,7 +67,7 @@ final class CompactionPass {
    */
   static Result run(PassHost host, PassPlan plan, Path temporaryFile, int keyMapBytes)
       throws IOException {
-    host.requireRoom(0);
+    host.requireDiskSpace(0);
     return new CompactionPass(host, plan, temporaryFile, keyMapBytes).run();
   }
 
@@ -101,12 +101,12 @@ final class CompactionPass {
     SegmentInfo next = segments.get(index);
     LogSettings settings = plan.settings();
     boolean fits =
-        sizeBytes < settings.segmentBytes() / SHORT_PART
+        sizeBytes < settings.segmentBytes() / SHORT_DIVISOR
             || (long) sizeBytes + next.sizeBytes() <= settings.segmentBytes();
     boolean expiresInTime =
         settings.retentionMillis() == LogSettings.UNLIMITED
             || next.lastAppendMillis() - first.firstAppendMillis()
-                <= settings.retentionMillis() / RETENTION_PART;
+                <= settings.retentionMillis() / RETENTION_DIVISOR;
     return fits
         && expiresInTime
         && next.nextOffset() - first.baseOffset() <= Integer.MAX_VALUE
@@ -114,7 +114,7 @@ final class CompactionPass {
   }
 
   private boolean isSmall(SegmentInfo segment) {
-    return segment.sizeBytes() < plan.settings().segmentBytes() / SMALL_PART;
+    return segment.sizeBytes() < plan.settings().segmentBytes() / SMALL_DIVISOR;
   }
 
   /** Rewrites a segment with the neighbors that join it, and returns the index after them. */
@@ -143,7 +143,7 @@ final class CompactionPass {
           int before = file.sizeBytes();
           file.add(batch, isData ? survivors.of(batch) : List.of());
           if (file.sizeBytes() >> 20 != before >> 20) {
-            host.requireRoom(file.sizeBytes()); // after each MiB
+            host.requireDiskSpace(file.sizeBytes()); // after each MiB
           }
           return true;
         });

@@ -5,7 +5,7 @@ import dev.funes.cluster.Topic;
 import dev.funes.io.Pace;
 import dev.funes.log.PartitionLog;
 import dev.funes.replication.command.CompactionCommand;
-import dev.funes.replication.command.CompactionCommand.RewritePiece;
+import dev.funes.replication.command.CompactionCommand.RewriteChunk;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.disk.DiskReserve;
@@ -86,7 +86,7 @@ final class LeaderHost implements PassHost {
   }
 
   @Override
-  public void requireRoom(long bytes) {
+  public void requireDiskSpace(long bytes) {
     var replicas = node.metadata.view().placement().replicas(group.id());
     DiskReserve.Shortage shortage = node.reserve.shortage(replicas, bytes);
     if (shortage != null) {
@@ -96,7 +96,7 @@ final class LeaderHost implements PassHost {
 
   @Override
   public CompletableFuture<Outcome> propose(CompactionCommand command) {
-    int bytes = command instanceof RewritePiece piece ? piece.bytes().remaining() : 0;
+    int bytes = command instanceof RewriteChunk chunk ? chunk.bytes().remaining() : 0;
     awaitPace(bytes);
     node.reserve.admitted(bytes);
     node.writtenBytes.add(bytes);

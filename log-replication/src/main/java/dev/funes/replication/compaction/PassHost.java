@@ -24,7 +24,7 @@ interface PassHost {
   void read(int bytes);
 
   /** Stops the pass unless every replica has disk space for a rewrite of this size. */
-  void requireRoom(long bytes);
+  void requireDiskSpace(long bytes);
 
   /** Proposes a command. Chunks of a rewrite are rate-limited. */
   CompletableFuture<Outcome> propose(CompactionCommand command);

@@ -104,13 +104,13 @@ final class RewriteFile implements AutoCloseable {
 
   /** Returns a new buffer with the bytes from a position on. */
   ByteBuffer read(int position, int bytesMax) throws IOException {
-    ByteBuffer piece = ByteBuffer.allocate(Math.min(bytesMax, sizeBytes - position));
-    while (piece.hasRemaining()) {
-      if (channel.read(piece, (long) position + piece.position()) < 0) {
+    ByteBuffer chunk = ByteBuffer.allocate(Math.min(bytesMax, sizeBytes - position));
+    while (chunk.hasRemaining()) {
+      if (channel.read(chunk, (long) position + chunk.position()) < 0) {
         throw new EOFException("the temporary file of a rewrite is truncated");
       }
     }
-    return piece.flip();
+    return chunk.flip();
   }
 
   @Override

@@ -1,6 +1,6 @@
 package dev.funes.replication.compaction;
 
-import dev.funes.replication.command.CompactionCommand.RewritePiece;
+import dev.funes.replication.command.CompactionCommand.RewriteChunk;
 import dev.funes.replication.command.CompactionCommand.SwapSegments;
 import dev.funes.replication.command.Outcome;
 import java.io.IOException;
@@ -12,9 +12,9 @@ import java.util.concurrent.CompletableFuture;
 /** Replicates a rewritten segment. */
 final class RewriteSender {
   /** Small, because an append that arrives just after a chunk waits for its fsync. */
-  private static final int PIECE_BYTES = 128 << 10;
+  private static final int CHUNK_BYTES = 128 << 10;
 
-  private static final int PIECES_IN_FLIGHT_MAX = 8;
+  private static final int CHUNKS_IN_FLIGHT_MAX = 8;
 
   private RewriteSender() {}
 
@@ -27,13 +27,13 @@ final class RewriteSender {
     Queue<CompletableFuture<Outcome>> inFlight = new ArrayDeque<>();
     int position = 0;
     while (position < file.sizeBytes()) {
-      if (inFlight.size() == PIECES_IN_FLIGHT_MAX) {
+      if (inFlight.size() == CHUNKS_IN_FLIGHT_MAX) {
         requireDone(inFlight.remove());
       }
-      host.requireRoom(file.sizeBytes() - position);
-      ByteBuffer bytes = file.read(position, PIECE_BYTES);
+      host.requireDiskSpace(file.sizeBytes() - position);
+      ByteBuffer bytes = file.read(position, CHUNK_BYTES);
       inFlight.add(
-          host.propose(new RewritePiece(swap.partition(), swap.fromOffset(), position, bytes)));
+          host.propose(new RewriteChunk(swap.partition(), swap.fromOffset(), position, bytes)));
       position += bytes.remaining();
     }
     // The swap has no lane in the command queue, so it would overtake queued chunks.

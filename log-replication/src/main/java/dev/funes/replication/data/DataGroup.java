@@ -53,9 +53,9 @@ public final class DataGroup {
 
   // Held while reading the view and queueing a command that creates or drops a partition, so that
   // these commands enter the Raft log in the order of the views.
-  private final Object placing = new Object();
+  private final Object partitionChangeLock = new Object();
   private final AtomicInteger leadership = new AtomicInteger();
-  private volatile int leadershipThatKnowsTopics = -1;
+  private volatile int syncedLeadership = -1;
 
   DataGroup(
       RaftGroupId id,
@@ -63,7 +63,7 @@ public final class DataGroup {
       RaftNode raft,
       Supplier<ClusterView> views,
       ReplicaConfig config,
-      Supplier<BulkThrottle.Others> others) {
+      Supplier<BulkThrottle.Contention> contention) {
     this.id = id;
     this.state = state;
     this.raft = raft;
@@ -80,7 +80,7 @@ public final class DataGroup {
                 config.limits().directAppendBytes()),
             config.clock(),
             config.limits(),
-            new BulkThrottle(others, System::nanoTime),
+            new BulkThrottle(contention, System::nanoTime),
             raft.stageTimes());
   }
 
@@ -204,14 +204,14 @@ public final class DataGroup {
     if (!state.leads() || log(partition) != null) {
       return propose(command, oneFollows);
     }
-    synchronized (placing) {
+    synchronized (partitionChangeLock) {
       ClusterView view = views.get();
       Topic topic = view.topic(partition.topicId());
       if (isDeleted(view, partition.topicId())
           || (topic != null && !topic.hasPartition(partition.partition()))) {
         return CompletableFuture.completedFuture(new UnknownPartition());
       }
-      if (topic == null || !knowsTopics() || !view.placement().raftGroupOf(partition).equals(id)) {
+      if (topic == null || !isViewSynced() || !view.placement().raftGroupOf(partition).equals(id)) {
         // The partition is committed, but newer than this view or the one that chose this group.
         return CompletableFuture.completedFuture(new Busy(EntryBatcher.BUSY_RETRY_MILLIS));
       }
@@ -223,7 +223,7 @@ public final class DataGroup {
 
   /** Creates or updates a partition from the newest view. Returns null if its topic is unknown. */
   @Nullable CompletableFuture<Outcome> put(PartitionId partition) {
-    synchronized (placing) {
+    synchronized (partitionChangeLock) {
       Topic topic = views.get().topic(partition.topicId());
       return topic == null
           ? null
@@ -246,7 +246,7 @@ public final class DataGroup {
 
   /** Drops a partition if its topic is deleted in the newest view; otherwise returns null. */
   @Nullable CompletableFuture<Outcome> drop(PartitionId partition) {
-    synchronized (placing) {
+    synchronized (partitionChangeLock) {
       return isDeleted(views.get(), partition.topicId())
           ? propose(new DropPartition(partition))
           : null;
@@ -262,13 +262,13 @@ public final class DataGroup {
    * Returns true if the view is at least as new as those that earlier leaders acted on. Until then,
    * a new leader must not create or drop partitions, or it could recreate dropped ones.
    */
-  boolean knowsTopics() {
-    return leadershipThatKnowsTopics == leadership.get();
+  boolean isViewSynced() {
+    return syncedLeadership == leadership.get();
   }
 
   /** Records that a metadata read barrier, requested during this leadership, has completed. */
-  void knowsTopics(int leadership) {
-    leadershipThatKnowsTopics = leadership;
+  void markViewSynced(int leadership) {
+    syncedLeadership = leadership;
   }
 
   /** Returns a counter of leadership changes. */
@@ -285,8 +285,8 @@ public final class DataGroup {
   }
 
   /** Rejects the commands that were still queued when leadership was lost. None was written. */
-  void refuseQueued() {
-    batcher.refuseQueued(new NotLeader(raft.leader(id), false));
+  void rejectQueued() {
+    batcher.rejectQueued(new NotLeader(raft.leader(id), false));
   }
 
   void close() {

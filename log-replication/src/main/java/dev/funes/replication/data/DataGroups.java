@@ -137,11 +137,12 @@ public final class DataGroups {
       throw e;
     }
     DataGroup group =
-        new DataGroup(id, state, raft, views, config, () -> context.smallProducers().seenFrom(id));
-    lookAfter(group);
+        new DataGroup(
+            id, state, raft, views, config, () -> context.smallProducers().contentionFor(id));
+    register(group);
   }
 
-  private void lookAfter(DataGroup group) {
+  private void register(DataGroup group) {
     PartitionReconciler reconciler = new PartitionReconciler(group, raft, views, maintenance);
     LeaderExpiry expiry =
         new LeaderExpiry(

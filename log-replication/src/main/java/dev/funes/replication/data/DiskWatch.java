@@ -22,14 +22,14 @@ import java.util.function.ToLongFunction;
  */
 public final class DiskWatch implements AutoCloseable {
 
-  private static final long LOOK_MILLIS = 1_000;
+  private static final long POLL_MILLIS = 1_000;
   private static final long FAILURES_MILLIS = 500;
-  private static final int LOOKS_A_CHECKPOINT = 4;
+  private static final int POLLS_PER_CHECKPOINT = 4;
 
   private final DiskReserve reserve;
   private final Scheduler thread;
   private volatile Supplier<Collection<DataGroup>> groups = List::of;
-  private int shortLooks; // Polling thread only.
+  private int lowSpacePolls; // Polling thread only.
 
   private DiskWatch(ReplicaConfig config, Path raftDirectory) throws IOException {
     this.reserve =
@@ -40,7 +40,7 @@ public final class DiskWatch implements AutoCloseable {
                 Files.getFileStore(existing(raftDirectory))),
             config.limits().diskReserveBytes(),
             () -> sum(DataGroup::pendingBytes),
-            () -> sum(group -> ofOpen(group, KeyedState::unwrittenBytes)),
+            () -> sum(group -> readIfOpen(group, KeyedState::unwrittenBytes)),
             System::nanoTime);
     this.thread = new Scheduler("funes-upkeep-disk-" + config.self());
   }
@@ -61,22 +61,22 @@ public final class DiskWatch implements AutoCloseable {
       Consumer<RaftGroupId> triggerCheckpoint,
       FatalHandler fatal) {
     groups = present;
-    thread.every("check background writes", FAILURES_MILLIS, () -> lookForFailures(fatal));
-    thread.every("check disk space", LOOK_MILLIS, () -> look(triggerCheckpoint));
+    thread.every("check background writes", FAILURES_MILLIS, () -> checkForFailures(fatal));
+    thread.every("check disk space", POLL_MILLIS, () -> poll(triggerCheckpoint));
   }
 
-  private void look(Consumer<RaftGroupId> triggerCheckpoint) {
-    reserve.look();
+  private void poll(Consumer<RaftGroupId> triggerCheckpoint) {
+    reserve.poll();
     if (!isShort()) {
-      shortLooks = 0;
-    } else if (shortLooks++ % LOOKS_A_CHECKPOINT == 0) {
+      lowSpacePolls = 0;
+    } else if (lowSpacePolls++ % POLLS_PER_CHECKPOINT == 0) {
       groups.get().forEach(group -> triggerCheckpoint.accept(group.id()));
     }
   }
 
-  private void lookForFailures(FatalHandler fatal) {
+  private void checkForFailures(FatalHandler fatal) {
     for (DataGroup group : groups.get()) {
-      if (ofOpen(group, KeyedState::backgroundFailures) > 0) {
+      if (readIfOpen(group, KeyedState::backgroundFailures) > 0) {
         fatal.fatal(
             "the keyed state of raft group "
                 + group.id()
@@ -104,20 +104,20 @@ public final class DiskWatch implements AutoCloseable {
   }
 
   /** Returns 0 for a Raft group whose state is closed. */
-  private static long ofOpen(DataGroup group, ToLongFunction<KeyedState> question) {
+  private static long readIfOpen(DataGroup group, ToLongFunction<KeyedState> metric) {
     try {
-      return question.applyAsLong(group.state());
+      return metric.applyAsLong(group.state());
     } catch (IllegalStateException closed) {
       return 0;
     }
   }
 
   private static Path existing(Path data) {
-    Path there = data.toAbsolutePath();
-    while (!Files.exists(there) && there.getParent() != null) {
-      there = there.getParent();
+    Path ancestor = data.toAbsolutePath();
+    while (!Files.exists(ancestor) && ancestor.getParent() != null) {
+      ancestor = ancestor.getParent();
     }
-    return there;
+    return ancestor;
   }
 
   /** Reports the fuller file system, because records go to both. They may be the same. */

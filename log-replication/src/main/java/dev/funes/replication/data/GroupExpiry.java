@@ -37,7 +37,7 @@ final class GroupExpiry {
   private final GroupLimits limits;
   private final int groupsPerRound;
   private final GroupCursor cursor = new GroupCursor();
-  private long lookedAtMillis;
+  private long checkedMillis;
 
   GroupExpiry(
       Supplier<KeyedState> states,
@@ -57,8 +57,8 @@ final class GroupExpiry {
     long everyMillis = Math.min(EVERY_MILLIS_MAX, shortestLife / ROUNDS_PER_LIFE);
     long nowMillis = clock.millis();
     KeyedState state = states.get();
-    if (!cursor.isRunning() && nowMillis - lookedAtMillis >= everyMillis) {
-      lookedAtMillis = nowMillis;
+    if (!cursor.isRunning() && nowMillis - checkedMillis >= everyMillis) {
+      checkedMillis = nowMillis;
       expireSlots(state, nowMillis - CLOSED_SLOT_MILLIS);
       cursor.start();
     }

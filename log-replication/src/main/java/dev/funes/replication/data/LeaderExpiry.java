@@ -52,9 +52,9 @@ final class LeaderExpiry {
   private final RowExpiry rows;
   private final int groupsPerRound;
   private final GroupCursor orphanCursor = new GroupCursor();
-  private long producersLookedAtMillis;
-  private long topicsLookedAt = -1;
-  private long offsetsLookedAtMillis;
+  private long producersCheckedMillis;
+  private long checkedViewVersion = -1;
+  private long offsetsCheckedMillis;
 
   LeaderExpiry(
       DataGroup group,
@@ -83,7 +83,7 @@ final class LeaderExpiry {
       trim();
       expireProducers();
       expireSlots();
-      forgetOffsetsOfDeletedTopics();
+      deleteOrphanedOffsets();
       groups.run();
       rows.run(catalogs.get(), clock.millis());
     }
@@ -129,10 +129,10 @@ final class LeaderExpiry {
 
   private void expireProducers() {
     long lifeMillis = limits.producerExpiryMillis();
-    if (clock.millis() - producersLookedAtMillis < lifeMillis / PRODUCER_ROUNDS_PER_LIFE) {
+    if (clock.millis() - producersCheckedMillis < lifeMillis / PRODUCER_ROUNDS_PER_LIFE) {
       return;
     }
-    producersLookedAtMillis = clock.millis();
+    producersCheckedMillis = clock.millis();
     long beforeMillis = clock.millis() - lifeMillis;
     AtomicBoolean due = new AtomicBoolean();
     group
@@ -155,17 +155,17 @@ final class LeaderExpiry {
     }
   }
 
-  private void forgetOffsetsOfDeletedTopics() {
-    if (!group.knowsTopics()) {
+  private void deleteOrphanedOffsets() {
+    if (!group.isViewSynced()) {
       return;
     }
     ClusterView view = views.get();
     boolean due =
-        view.version() != topicsLookedAt
-            || clock.millis() - offsetsLookedAtMillis >= OFFSETS_EVERY_MILLIS;
+        view.version() != checkedViewVersion
+            || clock.millis() - offsetsCheckedMillis >= OFFSETS_EVERY_MILLIS;
     if (due && !orphanCursor.isRunning()) {
-      topicsLookedAt = view.version();
-      offsetsLookedAtMillis = clock.millis();
+      checkedViewVersion = view.version();
+      offsetsCheckedMillis = clock.millis();
       orphanCursor.start();
     }
     KeyedState state = group.state();

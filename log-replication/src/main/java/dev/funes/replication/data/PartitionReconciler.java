@@ -34,7 +34,7 @@ final class PartitionReconciler {
   private final Scheduler maintenance;
   private final AtomicBoolean queued = new AtomicBoolean();
   private boolean retrying; // Maintenance thread only.
-  private boolean asking; // Maintenance thread only.
+  private boolean syncing; // Maintenance thread only.
 
   PartitionReconciler(
       DataGroup group, RaftNode raft, Supplier<ClusterView> views, Scheduler maintenance) {
@@ -53,7 +53,7 @@ final class PartitionReconciler {
       }
       reconcile();
     } else {
-      group.refuseQueued();
+      group.rejectQueued();
     }
   }
 
@@ -73,14 +73,14 @@ final class PartitionReconciler {
     if (!group.leads()) {
       return;
     }
-    if (!group.knowsTopics()) {
-      askForTopics();
+    if (!group.isViewSynced()) {
+      syncView();
       return;
     }
     ClusterView view = views.get();
     List<CompletableFuture<Outcome>> proposed = new ArrayList<>();
     view.partitionsOf(group.id())
-        .filter(id -> !isAsWished(view, id))
+        .filter(id -> !isUpToDate(view, id))
         .forEach(id -> addUnlessNull(proposed, group.put(id)));
     for (LocalPartitions.Partition partition : group.groupState().partitions().all()) {
       if (DataGroup.isDeleted(view, partition.id().topicId())) {
@@ -95,17 +95,17 @@ final class PartitionReconciler {
     }
   }
 
-  private boolean isAsWished(ClusterView view, PartitionId id) {
+  private boolean isUpToDate(ClusterView view, PartitionId id) {
     PartitionLog log = group.log(id);
     Topic topic = view.topic(id.topicId());
     return log != null && topic != null && log.settings().equals(group.settingsOf(topic));
   }
 
-  private void askForTopics() {
-    if (asking) {
+  private void syncView() {
+    if (syncing) {
       return;
     }
-    asking = true;
+    syncing = true;
     int leadership = group.leadership();
     var _ =
         raft.readBarrier(RaftGroupId.METADATA)
@@ -114,9 +114,9 @@ final class PartitionReconciler {
                     maintenance.execute(
                         "reconcile partitions",
                         () -> {
-                          asking = false;
+                          syncing = false;
                           if (failure == null) {
-                            group.knowsTopics(leadership);
+                            group.markViewSynced(leadership);
                             reconcile();
                           } else {
                             retry();

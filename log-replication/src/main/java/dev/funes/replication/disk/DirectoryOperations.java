@@ -23,13 +23,13 @@ public final class DirectoryOperations {
   /** Creates a directory and its missing parents, and fsyncs their directory entries. */
   public static void createDirectories(Path directory) throws IOException {
     Path absolute = directory.toAbsolutePath();
-    Path there = absolute;
-    while (there != null && !Files.exists(there)) {
-      there = there.getParent();
+    Path existing = absolute;
+    while (existing != null && !Files.exists(existing)) {
+      existing = existing.getParent();
     }
     Files.createDirectories(absolute);
-    for (Path each = absolute; each != null && !each.equals(there); each = each.getParent()) {
-      forceDirectory(each.getParent());
+    for (Path each = absolute; each != null && !each.equals(existing); each = each.getParent()) {
+      fsyncDirectory(each.getParent());
     }
   }
 
@@ -42,21 +42,21 @@ public final class DirectoryOperations {
   /** Renames within one directory, durably. */
   public static void move(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    forceDirectory(to.toAbsolutePath().getParent());
+    fsyncDirectory(to.toAbsolutePath().getParent());
   }
 
   /** Fsyncs a directory's entries, but not the contents of its files. */
-  public static void forceDirectory(@Nullable Path directory) throws IOException {
+  public static void fsyncDirectory(@Nullable Path directory) throws IOException {
     if (directory == null) {
       return;
     }
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      force(channel, directory);
+      fsync(channel, directory);
     }
   }
 
   /** Fsyncs a file. */
-  public static void force(FileChannel channel, Path file) throws IOException {
+  public static void fsync(FileChannel channel, Path file) throws IOException {
     try {
       channel.force(true);
     } catch (ClosedChannelException e) {
@@ -67,10 +67,10 @@ public final class DirectoryOperations {
   }
 
   /** Fsyncs a directory and all its subdirectories. */
-  public static void forceTree(Path directory) throws IOException {
+  public static void fsyncTree(Path directory) throws IOException {
     try (Stream<Path> tree = Files.walk(directory)) {
       for (Path each : tree.filter(Files::isDirectory).toList()) {
-        forceDirectory(each);
+        fsyncDirectory(each);
       }
     }
   }

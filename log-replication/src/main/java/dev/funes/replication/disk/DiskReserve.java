@@ -27,8 +27,8 @@ public final class DiskReserve {
   private static final Logger LOG = LoggerFactory.getLogger(DiskReserve.class);
 
   private static final long DEFAULT_BYTES_MAX = 1L << 30;
-  private static final int DEFAULT_PART = 20; // 5% of the file system.
-  private static final int RESUME_PART = 8; // An eighth of the reserve.
+  private static final int DEFAULT_DIVISOR = 20; // 5% of the file system.
+  private static final int RESUME_DIVISOR = 8; // An eighth of the reserve.
   // An admitted byte is written to both the Raft log and a segment.
   private static final int COPIES = 2;
   private static final long PEER_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
@@ -54,7 +54,7 @@ public final class DiskReserve {
   public record Shortage(NodeId node, State state) {}
 
   /** A node's state at one time, with the bytes that had been admitted and written by then. */
-  private record Known(State state, long admittedBefore, long nanos) {}
+  private record Sample(State state, long admittedBefore, long nanos) {}
 
   private final NodeId self;
   private final FileSystem fileSystem;
@@ -62,9 +62,9 @@ public final class DiskReserve {
   private final LongSupplier expectedBytes;
   private final LongSupplier nanoClock;
   private final AtomicLong admittedBytes = new AtomicLong();
-  private final Map<NodeId, Known> peers = new ConcurrentHashMap<>();
+  private final Map<NodeId, Sample> peers = new ConcurrentHashMap<>();
   private final long reserveBytes;
-  private volatile Known own;
+  private volatile Sample own;
   private volatile long totalBytes;
   private boolean hasFailed; // guarded by this
 
@@ -89,14 +89,14 @@ public final class DiskReserve {
     this.nanoClock = nanoClock;
     this.reserveBytes =
         reserveBytes == ReplicaLimits.DISK_RESERVE_DEFAULT
-            ? Math.min(fileSystem.totalBytes() / DEFAULT_PART, DEFAULT_BYTES_MAX)
+            ? Math.min(fileSystem.totalBytes() / DEFAULT_DIVISOR, DEFAULT_BYTES_MAX)
             : reserveBytes;
-    this.own = new Known(new State(Long.MAX_VALUE, this.reserveBytes, false), 0, 0);
-    look();
+    this.own = new Sample(new State(Long.MAX_VALUE, this.reserveBytes, false), 0, 0);
+    poll();
   }
 
   /** Polls the free space, and logs the start and the end of a shortage. */
-  public synchronized void look() {
+  public synchronized void poll() {
     long before = mark();
     long free;
     try {
@@ -112,7 +112,7 @@ public final class DiskReserve {
     hasFailed = false;
     boolean wasShort = own.state.isShort;
     boolean isShort = free < (wasShort ? resumeBytes() : reserveBytes);
-    own = new Known(new State(free, reserveBytes, isShort), before, nanoClock.getAsLong());
+    own = new Sample(new State(free, reserveBytes, isShort), before, nanoClock.getAsLong());
     if (isShort && !wasShort) {
       LOG.warn(
           "node {} has {} bytes free, less than its reserve of {} (disk-reserve-bytes): its raft groups reject new records and topics until {} bytes are free",
@@ -126,7 +126,7 @@ public final class DiskReserve {
   }
 
   private long resumeBytes() {
-    return reserveBytes + reserveBytes / RESUME_PART;
+    return reserveBytes + reserveBytes / RESUME_DIVISOR;
   }
 
   /** Returns this node's state as of the last poll. */
@@ -145,8 +145,8 @@ public final class DiskReserve {
   }
 
   /** Records the state that a peer has reported. It expires after a few seconds. */
-  public void heard(NodeId node, State state, long markBeforeAsking) {
-    peers.put(node, new Known(state, markBeforeAsking, nanoClock.getAsLong()));
+  public void updatePeer(NodeId node, State state, long markBeforeRequest) {
+    peers.put(node, new Sample(state, markBeforeRequest, nanoClock.getAsLong()));
   }
 
   /** Returns the first node that is known to lack space for records, or null. */
@@ -157,15 +157,15 @@ public final class DiskReserve {
   /** Like {@link #shortage(Collection)}, but as if {@code plannedBytes} more had been admitted. */
   public @Nullable Shortage shortage(Collection<NodeId> nodes, long plannedBytes) {
     for (NodeId node : nodes) {
-      Known known = node.equals(self) ? own : fresh(peers.get(node));
-      if (known == null) {
+      Sample sample = node.equals(self) ? own : fresh(peers.get(node));
+      if (sample == null) {
         continue; // A node that does not respond writes nothing.
       }
-      State state = known.state;
+      State state = sample.state;
       if (state.reserveBytes == 0) {
         continue;
       }
-      long since = COPIES * (admittedBytes.get() + plannedBytes - known.admittedBefore);
+      long since = COPIES * (admittedBytes.get() + plannedBytes - sample.admittedBefore);
       if (state.isShort || state.freeBytes - since < state.reserveBytes) {
         return new Shortage(node, state);
       }
@@ -173,8 +173,8 @@ public final class DiskReserve {
     return null;
   }
 
-  private @Nullable Known fresh(@Nullable Known known) {
-    return known != null && nanoClock.getAsLong() - known.nanos <= PEER_NANOS_MAX ? known : null;
+  private @Nullable Sample fresh(@Nullable Sample sample) {
+    return sample != null && nanoClock.getAsLong() - sample.nanos <= PEER_NANOS_MAX ? sample : null;
   }
 
   /** Counts bytes that were accepted for writing. */

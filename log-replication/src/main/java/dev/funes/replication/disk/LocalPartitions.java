@@ -96,7 +96,7 @@ public final class LocalPartitions implements AutoCloseable {
     List<ManifestPartition> listed = manifest == null ? List.of() : manifest.partitions();
     partitions.unclaimed.addAll(
         partitions.files.restore(listed, manifest == null ? -1 : manifest.index()));
-    boolean whole = false;
+    boolean restored = false;
     try {
       for (ManifestPartition each : listed) {
         PartitionId id = new PartitionId(each.topicId(), each.partition());
@@ -108,10 +108,10 @@ public final class LocalPartitions implements AutoCloseable {
                 openFiles);
         partitions.live.put(id, new Partition(id, each.topicName(), log));
       }
-      whole = true;
+      restored = true;
       return partitions;
     } finally {
-      if (!whole) {
+      if (!restored) {
         partitions.close();
       }
     }
@@ -244,7 +244,7 @@ public final class LocalPartitions implements AutoCloseable {
       PartitionLog.forceAll(
           captured.stream()
               .map(Captured::partition)
-              .filter(partition -> !isSetAside(partition))
+              .filter(partition -> !isQuarantined(partition))
               .map(Partition::log)
               .toList(),
           fileSystem);
@@ -266,7 +266,7 @@ public final class LocalPartitions implements AutoCloseable {
     }
   }
 
-  private boolean isSetAside(Partition partition) {
+  private boolean isQuarantined(Partition partition) {
     if (partition.equals(live.get(partition.id))) {
       return false;
     }
@@ -289,7 +289,7 @@ public final class LocalPartitions implements AutoCloseable {
           each.remove();
         }
       }
-      files.deleteSetAside(index);
+      files.deleteQuarantined(index);
       if (index >= foundUpTo) {
         for (Path each : unclaimed) {
           DirectoryOperations.deleteTree(each);

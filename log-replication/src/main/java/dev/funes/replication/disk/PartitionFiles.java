@@ -54,7 +54,7 @@ public final class PartitionFiles {
   }
 
   /** Deletes the quarantined directories of partitions that were dropped up to this index. */
-  void deleteSetAside(long index) throws IOException {
+  void deleteQuarantined(long index) throws IOException {
     for (Path each : DirectoryOperations.list(directory)) {
       long droppedIndex = droppedIndex(each);
       if (droppedIndex >= 0 && droppedIndex <= index) {
@@ -71,7 +71,7 @@ public final class PartitionFiles {
     if (!partition.toString().startsWith(own.toString())) {
       return false;
     }
-    Long droppedIndex = firstSetAsideAfter(index).get(own);
+    Long droppedIndex = firstDropAfter(index).get(own);
     return partition.equals(droppedIndex == null ? own : quarantine(own, droppedIndex));
   }
 
@@ -87,7 +87,7 @@ public final class PartitionFiles {
    */
   Set<Path> restore(List<ManifestPartition> listed, long index) throws IOException {
     DirectoryOperations.createDirectories(directory);
-    Map<Path, Long> quarantine = firstSetAsideAfter(index);
+    Map<Path, Long> quarantine = firstDropAfter(index);
     Set<Path> kept = new HashSet<>();
     for (ManifestPartition each : listed) {
       Path own = directory(each);
@@ -110,7 +110,7 @@ public final class PartitionFiles {
   }
 
   /** Finds each partition's first drop after the index, which has the files of that checkpoint. */
-  private Map<Path, Long> firstSetAsideAfter(long index) throws IOException {
+  private Map<Path, Long> firstDropAfter(long index) throws IOException {
     Map<Path, Long> first = new HashMap<>();
     for (Path each : DirectoryOperations.list(directory)) {
       long droppedIndex = droppedIndex(each);

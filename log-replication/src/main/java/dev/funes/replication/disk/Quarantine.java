@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Quarantine {
 
   private static final String DIRECTORY = "set-aside";
-  private static final String DONE_WITH = ".moved";
+  private static final String DELETE_SUFFIX = ".moved";
 
   private final Path data;
   private final Path raftDirectory;
@@ -49,7 +49,7 @@ public final class Quarantine {
 
   /** Deletes a replica that its Raft group no longer needs, after moving its files away. */
   public void delete(RaftGroupId id) throws IOException {
-    for (Path moved : move(id, DONE_WITH)) {
+    for (Path moved : move(id, DELETE_SUFFIX)) {
       DirectoryOperations.deleteTree(moved);
     }
   }
@@ -59,7 +59,7 @@ public final class Quarantine {
     for (Path all : List.of(raftDirectory.resolve(DIRECTORY), data.resolve(DIRECTORY))) {
       if (Files.isDirectory(all)) {
         for (Path each : DirectoryOperations.list(all)) {
-          if (String.valueOf(each.getFileName()).endsWith(DONE_WITH)) {
+          if (String.valueOf(each.getFileName()).endsWith(DELETE_SUFFIX)) {
             DirectoryOperations.deleteTree(each);
           }
         }
@@ -95,7 +95,7 @@ public final class Quarantine {
     if (Files.exists(from)) {
       DirectoryOperations.createDirectories(to);
       DirectoryOperations.move(from, to.resolve(name));
-      DirectoryOperations.forceDirectory(from.toAbsolutePath().getParent());
+      DirectoryOperations.fsyncDirectory(from.toAbsolutePath().getParent());
       moved.add(to);
     }
   }

@@ -97,12 +97,12 @@ public final class ReplicaMarks {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.force(true);
     }
-    DirectoryOperations.forceDirectory(directory);
+    DirectoryOperations.fsyncDirectory(directory);
   }
 
   private void delete(Path file) throws IOException {
     if (Files.deleteIfExists(file)) {
-      DirectoryOperations.forceDirectory(directory);
+      DirectoryOperations.fsyncDirectory(directory);
     }
   }
 }

@@ -37,7 +37,7 @@ final class LeaderSearch {
   }
 
   /** Records a response, which is null if the call failed. */
-  void answered(@Nullable VoterRemovalOutcome outcome) {
+  void onResponse(@Nullable VoterRemovalOutcome outcome) {
     if (outcome instanceof VoterRemovalOutcome.NotLeader(NodeId leader)) {
       hint = leader;
     }

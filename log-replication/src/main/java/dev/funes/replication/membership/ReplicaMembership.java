@@ -39,8 +39,8 @@ import org.slf4j.LoggerFactory;
 public final class ReplicaMembership implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaMembership.class);
-  private static final long LOOK_MILLIS = 500;
-  private static final long WAITING_LINE_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long RECONCILE_MILLIS = 500;
+  private static final long WARNING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final ReplicaConfig config;
   private final RaftNode raft;
@@ -52,24 +52,24 @@ public final class ReplicaMembership implements AutoCloseable {
   private final AddedRaftGroups added;
   private final VoterReconciler voterReconciler;
   private final Scheduler thread;
-  private final Set<RaftGroupId> toldToLeave = ConcurrentHashMap.newKeySet();
-  private final Map<RaftGroupId, Question> questions = new ConcurrentHashMap<>();
+  private final Set<RaftGroupId> removedByLeader = ConcurrentHashMap.newKeySet();
+  private final Map<RaftGroupId, Approval> approvals = new ConcurrentHashMap<>();
   // Replicas whose files stay in use until the node restarts. Membership thread only.
   private final Set<RaftGroupId> notStopped = new HashSet<>();
   private volatile @Nullable ReplicaPeers peers;
   private volatile boolean metadataRuns;
 
   /** A pending request for the leader's approval to create or delete a replica. */
-  private static final class Question {
+  private static final class Approval {
     private final String doing;
     private final LeaderSearch search = new LeaderSearch();
     private final long sinceNanos = System.nanoTime();
-    private long linesAtNanos = sinceNanos;
-    private @Nullable CompletableFuture<VoterRemovalOutcome> answer;
-    private int asked;
+    private long warnedNanos = sinceNanos;
+    private @Nullable CompletableFuture<VoterRemovalOutcome> response;
+    private int attempts;
     private boolean stopped;
 
-    Question(String doing) {
+    Approval(String doing) {
       this.doing = doing;
     }
   }
@@ -99,18 +99,18 @@ public final class ReplicaMembership implements AutoCloseable {
   }
 
   public void start() {
-    thread.every("reconcile replicas", LOOK_MILLIS, this::look);
-    metadata.addListener(_ -> thread.execute("reconcile replicas", this::look));
+    thread.every("reconcile replicas", RECONCILE_MILLIS, this::reconcile);
+    metadata.addListener(_ -> thread.execute("reconcile replicas", this::reconcile));
   }
 
   /** Sets the connection to other nodes. No approval can be requested before that. */
-  public void connect(ReplicaPeers reached) {
-    peers = reached;
-    thread.execute("reconcile replicas", this::look);
+  public void connect(ReplicaPeers connected) {
+    peers = connected;
+    thread.execute("reconcile replicas", this::reconcile);
   }
 
   /** Handles the leader's notice that this node is not a voter. Thread-safe. */
-  public void toldToLeave(RaftGroupId id) {
+  public void removedByLeader(RaftGroupId id) {
     if (id.isMetadata()) {
       // The whole node depends on this group, so rejoining it requires a restart.
       thread.execute(
@@ -127,8 +127,8 @@ public final class ReplicaMembership implements AutoCloseable {
           });
       return;
     }
-    toldToLeave.add(id);
-    thread.execute("reconcile replicas", this::look);
+    removedByLeader.add(id);
+    thread.execute("reconcile replicas", this::reconcile);
   }
 
   /**
@@ -150,7 +150,7 @@ public final class ReplicaMembership implements AutoCloseable {
             notStopped.add(id);
             return Optional.of(e);
           }
-          questions.remove(id);
+          approvals.remove(id);
           try {
             if (!asNew) {
               dataGroups.start(id, List.of());
@@ -168,16 +168,16 @@ public final class ReplicaMembership implements AutoCloseable {
 
   /** Describes the membership change in progress; empty if there is none. Thread-safe. */
   public String doing(RaftGroupId id) {
-    Question question = questions.get(id);
-    if (question != null) {
-      return question.doing;
+    Approval approval = approvals.get(id);
+    if (approval != null) {
+      return approval.doing;
     }
     return voterReconciler.doing(id);
   }
 
-  private void look() {
+  private void reconcile() {
     if (!metadataRuns) {
-      come(RaftGroupId.METADATA, "rejoining");
+      joinGroup(RaftGroupId.METADATA, "rejoining");
     }
     ClusterView view = metadata.view();
     Placement placement = view.placement();
@@ -185,40 +185,41 @@ public final class ReplicaMembership implements AutoCloseable {
       return;
     }
     for (RaftGroupId id : placement.dataRaftGroups()) {
-      boolean wished = placement.replicas(id).contains(config.self());
+      boolean placedHere = placement.replicas(id).contains(config.self());
       if (notStopped.contains(id)) {
         continue;
       }
       if (marks.mustRejoin(id)) {
-        come(id, "rejoining");
-      } else if (isLeaving(id) || (dataGroups.has(id) && (toldToLeave.contains(id) || !wished))) {
+        joinGroup(id, "rejoining");
+      } else if (isLeaving(id)
+          || (dataGroups.has(id) && (removedByLeader.contains(id) || !placedHere))) {
         if (view.members().founded()) {
-          go(id);
+          leaveGroup(id);
         }
-      } else if (!dataGroups.has(id) && wished && view.members().founded()) {
-        come(id, "joining");
+      } else if (!dataGroups.has(id) && placedHere && view.members().founded()) {
+        joinGroup(id, "joining");
       } else {
-        questions.remove(id);
+        approvals.remove(id);
       }
     }
-    voterReconciler.look();
+    voterReconciler.reconcile();
   }
 
   private boolean isLeaving(RaftGroupId id) {
-    Question question = questions.get(id);
-    return question != null && question.stopped;
+    Approval approval = approvals.get(id);
+    return approval != null && approval.stopped;
   }
 
   /** Creates an empty replica once the leader confirms that this node is not a member. */
-  private void come(RaftGroupId id, String doing) {
-    Question question = questions.computeIfAbsent(id, _ -> new Question(doing));
-    if (!(answer(id, question, false) instanceof VoterRemovalOutcome.Removed)) {
+  private void joinGroup(RaftGroupId id, String doing) {
+    Approval approval = approvals.computeIfAbsent(id, _ -> new Approval(doing));
+    if (!(pollApproval(id, approval, false) instanceof VoterRemovalOutcome.Removed)) {
       return;
     }
     try {
       marks.setJoined(id);
       marks.clearRejoin(id);
-      questions.remove(id);
+      approvals.remove(id);
       if (id.isMetadata()) {
         raft.addRaftGroup(id, metadata, List.of()).join();
         metadataRuns = true;
@@ -233,21 +234,21 @@ public final class ReplicaMembership implements AutoCloseable {
   }
 
   /** Stops and deletes a replica once the leader confirms that this node is not a member. */
-  private void go(RaftGroupId id) {
-    Question question = questions.computeIfAbsent(id, _ -> new Question("leaving"));
-    if (!(answer(id, question, true) instanceof VoterRemovalOutcome.Removed)) {
+  private void leaveGroup(RaftGroupId id) {
+    Approval approval = approvals.computeIfAbsent(id, _ -> new Approval("leaving"));
+    if (!(pollApproval(id, approval, true) instanceof VoterRemovalOutcome.Removed)) {
       return;
     }
     try {
-      if (!question.stopped) {
+      if (!approval.stopped) {
         // The node may have become a voter since the response. Once stopped, it cannot become one.
         LOG.info("raft group {}: stopping the local replica because this node is not a voter", id);
         dataGroups.stop(id);
-        question.stopped = true;
+        approval.stopped = true;
         return; // Request approval again before deleting.
       }
-      toldToLeave.remove(id);
-      questions.remove(id);
+      removedByLeader.remove(id);
+      approvals.remove(id);
       quarantine.delete(id);
       marks.clearJoined(id);
       LOG.info("raft group {}: deleted the local replica", id);
@@ -257,69 +258,72 @@ public final class ReplicaMembership implements AutoCloseable {
   }
 
   /** Returns the response, or null if there is none. Retries a failed or denied request. */
-  private @Nullable VoterRemovalOutcome answer(RaftGroupId id, Question question, boolean onlyAsk) {
-    CompletableFuture<VoterRemovalOutcome> asked = question.answer;
+  private @Nullable VoterRemovalOutcome pollApproval(
+      RaftGroupId id, Approval approval, boolean checkOnly) {
+    CompletableFuture<VoterRemovalOutcome> inFlight = approval.response;
     VoterRemovalOutcome outcome = null;
-    if (asked != null) {
-      if (!asked.isDone()) {
+    if (inFlight != null) {
+      if (!inFlight.isDone()) {
         return null;
       }
-      outcome = asked.isCompletedExceptionally() ? null : asked.join();
+      outcome = inFlight.isCompletedExceptionally() ? null : inFlight.join();
     }
-    question.answer = null;
+    approval.response = null;
     if (outcome instanceof VoterRemovalOutcome.Removed) {
       return outcome;
     }
-    question.search.answered(outcome);
-    if (outcome instanceof VoterRemovalOutcome.NotYet && question.stopped) {
-      restart(id, question);
+    approval.search.onResponse(outcome);
+    if (outcome instanceof VoterRemovalOutcome.NotYet && approval.stopped) {
+      restart(id, approval);
       return outcome;
     }
-    tell(id, question, outcome);
-    question.answer = ask(id, question, onlyAsk);
+    warnIfSlow(id, approval, outcome);
+    approval.response = request(id, approval, checkOnly);
     return outcome;
   }
 
   /** Restarts a replica that became a voter just before it stopped. Its files are intact. */
-  private void restart(RaftGroupId id, Question question) {
+  private void restart(RaftGroupId id, Approval approval) {
     try {
-      questions.remove(id);
-      toldToLeave.remove(id);
+      approvals.remove(id);
+      removedByLeader.remove(id);
       dataGroups.start(id, List.of());
       LOG.info("raft group {}: restarted the local replica because this node is still a voter", id);
     } catch (IOException | RuntimeException e) {
-      questions.put(id, question);
+      approvals.put(id, approval);
       LOG.error("raft group {}: failed to restart the local replica; will retry", id, e);
     }
   }
 
-  private void tell(RaftGroupId id, Question question, @Nullable VoterRemovalOutcome outcome) {
-    if (question.asked > 0 && System.nanoTime() - question.linesAtNanos > WAITING_LINE_NANOS) {
-      question.linesAtNanos = System.nanoTime();
+  private void warnIfSlow(
+      RaftGroupId id, Approval approval, @Nullable VoterRemovalOutcome outcome) {
+    if (approval.attempts > 0
+        && System.nanoTime() - approval.warnedNanos > WARNING_INTERVAL_NANOS) {
+      approval.warnedNanos = System.nanoTime();
       LOG.warn(
           "raft group {}: still {} after {} s, waiting for the leader's approval: {}",
           id,
-          question.doing,
-          TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - question.sinceNanos),
+          approval.doing,
+          TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - approval.sinceNanos),
           outcome);
     }
   }
 
-  private @Nullable CompletableFuture<VoterRemovalOutcome> ask(
-      RaftGroupId id, Question question, boolean onlyAsk) {
-    ReplicaPeers reached = peers;
+  private @Nullable CompletableFuture<VoterRemovalOutcome> request(
+      RaftGroupId id, Approval approval, boolean checkOnly) {
+    ReplicaPeers connected = peers;
     NodeEndpoint to =
-        reached == null
+        connected == null
             ? null
-            : question.search.next(metadata.view().placement(), id, config.self());
-    if (reached == null || to == null) {
+            : approval.search.next(metadata.view().placement(), id, config.self());
+    if (connected == null || to == null) {
       return null;
     }
-    if (question.asked++ == 0) {
-      LOG.info("raft group {}: {}, requesting the leader's approval", id, question.doing);
+    if (approval.attempts++ == 0) {
+      LOG.info("raft group {}: {}, requesting the leader's approval", id, approval.doing);
     }
     try {
-      return reached.forget(to, id, config.self(), onlyAsk);
+      return connected.removeVoter(to, id, config.self(), checkOnly);
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }

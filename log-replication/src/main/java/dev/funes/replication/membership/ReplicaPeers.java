@@ -10,11 +10,11 @@ import java.util.concurrent.CompletableFuture;
 public interface ReplicaPeers {
 
   /**
-   * Calls {@link dev.funes.replication.node.ReplicaVoters#forget} on another node. Fails if the
-   * node does not respond in time.
+   * Calls {@link dev.funes.replication.node.ReplicaVoters#removeVoter} on another node. Fails if
+   * the node does not respond in time.
    */
-  CompletableFuture<VoterRemovalOutcome> forget(
-      NodeEndpoint to, RaftGroupId id, NodeId lost, boolean onlyAsk);
+  CompletableFuture<VoterRemovalOutcome> removeVoter(
+      NodeEndpoint to, RaftGroupId id, NodeId lost, boolean checkOnly);
 
   /**
    * Returns a node's applied index in a Raft group. Fails if the node has no replica or does not

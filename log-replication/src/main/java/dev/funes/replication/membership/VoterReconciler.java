@@ -39,10 +39,10 @@ public final class VoterReconciler {
   private final NodeId self;
   private final RaftNode raft;
   private final Supplier<ClusterView> views;
-  private final Map<RaftGroupId, Steps> steps = new ConcurrentHashMap<>();
+  private final Map<RaftGroupId, ChangeState> states = new ConcurrentHashMap<>();
 
   /** The current change and the retry state of one Raft group. */
-  private static final class Steps {
+  private static final class ChangeState {
     private volatile String doing = "";
     private String announced = "";
     private int failures;
@@ -58,44 +58,44 @@ public final class VoterReconciler {
   }
 
   /** Starts the next change in each Raft group that needs one. */
-  void look() {
+  void reconcile() {
     ClusterView view = views.get();
     if (!view.members().founded()) {
       return; // The placement still comes from the configuration, which may be outdated.
     }
     for (RaftGroupId id : raft.raftGroups()) {
       if (raft.isLeaderReady(id)) {
-        look(view, id);
+        reconcile(view, id);
       }
     }
   }
 
   /** Describes the change in progress; empty if there is none. */
   String doing(RaftGroupId id) {
-    Steps known = steps.get(id);
-    return known == null ? "" : known.doing;
+    ChangeState state = states.get(id);
+    return state == null ? "" : state.doing;
   }
 
-  private void look(ClusterView view, RaftGroupId id) {
-    List<NodeId> wished = view.placement().replicas(id);
+  private void reconcile(ClusterView view, RaftGroupId id) {
+    List<NodeId> desired = view.placement().replicas(id);
     RaftVoters voters = raft.voters(id);
-    Steps known = steps.computeIfAbsent(id, _ -> new Steps());
-    synchronized (known) {
-      if (!voters.settled() || !known.doing.isEmpty()) {
+    ChangeState state = states.computeIfAbsent(id, _ -> new ChangeState());
+    synchronized (state) {
+      if (!voters.settled() || !state.doing.isEmpty()) {
         return;
       }
-      if (System.nanoTime() - known.waitUntilNanos < 0) {
+      if (System.nanoTime() - state.waitUntilNanos < 0) {
         return;
       }
       if (id.isMetadata()) {
-        stepMetadata(view, known, voters);
-      } else if (!voters.are(wished)) {
-        step(view, id, known, voters, wished);
+        stepMetadata(view, state, voters);
+      } else if (!voters.are(desired)) {
+        step(view, id, state, voters, desired);
       }
     }
   }
 
-  private void stepMetadata(ClusterView view, Steps known, RaftVoters voters) {
+  private void stepMetadata(ClusterView view, ChangeState state, RaftVoters voters) {
     RaftGroupId id = RaftGroupId.METADATA;
     RaftGroupStatus status = raft.status(id);
     List<NodeId> desired = MetadataVoters.of(view);
@@ -111,14 +111,14 @@ public final class VoterReconciler {
     }
     MetadataChange change =
         options.stream()
-            .filter(each -> each.node().equals(known.joining))
+            .filter(each -> each.node().equals(state.joining))
             .findFirst()
-            .orElse(options.get(known.failures % options.size()));
-    known.joining = null;
-    var _ = begin(id, known, change.describe(voters), () -> make(change, view.placement()));
+            .orElse(options.get(state.failures % options.size()));
+    state.joining = null;
+    var _ = begin(id, state, change.describe(voters), () -> execute(change, view.placement()));
   }
 
-  private CompletableFuture<Void> make(MetadataChange change, Placement placement) {
+  private CompletableFuture<Void> execute(MetadataChange change, Placement placement) {
     RaftGroupId id = RaftGroupId.METADATA;
     NodeId node = change.node();
     return switch (change.kind()) {
@@ -130,39 +130,43 @@ public final class VoterReconciler {
   }
 
   private void step(
-      ClusterView view, RaftGroupId id, Steps known, RaftVoters voters, List<NodeId> wished) {
-    List<NodeId> missing = wished.stream().filter(node -> !voters.contains(node)).toList();
+      ClusterView view,
+      RaftGroupId id,
+      ChangeState state,
+      RaftVoters voters,
+      List<NodeId> desired) {
+    List<NodeId> missing = desired.stream().filter(node -> !voters.contains(node)).toList();
     if (!missing.isEmpty()) {
       // Rotate after a failure, because that node may be down while another is up.
-      NodeId next = missing.get(known.failures % missing.size());
+      NodeId next = missing.get(state.failures % missing.size());
       NodeEndpoint endpoint = view.placement().node(next);
       if (endpoint != null) {
-        var _ = begin(id, known, "adding node " + next, () -> raft.addVoter(id, endpoint));
+        var _ = begin(id, state, "adding node " + next, () -> raft.addVoter(id, endpoint));
       }
       return;
     }
-    List<NodeId> tooMany = voters.nodes().stream().filter(node -> !wished.contains(node)).toList();
-    for (NodeId node : tooMany) {
+    List<NodeId> surplus = voters.nodes().stream().filter(node -> !desired.contains(node)).toList();
+    for (NodeId node : surplus) {
       if (!node.equals(self)) {
-        var _ = begin(id, known, "removing node " + node, () -> remove(id, node, wished));
+        var _ = begin(id, state, "removing node " + node, () -> remove(id, node, desired));
         return;
       }
     }
-    NodeId heir = heir(id, wished);
-    if (heir != null) {
+    NodeId successor = successor(id, desired);
+    if (successor != null) {
       var _ =
           begin(
               id,
-              known,
-              "transferring leadership to node " + heir + " before this node leaves",
-              () -> raft.transferLeadership(id, heir));
+              state,
+              "transferring leadership to node " + successor + " before this node leaves",
+              () -> raft.transferLeadership(id, successor));
     }
   }
 
   /** Removes a voter once the others have a short apply backlog, as a new one may have to lead. */
-  private CompletableFuture<Void> remove(RaftGroupId id, NodeId node, List<NodeId> wished) {
+  private CompletableFuture<Void> remove(RaftGroupId id, NodeId node, List<NodeId> desired) {
     return CompletableFuture.allOf(
-            wished.stream()
+            desired.stream()
                 .filter(
                     stays ->
                         !stays.equals(self) && raft.status(id).keepsUp(stays, SILENT_MILLIS_MAX))
@@ -171,9 +175,9 @@ public final class VoterReconciler {
         .thenCompose(_ -> raft.removeVoter(id, node));
   }
 
-  private @Nullable NodeId heir(RaftGroupId id, List<NodeId> wished) {
+  private @Nullable NodeId successor(RaftGroupId id, List<NodeId> desired) {
     RaftGroupStatus status = raft.status(id);
-    for (NodeId node : wished) {
+    for (NodeId node : desired) {
       if (status.keepsUp(node, SILENT_MILLIS_MAX)) {
         return node;
       }
@@ -182,10 +186,10 @@ public final class VoterReconciler {
   }
 
   private CompletableFuture<Void> begin(
-      RaftGroupId id, Steps known, String what, Supplier<CompletableFuture<Void>> change) {
-    known.doing = what;
-    if (!what.equals(known.announced)) {
-      known.announced = what;
+      RaftGroupId id, ChangeState state, String what, Supplier<CompletableFuture<Void>> change) {
+    state.doing = what;
+    if (!what.equals(state.announced)) {
+      state.announced = what;
       LOG.info("raft group {}: {}, voters are {}", id, what, raft.voters(id).nodes());
     }
     CompletableFuture<Void> done;
@@ -194,65 +198,65 @@ public final class VoterReconciler {
     } catch (RuntimeException e) {
       done = CompletableFuture.failedFuture(e);
     }
-    return done.whenComplete((_, failure) -> end(id, known, what, failure));
+    return done.whenComplete((_, failure) -> end(id, state, what, failure));
   }
 
-  private void end(RaftGroupId id, Steps known, String what, @Nullable Throwable failure) {
-    synchronized (known) {
-      known.doing = "";
+  private void end(RaftGroupId id, ChangeState state, String what, @Nullable Throwable failure) {
+    synchronized (state) {
+      state.doing = "";
       if (failure == null) {
-        known.failures = 0;
-        known.announced = "";
+        state.failures = 0;
+        state.announced = "";
         LOG.info("raft group {}: finished {}, voters are {}", id, what, raft.voters(id).nodes());
         return;
       }
       if (failure.getCause() instanceof ReplicaBehindException) {
-        known.waitUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MIN);
+        state.waitUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MIN);
         LOG.debug("raft group {}: {} is postponed", id, what, failure);
         return;
       }
-      known.failures++;
-      long millis = Math.min(WAIT_MILLIS_MIN << Math.min(known.failures - 1, 10), WAIT_MILLIS_MAX);
-      known.waitUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-      if (Integer.bitCount(known.failures) == 1) { // Log failures 1, 2, 4, 8 and so on.
+      state.failures++;
+      long millis = Math.min(WAIT_MILLIS_MIN << Math.min(state.failures - 1, 10), WAIT_MILLIS_MAX);
+      state.waitUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+      if (Integer.bitCount(state.failures) == 1) { // Log failures 1, 2, 4, 8 and so on.
         LOG.info("raft group {}: {} failed; will retry", id, what, failure);
       }
     }
   }
 
-  /** See {@link dev.funes.replication.node.ReplicaVoters#forget}. */
-  public CompletableFuture<VoterRemovalOutcome> forget(
-      RaftGroupId id, NodeId lost, boolean onlyAsk) {
+  /** See {@link dev.funes.replication.node.ReplicaVoters#removeVoter}. */
+  public CompletableFuture<VoterRemovalOutcome> removeVoter(
+      RaftGroupId id, NodeId lost, boolean checkOnly) {
     if (!raft.isLeaderReady(id)) {
       return CompletableFuture.completedFuture(new VoterRemovalOutcome.NotLeader(raft.leader(id)));
     }
     // A leader that has been replaced would not know of the newest voters.
     return raft.readBarrier(id)
-        .thenCompose(_ -> forgetAsLeader(id, lost, onlyAsk))
+        .thenCompose(_ -> removeAsLeader(id, lost, checkOnly))
         .exceptionally(
             failure -> new VoterRemovalOutcome.NotYet(String.valueOf(failure.getMessage())));
   }
 
-  private CompletableFuture<VoterRemovalOutcome> forgetAsLeader(
-      RaftGroupId id, NodeId lost, boolean onlyAsk) {
+  private CompletableFuture<VoterRemovalOutcome> removeAsLeader(
+      RaftGroupId id, NodeId lost, boolean checkOnly) {
     RaftVoters voters = raft.voters(id);
-    Steps known = steps.computeIfAbsent(id, _ -> new Steps());
+    ChangeState state = states.computeIfAbsent(id, _ -> new ChangeState());
     if (voters.settled() && !voters.hasReplica(lost)) {
-      known.joining = lost;
+      state.joining = lost;
       return CompletableFuture.completedFuture(new VoterRemovalOutcome.Removed());
     }
-    if (onlyAsk
+    if (checkOnly
         || lost.equals(self)
         || (voters.nodes().size() < 2 && !voters.listeners().contains(lost))) {
       return notYet("node " + lost + " is one of the voters " + voters.nodes());
     }
-    synchronized (known) {
-      if (!voters.settled() || !known.doing.isEmpty()) {
-        return notYet("a voter change is in progress: " + known.doing);
+    synchronized (state) {
+      if (!voters.settled() || !state.doing.isEmpty()) {
+        return notYet("a voter change is in progress: " + state.doing);
       }
       return begin(
               id,
-              known,
+              state,
               "removing node " + lost + ", which has lost its replica",
               () -> raft.removeVoter(id, lost))
           .thenApply(_ -> new VoterRemovalOutcome.Removed());

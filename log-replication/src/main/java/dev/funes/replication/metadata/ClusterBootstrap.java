@@ -15,7 +15,7 @@ public final class ClusterBootstrap {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
 
-  public static final int LOOK_MILLIS = 50;
+  public static final int POLL_MILLIS = 50;
 
   private final MetadataGroup metadata;
   private final Placement configured;
@@ -26,7 +26,7 @@ public final class ClusterBootstrap {
     this.configured = configured;
   }
 
-  public void look() {
+  public void poll() {
     ClusterView view = metadata.view();
     boolean needsUuid =
         view.featureLevel() >= FeatureLevel.CLUSTER_ID && view.members().uuid().isEmpty();

@@ -73,7 +73,7 @@ final class MetadataCopy {
       while (left.hasRemaining()) {
         out.write(left);
       }
-      DirectoryOperations.force(out, arriving);
+      DirectoryOperations.fsync(out, arriving);
     }
     DirectoryOperations.move(arriving, arrived);
     return at;
@@ -102,7 +102,7 @@ final class MetadataCopy {
 
   void markCopied(TermIndexed at) throws IOException {
     Files.write(mark(at), new byte[0]);
-    DirectoryOperations.forceDirectory(directory);
+    DirectoryOperations.fsyncDirectory(directory);
   }
 
   /** Returns true if the snapshot at this index came from another node. */

@@ -48,7 +48,7 @@ public final class MetadataState implements GroupStateMachine {
   private final Path directory;
   private final ReplicaLimits limits;
   private final InstantSource clock;
-  private final RaftLogRetention keeping;
+  private final RaftLogRetention logRetention;
   private final CheckpointCopies copies;
   private final PublishedMetadata published;
   private volatile TermIndexed latest = TermIndexed.NONE;
@@ -72,7 +72,7 @@ public final class MetadataState implements GroupStateMachine {
     this.directory = directory;
     this.limits = limits;
     this.clock = clock;
-    this.keeping = new RaftLogRetention(limits.raftLogKeepMillis(), limits.raftLogKeepBytes());
+    this.logRetention = new RaftLogRetention(limits.raftLogKeepMillis(), limits.raftLogKeepBytes());
     this.copies = new CheckpointCopies(RaftGroupId.METADATA, catchUp);
     this.published = new PublishedMetadata(ClusterView.empty(placement));
     this.snapshotMillis = clock.millis();
@@ -98,7 +98,7 @@ public final class MetadataState implements GroupStateMachine {
     applied = snapshot.at();
     latest = applied;
     appliedBytes = 0;
-    keeping.add(applied, snapshot.timeMillis(), 0);
+    logRetention.add(applied, snapshot.timeMillis(), 0);
   }
 
   /** Returns the progress of the running snapshot copy, or null. Thread-safe. */
@@ -121,7 +121,7 @@ public final class MetadataState implements GroupStateMachine {
 
   @Override
   public void leaderChanged(NodeId leader) {
-    copies.leaderIs(leader);
+    copies.leaderChanged(leader);
   }
 
   @Override
@@ -135,7 +135,7 @@ public final class MetadataState implements GroupStateMachine {
     }
     load(copied);
     LOG.info("metadata raft group: installed the snapshot of index {}", applied.index());
-    copies.goneOver();
+    copies.installed();
   }
 
   @Override
@@ -292,14 +292,14 @@ public final class MetadataState implements GroupStateMachine {
 
   @Override
   public TermIndexed purgeBound() {
-    return keeping.purgeBound(clock.millis(), applied.index(), appliedBytes);
+    return logRetention.purgeBound(clock.millis(), applied.index(), appliedBytes);
   }
 
   private void write() throws IOException {
     snapshotMillis = clock.millis();
     snapshot(snapshotMillis).write(directory);
     latest = applied;
-    keeping.add(applied, snapshotMillis, appliedBytes);
+    logRetention.add(applied, snapshotMillis, appliedBytes);
   }
 
   private MetadataSnapshot snapshot(long timeMillis) {

@@ -175,8 +175,8 @@ final class PlacementWire {
       dataIds.put(node, WireFormat.readString(in));
     }
     Map<NodeId, NodeDuty> duties = new TreeMap<>();
-    int special = WireFormat.readCount(in, Integer.BYTES + DUTY_BYTES);
-    for (int i = 0; i < special; i++) {
+    int dutyCount = WireFormat.readCount(in, Integer.BYTES + DUTY_BYTES);
+    for (int i = 0; i < dutyCount; i++) {
       NodeId node = readNode(in);
       duties.put(node, readDuty(in));
     }
@@ -194,9 +194,9 @@ final class PlacementWire {
     return list;
   }
 
-  private static <T> T valid(Supplier<T> made) {
+  private static <T> T valid(Supplier<T> constructor) {
     try {
-      return made.get();
+      return constructor.get();
     } catch (IllegalArgumentException e) {
       throw new MalformedEntryException(String.valueOf(e.getMessage()));
     }

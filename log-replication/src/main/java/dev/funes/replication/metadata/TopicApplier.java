@@ -79,9 +79,9 @@ final class TopicApplier {
     if (count < 1) {
       return new Invalid("partition_count", "a topic must have 1 partition or more, was " + count);
     }
-    Topic namesake = view.topic(create.name());
-    if (namesake != null) {
-      return new TopicExists(namesake);
+    Topic existing = view.topic(create.name());
+    if (existing != null) {
+      return new TopicExists(existing);
     }
     if (count > create.partitionsMax() - view.partitionCount()) {
       return new LimitExceeded(create.partitionsMax());

@@ -95,7 +95,7 @@ final class ReplicaParts {
             var _ = parts.raft.triggerCheckpoint(group);
           },
           fatal);
-      parts.beginUpkeep(config);
+      parts.startMaintenance(config);
       started = true;
       return parts;
     } finally {
@@ -107,11 +107,11 @@ final class ReplicaParts {
     }
   }
 
-  private void beginUpkeep(ReplicaConfig config) {
+  private void startMaintenance(ReplicaConfig config) {
     ClusterBootstrap bootstrap = new ClusterBootstrap(metadata, config.placement());
     if (metadata.view().members().uuid().isEmpty()) {
       Scheduler.Task bootstrapping =
-          maintenance.every("bootstrap the cluster", ClusterBootstrap.LOOK_MILLIS, bootstrap::look);
+          maintenance.every("bootstrap the cluster", ClusterBootstrap.POLL_MILLIS, bootstrap::poll);
       metadata.addListener(
           view -> {
             if (!view.members().uuid().isEmpty()) {
@@ -175,8 +175,8 @@ final class ReplicaParts {
     return recovery;
   }
 
-  void connect(ReplicaPeers reached) {
-    peers = reached;
+  void connect(ReplicaPeers connected) {
+    peers = connected;
     // A stalled follower gets no leadership and replaces no voter, however small its lag is.
     raft.askAppliedIndexes(
         (node, id) ->
@@ -189,25 +189,26 @@ final class ReplicaParts {
               NodeEndpoint from = metadata.view().placement().node(node);
               return from == null
                   ? CompletableFuture.completedFuture(false)
-                  : reached.reaches(from, targets);
+                  : connected.reaches(from, targets);
             });
-    membership.connect(reached);
+    membership.connect(connected);
   }
 
   private CompletableFuture<Long> appliedIndex(NodeId node, RaftGroupId id) {
-    ReplicaPeers reached = peers;
+    ReplicaPeers connected = peers;
     NodeEndpoint endpoint = metadata.view().placement().node(node);
     if (endpoint == null) {
       return CompletableFuture.failedFuture(
           new IOException("node " + node + " is not in the cluster"));
     }
-    return reached == null
+    return connected == null
         ? CompletableFuture.failedFuture(new IOException("this node is still starting"))
-        : reached.appliedIndex(endpoint, id);
+        : connected.appliedIndex(endpoint, id);
   }
 
-  CompletableFuture<VoterRemovalOutcome> forget(RaftGroupId id, NodeId lost, boolean onlyAsk) {
-    return voterReconciler.forget(id, lost, onlyAsk);
+  CompletableFuture<VoterRemovalOutcome> removeVoter(
+      RaftGroupId id, NodeId lost, boolean checkOnly) {
+    return voterReconciler.removeVoter(id, lost, checkOnly);
   }
 
   VoterMovement movement(RaftGroupId id) {

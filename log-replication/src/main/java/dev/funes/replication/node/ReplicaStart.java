@@ -74,18 +74,18 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
             id -> {
               ReplicaStart known = started.get();
               if (known != null) {
-                known.membership.toldToLeave(id);
+                known.membership.removedByLeader(id);
               }
             });
-    boolean whole = false;
+    boolean succeeded = false;
     try {
       ReplicaStart start =
           new ReplicaStart(config, settings, fatal, maintenance, background, disk, raft, placement);
       started.set(start);
-      whole = true;
+      succeeded = true;
       return start;
     } finally {
-      if (!whole) {
+      if (!succeeded) {
         raft.close();
       }
     }
@@ -169,7 +169,7 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
           .join();
       return state;
     } catch (IOException | CompletionException e) {
-      heal(id, config.placement(), e);
+      quarantineOrThrow(id, config.placement(), e);
       return null;
     }
   }
@@ -209,13 +209,13 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
     }
     boolean isAdded = isAdded(id, now);
     boolean founding = isAdded ? now.isFounding(id) && !marks.hasSeen(id) : foundsCluster;
-    boolean isHere = Files.exists(quarantine.raftFiles(id));
+    boolean hasRaftLog = Files.exists(quarantine.raftFiles(id));
     boolean isFounder = founding && now.replicas(id).contains(config.self());
-    if ((isHere || isFounder) && mayStart(id, founding)) {
+    if ((hasRaftLog || isFounder) && mayStart(id, founding)) {
       try {
         dataGroups.start(id, isAdded ? foundersOfAdded(id, now) : founders(id));
       } catch (IOException | CompletionException e) {
-        heal(id, now, e);
+        quarantineOrThrow(id, now, e);
       }
     }
     if (isAdded) {
@@ -255,7 +255,8 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
         || (founding && !marks.hasJoined(id));
   }
 
-  private void heal(RaftGroupId id, Placement placement, Exception failure) throws IOException {
+  private void quarantineOrThrow(RaftGroupId id, Placement placement, Exception failure)
+      throws IOException {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (!CorruptionClassifier.isCorruption(failure) || isAlone(placement, id)) {
       if (cause instanceof IOException e) {

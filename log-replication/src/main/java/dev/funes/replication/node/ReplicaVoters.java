@@ -26,11 +26,11 @@ public final class ReplicaVoters {
   /**
    * Removes a node from the voters of a Raft group that this node leads, if it is among them.
    *
-   * @param onlyAsk true to check without changing anything
+   * @param checkOnly true to check without changing anything
    */
-  public CompletableFuture<VoterRemovalOutcome> forget(
-      RaftGroupId id, NodeId lost, boolean onlyAsk) {
-    return parts.forget(id, lost, onlyAsk);
+  public CompletableFuture<VoterRemovalOutcome> removeVoter(
+      RaftGroupId id, NodeId lost, boolean checkOnly) {
+    return parts.removeVoter(id, lost, checkOnly);
   }
 
   /** Returns the voters of a Raft group and any membership change in progress. */

@@ -16,14 +16,14 @@ import java.util.function.Supplier;
 public final class BulkThrottle {
 
   /** Where low-volume producers write, relative to this Raft group. It limits the entry size. */
-  public enum Others {
-    NOWHERE(Integer.MAX_VALUE),
-    BESIDE(256 << 10),
-    HERE(64 << 10);
+  public enum Contention {
+    NONE(Integer.MAX_VALUE),
+    SAME_NODE(256 << 10),
+    SAME_GROUP(64 << 10);
 
     final int entryBytesMax;
 
-    Others(int entryBytesMax) {
+    Contention(int entryBytesMax) {
       this.entryBytesMax = entryBytesMax;
     }
   }
@@ -31,25 +31,25 @@ public final class BulkThrottle {
   /** A longer latency indicates a stall and says nothing about the node's throughput. */
   static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private final Supplier<Others> others;
+  private final Supplier<Contention> contention;
   private final LongSupplier nanos;
   private long pauseEndNanos;
 
-  public BulkThrottle(Supplier<Others> others, LongSupplier nanos) {
-    this.others = others;
+  public BulkThrottle(Supplier<Contention> contention, LongSupplier nanos) {
+    this.contention = contention;
     this.nanos = nanos;
     this.pauseEndNanos = nanos.getAsLong();
   }
 
   /** Returns the current entry size limit, which is at most the configured one. */
-  int entryBytesMax(int otherwise) {
-    return Math.min(otherwise, others.get().entryBytesMax);
+  int entryBytesMax(int configured) {
+    return Math.min(configured, contention.get().entryBytesMax);
   }
 
   /** Starts or extends the pause after an entry has completed. */
-  void answered(long entryBytes, long tookNanos) {
-    Others now = others.get();
-    if (now != Others.NOWHERE) {
+  void completed(long entryBytes, long tookNanos) {
+    Contention now = contention.get();
+    if (now != Contention.NONE) {
       long pauseNanos = tookNanos * entryBytes / now.entryBytesMax;
       pauseEndNanos += Math.max(0, Math.min(pauseNanos, PAUSE_NANOS_MAX) - pauseNanos());
     }

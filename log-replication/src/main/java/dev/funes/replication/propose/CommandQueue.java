@@ -4,7 +4,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
-import dev.funes.replication.command.CompactionCommand.RewritePiece;
+import dev.funes.replication.command.CompactionCommand.RewriteChunk;
 import dev.funes.replication.command.Outcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ final class CommandQueue {
     }
   }
 
-  private final Queue<Pending> first = new ArrayDeque<>();
+  private final Queue<Pending> priority = new ArrayDeque<>();
   private final Map<Source, Lane> lanes = new HashMap<>();
   // Each lane is non-empty and in one of these two queues, by the size of its first append.
   private final Queue<Lane> small = new ArrayDeque<>();
@@ -56,7 +56,7 @@ final class CommandQueue {
     bytes += pending.sizeBytes;
     Source source = sourceOf(pending.command);
     if (source == null) {
-      first.add(pending);
+      priority.add(pending);
       return;
     }
     Lane lane = lanes.get(source);
@@ -64,7 +64,7 @@ final class CommandQueue {
       lane = new Lane(source, new ArrayDeque<>());
       lanes.put(source, lane);
       lane.appends.add(pending);
-      awaitTurn(lane);
+      enqueue(lane);
     } else {
       lane.appends.add(pending);
     }
@@ -77,22 +77,22 @@ final class CommandQueue {
           new Source(partition, RecordBatch.producerIdAt(batch, batch.position()));
       case Command.AppendInTerm(var partition, var batch, _) ->
           new Source(partition, RecordBatch.producerIdAt(batch, batch.position()));
-      case RewritePiece piece -> new Source(piece.partition(), COMPACTOR);
+      case RewriteChunk chunk -> new Source(chunk.partition(), COMPACTOR);
       default -> null;
     };
   }
 
-  private void awaitTurn(Lane lane) {
+  private void enqueue(Lane lane) {
     (lane.appends.element().sizeBytes <= SMALL_BYTES_MAX ? small : large).add(lane);
   }
 
   boolean isEmpty() {
-    return first.isEmpty() && lanes.isEmpty();
+    return priority.isEmpty() && lanes.isEmpty();
   }
 
   /** Returns true if {@link #takeSmall} would return a command. */
   boolean hasSmall() {
-    return !first.isEmpty() || !small.isEmpty();
+    return !priority.isEmpty() || !small.isEmpty();
   }
 
   long bytes() {
@@ -105,7 +105,7 @@ final class CommandQueue {
       return takeLaneByLane(bytesMax);
     }
     List<Pending> taken = new ArrayList<>();
-    long left = takeFirst(taken, bytesMax);
+    long left = takePriority(taken, bytesMax);
     // One large append goes first, or small appends could starve the large ones.
     left = take(large, 1, taken, left);
     left = take(small, Integer.MAX_VALUE, taken, left);
@@ -123,7 +123,7 @@ final class CommandQueue {
     while (!large.isEmpty() && fits(large.element().appends, taken, left)) {
       Lane lane = large.remove();
       while (fits(lane.appends, taken, left)) {
-        left -= count(lane.appends.remove(), taken);
+        left -= addTaken(lane.appends.remove(), taken);
       }
       endTurn(lane);
     }
@@ -133,27 +133,27 @@ final class CommandQueue {
   /** Like {@link #take}, but skips large appends, so the result may be empty. */
   List<Pending> takeSmall(long bytesMax) {
     List<Pending> taken = new ArrayList<>();
-    take(small, Integer.MAX_VALUE, taken, takeFirst(taken, bytesMax));
+    take(small, Integer.MAX_VALUE, taken, takePriority(taken, bytesMax));
     return taken;
   }
 
-  private long takeFirst(List<Pending> taken, long bytesMax) {
+  private long takePriority(List<Pending> taken, long bytesMax) {
     long left = bytesMax;
-    while (fits(first, taken, left)) {
-      left -= count(first.remove(), taken);
+    while (fits(priority, taken, left)) {
+      left -= addTaken(priority.remove(), taken);
     }
     return left;
   }
 
   private long take(Queue<Lane> turns, int appendsMax, List<Pending> taken, long bytesMax) {
     long left = bytesMax;
-    for (int i = 0; i < appendsMax && first.isEmpty() && !turns.isEmpty(); i++) {
+    for (int i = 0; i < appendsMax && priority.isEmpty() && !turns.isEmpty(); i++) {
       Lane lane = turns.element();
       if (!fits(lane.appends, taken, left)) {
         break;
       }
       turns.remove();
-      left -= count(lane.appends.remove(), taken);
+      left -= addTaken(lane.appends.remove(), taken);
       endTurn(lane);
     }
     return left;
@@ -167,11 +167,11 @@ final class CommandQueue {
     if (lane.appends.isEmpty()) {
       lanes.remove(lane.source);
     } else {
-      awaitTurn(lane);
+      enqueue(lane);
     }
   }
 
-  private int count(Pending pending, List<Pending> taken) {
+  private int addTaken(Pending pending, List<Pending> taken) {
     taken.add(pending);
     bytes -= pending.sizeBytes;
     return pending.sizeBytes;

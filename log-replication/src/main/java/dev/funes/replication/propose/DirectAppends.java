@@ -65,15 +65,15 @@ public final class DirectAppends implements ProposalSink {
   private final RaftLog log;
   private final int bytesMin;
 
-  private final Map<PartitionId, End> ends = new HashMap<>();
+  private final Map<PartitionId, PredictedEnd> ends = new HashMap<>();
 
   /** The base offset of the first segment that this leader rolled in each partition. */
-  private final Map<PartitionId, Long> firstBegun = new HashMap<>();
+  private final Map<PartitionId, Long> firstRolled = new HashMap<>();
 
   /** Partitions whose predicted end is wrong because a batch was not appended. */
   private final Queue<PartitionId> mispredicted = new ConcurrentLinkedQueue<>();
 
-  private long begunInTerm;
+  private long rolledInTerm;
   private long submitted; // The number of entries submitted.
   // All submitted entries up to this number are known to be applied.
   private final AtomicLong applied = new AtomicLong();
@@ -98,7 +98,7 @@ public final class DirectAppends implements ProposalSink {
   }
 
   /** The predicted end of a partition once all entries in flight are applied. */
-  private static final class End {
+  private static final class PredictedEnd {
     private @Nullable Partition partition; // Null if the end cannot be predicted.
     private @Nullable AppendPlace place; // Null if the partition has no segment.
     private long offset;
@@ -108,7 +108,7 @@ public final class DirectAppends implements ProposalSink {
   }
 
   /** The commands of one entry for one partition. */
-  private static final class Share {
+  private static final class PartitionWrites {
     private final List<RecordBatch> headers = new ArrayList<>();
     private int bytes;
     private boolean appendsOnly = true;
@@ -124,7 +124,7 @@ public final class DirectAppends implements ProposalSink {
     }
 
     /** Returns true if there are only complete, well-formed batches. */
-    boolean isWhole() {
+    boolean isPredictable() {
       return appendsOnly
           && headers.stream().allMatch(header -> header.lastOffsetDelta() >= 0)
           && headers.stream().mapToInt(RecordBatch::sizeBytes).sum() == bytes;
@@ -141,30 +141,33 @@ public final class DirectAppends implements ProposalSink {
     if (applied.get() == number - 1) {
       ends.clear();
     }
-    forgetMispredicted();
+    invalidateMispredicted();
     long term = leaderTerm.getAsLong();
-    if (term != begunInTerm) {
-      firstBegun.clear();
-      begunInTerm = term;
+    if (term != rolledInTerm) {
+      firstRolled.clear();
+      rolledInTerm = term;
     }
     boolean anyDirect = false;
-    for (Map.Entry<PartitionId, Share> each : shares(entry).entrySet()) {
+    for (Map.Entry<PartitionId, PartitionWrites> each : writesByPartition(entry).entrySet()) {
       PartitionId id = each.getKey();
-      Share share = each.getValue();
-      End end = ends.computeIfAbsent(id, _ -> new End());
-      look(end, id, term);
-      boolean fits = fits(end, share, entry.timeMillis());
+      PartitionWrites writes = each.getValue();
+      PredictedEnd end = ends.computeIfAbsent(id, _ -> new PredictedEnd());
+      refresh(end, id, term);
+      boolean fits = fits(end, writes, entry.timeMillis());
       // Apply writes a marker wherever the log ends, which may not be where direct batches go.
       end.direct =
-          end.partition != null && share.isWhole() && !share.hasMarker && share.bytes >= bytesMin;
+          end.partition != null
+              && writes.isPredictable()
+              && !writes.hasMarker
+              && writes.bytes >= bytesMin;
       if (end.direct) {
-        long firstSegment = firstBegun.computeIfAbsent(id, _ -> end.offset);
+        long firstSegment = firstRolled.computeIfAbsent(id, _ -> end.offset);
         if (!fits || end.place == null || end.place.segment() < firstSegment) {
           end.place = new AppendPlace(end.offset, 0);
         }
         anyDirect = true;
       } else if (fits) {
-        share.headers.forEach(header -> advance(end, header));
+        writes.headers.forEach(header -> advance(end, header));
       } else {
         end.partition = null;
       }
@@ -178,13 +181,13 @@ public final class DirectAppends implements ProposalSink {
         (result, _) -> {
           // Any other result leaves the entry's effect unknown until a later entry commits.
           if (result instanceof SubmissionOutcome.Committed(ByteBuffer reply)) {
-            noteMispredicted(entry.commands(), EntryReply.decode(reply.duplicate()).outcomes());
+            recordMispredicted(entry.commands(), EntryReply.decode(reply.duplicate()).outcomes());
             applied.accumulateAndGet(number, Math::max);
           }
         });
   }
 
-  private void noteMispredicted(List<Command> commands, List<Outcome.Applied> outcomes) {
+  private void recordMispredicted(List<Command> commands, List<Outcome.Applied> outcomes) {
     for (int i = 0; i < outcomes.size(); i++) {
       if (commands.get(i) instanceof Append append
           && !(outcomes.get(i) instanceof Outcome.Appended appended && !appended.duplicate())) {
@@ -197,34 +200,37 @@ public final class DirectAppends implements ProposalSink {
    * Discards wrong predictions. Otherwise every direct batch would be rejected for as long as
    * producers keep any batch in flight.
    */
-  private void forgetMispredicted() {
+  private void invalidateMispredicted() {
     for (PartitionId id = mispredicted.poll(); id != null; id = mispredicted.poll()) {
-      End end = ends.get(id);
+      PredictedEnd end = ends.get(id);
       if (end != null) {
         end.partition = null;
       }
     }
   }
 
-  private Map<PartitionId, Share> shares(DataEntry entry) {
-    Map<PartitionId, Share> shares = new HashMap<>();
+  private Map<PartitionId, PartitionWrites> writesByPartition(DataEntry entry) {
+    Map<PartitionId, PartitionWrites> writesByPartition = new HashMap<>();
     for (Command command : entry.commands()) {
       if (command instanceof OfPartition ofPartition && !keepsLastSegment(ofPartition)) {
-        Share share = shares.computeIfAbsent(ofPartition.partition(), _ -> new Share());
+        PartitionWrites writes =
+            writesByPartition.computeIfAbsent(ofPartition.partition(), _ -> new PartitionWrites());
         if (command instanceof Append(_, ByteBuffer batch, long expected)
             && expected == Append.ANY_OFFSET) {
-          share.add(batch);
+          writes.add(batch);
         } else if (command instanceof CloseSlot close && writesMarker.test(close)) {
-          share.add(ANY_MARKER);
-          share.hasMarker = true;
+          writes.add(ANY_MARKER);
+          writes.hasMarker = true;
         } else {
-          share.appendsOnly = false;
+          writes.appendsOnly = false;
         }
       } else if (command instanceof SwapSegments swap && swap.expected().reachesEnd()) {
-        shares.computeIfAbsent(swap.partition(), _ -> new Share()).appendsOnly = false;
+        writesByPartition.computeIfAbsent(swap.partition(), _ -> new PartitionWrites())
+                .appendsOnly =
+            false;
       }
     }
-    return shares;
+    return writesByPartition;
   }
 
   /** Whether this is a trim below the end, which does not change where the next batch goes. */
@@ -246,7 +252,7 @@ public final class DirectAppends implements ProposalSink {
    * Reads the actual end if the partition has nothing in flight. A prediction does not survive a
    * change of term.
    */
-  private void look(End end, PartitionId id, long term) {
+  private void refresh(PredictedEnd end, PartitionId id, long term) {
     if (term < 0) {
       end.partition = null;
     } else if (end.lastEntry <= applied.get()) {
@@ -260,16 +266,16 @@ public final class DirectAppends implements ProposalSink {
     end.term = term;
   }
 
-  private static boolean fits(End end, Share share, long timeMillis) {
+  private static boolean fits(PredictedEnd end, PartitionWrites writes, long timeMillis) {
     return end.partition != null
         && end.place != null
-        && share.isWhole()
+        && writes.isPredictable()
         && end.partition
             .log()
-            .fits(end.place, share.bytes, end.offset + share.records() - 1, timeMillis);
+            .fits(end.place, writes.bytes, end.offset + writes.records() - 1, timeMillis);
   }
 
-  private static void advance(End end, RecordBatch header) {
+  private static void advance(PredictedEnd end, RecordBatch header) {
     if (end.place != null) {
       end.place = end.place.plus(header.sizeBytes());
       end.offset += 1 + header.lastOffsetDelta();
@@ -287,7 +293,7 @@ public final class DirectAppends implements ProposalSink {
 
   /** Converts an eligible append to a direct append, and adds its batch to {@code data}. */
   private Command direct(Append append, int term, List<ByteBuffer> data) {
-    End end = ends.get(append.partition());
+    PredictedEnd end = ends.get(append.partition());
     if (end == null || !end.direct || end.partition == null || end.place == null) {
       return append;
     }

@@ -56,7 +56,7 @@ public final class EntryBatcher implements AutoCloseable {
   private static final long FOLLOWING_NANOS_MAX = 1_000_000;
 
   /** Limits the bytes that an inline submission copies on a connection's thread. */
-  private static final long PASSED_BYTES_MAX = 128 << 10;
+  private static final long INLINE_BYTES_MAX = 128 << 10;
 
   private final ProposalSink proposals;
   private final InstantSource clock;
@@ -73,9 +73,9 @@ public final class EntryBatcher implements AutoCloseable {
   private long pendingBytes; // Queued bytes plus bytes in flight.
   private int entriesInFlight;
   private boolean sending; // True while a thread is submitting an entry.
-  private boolean answeredSinceSent;
+  private boolean completedSinceSent;
   // An entry of only small commands was sent since the last completion.
-  private boolean smallFollowed;
+  private boolean smallEntrySent;
   private boolean oneFollows; // The last proposer announced another command.
   private boolean closed;
   private int pauses;
@@ -134,7 +134,7 @@ public final class EntryBatcher implements AutoCloseable {
               "a command must have at most " + COMMAND_BYTES_MAX + " bytes, has " + sizeBytes));
     }
     Pending pending = new Pending(command, sizeBytes, System.nanoTime(), new CompletableFuture<>());
-    List<Pending> passed = List.of();
+    List<Pending> inline = List.of();
     lock.lock();
     try {
       if (closed) {
@@ -146,33 +146,33 @@ public final class EntryBatcher implements AutoCloseable {
       queue.add(pending);
       pendingBytes += sizeBytes;
       this.oneFollows = oneFollows;
-      if (command instanceof Command.Append && mayPass()) {
-        passed = gather();
+      if (command instanceof Command.Append && maySendInline()) {
+        inline = takeEntry();
       } else if (isDue()) {
         changed.signalAll();
       }
     } finally {
       lock.unlock();
     }
-    if (!passed.isEmpty()) {
-      send(passed);
+    if (!inline.isEmpty()) {
+      send(inline);
     }
     return deadlines.watch(pending.outcome());
   }
 
   /** Completes all queued commands with this outcome. They are guaranteed not to be written. */
-  public void refuseQueued(Outcome answer) {
-    List<Pending> refused = new ArrayList<>();
+  public void rejectQueued(Outcome rejection) {
+    List<Pending> rejected = new ArrayList<>();
     lock.lock();
     try {
       pendingBytes -= queue.bytes();
       while (!queue.isEmpty()) {
-        refused.addAll(queue.take(Long.MAX_VALUE));
+        rejected.addAll(queue.take(Long.MAX_VALUE));
       }
     } finally {
       lock.unlock();
     }
-    refused.forEach(pending -> pending.outcome().complete(answer));
+    rejected.forEach(pending -> pending.outcome().complete(rejection));
   }
 
   /** Sends no entry until the matching {@link #resume}. Commands are still queued. */
@@ -218,20 +218,20 @@ public final class EntryBatcher implements AutoCloseable {
     }
   }
 
-  private boolean mayPass() {
-    return isDue() && !oneFollows && entriesInFlight == 0 && queue.bytes() <= PASSED_BYTES_MAX;
+  private boolean maySendInline() {
+    return isDue() && !oneFollows && entriesInFlight == 0 && queue.bytes() <= INLINE_BYTES_MAX;
   }
 
   private boolean isDue() {
     if (pauses > 0 || sending || entriesInFlight >= limits.entriesInFlightMax()) {
       return false;
     }
-    if (onlySmallMayFollow()) {
-      return queue.hasSmall() && !smallFollowed;
+    if (onlySmallAllowed()) {
+      return queue.hasSmall() && !smallEntrySent;
     }
     return !queue.isEmpty()
         && (queue.bytes() >= entryBytesMax()
-            || ((entriesInFlight == 0 || answeredSinceSent) && !awaitsRefill()));
+            || ((entriesInFlight == 0 || completedSinceSent) && !awaitsRefill()));
   }
 
   private boolean awaitsRefill() {
@@ -244,7 +244,7 @@ public final class EntryBatcher implements AutoCloseable {
     return throttled > 0 ? throttled : refill.remainingNanos(0);
   }
 
-  private boolean onlySmallMayFollow() {
+  private boolean onlySmallAllowed() {
     return pendingBytes - queue.bytes() >= entryBytesMax() || bulkThrottle.pauseNanos() > 0;
   }
 
@@ -254,7 +254,7 @@ public final class EntryBatcher implements AutoCloseable {
 
   private void run() {
     while (true) {
-      List<Pending> gathered;
+      List<Pending> entry;
       lock.lock();
       try {
         awaitDue();
@@ -262,12 +262,12 @@ public final class EntryBatcher implements AutoCloseable {
         if (closed) {
           return;
         }
-        gathered = isDue() ? gather() : List.of(); // Another thread may have sent it meanwhile.
+        entry = isDue() ? takeEntry() : List.of(); // Another thread may have sent it meanwhile.
       } finally {
         lock.unlock();
       }
-      if (!gathered.isEmpty()) {
-        send(gathered);
+      if (!entry.isEmpty()) {
+        send(entry);
       }
     }
   }
@@ -304,38 +304,38 @@ public final class EntryBatcher implements AutoCloseable {
   }
 
   /** Takes the next entry from the queue; when it is not empty, the caller must send it. */
-  private List<Pending> gather() {
-    List<Pending> gathered = new ArrayList<>();
-    boolean smallOnly = onlySmallMayFollow();
+  private List<Pending> takeEntry() {
+    List<Pending> entry = new ArrayList<>();
+    boolean smallOnly = onlySmallAllowed();
     // Entries of small commands must not fill the in-flight limit by themselves, or large commands
     // would starve.
     int bytesMax =
         entryBytesMax() / (smallOnly ? limits.entriesInFlightMax() : 1) - DataEntry.HEADER_BYTES;
-    while (gathered.isEmpty() && (smallOnly ? queue.hasSmall() : !queue.isEmpty())) {
+    while (entry.isEmpty() && (smallOnly ? queue.hasSmall() : !queue.isEmpty())) {
       for (Pending next : smallOnly ? queue.takeSmall(bytesMax) : queue.take(bytesMax)) {
         if (next.outcome().isDone()) {
           pendingBytes -= next.sizeBytes(); // It timed out in the queue.
         } else {
-          gathered.add(next);
+          entry.add(next);
         }
       }
     }
-    if (!gathered.isEmpty()) {
+    if (!entry.isEmpty()) {
       sending = true;
       refill.sent();
       entriesInFlight++;
-      answeredSinceSent = false;
-      smallFollowed = smallOnly;
+      completedSinceSent = false;
+      smallEntrySent = smallOnly;
     }
-    return gathered;
+    return entry;
   }
 
-  private void send(List<Pending> gathered) {
-    times.ended(StageTimes.Stage.QUEUE, oldestQueuedNanos(gathered));
+  private void send(List<Pending> entry) {
+    times.ended(StageTimes.Stage.QUEUE, oldestQueuedNanos(entry));
     long sentNanos = System.nanoTime();
     CompletableFuture<SubmissionOutcome> submitted;
     try {
-      List<Command> commands = gathered.stream().map(Pending::command).toList();
+      List<Command> commands = entry.stream().map(Pending::command).toList();
       submitted = proposals.submit(new DataEntry(clock.millis(), commands));
     } catch (RuntimeException e) {
       submitted = CompletableFuture.failedFuture(e);
@@ -350,12 +350,12 @@ public final class EntryBatcher implements AutoCloseable {
       lock.unlock();
     }
     // The callback reports results through the commands' futures, so its own future is unused.
-    var _ = submitted.whenComplete((submission, e) -> answered(gathered, sentNanos, submission, e));
+    var _ = submitted.whenComplete((submission, e) -> completed(entry, sentNanos, submission, e));
   }
 
-  private static long oldestQueuedNanos(List<Pending> gathered) {
-    long oldest = gathered.getFirst().queuedNanos();
-    for (Pending pending : gathered) {
+  private static long oldestQueuedNanos(List<Pending> entry) {
+    long oldest = entry.getFirst().queuedNanos();
+    for (Pending pending : entry) {
       if (pending.queuedNanos() - oldest < 0) {
         oldest = pending.queuedNanos();
       }
@@ -363,21 +363,21 @@ public final class EntryBatcher implements AutoCloseable {
     return oldest;
   }
 
-  private void answered(
-      List<Pending> gathered,
+  private void completed(
+      List<Pending> entry,
       long sentNanos,
       @Nullable SubmissionOutcome submission,
       @Nullable Throwable failure) {
     lock.lock();
     try {
       entriesInFlight--;
-      answeredSinceSent = true;
-      smallFollowed = false;
-      long bytes = gathered.stream().mapToLong(Pending::sizeBytes).sum();
+      completedSinceSent = true;
+      smallEntrySent = false;
+      long bytes = entry.stream().mapToLong(Pending::sizeBytes).sum();
       pendingBytes -= bytes;
       long tookNanos = System.nanoTime() - sentNanos;
-      bulkThrottle.answered(bytes, tookNanos);
-      refill.completed(gathered.size(), bytes, queue.bytes(), tookNanos);
+      bulkThrottle.completed(bytes, tookNanos);
+      refill.completed(entry.size(), bytes, queue.bytes(), tookNanos);
       // Also wake the sender during a pause, so that it can start a timed wait.
       if (pauses > 0 || pauseNanos() > 0 || isDue()) {
         changed.signalAll();
@@ -386,34 +386,34 @@ public final class EntryBatcher implements AutoCloseable {
       lock.unlock();
     }
     List<? extends Outcome> outcomes =
-        submission == null ? unknown(gathered, failure) : outcomes(gathered, submission);
-    for (int i = 0; i < gathered.size(); i++) {
-      gathered.get(i).outcome().complete(outcomes.get(i));
+        submission == null ? unknown(entry, failure) : outcomes(entry, submission);
+    for (int i = 0; i < entry.size(); i++) {
+      entry.get(i).outcome().complete(outcomes.get(i));
     }
   }
 
   private static List<? extends Outcome> outcomes(
-      List<Pending> gathered, SubmissionOutcome submission) {
+      List<Pending> entry, SubmissionOutcome submission) {
     return switch (submission) {
-      case Committed(ByteBuffer reply) -> replies(gathered, reply);
+      case Committed(ByteBuffer reply) -> replies(entry, reply);
       case NotLeader(var leader, boolean unknown) ->
-          same(gathered, new Outcome.NotLeader(leader, unknown));
-      case Rejected _ -> same(gathered, new Busy(BUSY_RETRY_MILLIS));
-      case Unknown(String why) -> same(gathered, new UnknownOutcome(why));
+          forAll(entry, new Outcome.NotLeader(leader, unknown));
+      case Rejected _ -> forAll(entry, new Busy(BUSY_RETRY_MILLIS));
+      case Unknown(String why) -> forAll(entry, new UnknownOutcome(why));
     };
   }
 
-  private static List<? extends Outcome> replies(List<Pending> gathered, ByteBuffer reply) {
+  private static List<? extends Outcome> replies(List<Pending> entry, ByteBuffer reply) {
     try {
       List<Outcome.Applied> outcomes = EntryReply.decode(reply).outcomes();
-      if (outcomes.size() == gathered.size()) {
-        return answers(gathered, outcomes);
+      if (outcomes.size() == entry.size()) {
+        return retryMispredicted(entry, outcomes);
       }
-      return same(
-          gathered,
-          new UnknownOutcome("expected " + gathered.size() + " outcomes, was " + outcomes.size()));
+      return forAll(
+          entry,
+          new UnknownOutcome("expected " + entry.size() + " outcomes, was " + outcomes.size()));
     } catch (MalformedEntryException e) {
-      return unknown(gathered, e);
+      return unknown(entry, e);
     }
   }
 
@@ -422,25 +422,25 @@ public final class EntryBatcher implements AutoCloseable {
    * producer retries. It means that {@link DirectAppends} predicted the wrong end offset because an
    * earlier batch was rejected.
    */
-  private static List<Outcome> answers(List<Pending> gathered, List<Outcome.Applied> outcomes) {
-    List<Outcome> answers = new ArrayList<>(outcomes);
-    for (int i = 0; i < answers.size(); i++) {
-      if (answers.get(i) instanceof Outcome.Conflict
-          && gathered.get(i).command() instanceof Command.Append append
+  private static List<Outcome> retryMispredicted(
+      List<Pending> entry, List<Outcome.Applied> outcomes) {
+    List<Outcome> results = new ArrayList<>(outcomes);
+    for (int i = 0; i < results.size(); i++) {
+      if (results.get(i) instanceof Outcome.Conflict
+          && entry.get(i).command() instanceof Command.Append append
           && append.expectedOffset() == Command.Append.ANY_OFFSET) {
-        answers.set(i, new Busy(BUSY_RETRY_MILLIS));
+        results.set(i, new Busy(BUSY_RETRY_MILLIS));
       }
     }
-    return answers;
+    return results;
   }
 
-  private static List<? extends Outcome> unknown(
-      List<Pending> gathered, @Nullable Throwable failure) {
-    return same(gathered, new UnknownOutcome(String.valueOf(failure)));
+  private static List<? extends Outcome> unknown(List<Pending> entry, @Nullable Throwable failure) {
+    return forAll(entry, new UnknownOutcome(String.valueOf(failure)));
   }
 
-  private static List<Outcome> same(List<Pending> gathered, Outcome outcome) {
-    return gathered.stream().map(_ -> outcome).toList();
+  private static List<Outcome> forAll(List<Pending> entry, Outcome outcome) {
+    return entry.stream().map(_ -> outcome).toList();
   }
 
   /** Rejects the queued commands. Those in flight complete normally or time out. */
@@ -453,7 +453,7 @@ public final class EntryBatcher implements AutoCloseable {
     } finally {
       lock.unlock();
     }
-    refuseQueued(new Outcome.NotLeader(null, false));
+    rejectQueued(new Outcome.NotLeader(null, false));
     boolean interrupted = false;
     while (true) {
       try {

@@ -6,7 +6,7 @@ import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.DirectAppend;
 import dev.funes.replication.command.DataEntry;
-import dev.funes.replication.propose.BulkThrottle.Others;
+import dev.funes.replication.propose.BulkThrottle.Contention;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -23,18 +23,20 @@ import java.util.function.LongSupplier;
 public final class SmallProducers {
 
   private static final long ACTIVE_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final int LITTLE_BYTES_PER_S = 2 << 20;
+  private static final int LOW_VOLUME_BYTES_PER_SECOND = 2 << 20;
 
   /** Allows a burst of a quarter of a second's bytes. */
   private static final long BURST_NANOS_MAX = ACTIVE_NANOS / 4;
 
   /** A producer that shares its bucket with a high-volume producer counts as high-volume. */
-  private static final int PLACES = 1 << 10;
+  private static final int BUCKETS = 1 << 10;
 
   private final LongSupplier nanos;
 
-  /** The time at which each leaky bucket is empty, draining at {@link #LITTLE_BYTES_PER_S}. */
-  private final AtomicLongArray doneNanos = new AtomicLongArray(PLACES);
+  /**
+   * The time at which each leaky bucket is empty, draining at {@link #LOW_VOLUME_BYTES_PER_SECOND}.
+   */
+  private final AtomicLongArray drainedNanos = new AtomicLongArray(BUCKETS);
 
   /** The time of the last low-volume append, by Raft group. */
   private final Map<RaftGroupId, Long> smallNanos = new ConcurrentHashMap<>();
@@ -42,8 +44,8 @@ public final class SmallProducers {
   public SmallProducers(LongSupplier nanos) {
     this.nanos = nanos;
     long now = nanos.getAsLong();
-    for (int i = 0; i < PLACES; i++) {
-      doneNanos.set(i, now);
+    for (int i = 0; i < BUCKETS; i++) {
+      drainedNanos.set(i, now);
     }
   }
 
@@ -53,11 +55,11 @@ public final class SmallProducers {
     for (Command command : entry.commands()) {
       if (command instanceof DirectAppend direct) {
         long producerId = direct.batch().producerId();
-        var _ = count((int) producerId & (PLACES - 1), direct.batch().sizeBytes(), now);
+        var _ = count((int) producerId & (BUCKETS - 1), direct.batch().sizeBytes(), now);
       } else if (command instanceof Append(_, var batch, _)
           && batch.remaining() >= RecordBatch.HEADER_BYTES) {
         long producerId = RecordBatch.producerIdAt(batch, batch.position());
-        long aheadNanos = count((int) producerId & (PLACES - 1), batch.remaining(), now);
+        long aheadNanos = count((int) producerId & (BUCKETS - 1), batch.remaining(), now);
         if (batch.remaining() <= CommandQueue.SMALL_BYTES_MAX && aheadNanos <= BURST_NANOS_MAX) {
           smallNanos.put(group, now);
         }
@@ -69,23 +71,24 @@ public final class SmallProducers {
    * Adds bytes to a bucket and returns its time to drain. Concurrent apply threads may lose an
    * update, which later appends make up for.
    */
-  private long count(int place, int bytes, long now) {
+  private long count(int bucket, int bytes, long now) {
     long aheadNanos =
-        Math.max(0, doneNanos.get(place) - now) + bytes * ACTIVE_NANOS / LITTLE_BYTES_PER_S;
-    doneNanos.set(place, now + Math.min(aheadNanos, ACTIVE_NANOS));
+        Math.max(0, drainedNanos.get(bucket) - now)
+            + bytes * ACTIVE_NANOS / LOW_VOLUME_BYTES_PER_SECOND;
+    drainedNanos.set(bucket, now + Math.min(aheadNanos, ACTIVE_NANOS));
     return aheadNanos;
   }
 
   /** Returns where low-volume producers are active, relative to this Raft group. */
-  public Others seenFrom(RaftGroupId group) {
+  public Contention contentionFor(RaftGroupId group) {
     long now = nanos.getAsLong();
-    Others seen = Others.NOWHERE;
+    Contention seen = Contention.NONE;
     for (Map.Entry<RaftGroupId, Long> small : smallNanos.entrySet()) {
       if (now - small.getValue() <= ACTIVE_NANOS) {
         if (small.getKey().equals(group)) {
-          return Others.HERE;
+          return Contention.SAME_GROUP;
         }
-        seen = Others.BESIDE;
+        seen = Contention.SAME_NODE;
       }
     }
     return seen;

@@ -34,7 +34,7 @@ final class RemoteCache {
   /** Readers get a failure once no download has succeeded for this long, as with a hung mount. */
   static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
-  private static final long ROOM_RETRY_MILLIS = 20;
+  private static final long CAPACITY_RETRY_MILLIS = 20;
   private static final long DOWNLOAD_RETRY_MILLIS = 2_000;
   private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -88,7 +88,7 @@ final class RemoteCache {
   private long succeededNanos;
 
   /** Shared, or a reader of many partitions would be woken once for each, again and again. */
-  private CompletableFuture<Boolean> roomRetry = CompletableFuture.completedFuture(true);
+  private CompletableFuture<Boolean> capacityRetry = CompletableFuture.completedFuture(true);
 
   RemoteCache(long bytesMax, Executor downloads, LongSupplier nanos) {
     this.bytesMax = bytesMax;
@@ -115,10 +115,10 @@ final class RemoteCache {
       entry = null;
     }
     if (entry == null) {
-      if (!makeRoom(item.sizeBytes())) {
+      if (!evictFor(item.sizeBytes())) {
         entries.values().forEach(this::requireResponse);
-        roomRetry = renewed(roomRetry, ROOM_RETRY_MILLIS);
-        throw new NotCachedException(roomRetry);
+        capacityRetry = renewed(capacityRetry, CAPACITY_RETRY_MILLIS);
+        throw new NotCachedException(capacityRetry);
       }
       entry = start(item, UNUSED_NANOS_MAX);
     }
@@ -141,7 +141,7 @@ final class RemoteCache {
     }
     if (entry == null
         && unusedBytes + item.sizeBytes() <= bytesMax / 2
-        && makeRoom(item.sizeBytes())) {
+        && evictFor(item.sizeBytes())) {
       entry = start(item, PREFETCHED_NANOS_MAX);
     }
     return entry == null ? null : item.type().cast(entry.value);
@@ -182,7 +182,7 @@ final class RemoteCache {
   }
 
   /** Evicts nothing unless that frees enough space: the chunk's manifest is still needed. */
-  private boolean makeRoom(int needed) {
+  private boolean evictFor(int needed) {
     if (unusedBytes + needed > bytesMax) {
       expireUnused();
     }

@@ -47,12 +47,12 @@ public final class Scrubber implements AutoCloseable {
    */
   private static final long FIRST_MILLIS_MAX = 60_000;
 
-  private static final long NAP_MILLIS = 100;
+  private static final long POLL_MILLIS = 100;
   private static final long MISSING_NANOS = TimeUnit.SECONDS.toNanos(3);
   private static final long CLOSE_MILLIS_MAX = 2_000;
 
   private record Task(PartitionId partition, PartitionLog log, long baseOffset) {
-    SegmentId place() {
+    SegmentId segmentId() {
       return new SegmentId(partition, baseOffset);
     }
   }
@@ -65,12 +65,12 @@ public final class Scrubber implements AutoCloseable {
   private final Thread thread;
   private final Queue<Task> suspects = new ConcurrentLinkedQueue<>();
   private final Set<SegmentId> suspected = ConcurrentHashMap.newKeySet();
-  private final AtomicBoolean wanted = new AtomicBoolean();
+  private final AtomicBoolean passRequested = new AtomicBoolean();
   private volatile boolean running;
   private volatile long passDoneBytes;
   private volatile long passTotalBytes;
   private final AtomicLong passes = new AtomicLong();
-  private long askedForMissingNanos = System.nanoTime();
+  private long missingPolledNanos = System.nanoTime();
 
   /**
    * Creates a scrubber that does nothing before {@link #begin}.
@@ -100,21 +100,21 @@ public final class Scrubber implements AutoCloseable {
 
   /** Requests a full pass. If one is running, another follows it. */
   public void startNow() {
-    wanted.set(true);
+    passRequested.set(true);
   }
 
   /** Queues a check of the segment in which a reader found corruption. Thread-safe and cheap. */
   public void suspect(PartitionId partition, PartitionLog log, long offset) {
     long base = new LogScrub(log).segmentOf(offset);
     Task task = new Task(partition, log, base);
-    if (base >= 0 && suspected.add(task.place())) {
+    if (base >= 0 && suspected.add(task.segmentId())) {
       suspects.add(task);
     }
   }
 
   public ScrubStatus status() {
     return repairer.status(
-        running || wanted.get(),
+        running || passRequested.get(),
         passDoneBytes,
         Math.max(passTotalBytes, passDoneBytes),
         passes.get());
@@ -124,11 +124,11 @@ public final class Scrubber implements AutoCloseable {
     try {
       long untilPass = Math.min(limits.intervalMillis(), FIRST_MILLIS_MAX);
       while (true) {
-        pace.sleepMillis(NAP_MILLIS);
-        untilPass -= NAP_MILLIS;
+        pace.sleepMillis(POLL_MILLIS);
+        untilPass -= POLL_MILLIS;
         try {
-          lookAtSuspects();
-          if (wanted.get() || (limits.intervalMillis() > 0 && untilPass <= 0)) {
+          checkSuspects();
+          if (passRequested.get() || (limits.intervalMillis() > 0 && untilPass <= 0)) {
             untilPass = limits.intervalMillis(); // A failed pass is not repeated at once.
             pass();
           }
@@ -147,7 +147,7 @@ public final class Scrubber implements AutoCloseable {
   }
 
   private void pass() throws InterruptedException {
-    List<Task> tasks = tasks(wanted.get() || passes.get() > 0);
+    List<Task> tasks = tasks(passRequested.get() || passes.get() > 0);
     long total = 0;
     for (Task task : tasks) {
       total += new LogScrub(task.log).bytes(task.baseOffset);
@@ -155,13 +155,13 @@ public final class Scrubber implements AutoCloseable {
     passDoneBytes = 0;
     passTotalBytes = total;
     running = true;
-    wanted.set(false);
+    passRequested.set(false);
     ScrubStatus before = status();
     LOG.info("scrub started: {} segments, {} bytes", tasks.size(), total);
     long done = 0;
     for (Task task : tasks) {
-      lookAtSuspects();
-      look(task, true);
+      checkSuspects();
+      checkAndRepair(task, true);
       done += new LogScrub(task.log).bytes(task.baseOffset);
       passDoneBytes = done;
     }
@@ -191,10 +191,10 @@ public final class Scrubber implements AutoCloseable {
   }
 
   private void suspectMissing() {
-    if (System.nanoTime() - askedForMissingNanos < MISSING_NANOS) {
+    if (System.nanoTime() - missingPolledNanos < MISSING_NANOS) {
       return;
     }
-    askedForMissingNanos = System.nanoTime();
+    missingPolledNanos = System.nanoTime();
     for (DataGroup group : groups.get()) {
       group
           .groupState()
@@ -217,15 +217,15 @@ public final class Scrubber implements AutoCloseable {
     }
   }
 
-  private void lookAtSuspects() throws InterruptedException {
+  private void checkSuspects() throws InterruptedException {
     suspectMissing();
     repairer.retainPartitions(this::exists);
     for (SegmentRepairer.Target due : repairer.due()) {
-      look(new Task(due.partition(), due.log(), due.baseOffset()), false);
+      checkAndRepair(new Task(due.partition(), due.log(), due.baseOffset()), false);
     }
     for (Task task = suspects.poll(); task != null; task = suspects.poll()) {
-      suspected.remove(task.place());
-      look(task, false);
+      suspected.remove(task.segmentId());
+      checkAndRepair(task, false);
     }
   }
 
@@ -234,10 +234,10 @@ public final class Scrubber implements AutoCloseable {
         .anyMatch(group -> group.groupState().partitions().log(partition) != null);
   }
 
-  private void look(Task task, boolean fromDisk) throws InterruptedException {
+  private void checkAndRepair(Task task, boolean fromDisk) throws InterruptedException {
     var target = new SegmentRepairer.Target(task.partition, task.log, task.baseOffset);
     try {
-      repairer.look(target, fromDisk);
+      repairer.checkAndRepair(target, fromDisk);
     } catch (IOException e) {
       repairer.unreadable(target, e);
     } catch (IllegalStateException e) {

@@ -32,20 +32,20 @@ final class SegmentRepairer {
   private static final int LOGGED_MAX = 5;
 
   /** The disk space that a repair must leave free. */
-  private static final long ROOM_BYTES = 64L << 20;
+  private static final long HEADROOM_BYTES = 64L << 20;
 
   private static final long RETRY_MILLIS_MIN = 1_000;
   private static final long RETRY_MILLIS_MAX = 5 * 60_000;
 
   /** A segment of a partition. */
   record Target(PartitionId partition, PartitionLog log, long baseOffset) {
-    SegmentId place() {
+    SegmentId segmentId() {
       return new SegmentId(partition, baseOffset);
     }
   }
 
   /** The corrupt positions and the retry state of one segment. */
-  private static final class Case {
+  private static final class PendingRepair {
     final Target target;
     final long generation;
     final Set<Long> positions = new HashSet<>();
@@ -53,7 +53,7 @@ final class SegmentRepairer {
     long retryMillis = RETRY_MILLIS_MIN;
     long dueNanos;
 
-    Case(Target target, long generation) {
+    PendingRepair(Target target, long generation) {
       this.target = target;
       this.generation = generation;
     }
@@ -65,10 +65,10 @@ final class SegmentRepairer {
   }
 
   private final Path directory;
-  private final Path work;
+  private final Path temporaryFile;
   private final Pacer pace;
   // This field and those below are guarded by this.
-  private final Map<SegmentId, Case> cases = new HashMap<>();
+  private final Map<SegmentId, PendingRepair> pending = new HashMap<>();
   private ReplicaBatches others =
       _ ->
           (_, _) -> {
@@ -84,16 +84,16 @@ final class SegmentRepairer {
    */
   SegmentRepairer(Path directory, Pacer pace) {
     this.directory = directory;
-    this.work = directory.resolve("segment");
+    this.temporaryFile = directory.resolve("segment");
     this.pace = pace;
   }
 
   synchronized void repairFrom(ReplicaBatches replicas) {
     others = replicas;
     try {
-      Files.deleteIfExists(work); // A crash may have left it.
+      Files.deleteIfExists(temporaryFile); // A crash may have left it.
     } catch (IOException e) {
-      LOG.warn("{} could not be deleted", work, e);
+      LOG.warn("{} could not be deleted", temporaryFile, e);
     }
   }
 
@@ -107,8 +107,8 @@ final class SegmentRepairer {
         corruptBatches,
         repairedBatches,
         repairedIndexes,
-        cases.size(),
-        cases.values().stream()
+        pending.size(),
+        pending.values().stream()
             .map(each -> each.why)
             .filter(why -> !why.isEmpty())
             .findFirst()
@@ -117,23 +117,23 @@ final class SegmentRepairer {
 
   /** Stops tracking deleted partitions, whose logs stay open until a later checkpoint. */
   synchronized void retainPartitions(Predicate<PartitionId> exists) {
-    cases.keySet().removeIf(segment -> !exists.test(segment.partition()));
+    pending.keySet().removeIf(segment -> !exists.test(segment.partition()));
   }
 
   /** Returns the corrupt segments that are due for a retry, and removes the obsolete ones. */
   synchronized List<Target> due() {
-    cases.values().removeIf(Case::isObsolete);
+    pending.values().removeIf(PendingRepair::isObsolete);
     long now = System.nanoTime();
-    return cases.values().stream()
+    return pending.values().stream()
         .filter(each -> each.dueNanos - now <= 0)
         .map(each -> each.target)
         .toList();
   }
 
-  void look(Target target, boolean fromDisk) throws IOException, InterruptedException {
+  void checkAndRepair(Target target, boolean fromDisk) throws IOException, InterruptedException {
     long generation = new LogScrub(target.log).generation(target.baseOffset);
     switch (check(target, fromDisk)) {
-      case SegmentFinding.Gone _ -> over(target, 0, 0);
+      case SegmentFinding.Gone _ -> resolved(target, 0, 0);
       case SegmentFinding.Intact(long bytes, boolean indexRebuilt) -> {
         if (indexRebuilt) {
           LOG.warn(
@@ -141,7 +141,7 @@ final class SegmentRepairer {
               target.partition,
               target.baseOffset);
         }
-        over(target, bytes, indexRebuilt ? 1 : 0);
+        resolved(target, bytes, indexRebuilt ? 1 : 0);
       }
       case SegmentFinding.Corrupt corrupt -> {
         report(target, generation, corrupt);
@@ -159,10 +159,10 @@ final class SegmentRepairer {
     }
   }
 
-  private synchronized void over(Target target, long bytes, int indexes) {
+  private synchronized void resolved(Target target, long bytes, int indexes) {
     scrubbedBytes += bytes;
     repairedIndexes += indexes;
-    Case known = cases.remove(target.place());
+    PendingRepair known = pending.remove(target.segmentId());
     if (known != null && bytes > 0 && !known.isObsolete()) {
       // The segment is readable again, even if no repair ran.
       repairedBatches += known.positions.size();
@@ -171,25 +171,25 @@ final class SegmentRepairer {
 
   private synchronized void report(Target target, long generation, SegmentFinding.Corrupt corrupt) {
     scrubbedBytes += corrupt.bytes();
-    Case known =
-        cases.merge(
-            target.place(),
-            new Case(target, generation),
+    PendingRepair known =
+        pending.merge(
+            target.segmentId(),
+            new PendingRepair(target, generation),
             (old, fresh) -> old.isObsolete() ? fresh : old);
-    int news = 0;
+    int newlyFound = 0;
     for (BatchCorruption corruption : corrupt.corruptions()) {
       if (known.positions.add(corruption.position())) {
         corruptBatches++;
-        if (++news <= LOGGED_MAX) {
+        if (++newlyFound <= LOGGED_MAX) {
           LOG.error("partition {}: {}", target.partition, corruption);
         }
       }
     }
-    if (news > LOGGED_MAX) {
+    if (newlyFound > LOGGED_MAX) {
       LOG.error(
           "partition {}: {} more corrupt ranges in {}",
           target.partition,
-          news - LOGGED_MAX,
+          newlyFound - LOGGED_MAX,
           corrupt.file());
     }
   }
@@ -201,22 +201,22 @@ final class SegmentRepairer {
     }
     Files.createDirectories(directory);
     LogScrub scrub = new LogScrub(target.log);
-    long neededBytes = scrub.bytes(target.baseOffset) + ROOM_BYTES;
+    long neededBytes = scrub.bytes(target.baseOffset) + HEADROOM_BYTES;
     if (directory.toFile().getUsableSpace() < neededBytes) {
       failed(target, "not enough free disk space: the repair needs " + neededBytes + " bytes");
       return;
     }
     SegmentRepair outcome =
-        scrub.repair(target.baseOffset, replicas.of(target.partition), work, pace);
+        scrub.repair(target.baseOffset, replicas.of(target.partition), temporaryFile, pace);
     switch (outcome) {
-      case SegmentRepair.Gone _ -> over(target, 0, 0);
+      case SegmentRepair.Gone _ -> resolved(target, 0, 0);
       case SegmentRepair.Done(int batches, long bytes) -> {
         LOG.warn(
             "partition {}: repaired segment {} with {} batches from another replica",
             target.partition,
             target.baseOffset,
             batches);
-        over(target, bytes, 0);
+        resolved(target, bytes, 0);
       }
       case SegmentRepair.Failed(String why) -> failed(target, why);
     }
@@ -226,13 +226,13 @@ final class SegmentRepairer {
   synchronized void unreadable(Target target, IOException cause) {
     long generation = new LogScrub(target.log).generation(target.baseOffset);
     if (generation >= 0) {
-      cases.putIfAbsent(target.place(), new Case(target, generation));
+      pending.putIfAbsent(target.segmentId(), new PendingRepair(target, generation));
       failed(target, cause.toString());
     }
   }
 
   private synchronized void failed(Target target, String why) {
-    Case known = cases.get(target.place());
+    PendingRepair known = pending.get(target.segmentId());
     if (known == null) {
       return;
     }

@@ -130,7 +130,7 @@ class DirectAppendsTest {
 
   @Test
   @Tag("slow")
-  void whateverHappensTheReplicasHaveWhatWasAnswered() throws IOException {
+  void replicasKeepEveryAcknowledgedBatchUnderRandomFaults() throws IOException {
     for (int partition = 0; partition < PARTITIONS; partition++) {
       submit(new Command.PutPartition(id(partition), "orders", TestCommands.SMALL));
       expected.put(id(partition), new ArrayList<>());
@@ -138,16 +138,16 @@ class DirectAppendsTest {
     for (int step = 0; step < STEPS; step++) {
       nowMillis += random.nextInt(20);
       switch (random.nextInt(100)) {
-        case 0 -> loseTheLead();
+        case 0 -> loseLeadership();
         case 1, 2 -> crashTheFollower();
         case 3, 4 -> (random.nextBoolean() ? leader : follower).finishCheckpoints();
         case 5 -> nowMillis += random.nextInt(100_000); // A segment may be too old.
-        default -> goOn();
+        default -> resume();
       }
     }
     applyAllOnTheLeader();
     while (followerApplied < leaderApplied) {
-      followerGoesOn();
+      advanceFollower();
     }
 
     assertThat(follower.fingerprint()).isEqualTo(leader.fingerprint());
@@ -182,7 +182,7 @@ class DirectAppendsTest {
   }
 
   @Test
-  void aBatchThatIsNotThereIsDamageAndNoOtherBatch() throws IOException {
+  void aMissingBatchReadsAsCorruptAndNeverAsAnotherBatch() throws IOException {
     DirectAppend second = putOneAndNameTheSecond();
     ByteBuffer command = new DataEntry(nowMillis, List.of(second)).encode();
 
@@ -194,12 +194,12 @@ class DirectAppendsTest {
   }
 
   @Test
-  void whatAFollowerHasJustWrittenComesFromTheDiskAndIsChecked() throws IOException {
+  void aFollowerReadsNewBatchesFromDiskAndVerifiesThem() throws IOException {
     putOnTheLeader();
     submit(new Command.Append(id(0), TestCommands.batch("whole")));
     applyAllOnTheLeader();
     while (followerApplied < 2) {
-      followerGoesOn();
+      advanceFollower();
     }
     Path partitions = directory.resolve("follower").resolve(PartitionFiles.DIRECTORY);
     Path file = SegmentPrefix.file(new PartitionFiles(partitions).directory(id(0), "orders"), 0);
@@ -212,13 +212,13 @@ class DirectAppendsTest {
   }
 
   @Test
-  void aStandInIsNotServedAndIsLeftForRepair() throws IOException {
+  void aPlaceholderIsNotServedAndIsLeftForRepair() throws IOException {
     putOnTheLeader();
     submit(new Command.Append(id(0), TestCommands.batch("whole")));
     submit(new Command.Append(id(0), TestCommands.batch("lost")));
     applyAllOnTheLeader();
     while (followerApplied < 2) {
-      followerGoesOn();
+      advanceFollower();
     }
     Path partitions = directory.resolve("leader").resolve(PartitionFiles.DIRECTORY);
     Files.delete(SegmentPrefix.file(new PartitionFiles(partitions).directory(id(0), "orders"), 0));
@@ -238,7 +238,7 @@ class DirectAppendsTest {
   }
 
   @Test
-  void aDuplicateDisplacesOnlyWhatWasUnderWayBehindIt() throws IOException {
+  void aDuplicateDisplacesOnlyTheBatchesInFlightBehindIt() throws IOException {
     putOnTheLeader();
     submit(new Command.Append(id(0), TestCommands.batch(PRODUCER, 0, 0, "once")));
     applyOnTheLeader();
@@ -263,7 +263,7 @@ class DirectAppendsTest {
     submit(new Command.Append(id(0), TestCommands.batch(value)));
     applyAllOnTheLeader();
     while (followerApplied < leaderApplied) {
-      followerGoesOn();
+      advanceFollower();
     }
 
     assertThat(directEntries).isEqualTo(2);
@@ -306,7 +306,7 @@ class DirectAppendsTest {
     return new DirectAppend(id(0), "orders", new AppendPlace(7, 100), header);
   }
 
-  private void goOn() throws IOException {
+  private void resume() throws IOException {
     int next = random.nextInt(3);
     if (next == 0 && raftLog.size() - leaderApplied < IN_FLIGHT_MAX) {
       Command[] commands = new Command[1 + random.nextInt(4)];
@@ -317,7 +317,7 @@ class DirectAppendsTest {
     } else if (next == 1 && leaderApplied < raftLog.size()) {
       applyOnTheLeader();
     } else {
-      followerGoesOn();
+      advanceFollower();
     }
   }
 
@@ -389,7 +389,7 @@ class DirectAppendsTest {
   }
 
   /** It writes what the leader has in its log, and applies what the leader has applied. */
-  private void followerGoesOn() throws IOException {
+  private void advanceFollower() throws IOException {
     if (followerWritten < raftLog.size()
         && (followerApplied == followerWritten || random.nextBoolean())) {
       write(follower, raftLog.get(followerWritten), followerWritten);
@@ -408,7 +408,7 @@ class DirectAppendsTest {
   }
 
   /** The next leader may or may not commit the unapplied entries. None gets a response. */
-  private void loseTheLead() throws IOException {
+  private void loseLeadership() throws IOException {
     int kept = leaderApplied + random.nextInt(raftLog.size() - leaderApplied + 1);
     List<Logged> lost = raftLog.subList(leaderApplied, raftLog.size());
     List.copyOf(lost).forEach(each -> each.unknown.run());

@@ -78,7 +78,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void aMemberCommitsWhatItHolds() throws IOException {
+  void aMemberCommitsForItsOwnPartitions() throws IOException {
     running();
 
     assertThat(apply(commit("one", 3, P0, 5))).isEqualTo(new Done());
@@ -101,7 +101,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void ofACommitThatMayNotNothingIsStored() throws IOException {
+  void aRejectedCommitStoresNothing() throws IOException {
     running();
 
     CommitOffsets both = new CommitOffsets(GROUP, "one", 9, List.of(offset(P0, 5), offset(P1, 6)));
@@ -111,7 +111,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void whoIsNoMemberCommitsOnlyWhatNobodyHolds() throws IOException {
+  void aNonMemberCommitsOnlyForUnownedPartitions() throws IOException {
     assertThat(apply(commit("", 0, P0, 1))).as("without any record").isEqualTo(new Done());
     running();
 
@@ -123,7 +123,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void theNewHolderIsJudgedByWithinTheSameEntry() throws IOException {
+  void aNewOwnerTakesEffectWithinTheSameEntry() throws IOException {
     GroupRecord running = running();
     GroupRecord moved =
         running.next(
@@ -169,7 +169,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void aResetIsToldWithWhatWasBefore() throws IOException {
+  void aResetRecordsThePreviousOffsets() throws IOException {
     apply(commit("", 0, P0, 5));
     apply(commit("", 0, P1, 6));
 
@@ -199,7 +199,7 @@ class GroupCommandsTest {
 
   /** An undo must work from the history alone, regardless of later commits. */
   @Test
-  void whatWasBeforeAResetCanBeHadAgainExactly() throws IOException {
+  void aResetCanBeUndoneExactly() throws IOException {
     apply(commit("", 0, P0, 5));
     apply(commit("", 0, P1, 6));
     List<GroupOffset> before = keyed().offsets(GROUP);
@@ -243,7 +243,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void aCommitThatChangesNothingIsNotTold() throws IOException {
+  void aCommitThatChangesNothingLeavesNoHistory() throws IOException {
     apply(commit("", 0, P0, 5));
     timeMillis += 10;
     apply(commit("", 0, P0, 5));
@@ -269,7 +269,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void deletedOffsetsAreToldAndAbsentOnesAreNot() throws IOException {
+  void theHistoryRecordsDeletedOffsetsButNotAbsentOnes() throws IOException {
     assertThat(apply(new DeleteOffsets(GROUP, List.of(P0)))).isEqualTo(new Done());
     assertThat(keyed().groups()).isEmpty();
     apply(commit("", 0, P0, 5));
@@ -283,7 +283,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void aDeletedGroupIsAsNeverBefore() throws IOException {
+  void aDeletedGroupLeavesNoState() throws IOException {
     running();
     apply(commit("one", 5, P0, 5));
     apply(new PutBookmark(GROUP, "x", false, 10));
@@ -316,7 +316,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void bookmarksHaveANameOnceAndALimit() throws IOException {
+  void bookmarksHaveUniqueNamesAndALimit() throws IOException {
     assertThat(apply(bookmark("x", false))).as("no offsets").isEqualTo(new UnknownGroup());
     List<Applied> outcomes = applyAll(commit("", 0, P0, 5), bookmark("x", false));
     assertThat(outcomes).containsExactly(new Done(), new Done());
@@ -343,7 +343,7 @@ class GroupCommandsTest {
 
   /** Types 5 and 6, as written by versions without group records and history. */
   @Test
-  void oldRaftLogsMeanWhatTheyMeant() throws IOException {
+  void legacyCommandsKeepTheirMeaning() throws IOException {
     running();
     GroupCommand store =
         new GroupCommand.StoreOffsets(GROUP, List.of(offset(P0, 5), offset(P2, 6)));
@@ -360,7 +360,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void moreGroupsThanAreKeptInMemoryAreJudgedAlike() throws IOException {
+  void groupsEvictedFromTheCacheAreStillValidated() throws IOException {
     int groups = 40;
     for (int i = 0; i < groups; i++) {
       Map<PartitionId, OwnedPartition> held = new TreeMap<>();

@@ -74,7 +74,7 @@ class IdempotenceTest {
   }
 
   @Test
-  void aDuplicateIsOneWhateverWasExpected() throws IOException {
+  void aDuplicateIsDetectedRegardlessOfTheExpectedOffset() throws IOException {
     expecting(0, 0, 0, "a");
     send(0, 1, "b");
 
@@ -93,7 +93,7 @@ class IdempotenceTest {
   }
 
   @Test
-  void whoIsNotIdempotentMayExpectAnEndToo() throws IOException {
+  void aNonIdempotentProducerMayExpectAnOffset() throws IOException {
     Command atStart = new Command.Append(PARTITION, TestCommands.batch("a"), 0);
 
     assertThat(apply(atStart, atStart).outcomes())
@@ -110,7 +110,7 @@ class IdempotenceTest {
   }
 
   @Test
-  void aDuplicateGetsTheFirstAnswer() throws IOException {
+  void aDuplicateGetsTheOriginalOffset() throws IOException {
     assertThat(send(0, 0, "a", "b")).isEqualTo(new Appended(0, false));
     assertThat(send(0, 2, "c")).isEqualTo(new Appended(2, false));
 
@@ -120,7 +120,7 @@ class IdempotenceTest {
   }
 
   @Test
-  void aDuplicateWithinOneEntryIsOneToo() throws IOException {
+  void aDuplicateWithinOneEntryIsDetected() throws IOException {
     List<Outcome.Applied> outcomes =
         apply(append(0, 0, "a"), append(0, 0, "a"), append(0, 1, "b")).outcomes();
 
@@ -129,7 +129,7 @@ class IdempotenceTest {
   }
 
   @Test
-  void aGapIsRefusedAndNamesWhatIsMissing() throws IOException {
+  void aGapIsRejectedWithTheExpectedSequence() throws IOException {
     send(0, 0, "a");
 
     assertThat(send(0, 5, "b")).isEqualTo(new OutOfOrder(1, 5));
@@ -163,7 +163,7 @@ class IdempotenceTest {
   }
 
   @Test
-  void aSilentProducerIsForgottenByTheLeadersClock() throws IOException {
+  void anIdleProducerExpiresByTheLeadersClock() throws IOException {
     timeMillis = 1_000;
     send(0, 0, "a");
 
@@ -174,7 +174,7 @@ class IdempotenceTest {
   }
 
   @Test
-  void producersAreKeptApartByPartitionAndGoWithIt() throws IOException {
+  void producerStateIsPerPartitionAndDeletedWithIt() throws IOException {
     PartitionId other = new PartitionId(2, 0);
     apply(new Command.PutPartition(other, "other", TestCommands.SMALL));
     send(0, 0, "a");

@@ -27,7 +27,7 @@ class OfflineCheckpointTest {
   private int index;
 
   @Test
-  void isWhatACleanStopLeaves() throws IOException {
+  void readsTheCheckpointOfACleanShutdown() throws IOException {
     StateHarness replica = new StateHarness(directory, Long.MAX_VALUE / 2);
     apply(replica, PUT);
     apply(replica, append("a"));
@@ -41,7 +41,7 @@ class OfflineCheckpointTest {
   }
 
   @Test
-  void isThatOfTheLifeThatItKnows() throws IOException {
+  void distinguishesADroppedPartitionFromItsSuccessor() throws IOException {
     StateHarness replica = new StateHarness(directory, 1);
     apply(replica, PUT);
     replica.finishCheckpoints();
@@ -58,7 +58,7 @@ class OfflineCheckpointTest {
   }
 
   @Test
-  void isRefusedWhenItIsDamaged() throws IOException {
+  void rejectsACorruptCheckpoint() throws IOException {
     StateHarness replica = new StateHarness(directory, 1);
     apply(replica, PUT);
     replica.finishCheckpoints();

@@ -199,7 +199,7 @@ class TransactionApplierTest {
   }
 
   @Test
-  void idleIdsExpireAndMakeRoomForNewOnes() {
+  void idleIdsExpireAndFreeCapacity() {
     begin();
     ProducerPair idle = coordinator.accept(init("idle", null)).producer();
     coordinator.applyAll(

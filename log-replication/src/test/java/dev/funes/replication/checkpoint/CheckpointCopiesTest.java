@@ -43,23 +43,23 @@ class CheckpointCopiesTest {
   }
 
   @Test
-  void theNextOneWaitsUntilTheRaftGroupHasGoneOverToTheLast() throws Exception {
+  void aCopyWaitsUntilThePreviousOneIsInstalled() throws Exception {
     assertThat(copy(FIRST)).isEqualTo(FIRST);
 
     CompletableFuture<@Nullable TermIndexed> second = copies.start(LEADER, (_, _) -> SECOND);
     assertThatThrownBy(() -> second.get(300, TimeUnit.MILLISECONDS))
         .isInstanceOf(TimeoutException.class);
-    copies.goneOver();
+    copies.installed();
 
     assertThat(second.get(20, TimeUnit.SECONDS)).isEqualTo(SECOND);
   }
 
   @Test
-  void oneThatWaitsIsGivenUpWhenItsLeaderIsNoneAnyMore() throws Exception {
+  void aLeaderChangeCancelsAWaitingCopy() throws Exception {
     copy(FIRST);
     CompletableFuture<@Nullable TermIndexed> second = copies.start(LEADER, (_, _) -> SECOND);
 
-    copies.leaderIs(new NodeId(2));
+    copies.leaderChanged(new NodeId(2));
 
     assertThatThrownBy(() -> second.get(20, TimeUnit.SECONDS))
         .hasCauseInstanceOf(IOException.class)
@@ -68,7 +68,7 @@ class CheckpointCopiesTest {
   }
 
   @Test
-  void nothingIsWaitedForWhenTheLeaderHadNothingThatHelps() throws Exception {
+  void noInstallIsAwaitedIfTheLeaderHadNoUsableCheckpoint() throws Exception {
     assertThat(copies.start(LEADER, (_, _) -> null).get(20, TimeUnit.SECONDS)).isNull();
 
     assertThat(copy(SECOND)).isEqualTo(SECOND);

@@ -144,7 +144,7 @@ class CheckpointCopyTest {
   }
 
   @Test
-  void onlyWhatIsNotHereIsRead() throws IOException {
+  void onlyMissingDataIsDownloaded() throws IOException {
     StateHarness follower = follower();
     Set<Long> positions = new TreeSet<>();
 
@@ -186,8 +186,8 @@ class CheckpointCopyTest {
   }
 
   @Test
-  void whatIsWholeOfADamagedReplicaIsTakenFromThere() throws IOException {
-    Path corrupt = damagedReplica();
+  void intactSegmentsOfAQuarantinedReplicaAreReused() throws IOException {
+    Path corrupt = corruptReplica();
     Path sealed = segments(corrupt).getFirst();
 
     Path directory = copyToNewReplicaBeside(corrupt);
@@ -197,8 +197,8 @@ class CheckpointCopyTest {
   }
 
   @Test
-  void ofADamagedSegmentOnlyTheRestIsRead() throws IOException {
-    Path corrupt = damagedReplica();
+  void theValidPrefixOfACorruptSegmentIsReused() throws IOException {
+    Path corrupt = corruptReplica();
     Path sealed = segments(corrupt).getFirst();
     Files.write(sealed, flipped(ByteBuffer.wrap(Files.readAllBytes(sealed))).array());
 
@@ -210,7 +210,7 @@ class CheckpointCopyTest {
         .noneMatch(read -> read.endsWith(" from 0"));
   }
 
-  private Path damagedReplica() throws IOException {
+  private Path corruptReplica() throws IOException {
     Path corrupt = root.resolve("node/set-aside/1-1700000000000/group");
     Files.createDirectories(corrupt.getParent());
     copyTree(root.resolve("follower"), corrupt);
@@ -235,7 +235,7 @@ class CheckpointCopyTest {
   }
 
   @Test
-  void aCopyThatWasEndedGoesOnWhereItWas() throws IOException {
+  void anInterruptedCopyResumes() throws IOException {
     StateHarness follower = follower();
     int[] left = {25};
     way =
@@ -278,7 +278,7 @@ class CheckpointCopyTest {
   }
 
   @Test
-  void aSegmentThatComesDamagedIsCopiedAgain() throws IOException {
+  void aCorruptDownloadIsRetried() throws IOException {
     StateHarness follower = follower();
     boolean[] corrupt = {false};
     way =
@@ -299,7 +299,7 @@ class CheckpointCopyTest {
   }
 
   @Test
-  void whatOnlyComesDamagedIsNeverGoneOverTo() throws IOException {
+  void aCopyThatStaysCorruptIsNeverInstalled() throws IOException {
     for (String what : List.of("orders", "state/", "late")) {
       Path directory = root.resolve("damaged-" + what.replace("/", ""));
       copyTree(root.resolve("follower"), directory);
@@ -329,7 +329,7 @@ class CheckpointCopyTest {
   }
 
   @Test
-  void nothingIsCopiedThatHasNoRoom() throws IOException {
+  void aCheckpointThatDoesNotFitIsNotCopied() throws IOException {
     StateHarness follower = follower();
     disk = new DiskReserve.State(1_000_000, 1_000, false);
     assertThatThrownBy(() -> copy(follower))
@@ -342,7 +342,7 @@ class CheckpointCopyTest {
 
   /** Otherwise the pin would expire, and the other node could delete the checkpoint. */
   @Test
-  void whoLooksThroughItsOwnFilesForLongIsHeardOf() throws IOException {
+  void thePinIsRenewedWhileLocalFilesAreVerified() throws IOException {
     StateHarness follower = follower();
     Path directory = root.resolve("follower");
     assertThat(copy(follower)).isNotNull();
@@ -363,7 +363,7 @@ class CheckpointCopyTest {
     for (ManifestPartition each : Objects.requireNonNull(files.arrivedManifest()).partitions()) {
       if (each.topicName().equals("orders")) {
         for (SegmentPosition segment : each.checkpoint().segments()) {
-          copy.copy(List.of(new SegmentCopy.Own(partition, false)), partition, segment);
+          copy.copy(List.of(new SegmentCopy.LocalSource(partition, false)), partition, segment);
         }
       }
     }
@@ -372,7 +372,7 @@ class CheckpointCopyTest {
   }
 
   @Test
-  void aFileThatComesTooShortOrTooLongIsNotTaken() throws IOException {
+  void aFileOfTheWrongSizeIsRejected() throws IOException {
     StateHarness follower = follower();
     way = (_, _, bytes) -> bytes.slice(0, bytes.remaining() - 1);
     assertThatThrownBy(() -> copy(follower)).hasMessageContaining("sent a corrupt copy");
@@ -449,7 +449,7 @@ class CheckpointCopyTest {
   }
 
   @Test
-  void whatIsBeingCopiedIsNotDeleted() throws IOException {
+  void aPinnedCheckpointIsNotDeleted() throws IOException {
     StateHarness follower = follower();
     boolean[] moved = {false};
     way =

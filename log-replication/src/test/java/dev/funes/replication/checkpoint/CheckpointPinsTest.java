@@ -45,7 +45,7 @@ class CheckpointPinsTest {
   }
 
   @Test
-  void readingKeepsItAndSilenceLetsItGo() throws IOException {
+  void aPinExpiresUnlessReadsRenewIt() throws IOException {
     save(20);
     CheckpointListing listing = Objects.requireNonNull(pins.pin(store));
     assertThat(listing.index()).isEqualTo(20);
@@ -74,7 +74,7 @@ class CheckpointPinsTest {
   }
 
   @Test
-  void aPurgeBehindItIsNotHeldUp() throws IOException {
+  void aPinDoesNotBlockThePurgeOfOlderEntries() throws IOException {
     save(20);
     pins.pin(store);
     assertThat(pins.oldest(new TermIndexed(2, 7))).isEqualTo(new TermIndexed(2, 7));

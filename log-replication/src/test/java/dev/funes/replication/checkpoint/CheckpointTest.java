@@ -34,7 +34,7 @@ class CheckpointTest {
   private int index;
 
   @Test
-  void itIsPublishedOnlyWhenItIsDurable() throws IOException {
+  void aCheckpointIsPublishedOnlyWhenItIsDurable() throws IOException {
     StateHarness replica = new StateHarness(directory, 1);
     apply(replica, PUT);
 
@@ -45,7 +45,7 @@ class CheckpointTest {
   }
 
   @Test
-  void oneIsTakenByTimeOnlyWhenAnythingWasApplied() throws IOException {
+  void aTimedCheckpointRequiresANewEntry() throws IOException {
     StateHarness replica = new StateHarness(directory, Long.MAX_VALUE / 2);
     replica.nowMillis.addAndGet(Long.MAX_VALUE / 2);
     replica.state.takeCheckpoint();
@@ -57,7 +57,7 @@ class CheckpointTest {
   }
 
   @Test
-  void withoutOneARestartBeginsEmpty() throws IOException {
+  void aRestartWithoutACheckpointBeginsEmpty() throws IOException {
     StateHarness replica = new StateHarness(directory, Long.MAX_VALUE / 2);
     apply(replica, PUT);
     apply(replica, append("a"));
@@ -115,7 +115,7 @@ class CheckpointTest {
   }
 
   @Test
-  void aCheckpointComesAtOnceAndOnceWhenMuchWasDropped() throws IOException {
+  void aLargeDropTriggersOneImmediateCheckpoint() throws IOException {
     StateHarness replica = new StateHarness(directory, Long.MAX_VALUE / 2);
     apply(replica, PUT);
     while (replica.log(PARTITION).sizeBytes() < Checkpointer.DROPPED_BYTES) {
@@ -133,7 +133,7 @@ class CheckpointTest {
   }
 
   @Test
-  void aPartitionThatComesBackTooSoonDoesNotTouchTheFilesOfItsFormerLife() throws IOException {
+  void aRecreatedPartitionPreservesTheFilesOfTheDroppedOne() throws IOException {
     StateHarness replica = new StateHarness(directory, 1);
     apply(replica, PUT);
     replica.finishCheckpoints();
@@ -216,7 +216,7 @@ class CheckpointTest {
   }
 
   @Test
-  void batchesThatNoNodeShouldHaveProposedAreRefusedTheSameOnEveryReplica() throws IOException {
+  void invalidBatchesAreRejectedDeterministically() throws IOException {
     StateHarness replica = new StateHarness(directory, Long.MAX_VALUE / 2);
     apply(replica, PUT);
     ByteBuffer whole = TestCommands.batch("a", "b");

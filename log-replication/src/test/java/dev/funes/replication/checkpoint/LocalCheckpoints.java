@@ -18,7 +18,7 @@ public final class LocalCheckpoints implements RemoteCheckpoints {
     ByteBuffer pass(NodeId from, String file, ByteBuffer bytes) throws IOException;
   }
 
-  private static final int PIECE_BYTES = 10_000;
+  private static final int CHUNK_BYTES = 10_000;
 
   private final Function<NodeId, @Nullable Replica> nodes;
   public volatile Way way = (_, _, bytes) -> bytes;
@@ -49,9 +49,9 @@ public final class LocalCheckpoints implements RemoteCheckpoints {
       throws IOException {
     reads.add(group + " " + name + " from " + position);
     try (CheckpointReader reader = node(node).checkpoints().open(group, index, name, position)) {
-      for (ByteBuffer bytes = reader.next(PIECE_BYTES);
+      for (ByteBuffer bytes = reader.next(CHUNK_BYTES);
           bytes != null;
-          bytes = reader.next(PIECE_BYTES)) {
+          bytes = reader.next(CHUNK_BYTES)) {
         sink.accept(way.pass(node, name, bytes));
       }
     }

@@ -10,7 +10,7 @@ class RaftLogRetentionTest {
   private final RaftLogRetention keeping = new RaftLogRetention(1_000, 500);
 
   @Test
-  void keepsEverythingOfTheLastWhile() {
+  void keepsEntriesForTheRetentionTime() {
     assertThat(keeping.purgeBound(0, 30, 0)).isEqualTo(TermIndexed.NONE);
     keeping.add(new TermIndexed(1, 10), 0, 100);
     keeping.add(new TermIndexed(1, 20), 600, 200);
@@ -22,7 +22,7 @@ class RaftLogRetentionTest {
   }
 
   @Test
-  void keepsLessWhenThereIsTooMuch() {
+  void keepsLessWhenThereAreTooManyBytes() {
     keeping.add(new TermIndexed(1, 10), 0, 100);
     keeping.add(new TermIndexed(2, 20), 0, 200);
 

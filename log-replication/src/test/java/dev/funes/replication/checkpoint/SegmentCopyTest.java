@@ -18,7 +18,7 @@ class SegmentCopyTest {
 
   @Test
   @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-  void endsWithWhatThereIsOfASegmentThatIsDeletedMeanwhile() throws IOException {
+  void stopsAtTheEndOfAConcurrentlyDeletedSegment() throws IOException {
     Path from = Files.write(directory.resolve("from"), new byte[] {1, 2, 3});
     Path to = Files.createFile(directory.resolve("to"));
 

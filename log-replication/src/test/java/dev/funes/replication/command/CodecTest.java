@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class CodecTest {
 
   @Test
-  void entriesComeBackAsTheyWere() {
+  void entriesSurviveARoundTrip() {
     Random random = Seed.random("entriesComeBackAsTheyWere");
     for (int run = 0; run < 500; run++) {
       DataEntry entry = new DataEntry(random.nextLong(), commands(random));
@@ -27,7 +27,7 @@ class CodecTest {
   }
 
   @Test
-  void sizeOfACommandIsWhatItTakes() {
+  void theComputedSizeIsTheEncodedSize() {
     Random random = Seed.random("sizeOfACommandIsWhatItTakes");
     for (int run = 0; run < 500; run++) {
       Command command = TestCommands.random(random);
@@ -62,7 +62,7 @@ class CodecTest {
   }
 
   @Test
-  void everyCutOfAnEntryIsRefused() {
+  void everyTruncatedEntryIsRejected() {
     Random random = Seed.random("everyCutOfAnEntryIsRefused");
     byte[] whole = new DataEntry(1, commands(random)).encode().array();
     for (int cut = 0; cut < whole.length; cut++) {
@@ -75,7 +75,7 @@ class CodecTest {
   }
 
   @Test
-  void garbageIsAnEntryOrRefusedButNothingElse() {
+  void randomBytesAreDecodedOrRejectedWithAKnownException() {
     Random random = Seed.random("garbageIsAnEntryOrRefusedButNothingElse");
     for (int run = 0; run < 5_000; run++) {
       byte[] bytes = new DataEntry(1, commands(random)).encode().array();
@@ -102,7 +102,7 @@ class CodecTest {
   }
 
   @Test
-  void repliesComeBackAsTheyWere() {
+  void repliesSurviveARoundTrip() {
     EntryReply reply =
         new EntryReply(
             List.of(
@@ -128,7 +128,7 @@ class CodecTest {
   }
 
   @Test
-  void aTextThatIsTooLongIsRefusedBeforeItIsProposed() {
+  void aStringThatIsTooLongIsRejectedBeforeItIsProposed() {
     Command command = new GroupCommand.DeleteOffsets("g".repeat(70_000), List.of());
 
     assertThatThrownBy(() -> CommandCodec.sizeBytes(command))

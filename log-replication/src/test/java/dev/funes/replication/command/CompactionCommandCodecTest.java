@@ -6,7 +6,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.replication.command.CompactionCommand.DiscardRewrite;
 import dev.funes.replication.command.CompactionCommand.Expected;
 import dev.funes.replication.command.CompactionCommand.PassDone;
-import dev.funes.replication.command.CompactionCommand.RewritePiece;
+import dev.funes.replication.command.CompactionCommand.RewriteChunk;
 import dev.funes.replication.command.CompactionCommand.SwapSegments;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -19,7 +19,7 @@ class CompactionCommandCodecTest {
       new DataEntry(
           3,
           List.of(
-              new RewritePiece(ID, 4, 5, ByteBuffer.wrap(new byte[] {6, 7})),
+              new RewriteChunk(ID, 4, 5, ByteBuffer.wrap(new byte[] {6, 7})),
               new SwapSegments(ID, 8, 9, -10, 11, 12, new Expected(13, 14, true)),
               new DiscardRewrite(),
               new PassDone(ID, 15, PassDone.NONE, 16, true)));

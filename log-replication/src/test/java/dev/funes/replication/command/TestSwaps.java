@@ -3,7 +3,7 @@ package dev.funes.replication.command;
 import dev.funes.cluster.PartitionId;
 import dev.funes.record.Filler;
 import dev.funes.replication.command.CompactionCommand.Expected;
-import dev.funes.replication.command.CompactionCommand.RewritePiece;
+import dev.funes.replication.command.CompactionCommand.RewriteChunk;
 import dev.funes.replication.command.CompactionCommand.SwapSegments;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -26,8 +26,8 @@ public final class TestSwaps {
     CRC32C crc = new CRC32C();
     crc.update(filler.duplicate());
     return List.of(
-        new RewritePiece(id, from, 0, filler.slice(0, CUT)),
-        new RewritePiece(id, from, CUT, filler.slice(CUT, Filler.BYTES - CUT)),
+        new RewriteChunk(id, from, 0, filler.slice(0, CUT)),
+        new RewriteChunk(id, from, CUT, filler.slice(CUT, Filler.BYTES - CUT)),
         new SwapSegments(id, from, to, (int) crc.getValue(), 0, 0, expected));
   }
 }

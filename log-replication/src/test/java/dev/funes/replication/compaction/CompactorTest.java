@@ -13,7 +13,7 @@ import dev.funes.record.Compression;
 import dev.funes.record.Filler;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.ReplicaLimits;
-import dev.funes.replication.command.CompactionCommand.RewritePiece;
+import dev.funes.replication.command.CompactionCommand.RewriteChunk;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.disk.DiskReserve;
@@ -82,7 +82,7 @@ class CompactorTest {
       trio.awaitEqualReplicas();
       assertThat(trio.replica(former).log(id).recordsBetween(0, sequence)).hasValue(2);
 
-      RewritePiece abandoned = new RewritePiece(id, 0, 0, Filler.of(0, 4, 1));
+      RewriteChunk abandoned = new RewriteChunk(id, 0, 0, Filler.of(0, 4, 1));
       trio.onAny(
           replica -> group(replica).propose(abandoned).join() instanceof Outcome.Done ? 1 : null);
       await()
@@ -128,7 +128,7 @@ class CompactorTest {
   private void reportDisks(DiskReserve.State state) {
     for (Replica replica : trio.replicas().values()) {
       DiskReserve reserve = replica.diskReserve();
-      trio.ids().forEach(node -> reserve.heard(node, state, reserve.mark()));
+      trio.ids().forEach(node -> reserve.updatePeer(node, state, reserve.mark()));
     }
   }
 

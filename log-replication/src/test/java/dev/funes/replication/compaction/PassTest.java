@@ -261,9 +261,9 @@ class PassTest {
   }
 
   @Test
-  void nothingIsProposedWithoutRoomForTheWholeRewrite() {
+  void nothingIsProposedWithoutDiskSpaceForTheRewrite() {
     group.appendSegment("a=1", "a=" + LARGE);
-    group.roomBytes = LARGE.length();
+    group.availableBytes = LARGE.length();
     group.beforeProposal = command -> assertThat(command).isNull();
 
     assertThatThrownBy(group::compact).hasMessage("no room");

@@ -11,7 +11,7 @@ import dev.funes.replication.command.Command;
 import dev.funes.replication.command.CompactionCommand.DiscardRewrite;
 import dev.funes.replication.command.CompactionCommand.Expected;
 import dev.funes.replication.command.CompactionCommand.PassDone;
-import dev.funes.replication.command.CompactionCommand.RewritePiece;
+import dev.funes.replication.command.CompactionCommand.RewriteChunk;
 import dev.funes.replication.command.CompactionCommand.SwapSegments;
 import dev.funes.replication.command.Outcome;
 import java.io.IOException;
@@ -30,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RewriteTest {
   private static final Outcome DONE = new Outcome.Done();
   private static final ByteBuffer FILLER = Filler.of(0, 2, 1);
-  private static final RewritePiece FIRST = new RewritePiece(ID, 0, 0, FILLER.slice(0, 20));
-  private static final RewritePiece SECOND = new RewritePiece(ID, 0, 20, FILLER.slice(20, 41));
+  private static final RewriteChunk FIRST = new RewriteChunk(ID, 0, 0, FILLER.slice(0, 20));
+  private static final RewriteChunk SECOND = new RewriteChunk(ID, 0, 20, FILLER.slice(20, 41));
   private static final SwapSegments SWAP = swap(2, FILLER);
 
   @TempDir Path directory;
@@ -102,7 +102,7 @@ class RewriteTest {
   }
 
   @Test
-  void aMissingOrRepeatedPieceClosesTheRewrite() {
+  void aMissingOrRepeatedChunkClosesTheRewrite() {
     assertRejected(SECOND, "no open rewrite ends at position 20");
 
     group.commit(FIRST);
@@ -115,10 +115,10 @@ class RewriteTest {
     group.commit(FIRST);
     assertRejected(swap(2, FIRST.bytes()), "the rewrite is incomplete or corrupt");
 
-    group.commit(new RewritePiece(ID, 0, 0, Filler.of(0, 2, 9)));
+    group.commit(new RewriteChunk(ID, 0, 0, Filler.of(0, 2, 9)));
     assertRejected(SWAP, "the rewrite is incomplete or corrupt");
 
-    group.commit(new RewritePiece(ID, 0, 0, Filler.of(0, 4, 1)));
+    group.commit(new RewriteChunk(ID, 0, 0, Filler.of(0, 4, 1)));
     assertRejected(swap(4, Filler.of(0, 4, 1)), "the rewrite reaches past the end offset");
     assertRejected(
         new PassDone(ID, 4, PassDone.NONE, 0, false), "the clean offset is past the end offset");

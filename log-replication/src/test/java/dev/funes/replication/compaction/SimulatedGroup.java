@@ -44,7 +44,7 @@ final class SimulatedGroup implements PassHost, AutoCloseable {
   final List<Long> reportedCorrupt = new ArrayList<>();
   Consumer<CompactionCommand> beforeProposal = _ -> {};
   int keyMapBytes = 1 << 20;
-  long roomBytes = Long.MAX_VALUE;
+  long availableBytes = Long.MAX_VALUE;
   long nowMillis = 1_000_000;
   int term = 1;
   int leader;
@@ -239,8 +239,8 @@ final class SimulatedGroup implements PassHost, AutoCloseable {
   public void read(int bytes) {}
 
   @Override
-  public void requireRoom(long bytes) {
-    if (bytes > roomBytes) {
+  public void requireDiskSpace(long bytes) {
+    if (bytes > availableBytes) {
       throw PassStopped.failed("no room");
     }
   }

@@ -83,7 +83,7 @@ class GroupExpiryTest {
   }
 
   @Test
-  void looksOnlyNowAndThen() throws IOException {
+  void checksOnlyPeriodically() throws IOException {
     for (int i = 1; i <= 25; i++) {
       commit("a", i);
     }
@@ -116,7 +116,7 @@ class GroupExpiryTest {
   }
 
   @Test
-  void theNewestOfTooManyStay() throws IOException {
+  void trimmingKeepsTheNewestEntries() throws IOException {
     for (int i = 1; i <= 25; i++) {
       commit("a", i);
     }
@@ -152,7 +152,7 @@ class GroupExpiryTest {
   }
 
   @Test
-  void whatIsTooOldGoes() throws IOException {
+  void oldHistoryIsTrimmed() throws IOException {
     commit("a", 1);
     nowMillis += 60_000;
     commit("a", 2);
@@ -190,7 +190,7 @@ class GroupExpiryTest {
   }
 
   @Test
-  void offsetsWithoutARecordGoWhenTheNewestCommitIsOld() throws IOException {
+  void offsetsWithoutARecordExpireWithTheNewestCommit() throws IOException {
     commit("a", 1);
     nowMillis += 200_000;
     commit("a", 2);
@@ -212,7 +212,7 @@ class GroupExpiryTest {
   }
 
   @Test
-  void anEmptyGroupGoesWhenItWasEmptyForSoLong() throws IOException {
+  void aGroupExpiresAfterBeingEmptyForTheRetentionTime() throws IOException {
     commit("a", 1);
     GroupRecord used = GroupRecord.empty(nowMillis).next(1, false, 0, List.of(member()), null);
     update("a", used);
@@ -226,7 +226,7 @@ class GroupExpiryTest {
   }
 
   @Test
-  void aBookmarkIsUseToo() throws IOException {
+  void aBookmarkCountsAsUse() throws IOException {
     commit("a", 1);
     nowMillis += 300_000;
     replica.apply(index++, new DataEntry(nowMillis, List.of(new PutBookmark("a", "x", false, 9))));

@@ -25,61 +25,61 @@ class DiskReserveTest {
   void isShortBelowTheReserveUntilThereIsAnEighthMore() throws Exception {
     DiskReserve reserve = reserve(800);
 
-    look(reserve, 800);
+    poll(reserve, 800);
     assertThat(reserve.own().isShort()).isFalse();
-    look(reserve, 799);
+    poll(reserve, 799);
     assertThat(reserve.own()).isEqualTo(new State(799, 800, true));
     assertThat(reserve.shortage(BOTH)).isNotNull();
-    look(reserve, 899);
+    poll(reserve, 899);
     assertThat(reserve.own().isShort()).isTrue();
-    look(reserve, 900);
+    poll(reserve, 900);
     assertThat(reserve.own().isShort()).isFalse();
     assertThat(reserve.shortage(BOTH)).isNull();
   }
 
   @Test
-  void takesOffWhatWasAdmittedSinceTheLastLook() throws Exception {
+  void subtractsBytesAdmittedSinceTheLastPoll() throws Exception {
     DiskReserve reserve = reserve(800);
-    look(reserve, 1_000);
+    poll(reserve, 1_000);
 
     reserve.admitted(100);
     assertThat(reserve.shortage(BOTH)).isNull();
     reserve.admitted(1); // goes into the Raft log and into a segment
     assertThat(reserve.shortage(BOTH)).isNotNull();
 
-    look(reserve, 1_000); // All of it was written, and space was freed.
+    poll(reserve, 1_000); // All of it was written, and space was freed.
     assertThat(reserve.shortage(BOTH)).isNull();
   }
 
   @Test
-  void takesOffWhatIsAdmittedAndNotWrittenYet() throws Exception {
+  void subtractsPendingBytes() throws Exception {
     DiskReserve reserve = reserve(800);
     reserve.admitted(150);
     pending.set(150);
 
-    look(reserve, 1_000);
+    poll(reserve, 1_000);
 
     assertThat(reserve.shortage(BOTH)).isNotNull();
     pending.set(0);
-    look(reserve, 1_000);
+    poll(reserve, 1_000);
     assertThat(reserve.shortage(BOTH)).isNull();
   }
 
   @Test
-  void takesOffWhatCompactionsMayStillWrite() throws Exception {
+  void subtractsBytesThatCompactionsMayStillWrite() throws Exception {
     DiskReserve reserve = reserve(800);
     expected.set(300);
 
-    look(reserve, 1_000);
+    poll(reserve, 1_000);
 
     assertThat(reserve.own()).isEqualTo(new State(700, 800, true));
   }
 
   @Test
-  void refusesForTheSakeOfAFollower() throws Exception {
+  void reportsTheShortageOfAFollower() throws Exception {
     DiskReserve reserve = reserve(800);
 
-    reserve.heard(PEER, new State(700, 800, true), reserve.mark());
+    reserve.updatePeer(PEER, new State(700, 800, true), reserve.mark());
 
     DiskReserve.Shortage shortage = reserve.shortage(BOTH);
     assertThat(shortage).isEqualTo(new DiskReserve.Shortage(PEER, new State(700, 800, true)));
@@ -88,19 +88,19 @@ class DiskReserveTest {
   }
 
   @Test
-  void takesOffWhatAFollowerWasSentSinceItWasAsked() throws Exception {
+  void subtractsBytesSentToAFollowerSinceItsPoll() throws Exception {
     DiskReserve reserve = reserve(800);
     long mark = reserve.mark();
     reserve.admitted(150); // Between request and response.
-    reserve.heard(PEER, new State(1_000, 800, false), mark);
+    reserve.updatePeer(PEER, new State(1_000, 800, false), mark);
 
     assertThat(reserve.shortage(BOTH)).isNotNull();
   }
 
   @Test
-  void forgetsAFollowerThatDoesNotAnswer() throws Exception {
+  void theReportOfAnUnresponsiveFollowerExpires() throws Exception {
     DiskReserve reserve = reserve(800);
-    reserve.heard(PEER, new State(0, 800, true), reserve.mark());
+    reserve.updatePeer(PEER, new State(0, 800, true), reserve.mark());
 
     nanos.addAndGet(TimeUnit.SECONDS.toNanos(6));
 
@@ -116,28 +116,28 @@ class DiskReserveTest {
   }
 
   @Test
-  void keepsNothingWhenTold() throws Exception {
+  void zeroDisablesTheReserve() throws Exception {
     DiskReserve reserve = reserve(0);
 
-    look(reserve, 0);
+    poll(reserve, 0);
 
     assertThat(reserve.shortage(BOTH)).isNull();
   }
 
   @Test
-  void goesOnWithWhatItKnowsWhenTheDiskDoesNotTell() throws Exception {
+  void aFailedPollKeepsTheLastState() throws Exception {
     DiskReserve reserve = reserve(800);
-    look(reserve, 10);
+    poll(reserve, 10);
     diskFails = true;
 
-    look(reserve, 10_000);
+    poll(reserve, 10_000);
 
     assertThat(reserve.own()).isEqualTo(new State(10, 800, true));
   }
 
-  private void look(DiskReserve reserve, long usableBytes) {
+  private void poll(DiskReserve reserve, long usableBytes) {
     usable.set(usableBytes);
-    reserve.look();
+    reserve.poll();
   }
 
   private DiskReserve reserve(long bytes) throws IOException {

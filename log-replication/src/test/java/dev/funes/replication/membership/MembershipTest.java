@@ -91,7 +91,7 @@ class MembershipTest {
    * This holds even if Ratis has already stopped the group, as it does after a rejected election.
    */
   @Test
-  void whoWatchesAPartitionHearsThatItsReplicaHasGone() throws Exception {
+  void partitionListenersAreNotifiedOfARemovedReplica() throws Exception {
     try (ReplicaTrio trio = new ReplicaTrio(directory, ReplicaLimits.DEFAULTS)) {
       Topic topic = trio.createTopic("orders", 4, TestCommands.SMALL);
       trio.start(new NodeId(4));

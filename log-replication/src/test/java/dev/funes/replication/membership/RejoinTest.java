@@ -45,12 +45,12 @@ class RejoinTest {
   @TempDir private Path directory;
 
   /** The corruption of one replica while its node is down. */
-  private interface Damaging {
+  private interface Corruptor {
     void to(Path raftFiles, Path groupFiles) throws IOException;
   }
 
   @Test
-  void damageOfTermVoteAndVoters() throws Exception {
+  void recoversFromCorruptTermVoteAndVoters() throws Exception {
     heals(
         Map.of(
             1, (raft, _) -> flip(raft.resolve("raft-meta"), 9),
@@ -61,7 +61,7 @@ class RejoinTest {
 
   /** A truncated log is well-formed, but lacks entries that the node acknowledged. */
   @Test
-  void damageOfTheRaftLogs() throws Exception {
+  void recoversFromCorruptRaftLogs() throws Exception {
     heals(
         Map.of(
             0, (raft, _) -> cutInHalf(find(raft, "log_")),
@@ -72,7 +72,7 @@ class RejoinTest {
 
   /** The last file of the metadata's Raft log may hold only one entry, which a crash may tear. */
   @Test
-  void damageOfTheMetadataOfCheckpointsAndOfASegmentBeforeTheCheckpoint() throws Exception {
+  void recoversFromCorruptMetadataCheckpointsAndCheckpointedSegments() throws Exception {
     heals(
         Map.of(
             0, (raft, _) -> flip(findAll(raft, "log_").getFirst(), 100),
@@ -84,7 +84,7 @@ class RejoinTest {
   /**
    * @param kinds by Raft group; the others stay intact
    */
-  private void heals(Map<Integer, Damaging> kinds) throws Exception {
+  private void heals(Map<Integer, Corruptor> kinds) throws Exception {
     Map<Integer, Map<Long, String>> acknowledged = new ConcurrentHashMap<>();
     ReplicaLimits limits = ReplicaLimits.DEFAULTS.withCheckpoints(100_000, 1_000);
     // A new leader would start a new Raft log file, which would be too short to corrupt.
@@ -98,7 +98,7 @@ class RejoinTest {
                 () -> acknowledged.values().stream().allMatch(partition -> partition.size() > 75));
         trio.stop(VICTIM);
         Path data = trio.data(VICTIM);
-        for (Map.Entry<Integer, Damaging> kind : kinds.entrySet()) {
+        for (Map.Entry<Integer, Corruptor> kind : kinds.entrySet()) {
           RaftGroupId group = new RaftGroupId(kind.getKey());
           kind.getValue().to(current(data, "trio", group), data.resolve("groups/" + group));
         }
@@ -124,7 +124,7 @@ class RejoinTest {
 
   /** There is no other replica to rebuild from. */
   @Test
-  void aDamagedOnlyReplicaIsRefusedAndLeftAlone() throws Exception {
+  void aCorruptSoleReplicaFailsToStartAndKeepsItsFiles() throws Exception {
     Path data = directory.resolve("alone");
     List<Integer> ports = FreePorts.pick(2);
     NodeEndpoint node = new NodeEndpoint(new NodeId(5), "127.0.0.1", ports.get(0), ports.get(1));

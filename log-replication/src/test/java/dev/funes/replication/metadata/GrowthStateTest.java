@@ -95,7 +95,7 @@ class GrowthStateTest {
   }
 
   @Test
-  void theTopicOfAQueueIsPlacedAndForgottenLikeAnyOther() throws IOException {
+  void theTopicOfAQueueIsPlacedAndRemovedLikeAnyOther() throws IOException {
     apply(new RaftGroupFounded(THIRD));
     apply(
         new MetadataCommand.ChangeCatalog(

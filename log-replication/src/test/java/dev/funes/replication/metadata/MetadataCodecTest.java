@@ -15,7 +15,7 @@ class MetadataCodecTest {
   private static final Topic TOPIC = new Topic("orders", 7, 3, LogSettings.DEFAULTS);
 
   @Test
-  void metadataComesBackAsItWas() {
+  void metadataSurvivesARoundTrip() {
     for (MetadataCommand command :
         List.of(
             new MetadataCommand.CreateTopic("orders", 6, LogSettings.DEFAULTS, 10_000),

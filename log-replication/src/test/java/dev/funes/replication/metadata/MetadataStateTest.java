@@ -53,7 +53,7 @@ class MetadataStateTest {
   }
 
   @Test
-  void topicIdsAreNeverGivenTwice() throws IOException {
+  void topicIdsAreNeverReused() throws IOException {
     Topic first = new Topic("orders", 1, 3, SETTINGS);
     assertThat(topic(create("orders", 3))).isEqualTo(new TopicOutcome.Created(first));
     assertThat(topic(create("orders", 5))).isEqualTo(new TopicOutcome.TopicExists(first));
@@ -82,7 +82,7 @@ class MetadataStateTest {
   }
 
   @Test
-  void listenersAreToldOfChangesAndOfNothingElse() throws IOException {
+  void listenersAreNotifiedOnlyOfChanges() throws IOException {
     List<ClusterView> views = new ArrayList<>();
     state.addListener(views::add);
     LogSettings altered = new LogSettings(1 << 20, 1_000, -1, -1);
@@ -143,7 +143,7 @@ class MetadataStateTest {
   }
 
   @Test
-  void aRestartFindsWhatWasThere() throws IOException {
+  void theStateSurvivesARestart() throws IOException {
     topic(create("orders", 3));
     topic(create("gone", 3));
     topic(new DeleteTopic("gone"));
@@ -163,7 +163,7 @@ class MetadataStateTest {
   }
 
   @Test
-  void everyDamagedByteOfTheSnapshotIsNoticed() throws IOException {
+  void everyCorruptByteOfTheSnapshotIsDetected() throws IOException {
     topic(create("orders", 3));
     state.close();
     Path file = directory.resolve("metadata");

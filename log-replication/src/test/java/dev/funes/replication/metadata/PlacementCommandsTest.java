@@ -86,7 +86,7 @@ class PlacementCommandsTest {
   }
 
   @Test
-  void whatALaterVersionWroteIsRefusedAndBothVersionsAreNamed() {
+  void anEntryOfANewerVersionIsRejectedWithBothVersions() {
     ByteBuffer entry = new RemoveNode(new NodeId(1)).encode();
 
     assertThatThrownBy(() -> MetadataCommand.decode(entry.duplicate().put(0, (byte) 2)))
@@ -120,7 +120,7 @@ class PlacementCommandsTest {
   }
 
   @Test
-  void aNodeIsKnownWithOneDirectory() throws IOException {
+  void aNodeIsBoundToOneDataDirectory() throws IOException {
     apply(new Found(THREE));
 
     assertThat(apply(new RegisterNode(node(1), DATA_1))).isEqualTo(new PlacementOutcome.Done());
@@ -134,7 +134,7 @@ class PlacementCommandsTest {
   }
 
   @Test
-  void aNodeThatHasMovedIsFoundWhereItIs() throws IOException {
+  void registrationUpdatesTheAddressOfANode() throws IOException {
     apply(new Found(THREE));
     NodeEndpoint moved = new NodeEndpoint(new NodeId(1), "elsewhere", 1, 2);
 
@@ -202,7 +202,7 @@ class PlacementCommandsTest {
   }
 
   @Test
-  void aRaftGroupMovesFromWhereItIsExpectedOnly() throws IOException {
+  void aRaftGroupMovesOnlyFromItsExpectedReplicas() throws IOException {
     apply(new Found(THREE));
     apply(new AddNode(node(4)));
 
@@ -223,7 +223,7 @@ class PlacementCommandsTest {
   }
 
   @Test
-  void noMoreNodesAreEmptiedThanCanBeSpared() throws IOException {
+  void drainingMustLeaveEnoughNodes() throws IOException {
     apply(new Found(THREE));
     assertThat(apply(new SetDuty(new NodeId(1), new NodeDuty.Drained())))
         .isInstanceOfSatisfying(
@@ -261,7 +261,7 @@ class PlacementCommandsTest {
   }
 
   @Test
-  void aSnapshotOfALaterVersionIsRefusedAndBothAreNamed() throws IOException {
+  void aSnapshotOfANewerVersionIsRejectedWithBothVersions() throws IOException {
     apply(new Found(THREE));
     state.close();
     Path file = directory.resolve(MetadataSnapshot.FILE);

@@ -55,7 +55,7 @@ class CatchUpTest {
   @TempDir Path directory;
 
   @Test
-  void itCopiesTheCheckpointsAndThenLeadsAndServes() throws Exception {
+  void aLaggingNodeCopiesCheckpointsAndThenLeadsAndServes() throws Exception {
     try (ReplicaTrio trio = start()) {
       Topic topic = trio.createTopic("orders", 4, TestCommands.SMALL);
       write(trio, topic, 4);
@@ -106,7 +106,7 @@ class CatchUpTest {
   }
 
   @Test
-  void aCopyGoesOnAfterTheNodeWasStopped() throws Exception {
+  void aCopyResumesAfterARestart() throws Exception {
     try (ReplicaTrio trio = start()) {
       Topic topic = trio.createTopic("orders", 4, TestCommands.SMALL);
       write(trio, topic, 4);
@@ -131,7 +131,7 @@ class CatchUpTest {
   }
 
   @Test
-  void aNewLeaderIsAskedWhenTheOldOneDoesNotLeadAnyMore() throws Exception {
+  void aCopySwitchesToTheNewLeader() throws Exception {
     try (ReplicaTrio trio = start()) {
       Topic topic = trio.createTopic("orders", 4, TestCommands.SMALL);
       write(trio, topic, 4);
@@ -148,14 +148,14 @@ class CatchUpTest {
 
       lead(trio, group, next); // ends the copy that waits
       trio.checkpoints.way = (_, _, bytes) -> bytes;
-      halt.goOn();
+      halt.resume();
 
       trio.awaitEqualReplicas();
     }
   }
 
   @Test
-  void aReplicaThatComesBackEmptyCopiesAllOfIt() throws Exception {
+  void aReplicaThatRejoinsEmptyCopiesEverything() throws Exception {
     try (ReplicaTrio trio = start()) {
       Topic topic = trio.createTopic("orders", 4, TestCommands.SMALL);
       write(trio, topic, 4);
@@ -176,7 +176,7 @@ class CatchUpTest {
   }
 
   @Test
-  void theTopicsComeTheSameWay() throws Exception {
+  void theMetadataSnapshotIsCopiedToo() throws Exception {
     try (ReplicaTrio trio = start()) {
       trio.createTopic("first", 1, TestCommands.SMALL);
       NodeId away = trio.ids().get(2);
@@ -239,18 +239,18 @@ class CatchUpTest {
   private static final class Halt implements LocalCheckpoints.Way {
     private final AtomicInteger left;
     private final CountDownLatch reached = new CountDownLatch(1);
-    private final CountDownLatch goOn = new CountDownLatch(1);
+    private final CountDownLatch resume = new CountDownLatch(1);
 
-    Halt(int pieces) {
-      left = new AtomicInteger(pieces);
+    Halt(int chunks) {
+      left = new AtomicInteger(chunks);
     }
 
     void awaitReached() throws InterruptedException {
       assertThat(reached.await(90, TimeUnit.SECONDS)).as("the copy got that far").isTrue();
     }
 
-    void goOn() {
-      goOn.countDown();
+    void resume() {
+      resume.countDown();
     }
 
     @Override
@@ -258,7 +258,7 @@ class CatchUpTest {
       if (left.getAndDecrement() <= 0) {
         reached.countDown();
         try {
-          goOn.await();
+          resume.await();
         } catch (InterruptedException e) {
           Thread.currentThread().interrupt();
           throw new IOException("interrupted", e);

@@ -62,7 +62,7 @@ class ReplicaTest {
   }
 
   @Test
-  void topicsComeChangeAndGoOnEveryNode() throws Exception {
+  void topicsAreCreatedAlteredAndDeletedOnEveryNode() throws Exception {
     ReplicaLimits limits = ReplicaLimits.DEFAULTS.withExpiry(200, 1_000_000);
     try (ReplicaTrio trio = new ReplicaTrio(directory, limits)) {
       Topic topic = trio.createTopic("orders", 2, TestCommands.SMALL);
@@ -113,7 +113,7 @@ class ReplicaTest {
 
   @Test
   @Tag("slow")
-  void nothingAcknowledgedIsMissingAfterNodesWentAndCame() throws Exception {
+  void acknowledgedRecordsSurviveNodeRestarts() throws Exception {
     ReplicaLimits limits = ReplicaLimits.DEFAULTS.withCheckpoints(200_000, 2_000);
     Map<Integer, Map<Long, String>> acknowledged = new ConcurrentHashMap<>();
     Map<String, String> before;

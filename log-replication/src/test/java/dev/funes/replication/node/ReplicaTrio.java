@@ -145,12 +145,12 @@ public final class ReplicaTrio implements AutoCloseable {
   /** Replaces the network calls between nodes. */
   private final class DirectPeers implements ReplicaPeers {
     @Override
-    public CompletableFuture<VoterRemovalOutcome> forget(
-        NodeEndpoint to, RaftGroupId id, NodeId lost, boolean onlyAsk) {
+    public CompletableFuture<VoterRemovalOutcome> removeVoter(
+        NodeEndpoint to, RaftGroupId id, NodeId lost, boolean checkOnly) {
       Replica asked = replicas.get(to.id());
       return asked == null || lost.equals(heldBack)
           ? down(to)
-          : asked.voters().forget(id, lost, onlyAsk);
+          : asked.voters().removeVoter(id, lost, checkOnly);
     }
 
     @Override

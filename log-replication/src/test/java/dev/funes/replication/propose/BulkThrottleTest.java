@@ -2,7 +2,7 @@ package dev.funes.replication.propose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.replication.propose.BulkThrottle.Others;
+import dev.funes.replication.propose.BulkThrottle.Contention;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +10,7 @@ class BulkThrottleTest {
 
   private static final int FULL = 256 << 10;
 
-  private Others others = Others.BESIDE;
+  private Contention others = Contention.SAME_NODE;
   private long nanos = Long.MAX_VALUE - 5; // System.nanoTime may overflow.
   private final BulkThrottle bulkThrottle = new BulkThrottle(() -> others, () -> nanos);
 
@@ -18,7 +18,7 @@ class BulkThrottleTest {
   void largeAppendsPauseForAsLongAsTheirEntryTook() {
     assertThat(bulkThrottle.pauseNanos()).isNotPositive();
 
-    bulkThrottle.answered(FULL, 2_000);
+    bulkThrottle.completed(FULL, 2_000);
 
     assertThat(bulkThrottle.pauseNanos()).isEqualTo(2_000);
     nanos += 400;
@@ -29,50 +29,50 @@ class BulkThrottleTest {
 
   @Test
   void theLongerPauseOfTwoCounts() {
-    bulkThrottle.answered(FULL, 2_000);
-    bulkThrottle.answered(FULL, 10);
+    bulkThrottle.completed(FULL, 2_000);
+    bulkThrottle.completed(FULL, 10);
     assertThat(bulkThrottle.pauseNanos()).isEqualTo(2_000);
 
-    bulkThrottle.answered(FULL, 2_400);
+    bulkThrottle.completed(FULL, 2_400);
     assertThat(bulkThrottle.pauseNanos()).isEqualTo(2_400);
   }
 
   @Test
   void aPauseIsNotLongerThanATenthOfASecond() {
-    bulkThrottle.answered(FULL, TimeUnit.SECONDS.toNanos(9));
+    bulkThrottle.completed(FULL, TimeUnit.SECONDS.toNanos(9));
 
     assertThat(bulkThrottle.pauseNanos()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(100));
   }
 
   @Test
   void thePauseIsInProportionToTheBytes() {
-    bulkThrottle.answered(FULL / 8, 2_000);
+    bulkThrottle.completed(FULL / 8, 2_000);
     assertThat(bulkThrottle.pauseNanos()).isEqualTo(250);
 
-    bulkThrottle.answered(4 * FULL, 2_000);
+    bulkThrottle.completed(4 * FULL, 2_000);
     assertThat(bulkThrottle.pauseNanos()).isEqualTo(8_000);
   }
 
   @Test
-  void entriesAreSmallerThen() {
+  void throttledEntriesAreSmaller() {
     assertThat(bulkThrottle.entryBytesMax(1 << 20)).isEqualTo(256 << 10);
     assertThat(bulkThrottle.entryBytesMax(64 << 10)).isEqualTo(64 << 10);
   }
 
   @Test
-  void entriesAreSmallestWhenTheLittleComesThroughTheSameRaftGroup() {
-    others = Others.HERE;
+  void entriesAreSmallestWithALowVolumeProducerInTheSameRaftGroup() {
+    others = Contention.SAME_GROUP;
 
     assertThat(bulkThrottle.entryBytesMax(1 << 20)).isEqualTo(64 << 10);
-    bulkThrottle.answered(64 << 10, 2_000);
+    bulkThrottle.completed(64 << 10, 2_000);
     assertThat(bulkThrottle.pauseNanos()).isEqualTo(2_000);
   }
 
   @Test
-  void thereIsNoneWhenNobodyElseAppendsLittle() {
-    others = Others.NOWHERE;
+  void nothingIsThrottledWithoutLowVolumeProducers() {
+    others = Contention.NONE;
 
-    bulkThrottle.answered(FULL, 2_000);
+    bulkThrottle.completed(FULL, 2_000);
 
     assertThat(bulkThrottle.pauseNanos()).isNotPositive();
     assertThat(bulkThrottle.entryBytesMax(1 << 20)).isEqualTo(1 << 20);

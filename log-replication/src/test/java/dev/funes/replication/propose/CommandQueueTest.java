@@ -8,7 +8,7 @@ import dev.funes.record.RecordBatchBuilder;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.TrimBefore;
-import dev.funes.replication.command.CompactionCommand.RewritePiece;
+import dev.funes.replication.command.CompactionCommand.RewriteChunk;
 import dev.funes.replication.propose.CommandQueue.Pending;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -43,9 +43,9 @@ class CommandQueueTest {
   }
 
   @Test
-  void thePiecesOfARewriteTakeTurnsWithLargeAppendsAndLetSmallOnesPass() {
-    Pending one = add(new RewritePiece(PARTITION, 0, 0, ByteBuffer.allocate(0)), LARGE);
-    Pending two = add(new RewritePiece(PARTITION, 0, LARGE, ByteBuffer.allocate(0)), LARGE);
+  void rewriteChunksAlternateWithLargeAppendsAndLetSmallOnesPass() {
+    Pending one = add(new RewriteChunk(PARTITION, 0, 0, ByteBuffer.allocate(0)), LARGE);
+    Pending two = add(new RewriteChunk(PARTITION, 0, LARGE, ByteBuffer.allocate(0)), LARGE);
     Pending large = add(PARTITION, 1, LARGE);
     Pending small = add(PARTITION, 2, 100);
 
@@ -66,7 +66,7 @@ class CommandQueueTest {
   }
 
   @Test
-  void amongThoseWhoSendInBulkATurnFillsAnEntry() {
+  void aBulkProducerFillsAnEntryInItsTurn() {
     Pending one = add(PARTITION, 1, BULK);
     Pending other = add(OTHER, 1, BULK);
     Pending two = add(PARTITION, 1, BULK);
@@ -78,7 +78,7 @@ class CommandQueueTest {
   }
 
   @Test
-  void whoSendsLessDoesNotWaitForSuchATurn() {
+  void aSmallerProducerDoesNotWaitForABulkTurn() {
     Pending one = add(PARTITION, 1, BULK);
     Pending two = add(PARTITION, 1, BULK);
     add(PARTITION, 1, BULK);
@@ -113,7 +113,7 @@ class CommandQueueTest {
   }
 
   @Test
-  void whatIsNoAppendGoesFirst() {
+  void otherCommandsGoBeforeAppends() {
     Pending append = add(PARTITION, 1, 100);
     Pending trim = add(new TrimBefore(PARTITION, 3), 100);
     Pending trimToo = add(new TrimBefore(OTHER, 3), 100);
@@ -123,7 +123,7 @@ class CommandQueueTest {
   }
 
   @Test
-  void whatIsLargerThanTheRoomGoesAlone() {
+  void aCommandAboveTheSizeLimitIsTakenAlone() {
     Pending large = add(PARTITION, 1, LARGE);
     Pending small = add(OTHER, 1, 100);
 

@@ -19,7 +19,7 @@ import dev.funes.replication.command.Outcome.Applied;
 import dev.funes.replication.command.Outcome.Busy;
 import dev.funes.replication.command.Outcome.NotLeader;
 import dev.funes.replication.command.Outcome.UnknownOutcome;
-import dev.funes.replication.propose.BulkThrottle.Others;
+import dev.funes.replication.propose.BulkThrottle.Contention;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +42,7 @@ class EntryBatcherTest {
 
   private final RecordingProposals raft = new RecordingProposals();
   private final List<EntryBatcher> batchers = new ArrayList<>();
-  private volatile Others others = Others.NOWHERE;
+  private volatile Contention others = Contention.NONE;
   private volatile long nanos;
   private RefillWait refill = new RefillWait(System::nanoTime);
 
@@ -81,7 +81,7 @@ class EntryBatcherTest {
   }
 
   @Test
-  void anAppendThatMeetsNothingIsSentByItsOwnThread() {
+  void anIdleBatcherSendsAnAppendInline() {
     EntryBatcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
 
     propose(batcher, append(0, 10));
@@ -96,7 +96,7 @@ class EntryBatcherTest {
   @Test
   void appendsThatFollowOneAnotherAtOnceShareAnEntry() {
     EntryBatcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
-    raft.answersAtOnce = true;
+    raft.completesAtOnce = true;
 
     for (int pair = 0; pair < 200; pair++) {
       var _ = batcher.propose(append(2 * pair, 10), true);
@@ -159,7 +159,7 @@ class EntryBatcherTest {
   @Test
   void commandsOfManyThreadsAreSentOnceAndInTheOrderOfEach() throws Exception {
     EntryBatcher batcher = batcher(8 * KIB, 3, 1 << 26, 60_000);
-    raft.answersAtOnce = true;
+    raft.completesAtOnce = true;
     List<Thread> threads =
         IntStream.range(0, 4)
             .mapToObj(
@@ -188,7 +188,7 @@ class EntryBatcherTest {
   }
 
   @Test
-  void itGathersWhileAnEntryIsInFlightAndKeepsTheOrder() {
+  void batchesInOrderWhileAnEntryIsInFlight() {
     EntryBatcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
     propose(batcher, append(0, 10));
     raft.awaitSent(1);
@@ -223,7 +223,7 @@ class EntryBatcherTest {
   }
 
   @Test
-  void whatIsSmallFollowsWhileLargeAppendsWait() {
+  void smallCommandsAreSentWhileLargeAppendsWait() {
     EntryBatcher batcher = batcher(64 * KIB, 8, 1 << 26, 60_000);
     propose(batcher, append(0, 70 * KIB));
     raft.awaitSent(1);
@@ -243,8 +243,8 @@ class EntryBatcherTest {
   }
 
   @Test
-  void lessIsInFlightWhileOthersAppendLittle() {
-    others = Others.BESIDE;
+  void lessIsInFlightWhileLowVolumeProducersAreActive() {
+    others = Contention.SAME_NODE;
     EntryBatcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
     propose(batcher, append(0, 10));
     raft.awaitSent(1);
@@ -267,8 +267,8 @@ class EntryBatcherTest {
   }
 
   @Test
-  void largeAppendsPauseWhileOthersAppendLittle() {
-    others = Others.BESIDE;
+  void largeAppendsPauseWhileLowVolumeProducersAreActive() {
+    others = Contention.SAME_NODE;
     EntryBatcher batcher = batcher(64 * KIB, 8, 1 << 26, 60_000);
     propose(batcher, append(0, 70 * KIB));
     raft.awaitSent(1);
@@ -297,9 +297,9 @@ class EntryBatcherTest {
       propose(batcher, append(OTHER, small, KIB));
     }
 
-    for (int answered = 0; answered < 10; answered++) {
-      raft.awaitSent(answered + 2);
-      raft.commit(answered);
+    for (int completed = 0; completed < 10; completed++) {
+      raft.awaitSent(completed + 2);
+      raft.commit(completed);
     }
 
     assertThat(IntStream.range(0, raft.sent.size()).mapToObj(raft::numbers).flatMap(List::stream))
@@ -326,7 +326,7 @@ class EntryBatcherTest {
   }
 
   @Test
-  void itIsBusyPastItsBytesAndTakesMoreWhenTheyAreAnswered() {
+  void isBusyAtThePendingLimitUntilEntriesComplete() {
     EntryBatcher batcher = batcher(1 << 20, 1, 10 * KIB, 60_000);
     CompletableFuture<Outcome> first = batcher.propose(append(0, 6 * KIB));
     raft.awaitSent(1);
@@ -341,7 +341,7 @@ class EntryBatcherTest {
   }
 
   @Test
-  void aCommandThatNoEntryCanHoldIsRefusedForGood() {
+  void aCommandThatFitsNoEntryIsInvalid() {
     EntryBatcher batcher = batcher(1 << 20, 1, 1 << 26, 60_000);
 
     assertThat(batcher.propose(append(0, EntryBatcher.COMMAND_BYTES_MAX)).join())
@@ -350,7 +350,7 @@ class EntryBatcherTest {
   }
 
   @Test
-  void whatIsNotAnsweredInTimeHasAnUnknownOutcome() {
+  void aCommandThatTimesOutHasAnUnknownOutcome() {
     EntryBatcher batcher = batcher(1 << 20, 1, 1 << 26, 20);
 
     CompletableFuture<Outcome> sent = batcher.propose(append(0, 10));
@@ -365,19 +365,19 @@ class EntryBatcherTest {
   }
 
   @Test
-  void answersOfTheRaftGroupReachEveryCommandOfTheEntry() {
+  void theResultOfAnEntryReachesAllItsCommands() {
     NodeId leader = new NodeId(2);
-    assertThat(answered(new SubmissionOutcome.NotLeader(leader, true)))
+    assertThat(completed(new SubmissionOutcome.NotLeader(leader, true)))
         .isEqualTo(new NotLeader(leader, true));
-    assertThat(answered(new SubmissionOutcome.NotLeader(null, false)))
+    assertThat(completed(new SubmissionOutcome.NotLeader(null, false)))
         .isEqualTo(new NotLeader(null, false));
-    assertThat(answered(new SubmissionOutcome.Rejected("full")))
+    assertThat(completed(new SubmissionOutcome.Rejected("full")))
         .isEqualTo(new Busy(EntryBatcher.BUSY_RETRY_MILLIS));
-    assertThat(answered(new SubmissionOutcome.Unknown("closing")))
+    assertThat(completed(new SubmissionOutcome.Unknown("closing")))
         .isEqualTo(new UnknownOutcome("closing"));
-    assertThat(answered(new SubmissionOutcome.Committed(ByteBuffer.wrap(new byte[] {9}))))
+    assertThat(completed(new SubmissionOutcome.Committed(ByteBuffer.wrap(new byte[] {9}))))
         .isInstanceOf(UnknownOutcome.class);
-    assertThat(answered(new SubmissionOutcome.Committed(new EntryReply(List.of()).encode())))
+    assertThat(completed(new SubmissionOutcome.Committed(new EntryReply(List.of()).encode())))
         .isInstanceOf(UnknownOutcome.class);
   }
 
@@ -395,13 +395,13 @@ class EntryBatcherTest {
   }
 
   @Test
-  void whatWasNotSentIsSurelyNotWritten() {
+  void unsentCommandsAreReportedAsNotWritten() {
     EntryBatcher batcher = batcher(1 << 20, 1, 1 << 26, 60_000);
     CompletableFuture<Outcome> sent = batcher.propose(append(0, 10));
     raft.awaitSent(1);
     CompletableFuture<Outcome> queued = batcher.propose(append(1, 10));
 
-    batcher.refuseQueued(new NotLeader(null, false));
+    batcher.rejectQueued(new NotLeader(null, false));
 
     assertThat(queued.join()).isEqualTo(new NotLeader(null, false));
     assertThat(sent).isNotDone();
@@ -418,12 +418,12 @@ class EntryBatcherTest {
     assertThat(raft.sent.getFirst().entry.timeMillis()).isEqualTo(1234);
   }
 
-  private Outcome answered(SubmissionOutcome submission) {
+  private Outcome completed(SubmissionOutcome submission) {
     raft.sent.clear();
     EntryBatcher batcher = batcher(1 << 20, 1, 1 << 26, 60_000);
     CompletableFuture<Outcome> outcome = batcher.propose(append(0, 10));
     raft.awaitSent(1);
-    raft.sent.getFirst().answer.complete(submission);
+    raft.sent.getFirst().respond.complete(submission);
     return outcome.join();
   }
 
@@ -456,12 +456,12 @@ class EntryBatcherTest {
   /** Records entries, and completes them on demand. */
   private static final class RecordingProposals implements ProposalSink {
 
-    private record Sent(DataEntry entry, int bytes, CompletableFuture<SubmissionOutcome> answer) {}
+    private record Sent(DataEntry entry, int bytes, CompletableFuture<SubmissionOutcome> respond) {}
 
     private final List<Sent> sent = new CopyOnWriteArrayList<>();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private volatile @Nullable RuntimeException failNext;
-    private volatile boolean answersAtOnce;
+    private volatile boolean completesAtOnce;
 
     @Override
     public CompletableFuture<SubmissionOutcome> submit(DataEntry entry) {
@@ -475,10 +475,10 @@ class EntryBatcherTest {
       Sent each = new Sent(DataEntry.decode(encoded), bytes, new CompletableFuture<>());
       threads.add(Thread.currentThread());
       sent.add(each);
-      if (answersAtOnce) {
+      if (completesAtOnce) {
         commit(sent.indexOf(each));
       }
-      return each.answer;
+      return each.respond;
     }
 
     void awaitSent(int count) {
@@ -495,7 +495,7 @@ class EntryBatcherTest {
       List<Applied> outcomes =
           numbers(at).stream().<Applied>map(number -> new Appended(number, false)).toList();
       sent.get(at)
-          .answer
+          .respond
           .complete(new SubmissionOutcome.Committed(new EntryReply(outcomes).encode()));
     }
   }

@@ -7,7 +7,7 @@ import dev.funes.cluster.RaftGroupId;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.DataEntry;
-import dev.funes.replication.propose.BulkThrottle.Others;
+import dev.funes.replication.propose.BulkThrottle.Contention;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -41,57 +41,57 @@ class SmallProducersTest {
   }
 
   @Test
-  void oneIsActiveForASecond() {
-    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.NOWHERE);
+  void aLowVolumeProducerStaysActiveForASecond() {
+    assertThat(producers.contentionFor(GROUP)).isEqualTo(Contention.NONE);
 
     append(7, 100);
 
-    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.HERE);
+    assertThat(producers.contentionFor(GROUP)).isEqualTo(Contention.SAME_GROUP);
     pass(900);
-    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.HERE);
+    assertThat(producers.contentionFor(GROUP)).isEqualTo(Contention.SAME_GROUP);
     pass(200);
-    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.NOWHERE);
+    assertThat(producers.contentionFor(GROUP)).isEqualTo(Contention.NONE);
   }
 
   @Test
-  void whoAppendsThroughAnotherRaftGroupIsBeside() {
+  void aProducerInAnotherRaftGroupContendsForTheNode() {
     append(7, 100);
 
-    assertThat(producers.seenFrom(new RaftGroupId(2))).isEqualTo(Others.BESIDE);
+    assertThat(producers.contentionFor(new RaftGroupId(2))).isEqualTo(Contention.SAME_NODE);
     pass(1_100);
-    assertThat(producers.seenFrom(new RaftGroupId(2))).isEqualTo(Others.NOWHERE);
+    assertThat(producers.contentionFor(new RaftGroupId(2))).isEqualTo(Contention.NONE);
   }
 
   @Test
-  void whoAppendsMuchIsNoneWhenOneBatchIsSmall() {
+  void oneSmallBatchDoesNotMakeAProducerLowVolume() {
     appendMuch(7);
 
     append(7, 100);
 
-    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.NOWHERE);
+    assertThat(producers.contentionFor(GROUP)).isEqualTo(Contention.NONE);
     append(8, 100);
-    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.HERE);
+    assertThat(producers.contentionFor(GROUP)).isEqualTo(Contention.SAME_GROUP);
   }
 
   @Test
-  void whoAppendedMuchASecondAgoMayBeOne() {
+  void aBulkProducerCanBecomeLowVolumeAfterASecond() {
     appendMuch(7);
     pass(1_000);
 
     append(7, 100);
 
-    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.HERE);
+    assertThat(producers.contentionFor(GROUP)).isEqualTo(Contention.SAME_GROUP);
   }
 
   /** Its records accumulated during the delay. */
   @Test
-  void whoWasMadeToWaitAppendsALargeBatchAndIsStillOne() {
+  void aDelayedProducerStaysLowVolumeDespiteALargeBatch() {
     append(7, LARGE);
-    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.NOWHERE);
+    assertThat(producers.contentionFor(GROUP)).isEqualTo(Contention.NONE);
 
     append(7, 100);
 
-    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.HERE);
+    assertThat(producers.contentionFor(GROUP)).isEqualTo(Contention.SAME_GROUP);
   }
 
   @Test
@@ -100,14 +100,14 @@ class SmallProducersTest {
 
     append(0, 100);
 
-    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.HERE);
+    assertThat(producers.contentionFor(GROUP)).isEqualTo(Contention.SAME_GROUP);
   }
 
   /** Apply rejects it, and it must not harm the node. */
   @Test
-  void whatIsNoBatchIsPassedOver() {
+  void aMalformedBatchIsIgnored() {
     append(7, 10);
 
-    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.NOWHERE);
+    assertThat(producers.contentionFor(GROUP)).isEqualTo(Contention.NONE);
   }
 }

@@ -79,7 +79,7 @@ class RemoteCacheTest {
   }
 
   @Test
-  void readersWithoutRoomEvictNothingAndShareOneTimer() {
+  void readersWithoutCapacityEvictNothingAndShareOneTimer() {
     Stream.of("a", "b", "c", "manifest").forEach(this::miss);
     finishDownloads();
     cache.get(item("manifest"));

@@ -209,7 +209,7 @@ class TierTest {
   @Test
   void corruptionIsNeitherUploadedNorServed() throws IOException {
     offload(1);
-    damage(
+    corrupt(
         directory
             .resolve("store")
             .resolve(log().tier().key(log().tier().segments().getFirst()) + StoredFile.DATA));
@@ -220,7 +220,7 @@ class TierTest {
     String name = "%020d.log".formatted(log().localStartOffset());
     try (Stream<Path> files = Files.walk(directory.resolve("replica"))) {
       for (Path file : files.filter(each -> each.endsWith(name)).toList()) {
-        damage(file);
+        corrupt(file);
       }
     }
     assertThatThrownBy(() -> upload(0)).isInstanceOf(CorruptSegmentException.class);
@@ -240,10 +240,10 @@ class TierTest {
   }
 
   @Test
-  void aDamagedObjectIsUploadedAgainBeforeItsSegmentIsOffloaded() throws IOException {
+  void aCorruptObjectIsUploadedAgainBeforeItsSegmentIsOffloaded() throws IOException {
     commit(upload(0));
     String key = log().tier().key(log().tier().segmentOf(0));
-    damage(directory.resolve("store").resolve(key + StoredFile.DATA));
+    corrupt(directory.resolve("store").resolve(key + StoredFile.DATA));
 
     assertThat(
             new SegmentUploader(store, (_, _, _) -> {})
@@ -319,7 +319,7 @@ class TierTest {
     assertThat(log().retentionStart(200)).isEqualTo(replica.log(TWIN).retentionStart(200));
   }
 
-  private static void damage(Path file) throws IOException {
+  private static void corrupt(Path file) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.write(ByteBuffer.wrap(new byte[] {1, 2, 3}), 500);
     }

@@ -78,7 +78,7 @@ class StallRecoveryTest {
   }
 
   @Test
-  void replicaThatIsReplacedKeepsItsOldFilesAside() throws Exception {
+  void replacedReplicaIsQuarantined() throws Exception {
     Faults.rejectEntries(trio.raft(follower), group);
     append();
 

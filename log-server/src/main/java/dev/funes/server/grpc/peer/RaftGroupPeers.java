@@ -46,13 +46,13 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<VoterRemovalOutcome> forget(
-      NodeEndpoint to, RaftGroupId id, NodeId lost, boolean onlyAsk) {
+  public CompletableFuture<VoterRemovalOutcome> removeVoter(
+      NodeEndpoint to, RaftGroupId id, NodeId lost, boolean checkOnly) {
     ForgetReplicaRequest request =
         ForgetReplicaRequest.newBuilder()
             .setRaftGroup(id.value())
             .setNodeId(lost.value())
-            .setOnlyAsk(onlyAsk)
+            .setOnlyAsk(checkOnly)
             .setSupportedFeatureLevel(FeatureLevel.SUPPORTED)
             .build();
     RaftGroupServiceGrpc.RaftGroupServiceStub stub =

@@ -94,7 +94,7 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
     }
     return replica
         .voters()
-        .forget(
+        .removeVoter(
             new RaftGroupId(request.getRaftGroup()),
             new NodeId(request.getNodeId()),
             request.getOnlyAsk())

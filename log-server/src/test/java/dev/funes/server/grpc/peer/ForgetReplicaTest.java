@@ -35,7 +35,7 @@ class ForgetReplicaTest {
             .until(
                 () ->
                     peers
-                        .forget(asked, RaftGroupId.METADATA, NEW, false)
+                        .removeVoter(asked, RaftGroupId.METADATA, NEW, false)
                         .handle((answer, _) -> answer)
                         .get(60, TimeUnit.SECONDS),
                 new VoterRemovalOutcome.Removed()::equals);
