@@ -52,7 +52,7 @@ public enum ErrorCode {
   SCHEMA_NOT_SOFT_DELETED,
   SCHEMA_IN_USE;
 
-  /** What an error means for a repetition of its request. */
+  /** Classifies errors by whether the request can be retried. */
   public enum Category {
     /** The request had no effect, and may succeed in a moment. */
     TRANSIENT,

@@ -2,7 +2,7 @@ package dev.funes.broker;
 
 import dev.funes.proto.v1.Queue;
 
-/** The marks that listeners put on a queue and that decide what it needs of its topic. */
+/** The attributes that listeners set on a queue, which determine the constraints on its topic. */
 public final class QueueAttributes {
   /** The attribute with the name that an AMQP, MQTT or STOMP client declared. */
   public static final String DECLARED_NAME = "gateway.name";

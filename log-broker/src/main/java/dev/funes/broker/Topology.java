@@ -58,7 +58,9 @@ public record Topology(
     return reachable.getOrDefault(node, Map.of()).get(listener);
   }
 
-  /** True if this node has lost contact with so many others that they may go on without it. */
+  /**
+   * True if this node has lost contact with so many others that they may form a quorum without it.
+   */
   public boolean isInMinority() {
     return unreachable.size() >= reachable.size();
   }

@@ -39,7 +39,7 @@ record RequiredPermission(Operation operation, Resource resource, String shownAs
     return topics.distinct().map(topic -> onTopic(operation, topic)).toList();
   }
 
-  /** This need, followed by the others. */
+  /** This permission, followed by the others. */
   List<RequiredPermission> and(List<RequiredPermission> others) {
     return Stream.concat(Stream.of(this), others.stream()).toList();
   }

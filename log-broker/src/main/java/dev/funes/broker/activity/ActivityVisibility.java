@@ -8,7 +8,7 @@ import dev.funes.security.Resource;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What a principal may describe: the cluster, and topics and groups by name. */
+/** The resources that a principal may describe: the cluster, and topics and groups by name. */
 record ActivityVisibility(boolean cluster, Predicate<String> topics, Predicate<String> groups) {
   static ActivityVisibility of(Authorizer authorizer, RequestContext context) {
     return new ActivityVisibility(

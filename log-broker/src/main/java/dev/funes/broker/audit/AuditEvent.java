@@ -1,8 +1,9 @@
 package dev.funes.broker.audit;
 
 /**
- * What happened, without the time, so that repeats are equal. Fields that do not apply are empty.
- * Text is truncated here, which bounds the memory of the queue as well as the length of a line.
+ * A security event. It has no timestamp, so that repeats are equal. Fields that do not apply are
+ * empty. Text is truncated here, which bounds the memory of the queue as well as the length of a
+ * line.
  *
  * @param client the client's IP address
  * @param action the mechanism of an authentication, the denied operation, or the admin call

@@ -24,10 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/**
- * What operators ask of the nodes and of the placement: made here when this node leads the
- * metadata, and by its leader otherwise. Any thread.
- */
+/** Changes the cluster's nodes and placement through the metadata leader. Thread-safe. */
 final class ClusterChanges {
   private final Replica replica;
   private final MetadataGroup metadata;
@@ -75,7 +72,7 @@ final class ClusterChanges {
     return done(metadata.registerNode(node, dataId));
   }
 
-  /** Gives a node a duty, unless it is to be tried only; what will move then. */
+  /** Sets a node's duty, unless this is a dry run, and returns the resulting moves. */
   CompletableFuture<List<Move>> duty(NodeId node, NodeDuty duty, boolean dryRun) {
     return barriers
         .view()
@@ -93,7 +90,7 @@ final class ClusterChanges {
             });
   }
 
-  /** Adds the successor, and gives the old node the duty to go. */
+  /** Adds the successor and marks the old node as replaced. */
   CompletableFuture<List<Move>> replace(NodeId old, NodeEndpoint successor, boolean dryRun) {
     NodeDuty duty = new NodeDuty.Replaced(successor.id());
     return barriers
@@ -121,7 +118,7 @@ final class ClusterChanges {
     }
   }
 
-  /** Makes a replica the preferred leader; it is given the lead afterwards. */
+  /** Makes a replica the preferred leader. Leadership is transferred later. */
   CompletableFuture<Void> prefer(RaftGroupId group, NodeId node) {
     return barriers.view().thenCompose(view -> prefer(view.placement(), group, node));
   }

@@ -17,7 +17,7 @@ import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.RaftGroupMove;
 import java.util.List;
 
-/** Between nodes and moves as they are here and as the API has them. */
+/** Converts nodes and replica moves to and from protobuf messages. */
 final class ClusterNodes {
   private ClusterNodes() {}
 
@@ -31,7 +31,7 @@ final class ClusterNodes {
         .build();
   }
 
-  /** Throws {@link BrokerException} with the field that is wrong. */
+  /** Throws a {@link BrokerException} that names the invalid field. */
   static NodeEndpoint fromProto(ClusterNode node) {
     NodeId id = id("node_id", node.getNodeId());
     if (node.getNodeId() > NodeEndpoint.ID_MAX) {
@@ -74,7 +74,7 @@ final class ClusterNodes {
     return nodes.stream().map(NodeId::value).toList();
   }
 
-  /** What the metadata says of the nodes. */
+  /** Adds the members and cluster-wide settings from the metadata to the response. */
   static void describe(
       ClusterView view, RemainingMoves moves, DescribeClusterResponse.Builder response) {
     Placement placement = view.placement();

@@ -41,7 +41,7 @@ final class ClusterStatus {
     this.peers = peers;
   }
 
-  /** Takes two seconds at most: a node that has not answered by then is unreachable. */
+  /** Queries all nodes. One that does not respond within two seconds counts as unreachable. */
   CompletableFuture<DescribeClusterResponse> describe() {
     Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> responses = new TreeMap<>();
     for (NodeEndpoint node : replica.placement().nodes()) {
@@ -113,7 +113,7 @@ final class ClusterStatus {
       RaftGroupId group,
       Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> responses,
       List<String> problems) {
-    // While a raft group moves, a node may have it that should not, and may lead it.
+    // During a move, a node outside the placement may still have a replica, and may be the leader.
     Map<NodeId, RaftGroup> seen = new TreeMap<>();
     for (NodeId node : responses.keySet()) {
       RaftGroup report = find(response(responses, node), group);
@@ -140,7 +140,7 @@ final class ClusterStatus {
       }
     }
     List<Integer> behind = addReplicas(merged, group, leading, seen, problems);
-    // A node that is to go need not catch up before it may.
+    // A departing node need not catch up first.
     behind.removeIf(node -> !stays(new NodeId(node)));
     merged.addAllWished(ClusterNodes.values(desired));
     if (leading != null) {
@@ -178,7 +178,7 @@ final class ClusterStatus {
         .toList();
   }
 
-  /** Whether a node answers and has no replica, as after it was found damaged. */
+  /** Returns true if the node responded but has no replica, for example after corruption. */
   private static boolean isWithout(
       Map<NodeId, RaftGroup> seen,
       Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> responses,
@@ -239,7 +239,10 @@ final class ClusterStatus {
     return String.join(", ", states);
   }
 
-  /** Who says so itself; else who is said to, and answers. */
+  /**
+   * Prefers a node that reports itself as the leader, and otherwise a reachable one that others
+   * name.
+   */
   private static @Nullable NodeId leader(List<NodeId> desired, Map<NodeId, RaftGroup> seen) {
     NodeId leader = null;
     long term = -1;
@@ -263,7 +266,7 @@ final class ClusterStatus {
     return leader;
   }
 
-  /** The nodes whose replicas are far behind. */
+  /** Adds the replicas and their problems, and returns the nodes that lag too far behind. */
   private List<Integer> addReplicas(
       RaftGroup.Builder merged,
       RaftGroupId group,

@@ -100,7 +100,10 @@ final class NodeRegistration {
     }
   }
 
-  /** Then it may hear of no leader, and stay behind without a word of anybody. */
+  /**
+   * Warns of a changed Raft address, with which no leader may reach this node and it would silently
+   * fall behind.
+   */
   private void warnOfAnotherAddress(NodeEndpoint known) {
     String address = replica.endpoint().raftAddress();
     if (!isLogged && !known.raftAddress().equals(address)) {

@@ -53,14 +53,14 @@ final class NodeStatus {
     this.security = security;
   }
 
-  /** This node alone, and the raft groups that it replicates with this replica of each. */
+  /** Describes this node, its replicas and its view of the cluster metadata. */
   DescribeClusterResponse describe() {
     DescribeClusterResponse.Builder response = status().toBuilder();
     describeMetadata(response);
     return response.build();
   }
 
-  /** The same without the members and the placement. */
+  /** Like {@link #describe}, but without the members and the placement. */
   DescribeClusterResponse status() {
     Placement placement = replica.placement();
     DescribeClusterResponse.Builder response =
@@ -72,7 +72,7 @@ final class NodeStatus {
     for (RaftGroupId group : placement.raftGroups()) {
       RaftGroup described = raftGroup(group);
       if (described.getReplicasCount() == 0 && described.getState().isEmpty()) {
-        continue; // it has nothing to do with this node
+        continue; // This node takes no part in the Raft group.
       }
       response.addRaftGroups(described);
       if (described.getReplicasCount() > 0 && !described.getReplicas(0).getStall().isEmpty()) {
@@ -149,8 +149,8 @@ final class NodeStatus {
   }
 
   /**
-   * Without a replica when there is none here. The lag is that behind the commit that this replica
-   * knows of.
+   * Describes a Raft group and the local replica, if any. The lag is relative to the commit index
+   * that this replica knows.
    */
   private RaftGroup raftGroup(RaftGroupId group) {
     VoterMovement movement = replica.voters().movement(group);
@@ -160,7 +160,7 @@ final class NodeStatus {
     try {
       status = replica.status(group);
     } catch (IllegalArgumentException e) {
-      return described.build(); // it is not here, or not any more
+      return described.build(); // This node has no replica.
     }
     RaftReplica.Builder here =
         RaftReplica.newBuilder()

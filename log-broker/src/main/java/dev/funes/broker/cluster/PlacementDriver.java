@@ -121,7 +121,7 @@ final class PlacementDriver {
         .orElse("");
   }
 
-  /** A replaced node on which nothing is placed any more. */
+  /** Returns a replaced node that has no data Raft groups left, or null. */
   private static @Nullable NodeId gone(ClusterView view) {
     for (Map.Entry<NodeId, NodeDuty> duty : view.members().duties().entrySet()) {
       if (duty.getValue() instanceof NodeDuty.Replaced
@@ -132,7 +132,7 @@ final class PlacementDriver {
     return null;
   }
 
-  /** Why nothing must be moved now; empty when something may. */
+  /** Returns why the next move must wait, or an empty string if it can start. */
   static String waitsFor(ClusterView view, DescribeClusterResponse status) {
     for (RaftGroup group : status.getRaftGroupsList()) {
       String name = "raft group " + group.getRaftGroup() + ": ";
@@ -143,11 +143,11 @@ final class PlacementDriver {
         return name + group.getState();
       }
       if (group.getVotersCount() == 0) {
-        return name + "its voters are currently unknown"; // its lead moves
+        return name + "its voters are currently unknown"; // Leadership is changing.
       }
       for (RaftReplica member : group.getReplicasList()) {
         NodeId node = new NodeId(member.getAddress().getNodeId());
-        // A node that is to go may be down; of the others, each one counts.
+        // A departing node may be down, but every other one must be reachable.
         if (!member.hasAppliedIndex() && view.members().duty(node).isActive()) {
           return name + "node " + node + " is unreachable";
         }

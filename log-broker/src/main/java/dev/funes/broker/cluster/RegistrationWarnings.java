@@ -18,7 +18,7 @@ final class RegistrationWarnings {
     this.nanoClock = nanoClock;
   }
 
-  /** Notes a failed try; null when there was a warning not long ago. */
+  /** Counts a failed attempt. Returns the warning to log, or null if one was logged recently. */
   synchronized @Nullable String failed(NodeEndpoint self, Throwable failure) {
     failures++;
     long now = nanoClock.getAsLong();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What a node reports about its own security. A warning does not affect the cluster's health. */
+/** Reports a node's TLS state and security warnings, which do not affect the cluster's health. */
 public final class SecurityStatus {
   /** How long before a certificate expires the node warns. */
   public static final Duration EXPIRY_NOTICE = Duration.ofDays(30);

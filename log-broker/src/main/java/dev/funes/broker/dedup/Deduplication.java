@@ -25,7 +25,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** Implements {@link DeduplicationApi}: finds the leader, and there the partition's state. */
+/**
+ * Implements {@link DeduplicationApi} by routing each append to the deduplicator on its partition's
+ * leader.
+ */
 public final class Deduplication implements DeduplicationApi {
   private static final int HEAP_SHARE = 8;
   private static final int SWEEP_SECONDS = 5;

@@ -3,7 +3,7 @@ package dev.funes.broker.dependants;
 import dev.funes.cluster.Topic;
 import java.util.Objects;
 
-/** What a request can change about a topic that a dependant may rely on. */
+/** A changeable property of a topic that a dependant may rely on. */
 public enum TopicAspect {
   PARTITIONS("partition_count", "add partitions to"),
   COMPACTION("configs", "compact"),

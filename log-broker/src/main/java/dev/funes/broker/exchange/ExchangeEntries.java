@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The catalog entries of exchanges, bindings and taps. An exchange is stored under its topic, and a
- * tap under its resource name. The key of a binding starts with the topic of its source.
+ * The catalog entries of exchanges, bindings and transient queues (stored as taps). An exchange is
+ * stored under its topic, and a tap under its resource name. The key of a binding starts with the
+ * topic of its source.
  */
 public final class ExchangeEntries {
   private ExchangeEntries() {}

@@ -9,7 +9,7 @@ import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.net.URL;
 
-/** What a principal may see of a binding. */
+/** Reduces a binding to the fields that a principal may see. */
 public final class ShownBindings {
   private ShownBindings() {}
 

@@ -17,7 +17,7 @@ import dev.funes.replication.command.Outcome;
 import dev.funes.replication.node.Replica;
 import java.util.concurrent.CompletableFuture;
 
-/** Names for the stored offsets of a consumer group at one time. */
+/** Creates, lists and deletes bookmarks: named snapshots of a group's committed offsets. */
 final class Bookmarks {
   private static final String NAME = "name";
 
@@ -122,7 +122,7 @@ final class Bookmarks {
             });
   }
 
-  /** Of what can go wrong, these two name the bookmark. */
+  /** Maps the outcome to an error, adding the bookmark's name where it is the cause. */
   private void requireDone(String group, String name, Outcome outcome) {
     if (outcome instanceof Outcome.BookmarkExists) {
       throw new BrokerException(BrokerErrors.bookmarkExists(group, name));

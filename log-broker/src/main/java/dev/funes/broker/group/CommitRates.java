@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How many records a second a consumer group commits, by the last minute of its history. */
+/** The records per second that a group commits, measured over the last minute of its history. */
 final class CommitRates {
   private static final int WINDOW_MILLIS = 60_000;
   private static final int SPAN_MILLIS_MIN = 1_000;
@@ -35,7 +35,7 @@ final class CommitRates {
         rates.add(entry, nowMillis);
       }
       if (page.size() < PAGE) {
-        return rates; // the history is younger than the window, and so is the span
+        return rates; // The history is shorter than the window, so the span is too.
       }
       count += page.size();
       before = page.getLast().id();

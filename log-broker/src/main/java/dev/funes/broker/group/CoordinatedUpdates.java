@@ -6,7 +6,7 @@ import dev.funes.replication.command.OffsetUpdate;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Moves stored offsets by way of the coordinator, whether there are members or not. */
+/** Updates committed offsets through the coordinator, whether or not the group has members. */
 final class CoordinatedUpdates implements OffsetUpdates {
   private final Supplier<Placement> placements;
   private final GroupCoordinator coordinator;

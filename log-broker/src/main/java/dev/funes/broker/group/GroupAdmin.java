@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Lists consumer groups, and does to them what operators ask for. */
+/** Lists, deletes and pauses consumer groups, and removes their members. */
 final class GroupAdmin {
   private final Replica replica;
   private final GroupCoordinator coordinator;
@@ -52,7 +52,7 @@ final class GroupAdmin {
     this.states = states;
   }
 
-  /** Every raft group's leader knows its consumer groups. */
+  /** Collects the consumer groups from the leaders of the Raft groups that store them. */
   CompletableFuture<ListGroupsResponse> list(RequestContext context, ListGroupsRequest request) {
     List<CompletableFuture<List<GroupSummary>>> parts =
         replica.placement().hashedRaftGroups().stream()

@@ -34,9 +34,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a consumer group: its members, and how far it is in which partition. */
+/** Describes a consumer group: its members, and its offset and lag in each partition. */
 final class GroupDescriptions {
-  /** What is asked of the leader of each partition: where it begins, ends, and what comes next. */
+  /** The lookups per partition: log start offset, end offset and first unread record. */
   private static final int QUERIES = 3;
 
   private record Row(Topic topic, int partition) {
@@ -45,7 +45,7 @@ final class GroupDescriptions {
     }
   }
 
-  /** A consumer group at one moment. */
+  /** The group's membership, committed offsets and commit rates at the time of the request. */
   private record Scene(
       MembershipDescription membership,
       Map<PartitionId, CommittedOffset> stored,

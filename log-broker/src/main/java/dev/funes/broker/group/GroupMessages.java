@@ -17,7 +17,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Consumer groups as messages. */
+/** Converts consumer groups to protobuf messages. */
 public final class GroupMessages {
   private GroupMessages() {}
 

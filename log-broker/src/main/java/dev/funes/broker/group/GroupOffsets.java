@@ -22,7 +22,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Shows and forgets stored offsets; where they live, behind a read barrier. */
+/** Fetches and deletes committed offsets on the group's coordinator, after a read barrier. */
 final class GroupOffsets {
   private final Replica replica;
   private final GroupRouting routing;
@@ -93,7 +93,7 @@ final class GroupOffsets {
                     DeleteOffsetsResponse.class));
   }
 
-  /** Of the topics that still exist; only of these names when there are any. */
+  /** Keeps the offsets of existing topics with these names, or with any name if none is given. */
   private List<GroupOffset> existing(Collection<GroupOffset> offsets, List<String> names) {
     return offsets.stream()
         .filter(

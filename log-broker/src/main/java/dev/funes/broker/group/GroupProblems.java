@@ -9,7 +9,7 @@ import dev.funes.broker.group.coordinator.GroupProblem.Kind;
 import dev.funes.cluster.Placement;
 import java.util.concurrent.CompletableFuture;
 
-/** Between what the coordinator says and what the API says. */
+/** Maps the coordinator's failures to broker errors. */
 final class GroupProblems {
   private GroupProblems() {}
 
@@ -32,7 +32,7 @@ final class GroupProblems {
     };
   }
 
-  /** The same future, with a {@link BrokerException} where it fails with a {@link GroupProblem}. */
+  /** Converts a future's {@link GroupProblem} to a {@link BrokerException}. */
   static <T> CompletableFuture<T> mapped(Placement placement, CompletableFuture<T> future) {
     return future.exceptionallyCompose(
         failure ->

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** What is stored of consumer groups that this node coordinates. Any thread may call. */
+/** Reads the stored state of the consumer groups that this node coordinates. Thread-safe. */
 final class GroupStates {
   private static final Comparator<StoredOffset> BY_PARTITION =
       Comparator.comparing(StoredOffset::getTopic).thenComparingInt(StoredOffset::getPartition);
@@ -33,14 +33,14 @@ final class GroupStates {
     this.barriers = barriers;
   }
 
-  /** The state of a consumer group's raft group with everything that was committed before. */
+  /** Returns the state that stores a consumer group, after a read barrier. */
   CompletableFuture<KeyedState> current(String group) {
     return barriers
         .read(replica.placement().raftGroupOfConsumerGroup(group))
         .thenCompose(_ -> withTopics(applied(group), group));
   }
 
-  /** The consumer groups of a Raft group, with everything that was committed before. */
+  /** Lists the consumer groups of a Raft group, after a read barrier. */
   CompletableFuture<List<GroupSummary>> summaries(RaftGroupId raftGroup) {
     return barriers.read(raftGroup).thenCompose(_ -> summaries(applied(raftGroup), false));
   }
@@ -63,8 +63,9 @@ final class GroupStates {
   }
 
   /**
-   * Offsets of topics that this node has not heard of yet would pass for offsets of deleted ones: a
-   * node may lead a raft group while it still catches up with the metadata.
+   * Waits for the metadata if the group has offsets of a topic that is newer than this node's view,
+   * which would otherwise appear deleted. A node can lead a data Raft group while its metadata
+   * lags.
    */
   private CompletableFuture<KeyedState> withTopics(KeyedState state, String group) {
     long lastKnown = replica.view().lastTopicId();
@@ -75,9 +76,9 @@ final class GroupStates {
   }
 
   /**
-   * The state of a consumer group's raft group as applied here: what a command that was answered on
-   * this node has changed is in it. Nothing can fail any more, so that a caller never takes for
-   * undone what was done.
+   * Returns the locally applied state, which includes every command that has completed on this
+   * node. It uses no read barrier, whose failure would make a successful command appear to have
+   * failed.
    */
   KeyedState applied(String group) {
     return applied(replica.placement().raftGroupOfConsumerGroup(group));
@@ -91,25 +92,25 @@ final class GroupStates {
     return data.state();
   }
 
-  /** Throws {@link BrokerException} when nothing at all is known of a consumer group. */
+  /** Throws a {@link BrokerException} if the group does not exist. */
   static void requireKnown(KeyedState state, String group) {
     if (!state.hasGroup(group)) {
       throw new BrokerException(BrokerErrors.unknownGroup(group));
     }
   }
 
-  /** The topic with this id; null when it is gone. */
+  /** Returns null if the topic was deleted. */
   @Nullable Topic topic(long topicId) {
     return replica.view().topic(topicId);
   }
 
-  /** For people: its name, or which one it was. */
+  /** Returns the topic's name for display, or a placeholder if it was deleted. */
   String topicName(long topicId) {
     Topic topic = topic(topicId);
     return topic == null ? "(deleted topic " + topicId + ")" : topic.name();
   }
 
-  /** As messages, by topic and partition, of topics that still exist. */
+  /** Converts the offsets of existing topics to messages, sorted by topic and partition. */
   List<StoredOffset> messages(Collection<GroupOffset> offsets) {
     return offsets.stream()
         .filter(offset -> topic(offset.topicId()) != null)

@@ -13,7 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Checks what a member says of itself. */
+/** Validates the join requests and heartbeats of group members. */
 final class JoinRequests {
   private static final int NAME_LENGTH_MAX = 249;
   private static final int MEMBER_ID_LENGTH_MAX = 100;
@@ -27,7 +27,7 @@ final class JoinRequests {
 
   private JoinRequests() {}
 
-  /** Throws {@link BrokerException} that names the field at fault. */
+  /** Throws a {@link BrokerException} that names the invalid field. */
   static ValidatedJoin checked(JoinGroup join, String memberId, String host) {
     requireText("member_id", memberId, MEMBER_ID_LENGTH_MAX);
     requireText("instance_id", join.getInstanceId(), NAME_LENGTH_MAX);
@@ -90,7 +90,7 @@ final class JoinRequests {
         heartbeat.owned());
   }
 
-  /** Clients derive their default id from the group name, so a long one is cut, not rejected. */
+  /** Truncates a long id instead of rejecting it, because clients derive it from the group name. */
   private static String label(String clientId) {
     StringBuilder label = new StringBuilder();
     clientId
@@ -152,7 +152,7 @@ final class JoinRequests {
     return asked;
   }
 
-  /** Shown to people, on terminals and in logs. */
+  /** Validates text that appears on terminals and in logs. */
   private static void requireText(String field, String text, int lengthMax) {
     if (text.length() > lengthMax) {
       throw invalid(

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Checks and stores offsets of a consumer group: all of a request, by one command, or nothing. */
+/** Validates the offsets of a request and commits them atomically, with one command. */
 final class OffsetCommits {
   private final Replica replica;
   private final TopicResolver topics;
@@ -59,7 +59,7 @@ final class OffsetCommits {
                     leader -> context.peers().commitOffsets(leader, group, asked)));
   }
 
-  /** What a member asks to store, once it has been checked; fails with {@link BrokerException}. */
+  /** Validates a member's offsets. Fails with a {@link BrokerException}. */
   CompletableFuture<List<GroupOffset>> check(List<OffsetCommit> asked, PeerClient peers) {
     try {
       // To a member, a partition of a deleted topic is one that it has lost.
@@ -82,7 +82,7 @@ final class OffsetCommits {
             });
   }
 
-  /** Stores what a member asked for, on the node that coordinates its consumer group. */
+  /** Commits validated offsets. This node must be the group's coordinator. */
   CompletableFuture<Void> store(
       String group, String memberId, long generation, List<GroupOffset> offsets) {
     return replica
@@ -136,7 +136,9 @@ final class OffsetCommits {
     return offsets;
   }
 
-  /** Asks leaders only about offsets that the replica here has not got to yet. */
+  /**
+   * Rejects offsets beyond the end offset. Queries a leader only for those beyond the local log.
+   */
   private CompletableFuture<Void> requireWithinLogs(
       List<OffsetCommit> all, List<Topic> found, PeerClient peers) {
     List<Integer> ahead = new ArrayList<>();

@@ -14,12 +14,12 @@ import dev.funes.state.KeyedState;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Shows what changed the stored offsets of a consumer group. */
+/** Lists the changes to a consumer group's committed offsets. */
 final class OffsetHistories {
   private static final int ENTRIES_MAX = 1_000;
   private static final int ENTRIES_DEFAULT = 100;
 
-  /** Together some 2 MB at the most: clients take 4 MiB. */
+  /** Limits a response to about 2 MB; clients accept 4 MiB. */
   private static final int CHANGES_MAX = 10_000;
 
   private static final int PAGE_ENTRIES = 20;

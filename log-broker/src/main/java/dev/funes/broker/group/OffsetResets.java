@@ -20,14 +20,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Moves the stored offsets of a consumer group to a place in the log, on the node that coordinates
- * it, and all of them by one command. Any thread may call.
- */
+/** Resets a group's committed offsets on its coordinator, with one command. Thread-safe. */
 final class OffsetResets {
   private static final int TARGETS_MAX = 20_000;
 
-  /** So long members may take at most to let go of their partitions, and a little. */
+  /** The longest rebalance timeout, within which members release partitions, plus a margin. */
   private static final int RESET_MILLIS_MAX = 3_660_000;
 
   private final GroupRouting routing;
@@ -36,7 +33,10 @@ final class OffsetResets {
   private final ResetPlans plans;
   private final OffsetUpdates updates;
 
-  /** An undo has to be the next thing that happens after the history was looked at. */
+  /**
+   * The groups with a reset in flight. No other reset may run between an undo's read of the history
+   * and its write.
+   */
   private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
 
   OffsetResets(
@@ -158,7 +158,7 @@ final class OffsetResets {
                 return plans.plan(request, state, context.peers());
               }
               GroupRecord record = StoredGroup.decode(stored).asNative();
-              if (record.reset() != null) { // Begun by the node that coordinated the group before.
+              if (record.reset() != null) { // The previous coordinator started a reset.
                 throw resetting(request.getGroup());
               }
               return plans
@@ -171,7 +171,7 @@ final class OffsetResets {
             });
   }
 
-  /** Where the offsets go must not depend on what members commit meanwhile. */
+  /** Rejects a relative reset whose result would depend on the concurrent commits of members. */
   private static void requireStill(
       ResetOffsetsRequest request, ResetPlan plan, GroupRecord record) {
     if (!request.hasShiftBy() || record.paused()) {
@@ -206,7 +206,7 @@ final class OffsetResets {
     return response;
   }
 
-  /** Members may have committed between the plan and the move: it began where they were then. */
+  /** Reports the offsets that were replaced, because members may have committed since the plan. */
   private static ResetOffsetsResponse response(ResetPlan plan, OffsetUpdates.Updated updated) {
     Map<PartitionId, OffsetChange> changes = new HashMap<>();
     updated

@@ -5,16 +5,16 @@ import dev.funes.state.OffsetChange;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Moves stored offsets on the node that coordinates their consumer group. Any thread may call. */
+/** Updates committed offsets on the group's coordinator. Thread-safe. */
 @FunctionalInterface
 interface OffsetUpdates {
   /**
-   * What was moved.
+   * The result of an update.
    *
-   * @param historyId of the entry that tells of it
+   * @param historyId the id of the history entry that records it
    */
   record Updated(long historyId, List<OffsetChange> changes) {}
 
-  /** Done when it is stored, on a majority; members have let go of the partitions before. */
+  /** Completes once the members have released the partitions and the update is committed. */
   CompletableFuture<Updated> update(String group, OffsetUpdate update);
 }

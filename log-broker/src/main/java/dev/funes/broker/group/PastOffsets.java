@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The stored offsets of a consumer group as they were: those of now, with what the history tells
- * taken back, newest first.
+ * Reconstructs a group's earlier committed offsets. It starts from the current ones and reverts
+ * history entries, newest first.
  */
 final class PastOffsets {
   private static final int PAGE_ENTRIES = 50;
@@ -32,7 +32,7 @@ final class PastOffsets {
   private final String group;
   private final Map<PartitionId, GroupOffset> offsets = new HashMap<>();
   private final Deque<HistoryEntry> page = new ArrayDeque<>();
-  // Every entry from this one on has been taken back.
+  // All entries with this id or a greater one have been reverted.
   private long takenBackFromId;
 
   private PastOffsets(KeyedState state, String group) {
@@ -40,7 +40,7 @@ final class PastOffsets {
     this.group = group;
   }
 
-  /** Throws {@link BrokerException} when the history does not reach back so far. */
+  /** Throws a {@link BrokerException} if the history does not reach back far enough. */
   static Collection<GroupOffset> at(KeyedState state, FetchOffsetsRequest request) {
     String group = request.getGroup();
     return switch (request.getAtCase()) {
@@ -87,7 +87,7 @@ final class PastOffsets {
     boolean forgotten = state.history(group, 0, 1).isEmpty();
     boolean unchanged =
         offsets.values().stream().allMatch(each -> each.offset().commitTimeMillis() <= timeMillis);
-    // Without entries, because they are too old to be kept, the offsets still tell their time.
+    // If all entries have expired, the commit times can still show that nothing has changed.
     if (forgotten && unchanged) {
       return offsets.values();
     }
@@ -101,7 +101,7 @@ final class PastOffsets {
     return offsets.values();
   }
 
-  /** Offsets and the newest entry that belongs to them, whatever is being applied meanwhile. */
+  /** Reads the offsets and the id of the newest entry consistently, despite concurrent commits. */
   private void readPresent() {
     for (int i = 0; i < READS_MAX; i++) {
       long newestId = state.historyBounds(group).newestId();
@@ -117,14 +117,14 @@ final class PastOffsets {
             "group " + group + " kept changing while its history was read", RETRY_MILLIS));
   }
 
-  /** The entry before those that were taken back. */
+  /** Returns the next entry to revert. */
   private HistoryEntry next(String field) {
     if (page.isEmpty()) {
       page.addAll(state.history(group, takenBackFromId, PAGE_ENTRIES));
     }
     HistoryEntry entry = page.poll();
     if (entry == null || entry.id() != takenBackFromId - 1) {
-      throw notSoFar(field); // commits in between are no longer there
+      throw notSoFar(field); // The commits in between are no longer retained.
     }
     return entry;
   }
@@ -140,7 +140,7 @@ final class PastOffsets {
     if (from == null) {
       offsets.remove(partition);
     } else {
-      // Setting an offset to what it was already keeps what is known of it.
+      // An unchanged offset keeps its metadata, leader epoch and commit time.
       GroupOffset known = offsets.get(partition);
       if (known == null || known.offset().offset() != from) {
         offsets.put(

@@ -10,17 +10,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a reset is to do.
+ * The offset changes of a reset.
  *
- * @param undoneId of an undo: the entry of the history that it undoes; else 0
- * @param moves by topic and partition
+ * @param undoneId the history entry that an undo reverts; otherwise 0
+ * @param moves sorted by topic and partition
  */
 record ResetPlan(OffsetCause cause, long undoneId, List<Move> moves) {
   ResetPlan {
     moves = List.copyOf(moves);
   }
 
-  /** How one offset moves, as the answer tells it. */
+  /** The change of one offset, as the response reports it. */
   record Move(long topicId, ResetOffset response) {
     OffsetTarget target() {
       return new OffsetTarget(
@@ -29,28 +29,28 @@ record ResetPlan(OffsetCause cause, long undoneId, List<Move> moves) {
   }
 
   /**
-   * What is wanted of one partition.
+   * The requested change for one partition.
    *
-   * @param from what is stored; null: nothing
+   * @param from the committed offset, or null if there is none
    */
   record Target(Topic topic, int partition, @Nullable Long from, Aim aim) {}
 
-  /** Where an offset is to go. */
+  /** The requested position, before it is resolved against the log. */
   sealed interface Aim {
     record Start() implements Aim {}
 
     record End() implements Aim {}
 
-    /** The first record that is not older; the end when all are. */
+    /** The first record at or after the time, or the end if there is none. */
     record AtTime(long millis) implements Aim {}
 
-    /** There, or where the log begins or ends when it is not within. */
+    /** An offset that is clamped between the log start offset and the end offset. */
     record Near(long offset) implements Aim {}
 
     /** A number of records after an offset, or before it. */
     record Shift(OffsetQuery.Shift shift) implements Aim {}
 
-    /** There, whatever the log is like; null: nowhere. */
+    /** An offset that may lie outside the log. Null deletes the committed offset. */
     record Exactly(@Nullable Long offset) implements Aim {}
   }
 

@@ -28,8 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Works out what a reset is to do: from what is stored, and from where the logs begin and end,
- * which their leaders are asked.
+ * Plans a reset from the committed offsets and the log offsets that the partition leaders report.
  */
 final class ResetPlans {
   private static final int QUERIES_EACH = 3;
@@ -79,7 +78,8 @@ final class ResetPlans {
   }
 
   /**
-   * The topics that the request names; fails with {@link BrokerException} when one is not there.
+   * Resolves the topics that the request names. Fails with a {@link BrokerException} if one does
+   * not exist.
    */
   private CompletableFuture<Map<String, Topic>> named(ResetOffsetsRequest request) {
     Set<String> names = new TreeSet<>();

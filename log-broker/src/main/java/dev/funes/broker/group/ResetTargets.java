@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Says which partitions a reset moves, and where each is to go. Looks at no log. */
+/** Selects the partitions of a reset and their requested positions, without reading any log. */
 final class ResetTargets {
   private static final int PAGE_ENTRIES = 20;
 
@@ -52,7 +52,7 @@ final class ResetTargets {
     }
   }
 
-  /** Throws {@link BrokerException} when it makes no sense. */
+  /** Throws a {@link BrokerException} if the request is invalid. */
   List<Target> targets() {
     return switch (request.getToCase()) {
       case START -> each((_, _) -> new Aim.Start());
@@ -67,7 +67,7 @@ final class ResetTargets {
     };
   }
 
-  /** The partitions that are named, or have a stored offset. */
+  /** Selects the named partitions, or all with a committed offset if none is named. */
   private List<Target> each(BiFunction<PartitionId, @Nullable Long, Aim> aim) {
     List<Target> targets = new ArrayList<>();
     if (request.getTopicsCount() == 0) {
@@ -121,7 +121,7 @@ final class ResetTargets {
     return targets;
   }
 
-  /** What is asked for by name has to be there; of a whole topic, some of it. */
+  /** Requires an offset for each named partition, and at least one for each named topic. */
   private void requireHeld(Bookmark bookmark, List<Target> targets) {
     for (ResetTopic asked : request.getTopicsList()) {
       List<Integer> held =
@@ -175,7 +175,7 @@ final class ResetTargets {
     return targets;
   }
 
-  /** The newest entry that can be undone and was not; for an undo only. */
+  /** Returns the entry that an undo reverts: the newest eligible one that is not yet undone. */
   HistoryEntry undone() {
     GroupStates.requireKnown(state, request.getGroup());
     Set<Long> before = new HashSet<>();
@@ -199,7 +199,7 @@ final class ResetTargets {
     }
   }
 
-  /** What moved only offsets of topics that are gone has nothing left to undo. */
+  /** Returns false if all topics of the entry were deleted, which leaves nothing to undo. */
   private boolean hasTopics(HistoryEntry entry) {
     return entry.changes().stream().anyMatch(change -> states.topic(change.topicId()) != null);
   }
@@ -212,7 +212,7 @@ final class ResetTargets {
     return topic;
   }
 
-  /** Topics that are gone have nothing to move. */
+  /** Adds a target unless its topic was deleted. */
   private void add(List<Target> targets, PartitionId partition, Aim aim) {
     Topic topic = states.topic(partition.topicId());
     if (topic != null) {

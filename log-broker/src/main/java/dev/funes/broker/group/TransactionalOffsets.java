@@ -158,7 +158,7 @@ final class TransactionalOffsets {
         .exceptionally(
             failure -> {
               BrokerError error = BrokerErrors.from(failure);
-              // The client would take the transaction's coordinator for the group's.
+              // The client would mistake the transaction's coordinator for the group's.
               throw new BrokerException(
                   error.code() == ErrorCode.NOT_LEADER
                       ? BrokerErrors.retry(
@@ -169,7 +169,7 @@ final class TransactionalOffsets {
 
   private void requireDone(Target target, Outcome outcome) {
     if (outcome instanceof Outcome.Fenced || outcome instanceof Outcome.NoOpenSlot) {
-      // The retry reaches the coordinator, which tells a timeout from a newer instance.
+      // The retry reaches the coordinator, which distinguishes a timeout from a newer instance.
       throw new BrokerException(
           BrokerErrors.retry(
               "the offsets were not staged because their transaction is not open in the group",

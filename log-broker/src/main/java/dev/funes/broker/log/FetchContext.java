@@ -5,13 +5,13 @@ import dev.funes.filter.ValueDecoder;
 import java.util.concurrent.Executor;
 
 /**
- * What the Fetch streams of a node share.
+ * The resources that all fetches of a node share.
  *
- * @param executor where their pumps run
- * @param filterExecutor where the pumps of those with a filter run, so that an expensive one delays
- *     none but its like
+ * @param executor runs the fetches without a filter
+ * @param filterExecutor runs those with a filter, so that an expensive filter delays only other
+ *     filtered fetches
  * @param decoder gives filters the fields of records that have a schema
- * @param bytes what they hold for clients that do not read
+ * @param bytes counts the responses that are buffered for slow clients
  */
 public record FetchContext(
     Executor executor, Executor filterExecutor, ValueDecoder decoder, FetchBytes bytes) {}

@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class FetchPump implements Consumer<PartitionId> {
   /**
-   * What the client wants to get.
+   * The size and format of the results.
    *
-   * @param filter of plain records; null: all
+   * @param filter selects decoded records; null selects all
    */
   record Form(int responseBytesMax, boolean decoded, @Nullable Filter filter) {
     Form(int responseBytesMax, boolean decoded, @Nullable Filter filter) {
@@ -50,19 +50,23 @@ final class FetchPump implements Consumer<PartitionId> {
   private record Beginning(
       List<FetchResult> known, List<PartitionReader> local, List<RemoteFetch> remote) {}
 
-  /** Opens one stream to a node for all that is to be read there; null when that cannot be. */
+  /** Opens one fetch for several partitions on another node, or returns null if that fails. */
   @FunctionalInterface
   interface Others {
     @Nullable RemoteFetch open(NodeId node, List<FetchRange> partitions);
   }
 
-  /** After that many rounds the pump lets other streams have the thread. */
+  /** After this many rounds, the pump yields its thread to other streams. */
   private static final int ROUNDS_MAX = 8;
 
-  /** After that long a round of many partitions ends, and the next one begins with the others. */
+  /**
+   * Limits a round of a filtered fetch. The next round starts with the partitions that it skipped.
+   */
   private static final long ROUND_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** The client is given more when no more than this is left: enough until the pump has run. */
+  /**
+   * Sending resumes at this many unsent bytes, which keep the connection busy until the pump runs.
+   */
   private static final int UNSENT_BYTES_MAX = 256 << 10;
 
   private final Replica replica;
@@ -79,7 +83,7 @@ final class FetchPump implements Consumer<PartitionId> {
   private volatile boolean cancelled;
   private volatile Others others = (_, _) -> null;
 
-  // From here on, the pump's alone.
+  // Only the running pump uses the following fields.
   private final Queue<FetchResult> ready = new ArrayDeque<>();
   private final List<PartitionReader> parts = new ArrayList<>();
   private final List<RemoteFetch> proxies = new ArrayList<>();
@@ -89,7 +93,7 @@ final class FetchPump implements Consumer<PartitionId> {
   private boolean started;
   private boolean ended;
 
-  /** What the client was last given and has not taken; 0 when it has. */
+  /** The bytes that are counted as buffered while the client is not ready; otherwise 0. */
   private long stalledBytes;
 
   FetchPump(
@@ -116,15 +120,15 @@ final class FetchPump implements Consumer<PartitionId> {
     wake();
   }
 
-  /** What the partitions wake the stream with. */
+  /** Returns the listener with which partitions wake this pump. */
   Runnable waker() {
     return wake;
   }
 
   /**
-   * Begins to send: what is known already first, then the parts.
+   * Starts sending, beginning with the known results.
    *
-   * @param later for parts that go to other nodes while they are read
+   * @param later opens fetches for partitions that must continue on another node
    */
   void start(
       List<FetchResult> known,
@@ -136,7 +140,7 @@ final class FetchPump implements Consumer<PartitionId> {
     wake();
   }
 
-  /** A partition came or went. */
+  /** Called when a local partition is created or removed. */
   @Override
   public void accept(PartitionId partition) {
     wake();
@@ -152,7 +156,7 @@ final class FetchPump implements Consumer<PartitionId> {
     try {
       executor.execute(this::pump);
     } catch (RejectedExecutionException e) {
-      cancelled = true; // the server closes; so do its streams
+      cancelled = true; // The node is shutting down, which closes its streams.
     }
   }
 
@@ -166,7 +170,7 @@ final class FetchPump implements Consumer<PartitionId> {
       }
       while (started && !ended && !cancelled && sink.isReady() && sendRound()) {
         if (++rounds == roundsMax) {
-          reschedule(); // with the news still counted, so nobody else starts a pump
+          reschedule(); // The count stays above zero, so no second pump starts.
           return;
         }
       }
@@ -185,11 +189,12 @@ final class FetchPump implements Consumer<PartitionId> {
     }
   }
 
-  /** One piece of every partition that has one. False when none had. */
+  /** Sends one chunk from each source that has one. Returns true if another round should follow. */
   private boolean sendRound() {
     release();
     boolean sent = sendReady();
-    proxiesFirst = !proxiesFirst; // Else a slow client would only ever get what comes first.
+    // Alternate, or a slow client would get only local or only remote partitions.
+    proxiesFirst = !proxiesFirst;
     sent |= proxiesFirst ? sendProxies() : sendParts();
     sent |= proxiesFirst ? sendParts() : sendProxies();
     followMoved();
@@ -218,7 +223,10 @@ final class FetchPump implements Consumer<PartitionId> {
     return sent;
   }
 
-  /** One stream to each node: a connection has room for some only. */
+  /**
+   * Continues moved partitions with one stream per node, because a connection's streams are
+   * limited.
+   */
   private void followMoved() {
     moved.forEach(
         (node, partitions) -> {

@@ -150,7 +150,7 @@ final class LeaderAppender {
 
   /**
    * A partition does not know why a slot is not open. The producer's retry reaches the coordinator,
-   * which tells a timeout from a newer instance, or lets the slot open after all.
+   * which reports a timeout or a newer instance, or allows the slot to open.
    */
   private BrokerError error(AppendRequest request, Topic topic, ByteBuffer batch, Outcome outcome) {
     TransactionClaim claim = request.transaction();

@@ -12,7 +12,7 @@ import java.time.InstantSource;
 import java.util.concurrent.Executor;
 
 /**
- * What the appends and fetches of a node share.
+ * The components that all appends and fetches of a node share.
  *
  * @param executor for work that never blocks; not an apply thread
  */

@@ -49,21 +49,24 @@ final class PartitionReader {
   private @Nullable Rest rest;
   private boolean done;
 
-  /** The offset at which what was read made no sense, and everything is checked again. */
+  /** The offset at which decoding failed and the batches are being verified again. */
   private long doubted = -1;
 
-  /** Who has other replicas of a partition; null when nobody has, or may be asked. */
+  /**
+   * Finds another replica of a partition. Returns null if there is none or forwarding is not
+   * allowed.
+   */
   @FunctionalInterface
   interface Elsewhere {
     @Nullable NodeId node(PartitionId id);
   }
 
-  /** What is left of a partition, and where it can be had. */
+  /** The unread range of a partition, and the node that can serve it. */
   record Rest(NodeId node, FetchRange partition) {}
 
   /**
-   * @param wake called on any thread when there may be more
-   * @param elsewhere where to read on when the replica here is damaged or gone
+   * @param wake called on any thread when more records may be available
+   * @param elsewhere finds the node to continue on if the local replica is corrupt or removed
    */
   PartitionReader(
       Replica replica,
@@ -87,17 +90,17 @@ final class PartitionReader {
     return done;
   }
 
-  /** No further than here, although the log may grow. */
+  /** Ends the read at this offset, even if the log grows. */
   void stopAt(long endOffset) {
     until = Math.min(until, endOffset);
   }
 
-  /** What another node is to go on with where this one has ended; null when there is nothing. */
+  /** Returns the range that another node must serve after this reader has ended, or null. */
   @Nullable Rest rest() {
     return rest;
   }
 
-  /** Its last word: the partition cannot be read. */
+  /** Closes the reader, and returns the error as its final result. */
   FetchResult fail(BrokerError error) {
     return last(new FetchResult.Failed(error));
   }
@@ -107,9 +110,9 @@ final class PartitionReader {
   }
 
   /**
-   * The next chunk; null when there is none now.
+   * Returns the next chunk, or null if none is available yet.
    *
-   * @param filter of plain records; null: all
+   * @param filter selects decoded records; null selects all
    */
   @Nullable FetchResult next(int bytesMax, boolean decoded, @Nullable Filter filter) {
     return read(
@@ -151,7 +154,8 @@ final class PartitionReader {
     }
     IsolatedLog open = openLog();
     if (open == null) {
-      // Not made yet: its creation wakes the stream. Or its raft group went to other nodes.
+      // Either the log does not exist yet and its creation will wake the reader, or its Raft group
+      // has moved.
       return isHere() ? null : continueElsewhere(MOVED);
     }
     try {
@@ -165,22 +169,22 @@ final class PartitionReader {
       UnmappedRead.recover();
       if (replica.log(id) != null) {
         if (!open.log().isClosed()) {
-          wake.run(); // Only a segment has gone: what is left can be read at once.
+          wake.run(); // Only a segment was removed, so the read can be retried at once.
         }
-        return null; // Else a newer copy takes its place, and wakes the stream.
+        return null; // If the log is closed, its replacement wakes the reader.
       }
       return isHere()
-          ? fail(BrokerErrors.unknownTopic(range.topic())) // dropped while it was read
+          ? fail(BrokerErrors.unknownTopic(range.topic())) // Deleted during the read.
           : continueElsewhere(MOVED);
     } catch (UncheckedIOException | InvalidBatchException e) {
-      new LogScrub(open.log()).expireCheckMarks(); // The next look at it is a careful one.
+      new LogScrub(open.log()).expireCheckMarks(); // The next read verifies the batches.
       replica.scrubber().suspect(id, open.log(), offset);
       return continueElsewhere(
           BrokerErrors.unavailable("the replica on this node cannot be read: " + e.getMessage()));
     }
   }
 
-  /** Lets go of the log. */
+  /** Stops listening to the log. */
   void close() {
     done = true;
     release();
@@ -199,14 +203,17 @@ final class PartitionReader {
     return switch (fetch) {
       case PartitionLog.Fetch.Batches batches -> consumer.apply(batches);
       case PartitionLog.Fetch.AtEnd _ -> null;
-      // The offset is within the leader's log, or the stream would not have come to here.
+      // The offset was checked against the leader's log, so this replica is only lagging.
       case PartitionLog.Fetch.BeyondEnd _ -> null;
       case PartitionLog.Fetch.BelowStart _ -> outOfRange();
       case PartitionLog.Fetch.Corrupt(BatchCorruption corruption) -> handleCorruption(corruption);
     };
   }
 
-  /** Nobody gets damaged batches: another replica has the right ones, or will, when it is asked. */
+  /**
+   * Reports the corruption to the scrubber and continues on another replica, so that no client gets
+   * corrupt batches.
+   */
   private @Nullable FetchResult handleCorruption(BatchCorruption corruption) {
     if (isolated != null) {
       replica.scrubber().suspect(id, isolated.log(), corruption.offset());
@@ -215,9 +222,9 @@ final class PartitionReader {
   }
 
   /**
-   * Another replica has the rest.
+   * Hands the unread range over to another replica.
    *
-   * @param problem what to say when there is none
+   * @param problem the error to report if there is none
    */
   private @Nullable FetchResult continueElsewhere(BrokerError problem) {
     NodeId node = elsewhere.node(id);
@@ -239,8 +246,8 @@ final class PartitionReader {
   }
 
   /**
-   * Decodes as much as fills a response, and goes on within the batch the next time: what is small
-   * in the log may be a thousand times as large here.
+   * Decodes records until a response is full. The next call may continue within a batch, because
+   * decompression can expand it a thousandfold.
    */
   private @Nullable FetchResult records(
       PartitionLog.Fetch.Batches found,
@@ -260,12 +267,13 @@ final class PartitionReader {
         if (e instanceof InvalidBatchException && isolated != null && doubted != offset) {
           doubted = offset;
           new LogScrub(isolated.log()).expireCheckMarks();
-          wake.run(); // The next look at it is a careful one.
+          wake.run(); // The next read verifies the batches.
           return null;
         }
         return fail(problem(e));
       }
-      reached = chunk.nextOffset(); // what was good goes first; the next chunk begins with the rest
+      // Send the valid records first. The next chunk starts at the failure.
+      reached = chunk.nextOffset();
     }
     offset = Math.min(reached, until);
     return result(chunk.content(offset));
@@ -293,7 +301,7 @@ final class PartitionReader {
     return isolated;
   }
 
-  /** Whether this node has a replica of the raft group that the partition belongs to. */
+  /** Returns true if this node has a replica of the partition's Raft group. */
   private boolean isHere() {
     return replica.isHere(replica.placement().raftGroupOf(id));
   }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * until the result is full or the filter has used its budget. Not thread-safe.
  */
 final class RecordChunk implements Predicate<LogRecord> {
-  /** Where the records come from, and which are wanted. */
+  /** The partition, offset range and filter that select the records. */
   record Wanted(String topic, int partition, long from, long until, @Nullable Filter filter) {
     Wanted(String topic, int partition, long from, long until, @Nullable Filter filter) {
       this.topic = topic;
@@ -35,18 +35,19 @@ final class RecordChunk implements Predicate<LogRecord> {
     }
   }
 
-  /** What a record takes in memory besides its bytes, about; and each of its headers. */
+  /** The approximate memory overhead of a record, and of each header. */
   private static final int RECORD_BYTES = 64;
 
   /**
-   * A filter looks at no more at a time, uncompressed. What is left of a batch is decoded again the
-   * next time, so it must not be little.
+   * The uncompressed bytes that a filter scans for one chunk. The next chunk decodes an unfinished
+   * batch again, so this must not be small.
    */
   private static final long SCANNED_BYTES_MAX = 4L << 20;
 
   /**
-   * Nor for longer, counted from the first record that it looks at, unless it took longer to come
-   * to that one. Else, on a busy machine, each piece of a large batch would have one record.
+   * The time limit of a filter's scan, from its first record. If reaching that record took longer,
+   * the scan gets as long. Otherwise each chunk of a large batch would have one record on a busy
+   * machine.
    */
   static final long SCAN_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -89,7 +90,7 @@ final class RecordChunk implements Predicate<LogRecord> {
         : new FetchResult.Records(records, reachedOffset);
   }
 
-  /** Takes the record if it is wanted; false when it was the last one. */
+  /** Adds the record if it is selected. Returns false once the chunk is full. */
   @Override
   public boolean test(LogRecord logged) {
     if (logged.offset() >= wanted.from && logged.offset() < wanted.until) {
@@ -134,12 +135,12 @@ final class RecordChunk implements Predicate<LogRecord> {
     return bytes == null ? 0 : bytes.length;
   }
 
-  /** Whether there may be more records where the last ones came from. */
+  /** Returns true if the chunk has reached a limit, so its batches may have more records. */
   boolean isFull() {
     return bytes >= bytesMax || scannedBytes >= SCANNED_BYTES_MAX || late;
   }
 
-  /** The offset after the last record that was looked at. */
+  /** Returns the offset after the last record that was scanned. */
   long nextOffset() {
     return nextOffset;
   }

@@ -193,7 +193,7 @@ final class RoutingFetch implements FetchSession {
             });
   }
 
-  /** The leader, if it is another node; else any other replica, not always the same. */
+  /** Returns the leader if it is another node, and otherwise a random other replica. */
   private @Nullable NodeId elsewhere(PartitionId id) {
     Replica replica = log.replica();
     RaftGroupId group = log.topics().raftGroup(id);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@link MetricsApi}. Meters that only read existing values are registered by the first
- * scrape, so they do not slow down the start of the node. Any thread.
+ * scrape, so they do not slow down the start of the node. Thread-safe.
  */
 public final class NodeMetrics implements MetricsApi, AutoCloseable {
   private static final long SAMPLE_MILLIS = 500;

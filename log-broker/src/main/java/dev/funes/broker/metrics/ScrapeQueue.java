@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /**
  * Runs scrapes one at a time on a separate thread, so that they delay no request and use at most
- * one core. The thread exists only while the node is being scraped. Any thread.
+ * one core. The thread exists only while the node is being scraped. Thread-safe.
  */
 final class ScrapeQueue implements AutoCloseable {
   static final int WAITING_MAX = 8;

@@ -14,7 +14,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The latency histograms of the write path, and their values in the last minute. Any thread. */
+/** The latency histograms of the write path, and their values in the last minute. Thread-safe. */
 final class StageTimers {
   static final int MARK_SECONDS = 10;
   private static final int MARKS_MAX = 7;

@@ -117,7 +117,7 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
         executor);
   }
 
-  /** Ends the session, releases its leases and tells the sink. Any thread may call it. */
+  /** Ends the session, releases its leases and notifies the sink. Any thread may call it. */
   void fail(BrokerError error) {
     executor.execute(() -> rejected(error));
   }
@@ -257,7 +257,7 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
     return onEveryLink(link -> serially(() -> lastCall.apply(link)));
   }
 
-  /** Never fails: a leader that cannot be reached forgets the holder by itself. */
+  /** Never fails: on an unreachable leader, the holder times out. */
   private CompletableFuture<Void> onEveryLink(Function<LeaderLink, CompletableFuture<Void>> call) {
     return Futures.allEnded(
         links.values().stream().map(link -> retry.idempotent(() -> call.apply(link))).toList());

@@ -26,7 +26,7 @@ final class NodeQueueSessions {
   static final int CONNECTION_SESSIONS_MAX = 2_048;
   static final int NODE_SESSIONS_MAX = 20_000;
 
-  /** A leader forgets a holder after 10 s. */
+  /** A holder times out on its leader after 10 s. */
   static final long RENEW_MILLIS = 2_000;
 
   private static final int CALL_HOLDERS_MAX = 500;

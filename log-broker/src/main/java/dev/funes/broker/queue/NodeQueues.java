@@ -22,7 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the queue operations of a node share, and their periodic tasks. Thread-safe. */
+/** The shared components and periodic tasks of a node's queue operations. Thread-safe. */
 public final class NodeQueues implements AutoCloseable {
   /** Long enough for an election. */
   private static final long RETRY_MILLIS_MAX = 6_000;

@@ -3,7 +3,7 @@ package dev.funes.broker.queue;
 import dev.funes.broker.BrokerError;
 import dev.funes.proto.v1.OpenConsumer;
 
-/** What the parts of a session know about it. Only the session's executor calls it. */
+/** A session as its components see it. Only the session's executor calls it. */
 interface SessionHolder {
   OpenConsumer open();
 
@@ -13,6 +13,6 @@ interface SessionHolder {
 
   boolean isSubscribed();
 
-  /** A leader has rejected the holder for good. */
+  /** A leader has rejected the holder permanently. */
   void rejected(BrokerError error);
 }

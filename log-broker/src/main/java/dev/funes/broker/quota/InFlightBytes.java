@@ -40,7 +40,7 @@ final class InFlightBytes {
     }
     waiting.add(action);
     if (bytes.get() < bytesMax) {
-      wake(); // room was made between the look and the add
+      wake(); // Capacity was freed between the check and the add.
     }
   }
 

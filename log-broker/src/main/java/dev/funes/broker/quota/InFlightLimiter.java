@@ -40,7 +40,7 @@ final class InFlightLimiter {
   private long turnBytes;
   private long waitedCount;
   private long bytes;
-  private long smallBytes; // of these
+  private long smallBytes; // The share of small requests in the total.
 
   InFlightLimiter(long bytesMax) {
     this.bytesMax = bytesMax;

@@ -11,8 +11,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * What each principal uses on this node, over all its connections and protocols. Limits are read
- * from the current metadata on every use, so a change applies to open connections. Thread-safe.
+ * Tracks each principal's usage on this node, over all its connections and protocols. Limits are
+ * read from the current metadata on every use, so a change applies to open connections.
+ * Thread-safe.
  */
 public final class PrincipalQuotas {
   /** The counters of one principal. The enclosing instance guards the numbers. */

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * The batches of one read that an application must not get: markers and aborted batches. Immutable.
  */
 public final class HiddenBatches {
-  /** For a partition that has never had a transaction. Its batches need not be looked at. */
+  /** For a partition that has never had a transaction, whose batches need no inspection. */
   static final HiddenBatches NONE = new HiddenBatches(List.of(), false);
 
   private final List<AbortedTransaction> aborted;

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class IsolatedLog {
   private static final int SCAN_READ_BYTES = 64 << 10;
 
-  /** What the partition's Raft group knows about its transactions. */
+  /** The transaction state of the partition, from its Raft group. */
   interface Transactions {
     /** False if the partition has never had a transactional batch. */
     boolean exist();
@@ -112,7 +112,8 @@ public final class IsolatedLog {
       return new Fetch.AtEnd(end);
     }
     Fetch found = reader.fetch(log, offset, bytesMax);
-    long bound = Math.min(until, end()); // Read again, so that a plain partition needs no cut.
+    // Read the end again, so that a read without transactions is not truncated.
+    long bound = Math.min(until, end());
     if (found instanceof Fetch.Batches read && read.firstOffset() >= bound) {
       found = reader.stored(log, offset, bytesMax);
     }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A request is forwarded at most once, so nodes that disagree about the leader cannot pass it
  * back and forth. The router never retries; see {@link dev.funes.broker.Retry}.
  *
- * <p>The caller supplies both ways to run the call: {@code here} runs it locally, and {@code there}
- * sends it to a given node, which determines its principal, its timeout and the error for a missing
+ * <p>The caller supplies both ways to run the call. {@code here} runs it locally. {@code there}
+ * sends it to a given node, and chooses the principal, the timeout and the error for a missing
  * response. Both run on the calling thread, so a forwarded call can be cancelled with the client's
  * request.
  */

@@ -72,12 +72,12 @@ public final class LeaderTracker {
    */
   public void learn(RaftGroupId group, NodeId asked, BrokerError error) {
     if (!asked.equals(of(group))) {
-      return; // Something newer was heard meanwhile.
+      return; // A later response has already changed the candidate.
     }
     LeaderHint hint = error.leader();
     if (hint != null) {
       NodeId leader = hint.node();
-      if (!isSelf(leader)) { // There is no replica here.
+      if (!isSelf(leader)) { // Without a replica, this node cannot be the leader.
         candidates.put(group, new Candidate(leader, true));
       }
       return;
@@ -90,7 +90,7 @@ public final class LeaderTracker {
           candidates.put(group, new Candidate(next, false));
         }
       }
-      default -> {} // It has answered as a leader does.
+      default -> {} // Other errors do not indicate a leader change.
     }
   }
 

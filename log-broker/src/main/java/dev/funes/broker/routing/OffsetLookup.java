@@ -137,7 +137,7 @@ public final class OffsetLookup {
             });
   }
 
-  /** The topic was found a moment ago; when it has gone since, any raft group will do. */
+  /** If the topic has just been deleted, the lookup fails after the barrier of any Raft group. */
   private RaftGroupId raftGroup(OffsetQuery query) {
     Topic topic = replica.view().topic(query.topic());
     return topic == null || !topic.hasPartition(query.partition())

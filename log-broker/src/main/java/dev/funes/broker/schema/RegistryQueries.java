@@ -22,7 +22,7 @@ import dev.funes.proto.v1.SubjectVersion;
 import java.util.List;
 import java.util.Map;
 
-/** Answers the reads of one request. The methods throw {@link BrokerException}. */
+/** Serves the reads of one request. The methods throw {@link BrokerException}. */
 record RegistryQueries(
     RegistrySnapshot registry, ParsedSchemas schemas, RegistryVisibility reader) {
 

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What one request may see of the subjects and of the topics in a view. */
+/** The subjects and topics that one request may see. */
 record RegistryVisibility(Authorizer authorizer, RequestContext context, ClusterView view) {
 
   boolean sees(String subject) {

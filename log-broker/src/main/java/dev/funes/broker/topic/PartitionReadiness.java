@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Waits until a new topic's partitions are on this node, so that whoever created it can write and
- * read at once. A bounded wait: when the partitions take longer, writes make them.
+ * Waits until a new topic's partitions exist on this node, so that its creator can use them at
+ * once. The wait is bounded; a write creates a partition that is still missing.
  */
 public final class PartitionReadiness {
   private static final int WAIT_MILLIS_MAX = 3_000;
@@ -55,7 +55,7 @@ public final class PartitionReadiness {
         .whenComplete((_, _) -> replica.removePartitionListener(check));
   }
 
-  /** Partitions that this node is to have and has not. A partition that has come stays. */
+  /** The local partitions that do not exist yet. One that was found is not checked again. */
   private final class Missing {
     private final Topic topic;
     private int first;

@@ -18,9 +18,9 @@ import dev.funes.replication.node.Replica;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** A topic with its partitions. */
+/** Describes a topic and its partitions. */
 final class TopicDescriptions {
-  /** People look at it; how far a partition goes is not worth a longer wait. */
+  /** Descriptions are used interactively, so missing offsets are better than a longer wait. */
   private static final int RESPONSE_MILLIS_MAX = 1_000;
 
   private final Replica replica;
@@ -31,7 +31,7 @@ final class TopicDescriptions {
     this.leaders = leaders;
   }
 
-  /** As this node sees it: how far a partition goes is open when it has no replica. */
+  /** Describes the topic from local state. Partitions without a local replica have no offsets. */
   DescribeTopicResponse of(Topic topic) {
     DescribeTopicResponse.Builder response =
         DescribeTopicResponse.newBuilder().setTopic(TopicSettingsMapping.toProto(topic));
@@ -39,7 +39,7 @@ final class TopicDescriptions {
     return response.build();
   }
 
-  /** Asks the leaders of the partitions for what is open. Never fails. */
+  /** Fills in the missing offsets from the partition leaders. Never fails. */
   CompletableFuture<DescribeTopicResponse> complete(DescribeTopicResponse own, PeerClient peers) {
     List<CompletableFuture<DescribeTopicResponse>> replies =
         own.getPartitionsList().stream()
@@ -58,7 +58,7 @@ final class TopicDescriptions {
             });
   }
 
-  /** What another node knows of a topic; an empty answer when it has none. Never fails. */
+  /** Returns another node's local description, or an empty one if the call fails. */
   private static CompletableFuture<DescribeTopicResponse> ask(
       NodeId node, String name, PeerClient peers) {
     DescribeTopicRequest request =
@@ -75,7 +75,7 @@ final class TopicDescriptions {
 
   private static void fill(DescribeTopicResponse.Builder merged, DescribeTopicResponse reply) {
     if (reply.getTopic().getTopicId() != merged.getTopic().getTopicId()) {
-      return; // It has no answer, or there is another topic of that name now.
+      return; // The call failed, or the topic was re-created.
     }
     for (Partition there : reply.getPartitionsList()) {
       Partition here = merged.getPartitions(there.getPartition());

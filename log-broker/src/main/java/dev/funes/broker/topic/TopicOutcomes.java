@@ -7,7 +7,7 @@ import dev.funes.cluster.Placement;
 import dev.funes.cluster.Topic;
 import dev.funes.replication.metadata.TopicOutcome;
 
-/** What the API says when a change to the topics was not made. */
+/** Maps the outcomes of topic changes to broker errors. */
 public final class TopicOutcomes {
   private TopicOutcomes() {}
 

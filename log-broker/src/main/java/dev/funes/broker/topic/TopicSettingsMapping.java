@@ -9,7 +9,7 @@ import dev.funes.proto.v1.TopicSettings;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Between the settings of a topic in the API and in the log. */
+/** Converts topics and their log settings to and from protobuf messages. */
 final class TopicSettingsMapping {
   private TopicSettingsMapping() {}
 

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  * Moves the log start offsets of a topic's partitions forward, through any node. Thread-safe.
  *
  * <p>The leaders first resolve and validate every position, so an invalid request deletes nothing.
- * Then each raft group commits its own trims. That step is not atomic across raft groups, but it is
+ * Then each Raft group commits its own trims. That step is not atomic across Raft groups, but it is
  * safe to repeat.
  */
 final class TopicTrims {

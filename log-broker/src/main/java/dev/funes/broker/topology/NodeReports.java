@@ -48,7 +48,7 @@ import java.util.stream.Stream;
 public final class NodeReports implements TopologyApi {
   private static final int POLL_MILLIS = 1_000;
 
-  /** Kept short because clients that look for a new leader need an answer during an election. */
+  /** Kept short because clients that look for a new leader need a response during an election. */
   private static final int BARRIER_MILLIS_MAX = 1_000;
 
   private static final int UNKNOWN_TOPIC_BARRIER_MILLIS_MAX = 10_000;

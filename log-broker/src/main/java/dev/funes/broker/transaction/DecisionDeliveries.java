@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The decisions that this node is delivering to their participants, or has just delivered.
- * Thread-safe. Losing an entry only repeats a delivery, because the record still owes it.
+ * Thread-safe. Losing an entry only repeats a delivery, because the record still marks it as
+ * pending.
  */
 final class DecisionDeliveries {
   /** Covers the time between reading a record and asking about its decision. */
@@ -42,8 +43,9 @@ final class DecisionDeliveries {
   }
 
   /**
-   * Starts to deliver the transaction's decision, unless that has begun or none is owed. The future
-   * completes on any thread when all participants have it, and fails if this node stops trying.
+   * Starts to deliver the transaction's decision, unless that has begun or none is pending. The
+   * future completes on any thread when all participants have it, and fails if this node stops
+   * trying.
    */
   CompletableFuture<?> deliver(DataGroup group, String id, Transaction transaction) {
     TransactionEnd end = transaction.end();
@@ -76,7 +78,7 @@ final class DecisionDeliveries {
     return delivered(record.latest()) == null ? record : record.completed(record.updatedMillis());
   }
 
-  /** Forgets the deliveries that failed, and those that ended a while ago and are not owed. */
+  /** Removes the deliveries that failed, and old ones that are no longer pending. */
   void forgetAllBut(Set<TransactionEnd> owed) {
     long nowNanos = System.nanoTime();
     known

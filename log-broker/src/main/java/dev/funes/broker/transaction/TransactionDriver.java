@@ -19,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Does what the stored records owe, in the Raft groups that this node leads: aborts overdue
- * transactions, delivers decisions, records their delivery and expires idle ids. Each round starts
- * from the stored state, so an election or a lost response needs no special handling. One thread
- * runs the rounds.
+ * Completes pending work in the Raft groups that this node leads: aborts overdue transactions,
+ * delivers decisions, records their delivery and expires idle ids. Each round starts from the
+ * stored state, so an election or a lost response needs no special handling. One thread runs the
+ * rounds.
  */
 final class TransactionDriver implements Runnable {
   static final long ROUND_MILLIS = 100;

@@ -48,7 +48,7 @@ final class TransactionTimers {
         : null;
   }
 
-  /** Forgets the transactions that {@link #timeout} has not seen since the previous call. */
+  /** Removes the transactions that {@link #timeout} has not seen since the previous call. */
   void endRound() {
     seenNanos = seenInRound;
     seenInRound = new HashMap<>();

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What may happen while raft groups move, by what the nodes say of them. */
+/** The changes that are allowed while Raft groups move, given the status that the nodes report. */
 class RaftGroupMovesTest {
   private static final NodeId FOUR = new NodeId(4);
 
@@ -139,7 +139,7 @@ class RaftGroupMovesTest {
         SETTLED);
   }
 
-  /** Not for now but for good, and not by this. */
+  /** The metadata Raft group rejects this removal permanently, so this check does not. */
   @Test
   void aNodeOnWhichARaftGroupIsPlacedIsLeftToTheMetadata() {
     assertThatCode(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class RegistrationWarningsTest {
   private static final NodeEndpoint SELF = new NodeEndpoint(new NodeId(3), "here", 7070, 7080);
 
-  // Anywhere: the clock of a JVM may begin below zero.
+  // An arbitrary origin, because {@link System#nanoTime} may be negative.
   private final AtomicLong nanos = new AtomicLong(-TimeUnit.MINUTES.toNanos(5));
   private final RegistrationWarnings warnings = new RegistrationWarnings(nanos::get);
 

@@ -30,7 +30,9 @@ class RecordChunkTest {
     assertThat(piece.nextOffset()).isEqualTo(13);
   }
 
-  /** Else a piece would have one record, and the next one would have to be decoded as far again. */
+  /**
+   * Otherwise each chunk would have one record, and would decode the batch from its start again.
+   */
   @Test
   void looksForAsLongAsItTookToComeToTheFirstRecord() {
     for (int offset = 0; offset < 10; offset++) {

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the classic groups of the Raft groups that this node leads. Any thread may call. Futures
- * complete on the coordinator's thread, so their callbacks must not block.
+ * Runs the classic groups of the Raft groups that this node leads. Thread-safe. Futures complete on
+ * the coordinator's thread, so their callbacks must not block.
  */
 final class ClassicCoordinator implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClassicCoordinator.class);
@@ -103,7 +103,7 @@ final class ClassicCoordinator implements AutoCloseable {
   }
 
   private void tick() {
-    clock.elapsedMillis(); // The clock takes a long gap between readings for a stall.
+    clock.elapsedMillis(); // The clock treats a long gap between readings as a pause.
     List.copyOf(leaderships.keySet()).forEach(this::leadership);
     for (RaftGroupId raftGroup : replica.placement().hashedRaftGroups()) {
       Leadership leadership = leadership(raftGroup);

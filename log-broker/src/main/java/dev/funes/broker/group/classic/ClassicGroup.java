@@ -51,7 +51,7 @@ final class ClassicGroup {
     return rebalance.record(version, members.values());
   }
 
-  /** True if the record says everything about the group, and no timeout is running. */
+  /** True if the record holds the group's entire state, and no timeout is running. */
   boolean isIdle() {
     return members.isEmpty() && !joins.expectsMembers();
   }
@@ -153,7 +153,9 @@ final class ClassicGroup {
     advance();
   }
 
-  /** Moves every request that waits to the outbox. The group must not be used afterwards. */
+  /**
+   * Moves every waiting request to the pending responses. The group must not be used afterwards.
+   */
   void abandon() {
     members.all().forEach(member -> member.rejectWaiting(Status.REBALANCING));
   }

@@ -10,13 +10,12 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What is to be spread over whom.
+ * The members and topics for which an assignor computes an assignment.
  *
  * @param members in the order in which they joined
- * @param topics that anyone of them reads
- * @param sticky who has a partition or is about to get it, or had it last; may name members that
- *     are gone
- * @param zones those of the nodes with a replica of the partition
+ * @param topics those that at least one member subscribes to
+ * @param sticky each partition's current, intended or last owner, which may have left
+ * @param zones gives the zones that have a replica of a partition
  */
 record AssignorInput(
     List<AssignorMember> members,
@@ -24,7 +23,7 @@ record AssignorInput(
     Map<PartitionId, String> sticky,
     Function<PartitionId, Set<String>> zones) {
 
-  /** Who should have which partition. Partitions that nobody reads are not in it. */
+  /** Returns the target owner of each partition that has a subscriber. */
   Map<PartitionId, String> over(Assignor assignor) {
     return switch (assignor) {
       case BALANCED -> StickyAssignment.of(this, (_, _) -> false);

@@ -5,7 +5,7 @@ import java.util.Set;
 /**
  * A member as an assignor sees it.
  *
- * @param zone where it runs; empty: unknown
- * @param topicIds what it reads, of the topics that exist
+ * @param zone empty if unknown
+ * @param topicIds the existing topics that it subscribes to
  */
 record AssignorMember(String memberId, String zone, Set<Long> topicIds) {}

@@ -4,9 +4,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What a {@link LiveGroup} needs of the coordinator. */
+/** The coordinator's services to a {@link LiveGroup}. */
 interface CoordinatorContext {
-  /** By a clock that stands still while the process does. */
+  /** Reads the {@link ElapsedClock}, which omits long pauses of the process. */
   long elapsedMillis();
 
   long nowMillis();
@@ -17,11 +17,11 @@ interface CoordinatorContext {
 
   <T> void whenDone(CompletableFuture<T> future, Consumer<@Nullable T> then);
 
-  /** Behind what the coordinator has been asked already, so that it is taken together. */
+  /** Runs a task after the calls that are already queued, so that their events form one batch. */
   void soon(Runnable task);
 
   void later(long millis, Runnable task);
 
-  /** The group has nothing to keep in memory, or must be read again. */
+  /** Removes a group from memory because it is idle or must be reloaded. */
   void evict(LiveGroup group);
 }

@@ -4,7 +4,7 @@ import dev.funes.cluster.PartitionId;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the coordinator knows of a member that need not survive. Coordinator's thread only. */
+/** The transient state of one member. Only the coordinator's thread uses it. */
 final class CoordinatorSession {
   private static final long NOT_REVOKING = -1;
 
@@ -12,18 +12,16 @@ final class CoordinatorSession {
   private long lastSeenMillis;
   private long revokingSinceMillis = NOT_REVOKING;
 
-  /** It has not been told what it holds since it connected. */
+  /** True if the member's stream has not received its current assignment. */
   private boolean assignmentUnsent;
 
   /** The partitions that its last assignment omitted because their offsets were staged. */
   private Set<PartitionId> withheld = Set.of();
 
-  /** It is about to be removed; so nobody decides that twice. */
+  /** True while the member's removal is in flight, so that it is not proposed twice. */
   private boolean leaving;
 
-  /**
-   * @param nowMillis by the coordinator's clock, as everywhere here
-   */
+  /** All times in this class are readings of the coordinator's {@link ElapsedClock}. */
   CoordinatorSession(long nowMillis) {
     this.lastSeenMillis = nowMillis;
   }
@@ -34,7 +32,7 @@ final class CoordinatorSession {
     lastSeenMillis = nowMillis;
   }
 
-  /** The stream that is open now; null while it is broken. */
+  /** Returns the member's stream, or null while it is disconnected. */
   @Nullable MemberSink sink() {
     return sink;
   }
@@ -43,7 +41,7 @@ final class CoordinatorSession {
     return sink != null;
   }
 
-  /** Its stream is broken: its grace begins now. */
+  /** Records that the stream has closed, and restarts the session timeout. */
   void disconnect(long nowMillis) {
     sink = null;
     lastSeenMillis = nowMillis;
@@ -57,7 +55,7 @@ final class CoordinatorSession {
     return nowMillis - lastSeenMillis >= timeoutMillis;
   }
 
-  /** Tells whether it has partitions to release. */
+  /** Starts the rebalance timeout when the member has partitions to release, or clears it. */
   void revoking(boolean revoking, long nowMillis) {
     if (!revoking) {
       revokingSinceMillis = NOT_REVOKING;

@@ -18,16 +18,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions of the members of one consumer group: who is connected, who was heard of when, and
- * who has been told what it holds. Coordinator's thread only.
+ * Tracks the streams and timeouts of one group's members, and sends them their assignments. Only
+ * the coordinator's thread uses it.
  */
 final class CoordinatorSessions {
-  /** A heartbeat may be lost and the next one late. */
+  /** Tolerates one lost heartbeat followed by a late one. */
   private static final int HEARTBEATS_PER_SESSION = 3;
 
   private static final int HEARTBEAT_MILLIS_MAX = 3_000;
 
-  /** Is told of a member whose time is up. */
+  /** Receives the members whose session or rebalance timeout has expired. */
   interface TimeUp {
     void timeUp(String memberId, CoordinatorSession session, Why why, String message);
   }
@@ -38,7 +38,7 @@ final class CoordinatorSessions {
   private final Supplier<MemberSubscriptions> subscriptions;
   private final Map<String, CoordinatorSession> byId = new HashMap<>();
 
-  /** Whoever was connected to the coordinator before has a session timeout to come here. */
+  /** Gives the members of the previous coordinator one session timeout to reconnect. */
   CoordinatorSessions(
       String group,
       GroupRecord record,
@@ -60,7 +60,7 @@ final class CoordinatorSessions {
     return elapsedMillis.getAsLong();
   }
 
-  /** A stream has joined as this member, which may have another one open. */
+  /** Attaches a stream to the member, and ends its previous stream. */
   void joined(String memberId, int sessionTimeoutMillis, MemberSink sink) {
     CoordinatorSession session = session(memberId);
     MemberSink former = session.sink();
@@ -76,7 +76,9 @@ final class CoordinatorSessions {
     }
   }
 
-  /** The session, when this is its stream; otherwise null. */
+  /**
+   * Renews and returns the session. Returns null if the sink is not the member's current stream.
+   */
   @Nullable CoordinatorSession keepAlive(String memberId, MemberSink sink) {
     CoordinatorSession session = byId.get(memberId);
     if (session == null || !sink.equals(session.sink())) {
@@ -86,7 +88,10 @@ final class CoordinatorSessions {
     return session;
   }
 
-  /** The member releases; when that is what it was to release, its time for it begins anew. */
+  /**
+   * Restarts the rebalance timeout if the member releases a revoked partition. Returns false if the
+   * sink is not its current stream.
+   */
   boolean releases(
       GroupRecord record, String memberId, MemberSink sink, Set<PartitionId> partitions) {
     CoordinatorSession session = keepAlive(memberId, sink);
@@ -136,7 +141,7 @@ final class CoordinatorSessions {
     return byId.values().stream().anyMatch(CoordinatorSession::isAssignmentUnsent);
   }
 
-  /** Looks for members that were silent, or did not release, for too long. */
+  /** Reports the members whose session or rebalance timeout has expired. */
   void tick(GroupRecord record, TimeUp due) {
     long now = now();
     for (Member member : record.members()) {
@@ -158,7 +163,7 @@ final class CoordinatorSessions {
     }
   }
 
-  /** The member is none any more. */
+  /** Removes the member's session and ends its stream. */
   void end(String memberId, GroupProblem problem) {
     CoordinatorSession session = byId.remove(memberId);
     MemberSink sink = session == null ? null : session.sink();
@@ -171,7 +176,7 @@ final class CoordinatorSessions {
     List.copyOf(byId.keySet()).forEach(id -> end(id, problem));
   }
 
-  /** Tells everyone who is connected what it holds, if that is something else than before. */
+  /** Sends each connected member its assignment if that has changed. */
   void notifyMembers(GroupRecord before, GroupRecord record) {
     Map<String, Member> former = new HashMap<>();
     before.members().forEach(member -> former.put(member.id(), member));
@@ -228,7 +233,10 @@ final class CoordinatorSessions {
     return withheld;
   }
 
-  /** A view that is too old for what a member holds will be followed by one that is not. */
+  /**
+   * Returns false if this node's metadata lags behind the assignment, which is then sent with a
+   * later view.
+   */
   private boolean knowsTopics(Member member) {
     return member.held().keySet().stream()
         .allMatch(partition -> subscriptions.get().knows(partition));

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The thread on which a coordinator runs its consumer groups. Any thread may call. */
+/** The thread on which a coordinator runs its consumer groups. Thread-safe. */
 public final class CoordinatorThread implements AutoCloseable {
 
   private final Scheduler executor;
@@ -15,7 +15,7 @@ public final class CoordinatorThread implements AutoCloseable {
     executor = new Scheduler(name);
   }
 
-  /** Behind everything that was handed in before; false when the node closes. */
+  /** Queues a task after all earlier ones. Returns false if the node is shutting down. */
   public boolean execute(Runnable task) {
     return executor.execute("coordinate groups", task);
   }
@@ -28,12 +28,12 @@ public final class CoordinatorThread implements AutoCloseable {
     executor.every(name, millis, task);
   }
 
-  /** On this thread, whichever one completes the future; null when it fails. */
+  /** Passes the future's value, or null if it failed, to an action on this thread. */
   public <T> void whenDone(CompletableFuture<T> future, Consumer<@Nullable T> then) {
     var _ = future.whenComplete((value, _) -> execute(() -> then.accept(value)));
   }
 
-  /** Does what was handed in, and nothing more. */
+  /** Rejects new tasks, and waits briefly for the queued ones. */
   @Override
   public void close() {
     executor.shutdown();

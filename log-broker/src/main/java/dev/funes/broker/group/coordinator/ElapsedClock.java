@@ -3,11 +3,11 @@ package dev.funes.broker.group.coordinator;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Time in which the process ran: when it stood still, nobody could be heard, and so nobody was
- * silent. One thread, which must look often.
+ * A monotonic clock that omits long pauses of the process. No heartbeat can be received during a
+ * pause, so it must not expire sessions. Not thread-safe, and must be read at least once a second.
  */
 public final class ElapsedClock {
-  /** Between two looks; more is time in which the whole process stood still. */
+  /** Any longer gap between two readings counts as a pause. */
   private static final int LATE_MILLIS_MAX = 1_000;
 
   private long elapsedMillis;

@@ -1,30 +1,28 @@
 package dev.funes.broker.group.coordinator;
 
-/** What became of a {@link GroupEvent}, once the record that says so is stored. */
+/** The result of a {@link GroupEvent}, which is delivered once the new record is committed. */
 sealed interface EventResult {
 
   record Done() implements EventResult {}
 
   /**
-   * It is a member.
+   * The member has joined.
    *
-   * @param memberId its id from now on
-   * @param formerId whose place it took; empty: nobody's
+   * @param formerId the static member that it replaced, or empty
    */
   record Joined(String memberId, String formerId) implements EventResult {}
 
-  /** This member was sent away. */
+  /** The member was removed at an operator's request. */
   record Kicked(String memberId, int sessionTimeoutMillis) implements EventResult {}
 
-  /** There is no such member. */
   record UnknownMember() implements EventResult {}
 
-  /** Another process has its instance id. */
+  /** Another process has joined with the member's instance id. */
   record Replaced() implements EventResult {}
 
-  /** The consumer group has as many members as it may. */
+  /** The group has reached its maximum number of members. */
   record Full(int membersMax) implements EventResult {}
 
-  /** A reset is under way. */
+  /** Another reset is in progress. */
   record Resetting() implements EventResult {}
 }

@@ -30,7 +30,7 @@ public record FullAssignment(
       long grantedGeneration,
       @Nullable Long committedOffset) {
 
-    // Written out, so that callers see what may be null.
+    // Written out because javac drops @Nullable from the implicit constructor.
     public Granted(
         String topic,
         long topicId,

@@ -36,7 +36,7 @@ public final class GroupCoordinator implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GroupCoordinator.class);
   private static final int TICK_MILLIS = 200;
 
-  /** Long enough for an update whose outcome is unknown to be applied, mostly. */
+  /** Usually long enough for an update with an unknown outcome to be applied. */
   private static final int READ_AGAIN_MILLIS = 200;
 
   private static final int CLIENT_ID_SHOWN_MAX = 40;
@@ -48,7 +48,7 @@ public final class GroupCoordinator implements AutoCloseable {
   private final CoordinatorThread thread = new CoordinatorThread("funes-coordinator");
   private final AtomicBoolean topicsChanged = new AtomicBoolean();
 
-  // The rest is for the executor's thread.
+  // Only the coordinator's thread uses the following fields.
   private final Map<String, LiveGroup> groups = new HashMap<>();
   private final Map<RaftGroupId, Integer> leaderships = new HashMap<>();
   private final CoordinatorContext context = new Here();
@@ -72,10 +72,10 @@ public final class GroupCoordinator implements AutoCloseable {
     replica.addLeadershipListener(
         raftGroup -> coordinator.thread.execute(() -> coordinator.checkLeadership(raftGroup)));
     replica.metadata().addListener(_ -> coordinator.viewChanged());
-    coordinator.viewChanged(); // it may have, before anyone listened
+    coordinator.viewChanged(); // The view may have changed before the listener was added.
     for (RaftGroupId raftGroup : replica.placement().raftGroupsOf(replica.self())) {
       if (!raftGroup.isMetadata()) {
-        // Leadership may have come before anyone listened.
+        // This node may have become the leader before the listener was added.
         coordinator.thread.execute(() -> coordinator.checkLeadership(raftGroup));
       }
     }
@@ -263,7 +263,10 @@ public final class GroupCoordinator implements AutoCloseable {
     return live;
   }
 
-  /** The group in memory; throws {@link GroupProblem} when this node does not coordinate it. */
+  /**
+   * Returns the group, loading it if necessary. Throws a {@link GroupProblem} if this node is not
+   * its coordinator.
+   */
   private LiveGroup live(String group) {
     RaftGroupId raftGroup = store.raftGroup(group);
     checkLeadership(raftGroup);
@@ -278,7 +281,7 @@ public final class GroupCoordinator implements AutoCloseable {
     return take(group, record == null ? GroupRecord.empty(clock.millis()) : record);
   }
 
-  /** A group that was let go of although it has members: its sessions must still come to an end. */
+  /** Reloads an evicted group that has members, so that their sessions can still expire. */
   private void takeAgain(String group) {
     if (leaderships.containsKey(store.raftGroup(group)) && !groups.containsKey(group)) {
       GroupRecord record = store.record(group);
@@ -332,7 +335,7 @@ public final class GroupCoordinator implements AutoCloseable {
         });
   }
 
-  /** Looks at the topics again, soon. */
+  /** Schedules a refresh of the subscriptions, unless one is pending. */
   void viewChanged() {
     if (topicsChanged.compareAndSet(false, true)) {
       thread.execute(

@@ -22,7 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The next record of a consumer group while events are worked into it. */
+/** A mutable copy of a group's record, to which the events of one step are applied. */
 final class GroupDraft {
   private final GroupRecord before;
   private final int membersMax;
@@ -37,7 +37,7 @@ final class GroupDraft {
   private @Nullable PendingReset reset;
 
   /**
-   * @param sticky who should have which partition by the last computation
+   * @param sticky the target assignment of the previous step
    */
   GroupDraft(GroupRecord before, Map<PartitionId, String> sticky, int membersMax, long nowMillis) {
     this.before = before;
@@ -120,7 +120,7 @@ final class GroupDraft {
     }
     Member member = members.get(index);
     SortedMap<PartitionId, OwnedPartition> held = new TreeMap<>(member.held());
-    // What it was given again since it let go of it stays: a release may come twice.
+    // A release may be a duplicate, so a partition that was granted again stays assigned.
     if (held.entrySet()
         .removeIf(
             each -> each.getValue().revoking() && release.partitions().contains(each.getKey()))) {
@@ -199,12 +199,12 @@ final class GroupDraft {
     reset = null;
   }
 
-  /** The generation, if anyone holds something else than before. */
+  /** Returns the generation that a change of the assignment would start. */
   long nextGeneration() {
     return before.generation() + 1;
   }
 
-  /** The record that replaces the one before; that one itself when nothing is different. */
+  /** Returns the new record, or the previous one if nothing has changed. */
   GroupRecord next(boolean storesOffsets) {
     Map<String, SortedMap<PartitionId, OwnedPartition>> held = held(members);
     // The generation is also the epoch of polling members, whose assignment a pause withdraws.

@@ -5,7 +5,7 @@ import dev.funes.group.Member;
 import dev.funes.replication.command.OffsetUpdate;
 import java.util.Set;
 
-/** What may happen to a consumer group. */
+/** An input to the state machine of a consumer group. */
 sealed interface GroupEvent {
   /** True if the event can make the record larger by adding or changing a member. */
   default boolean isJoin() {
@@ -13,40 +13,38 @@ sealed interface GroupEvent {
   }
 
   /**
-   * Somebody joins, comes back, or changes what it reads.
+   * A member joins, reconnects or changes its subscription.
    *
-   * @param member what it says of itself; it holds nothing here. Its id is a fresh one, or the one
-   *     that it was given before
-   * @param returning it says that it was a member
+   * @param member its settings, without partitions
+   * @param returning true if it presented the id of an earlier join; otherwise its id is new
    */
   record Join(Member member, boolean returning) implements GroupEvent {}
 
   /** A polling member joins or rejoins under an id of its choice, which starts a generation. */
   record Enter(Member member) implements GroupEvent {}
 
-  /** A member goes. */
+  /** A member leaves or is removed. */
   record Leave(String memberId, Why why) implements GroupEvent {}
 
-  /** A member does not read these partitions any more. */
+  /** A member has stopped consuming these partitions. */
   record Release(String memberId, Set<PartitionId> partitions) implements GroupEvent {
     public Release {
       partitions = Set.copyOf(partitions);
     }
   }
 
-  /** Somebody sends a member away, named by its id or its instance id. */
+  /** An operator removes a member. */
   record Kick(String memberOrInstanceId) implements GroupEvent {}
 
-  /** Members are to read nothing, or to go on. */
+  /** An operator pauses or resumes consumption. */
   record Pause(boolean paused) implements GroupEvent {}
 
-  /** Stored offsets are to be moved, as soon as nobody holds the partitions. */
+  /** Committed offsets are updated once no member owns their partitions. */
   record Reset(OffsetUpdate update) implements GroupEvent {}
 
-  /** Something else changed: the topics, or the coordinator. */
+  /** The topics or the coordinator have changed. */
   record Refresh() implements GroupEvent {}
 
-  /** Why a member goes. */
   enum Why {
     ITSELF,
     SESSION_ENDED,

@@ -19,18 +19,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of a consumer group: from a record and what happened to the next record. A pure
- * function.
+ * One transition of a consumer group, computed as a pure function of its record and a batch of
+ * events.
  *
- * <p>A partition has one holder at most. It is taken from a member in two steps: first it is marked
- * as to be released, and when the member has released it, or is gone, it is given to whom it should
- * have. Once marked it is not given back without having been released. What need not move stays as
- * it is.
+ * <p>A partition has at most one owner, and moves in two phases. It is first marked as revoking.
+ * Once its owner has released it or left, it is granted to its target owner. A revocation is never
+ * withdrawn, and partitions that need not move are unaffected.
  *
- * @param next the record before when nothing is different
- * @param offsets what is to be stored with it; null: nothing
- * @param target who should have which partition, to be handed to the next step
- * @param results one for each event, in their order
+ * @param next the previous record if nothing has changed
+ * @param offsets the update to commit together with the record, or null
+ * @param target the target assignment, which is an input to the next step
+ * @param results one for each event, in order
  */
 record GroupStep(
     GroupRecord next,
@@ -38,7 +37,7 @@ record GroupStep(
     Map<PartitionId, String> target,
     List<EventResult> results) {
 
-  // Written out, so that callers see what may be null.
+  // Written out because javac drops @Nullable from the implicit constructor.
   GroupStep(
       GroupRecord next,
       @Nullable OffsetUpdate offsets,
@@ -71,7 +70,7 @@ record GroupStep(
                 || (subscriptions.knows(partition) && !member.id().equals(target.get(partition))));
     PendingReset reset = draft.pendingReset();
     OffsetUpdate offsets = null;
-    Set<PartitionId> kept = resetting; // by nobody
+    Set<PartitionId> kept = resetting; // These stay unassigned.
     if (reset != null && resetting.stream().noneMatch(holdings::isHeld)) {
       offsets = new OffsetUpdate(reset.cause(), reset.undoneId(), reset.targets());
       draft.resetDone();
@@ -105,8 +104,8 @@ record GroupStep(
     if (members.isEmpty()) {
       return Map.of();
     }
-    // Who keeps a partition has it; who is to give it up has it not any more, and only the last
-    // computation knows who is to get it. A reset gives it back to whom it was taken from.
+    // A partition sticks to its owner. One that is being revoked sticks to its target from the
+    // previous step; without a target, a reset returns it to its owner.
     Map<PartitionId, String> sticky = new HashMap<>(draft.sticky());
     for (Member member : members) {
       holdings
@@ -131,7 +130,7 @@ record GroupStep(
         .over(assignor);
   }
 
-  /** Who holds what, while it is changed. */
+  /** The partitions of each member, as the step modifies them. */
   private static final class Holdings {
     private interface Test {
       boolean test(Member member, PartitionId partition);

@@ -13,9 +13,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** What the coordinator needs of the replica below it. */
+/** The coordinator's access to the replicated state of consumer groups. */
 interface GroupStore {
-  /** A number of this node's leadership of the raft group; negative when it does not lead. */
+  /**
+   * Returns a number that identifies this node's current leadership, or a negative one if it is not
+   * the leader.
+   */
   int leadership(RaftGroupId raftGroup);
 
   @Nullable NodeId leader(RaftGroupId raftGroup);
@@ -27,10 +30,10 @@ interface GroupStore {
   /** The consumer groups of a Raft group; those without members may be omitted. */
   List<String> groups(RaftGroupId raftGroup);
 
-  /** Null when there is none. */
+  /** Returns null if the group has no record. */
   @Nullable GroupRecord record(String group);
 
-  /** Whether anything is known of the consumer group. */
+  /** Returns true if any state is stored for the group. */
   boolean exists(String group);
 
   @Nullable Long offset(String group, PartitionId partition);

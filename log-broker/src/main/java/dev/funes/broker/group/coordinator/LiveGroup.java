@@ -20,11 +20,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One consumer group while this node coordinates it: the record as it is stored, the sessions of
- * its members, and what has happened since. Coordinator's thread only.
+ * A consumer group on its coordinator: its committed record, its sessions and its pending events.
+ * Only the coordinator's thread uses it.
  *
- * <p>One change is under way at a time; what happens meanwhile goes into the next one, together.
- * Members are told of a change when it is stored, and not before.
+ * <p>One update is in flight at a time, and the events that arrive meanwhile are batched into the
+ * next. Members are notified of a change only after it is committed.
  */
 final class LiveGroup {
   private record Queued(
@@ -39,7 +39,7 @@ final class LiveGroup {
   private final List<CompletableFuture<Void>> deletions = new ArrayList<>();
   private final List<CompletableFuture<OffsetsUpdated>> resets = new ArrayList<>();
 
-  /** Members that an operator sent away, and until when one that comes back is told so. */
+  /** For each kicked member, the time until which a rejoin is rejected as kicked. */
   private final Map<String, Long> sentAway = new HashMap<>();
 
   private GroupRecord record;
@@ -130,7 +130,7 @@ final class LiveGroup {
     }
   }
 
-  /** Who has an instance id comes back, and keeps what it holds for its session timeout. */
+  /** Removes a member. A static member keeps its partitions until its session times out. */
   void leave(String memberId, MemberSink sink) {
     CoordinatorSession session = sessions.keepAlive(memberId, sink);
     if (session == null || session.isLeaving()) {
@@ -157,7 +157,7 @@ final class LiveGroup {
         result -> {
           if (result instanceof EventResult.Kicked(String memberId, int sessionTimeoutMillis)) {
             sessions.end(memberId, GroupProblem.kicked());
-            // It may not be connected, or not hear this: then it comes back under its id.
+            // A member that misses this notification will try to rejoin with its id.
             sentAway.put(memberId, coordinator.elapsedMillis() + sessionTimeoutMillis);
             done.complete(null);
           } else {
@@ -196,17 +196,17 @@ final class LiveGroup {
     return done;
   }
 
-  /** The topics changed, or this coordinator has just begun. */
+  /** Recomputes the assignment after the topics or the coordinator have changed. */
   void refresh() {
     happened(new GroupEvent.Refresh(), _ -> {}, _ -> {});
   }
 
-  /** Lets go of the memory unless there are members or something is to be done. */
+  /** Evicts the group from memory unless it has members or pending work. */
   void evictWhenIdle() {
     advanceSoon();
   }
 
-  /** Whether topics of these names may concern a member, also one that is being stored. */
+  /** Returns true if these topics may affect a member, including one whose join is in flight. */
   boolean reads(Set<String> topicNames) {
     return inFlight
         || sessions.isAnyAssignmentUnsent()
@@ -217,7 +217,7 @@ final class LiveGroup {
                         || member.topics().stream().anyMatch(topicNames::contains));
   }
 
-  /** Sends those away whose time is up. */
+  /** Removes timed-out members, and sends partitions that are no longer withheld. */
   void tick() {
     sessions.tick(record, this::timeUp);
     if (!inFlight) {
@@ -253,7 +253,7 @@ final class LiveGroup {
     }
   }
 
-  /** Something unexpected must not leave the group waiting for ever: it is read again. */
+  /** Closes the group after an unexpected exception, so that it is reloaded instead of stalling. */
   private void guarded(List<Queued> taken, Runnable action) {
     try {
       action.run();
@@ -312,7 +312,10 @@ final class LiveGroup {
     }
   }
 
-  /** The record would not fit into a command; those who are members go on with what they have. */
+  /**
+   * Rejects the joins that make the record too large for a command, and retries the other events.
+   * Without joins, it rejects all events.
+   */
   private void rejectJoins(List<Queued> taken, String why) {
     GroupProblem problem = GroupProblem.tooLarge(name, why);
     boolean joins = taken.stream().anyMatch(each -> each.event.isJoin());
@@ -400,7 +403,7 @@ final class LiveGroup {
         });
   }
 
-  /** Ends the streams of all members and refuses what waits; the record stays as it is stored. */
+  /** Ends all streams and fails the pending events. The committed record is unchanged. */
   void close(GroupProblem problem) {
     if (closed) {
       return;
@@ -411,7 +414,7 @@ final class LiveGroup {
     queue.forEach(each -> each.failed.accept(problem));
     queue.clear();
     deletions.forEach(each -> each.completeExceptionally(problem));
-    // What was asked for is stored with the record, and the next coordinator goes on with it.
+    // The reset is part of the record, so the next coordinator completes it.
     GroupProblem unknown =
         GroupProblem.unknownOutcome("the coordinator changed while the reset was in progress");
     resets.forEach(each -> each.completeExceptionally(unknown));

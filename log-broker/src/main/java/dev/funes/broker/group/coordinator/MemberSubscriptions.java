@@ -18,12 +18,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What members subscribe to, of the topics that there are at one moment. One thread. */
+/** Resolves subscriptions against one view of the topics. Not thread-safe. */
 final class MemberSubscriptions {
   private record Subscription(
       SortedSet<String> topics, String pattern, Predicate<String> visible) {}
 
-  /** The topics of a member that this node has not heard from. */
+  /** The topics that are visible to a member which has not contacted this node yet. */
   private record HeldTopics(ClusterView view, Set<Long> ids) implements Predicate<String> {
     @Override
     public boolean test(String name) {
@@ -73,7 +73,7 @@ final class MemberSubscriptions {
     return view;
   }
 
-  /** Ids of the topics that a member reads. */
+  /** Returns the ids of the topics that the member subscribes to. */
   Set<Long> topicIds(Member member) {
     return found.computeIfAbsent(
         new Subscription(member.topics(), member.topicPattern(), visible(member)),
@@ -106,7 +106,7 @@ final class MemberSubscriptions {
             member.held().keySet().stream().map(PartitionId::topicId).collect(Collectors.toSet()));
   }
 
-  /** Everything that anyone of them reads. */
+  /** Returns the topics that at least one of the members subscribes to. */
   List<Topic> topics(Iterable<Member> members) {
     Set<Set<Long>> seen = new HashSet<>();
     Set<Long> ids = new HashSet<>();
@@ -119,7 +119,7 @@ final class MemberSubscriptions {
     return view.topics().stream().filter(topic -> ids.contains(topic.topicId())).toList();
   }
 
-  /** False for a topic that was deleted; one that is too new for this view is not. */
+  /** Returns false only for a deleted topic, not for one that is newer than this view. */
   boolean mayExist(long topicId) {
     return topicId > view.lastTopicId() || view.topic(topicId) != null;
   }

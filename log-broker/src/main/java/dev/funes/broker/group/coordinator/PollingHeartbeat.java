@@ -33,7 +33,7 @@ public record PollingHeartbeat(
   /** The epoch of a static member that stops, and whose successor gets its partitions. */
   public static final int SUSPEND = -2;
 
-  /** What a member says about itself. A null value is unchanged, or the default in a join. */
+  /** The member's settings. Null means unchanged, or the default in a join. */
   public record Settings(
       String clientId,
       String host,

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Neighbouring partitions of each topic to the same member: so partitions of the same number of
- * topics with equally many partitions meet at one member.
+ * Assigns each subscriber a contiguous range of each topic's partitions. Topics with the same
+ * subscribers and partition count are therefore co-partitioned.
  */
 final class RangeAssignment {
   private RangeAssignment() {}
@@ -27,7 +27,7 @@ final class RangeAssignment {
     return target;
   }
 
-  /** The first readers get one more when it does not come out even. */
+  /** If the partitions do not divide evenly, the first subscribers get one more. */
   private static String reader(List<AssignorMember> readers, int number, int partitionCount) {
     int each = partitionCount / readers.size();
     int more = partitionCount % readers.size();

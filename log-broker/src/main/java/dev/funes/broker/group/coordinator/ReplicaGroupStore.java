@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Consumer groups as this node's replicas have them. */
+/** Implements {@link GroupStore} with this node's replicas. */
 final class ReplicaGroupStore implements GroupStore {
   private static final int NOT_LEADING = -1;
 

@@ -15,21 +15,21 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * As even as can be, moving as little as can be.
+ * Balances partitions across members while moving as few as possible.
  *
- * <p>Everyone keeps what he has; what nobody has goes to those who have least; and then partitions
- * move from owners who have at least two more than somebody else who could take one, directly or by
- * way of others when they read different topics. When no such way is left, no spread is more even:
- * among readers of the same topics the difference is at most one.
+ * <p>Members keep their partitions, and unowned ones go to the least loaded subscribers. Partitions
+ * then move from a member to one that has at least two fewer, directly or, if their subscriptions
+ * differ, along a path of other members. When no such path remains, the assignment is optimally
+ * balanced: members with equal subscriptions differ by at most one partition.
  */
 final class StickyAssignment {
-  /** Somebody who may own partitions. */
+  /** A member and the partitions assigned to it so far. */
   private static final class Owner {
     final AssignorMember member;
     final Map<Long, TreeSet<PartitionId>> byTopic = new HashMap<>();
     int load;
-    boolean settled; // nothing can be moved from it or from whom it could hand on to
-    @Nullable Owner from; // on the way that is being looked for
+    boolean settled; // No partition can move from this member or from any that it can reach.
+    @Nullable Owner from; // The predecessor in the current path search.
     int visitedIn;
 
     Owner(AssignorMember member) {
@@ -72,10 +72,10 @@ final class StickyAssignment {
   }
 
   /**
-   * Who should have which partition.
+   * Returns the target owner of each partition.
    *
-   * @param isNear whether a zone has a replica of a partition; where it stays even, such members
-   *     are preferred
+   * @param isNear tests whether a zone has a replica of a partition. Members in such a zone are
+   *     preferred where the balance allows it
    */
   static Map<PartitionId, String> of(
       AssignorInput spread, BiPredicate<String, PartitionId> isNear) {
@@ -85,7 +85,7 @@ final class StickyAssignment {
     return assignment.target();
   }
 
-  /** Everyone keeps what he has; returns what nobody has. */
+  /** Leaves partitions with their previous owners, and returns the unowned ones. */
   private List<PartitionId> keep() {
     Map<String, Owner> byId = new HashMap<>();
     owners.forEach(owner -> byId.put(owner.member.memberId(), owner));
@@ -105,7 +105,7 @@ final class StickyAssignment {
   }
 
   private void place(List<PartitionId> left) {
-    // Those with the least choice first.
+    // Partitions with the fewest subscribers come first.
     left.sort(
         Comparator.<PartitionId>comparingInt(each -> readersOf(each).size())
             .thenComparing(Comparator.naturalOrder()));
@@ -147,7 +147,7 @@ final class StickyAssignment {
     for (Owner most = mostLoaded(); most != null; most = mostLoaded()) {
       Owner least = reachable(most);
       if (least == null) {
-        // All that could be reached have at least one less than this one, and stay so.
+        // Every reachable member has at most one partition fewer, and no later move changes that.
         owners.forEach(owner -> owner.settled |= owner.visitedIn == searches);
       } else {
         shift(most, least);
@@ -165,7 +165,10 @@ final class StickyAssignment {
     return most;
   }
 
-  /** By the shortest way to somebody who has at least two less; null when there is none. */
+  /**
+   * Searches breadth-first for a member with at least two partitions fewer. Returns null if there
+   * is none.
+   */
   private @Nullable Owner reachable(Owner start) {
     searches++;
     start.from = null;
@@ -211,7 +214,10 @@ final class StickyAssignment {
     }
   }
 
-  /** The one that moves best: back to where it was, or not from where it was, or nearer. */
+  /**
+   * Chooses the partition to move. It prefers one that returns to its previous owner, then one that
+   * has moved anyway, then one that gains zone locality.
+   */
   private PartitionId choose(Owner from, Owner to) {
     PartitionId best = null;
     int bestScore = Integer.MIN_VALUE;

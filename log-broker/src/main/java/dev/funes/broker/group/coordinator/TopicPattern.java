@@ -5,13 +5,13 @@ import com.google.re2j.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An RE2 expression for names, such as those of topics: matching takes time linear in the name,
- * whatever the expression, and what compiling may take is bounded here.
+ * An RE2 expression for names, such as those of topics. Matching takes linear time for every
+ * expression, and this class bounds the cost of compilation.
  */
 public final class TopicPattern {
   static final int LENGTH_MAX = 1_000;
 
-  /** Counted repetitions are written out when compiling, and multiply when they are nested. */
+  /** Compilation expands counted repetitions, and nested counts multiply. */
   static final int REPETITIONS_MAX = 1_000;
 
   private final Pattern pattern;
@@ -29,7 +29,7 @@ public final class TopicPattern {
     return new TopicPattern(Pattern.compile(expression));
   }
 
-  /** One line that says why this is no pattern; null when it is one. */
+  /** Returns a one-line error message if the expression is invalid, otherwise null. */
   static @Nullable String problem(String expression) {
     if (expression.length() > LENGTH_MAX) {
       return "topic_pattern must have at most %d characters, has %d"
@@ -48,12 +48,14 @@ public final class TopicPattern {
     }
   }
 
-  /** Whether the whole name matches. */
+  /** Returns true if the entire name matches. */
   public boolean matches(String name) {
     return pattern.matches(name);
   }
 
-  /** The product of all counts in braces, nested or not: never less than what compiling writes. */
+  /**
+   * Returns an upper bound on the expansion: the product of all counts in braces, nested or not.
+   */
   private static long repetitions(String expression) {
     long product = 1;
     long number = 0;

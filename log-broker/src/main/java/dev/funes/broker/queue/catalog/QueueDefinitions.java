@@ -66,7 +66,7 @@ public final class QueueDefinitions {
   private final InstantSource clock;
   private final QueueCache cache;
 
-  /** One try of a change. The result is empty if a concurrent change got in its way. */
+  /** One attempt at a change. The result is empty after a conflict with a concurrent change. */
   private interface Attempt<T> {
     CompletableFuture<Optional<T>> make(Catalog current);
   }

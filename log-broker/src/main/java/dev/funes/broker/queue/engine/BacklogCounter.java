@@ -3,9 +3,9 @@ package dev.funes.broker.queue.engine;
 import dev.funes.record.LogRecord;
 
 /**
- * Counts the ready records of a part for its length limit. Unread records count only if the queue
- * will deliver them at once, so they have to be read. Each is read once, and only when the offsets
- * alone suggest that the queue is too long.
+ * Counts the ready records of a partition for its length limit. Unread records count only if the
+ * queue will deliver them at once, so they have to be read. Each is read once, and only when the
+ * offsets alone suggest that the queue is too long.
  */
 final class BacklogCounter {
   private final QueuePartitionState part;
@@ -32,7 +32,7 @@ final class BacklogCounter {
     counted = 0;
   }
 
-  /** The part has read a record that {@link #counts}. */
+  /** Records that the queue has read a record that {@link #counts}. */
   void passed(long offset) {
     if (offset < countedTo) {
       counted--;

@@ -5,8 +5,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decoded records that a shard keeps, at most one chunk for each cursor of each part. Without
- * it, a consumer that takes one record at a time would decode a whole batch for each. Not
+ * The decoded records of one state machine, at most one chunk for each cursor of each partition.
+ * Without it, a consumer that takes one record at a time would decode an entire batch for each. Not
  * thread-safe.
  */
 final class ChunkCache {

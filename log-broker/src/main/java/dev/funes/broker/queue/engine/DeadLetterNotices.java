@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.ObjIntConsumer;
 
 /**
- * Reports the parts of a shard that have dead letters for a target: when new ones appear, and every
+ * Reports the partitions that have dead letters for a target: when new ones appear, and every
  * second.
  */
 final class DeadLetterNotices {

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The dead letters of a part, on disk by offset. */
+/** The dead letters of a partition, on disk by offset. */
 final class DeadRows {
   static final long KEEP_MILLIS = Duration.ofDays(14).toMillis();
 

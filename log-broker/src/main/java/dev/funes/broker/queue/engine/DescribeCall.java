@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a shard. It reads only what is in memory, and the key that blocks a part. */
+/**
+ * Describes a queue's partitions in one Raft group. It reads only state in memory, and the key that
+ * blocks a partition.
+ */
 final class DescribeCall extends QueueCall<DescribeCall.Description> {
   private static final int CONSUMERS_MAX = 1_000;
   private static final int KEY_BYTES_MAX = 1_024;
@@ -62,7 +65,7 @@ final class DescribeCall extends QueueCall<DescribeCall.Description> {
     return true;
   }
 
-  /** The engine confirms its leadership once for all shards of a request. */
+  /** The engine confirms its leadership once for all queues of a request. */
   @Override
   boolean needsLeadership() {
     return false;

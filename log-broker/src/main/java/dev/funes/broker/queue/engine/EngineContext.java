@@ -11,11 +11,11 @@ import java.util.function.LongSupplier;
 import java.util.function.ObjIntConsumer;
 
 /**
- * What the shards of a node share.
+ * The resources that all queues of a node share.
  *
  * @param fetches runs the steps of queues without a filter
- * @param filters runs the other steps, so that a costly filter delays only other filters
- * @param elapsedMillis a monotonic clock that leaves out long pauses of the process
+ * @param filters runs the other steps, so that an expensive filter delays only other filters
+ * @param elapsedMillis a monotonic clock that omits long pauses of the process
  * @param deadLetters see {@link QueueEngine#watchDeadLetters}
  */
 record EngineContext(

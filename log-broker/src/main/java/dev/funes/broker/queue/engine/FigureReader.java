@@ -21,7 +21,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Completes the figures of a shard's parts with what the log knows now. Its cost does not depend on
+ * Completes the figures of a queue's partitions from the current log. Its cost does not depend on
  * the backlog: it reads a batch only when the oldest record has changed. Thread-safe.
  */
 final class FigureReader {
@@ -68,8 +68,9 @@ final class FigureReader {
       long from =
           Math.max(
               start,
-              head.next()); // The end is read first, so that an append meanwhile is not taken for
-      // an open transaction.
+              // The end is read first, so that a concurrent append is not mistaken for an open
+              // transaction.
+              head.next());
       long end = log.endOffset();
       long stable = Math.max(from, isolated.end());
       long unread = ReplicaLog.count(isolated, from, stable);
@@ -122,7 +123,7 @@ final class FigureReader {
           | UncheckedIOException
           | InvalidBatchException e) {
         UnmappedRead.recover();
-        return 0; // The part reports the problem when it reads the record.
+        return 0; // The lease cursor reports the problem when it reads the record.
       }
     }
     return known.timestampMillis() < 0

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A request for records. It waits among the shard's {@link LeaseWaiters} until they answer it. */
+/** A request for records. It waits in {@link LeaseWaiters} until it gets a response. */
 final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
   private static final int BYTES_MAX = 2 << 20;
 

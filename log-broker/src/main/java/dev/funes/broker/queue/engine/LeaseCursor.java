@@ -9,9 +9,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the next record of a part to lease: the first eligible one of the window, or else the first
- * unread one. On the way it removes records that are lost, expired, delayed or not selected. It
- * remembers the record that it stopped at, so that a step without changes reads nothing.
+ * Finds the next record of a partition to lease: the first eligible one of the window, or else the
+ * first unread one. On the way it removes records that are lost, expired, delayed or not selected.
+ * It remembers the record that it stopped at, so that a step without changes reads nothing.
  */
 final class LeaseCursor {
   private static final long UNREADABLE_RETRY_MILLIS = 500;
@@ -36,12 +36,12 @@ final class LeaseCursor {
     return problem;
   }
 
-  /** A paused part reads and leases nothing. */
+  /** A paused cursor reads and leases nothing. */
   void pause(boolean pause) {
     paused = pause;
   }
 
-  /** Forgets what was read, because the settings or the next offset have changed. */
+  /** Discards the cached reads, because the settings or the next offset have changed. */
   void reset() {
     behind = null;
     head = null;
@@ -49,7 +49,7 @@ final class LeaseCursor {
   }
 
   /**
-   * Removes the records that must not be leased, whether or not the part has consumers.
+   * Removes the records that must not be leased, whether or not the partition has consumers.
    *
    * @param credit the number of records that waiting consumers will take in this step
    */
@@ -76,7 +76,7 @@ final class LeaseCursor {
     return guarded(step, () -> inWindow(step) != null || mayLeaseFromLog(step));
   }
 
-  /** Leases records until the grant is full or the part has none. */
+  /** Leases records until the grant is full or the partition has none. */
   void lease(QueueStep step, LeaseGrant grant) {
     var _ =
         guarded(
@@ -91,10 +91,10 @@ final class LeaseCursor {
     grant.endPart();
   }
 
-  /** Runs work that reads the log. The part waits for a batch that it cannot read. */
+  /** Runs work that reads the log. An unreadable batch is retried later, never skipped. */
   private boolean guarded(QueueStep step, BooleanSupplier work) {
     if (paused) {
-      step.postpone(0); // The part is not empty, so lease calls wait.
+      step.postpone(0); // The partition is not empty, so lease calls wait.
       return false;
     }
     if (part.rewind().isClearing()) {
@@ -181,7 +181,7 @@ final class LeaseCursor {
         && part.room(step) > 0;
   }
 
-  /** Returns the run whose first record can be leased. */
+  /** Returns the range whose first record can be leased. */
   private @Nullable UnsettledRange inWindow(QueueStep step) {
     UnsettledWindow window = part.window();
     while (true) {
@@ -233,7 +233,7 @@ final class LeaseCursor {
     }
   }
 
-  /** Returns true if the record at the next offset can be leased, given room in the window. */
+  /** Returns true if the record at the next offset can be leased, given capacity in the window. */
   private boolean inLog(QueueStep step) {
     part.passRemoved();
     while (true) {

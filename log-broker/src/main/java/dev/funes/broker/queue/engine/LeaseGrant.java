@@ -12,11 +12,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records that one call leases in one step. In each part they share a lease id, and consecutive
- * ones share a run.
+ * The records that one call leases in one step. In each partition they share a lease id, and
+ * consecutive ones share a range.
  */
 final class LeaseGrant {
-  /** What a read that has found no record costs of a step's budget. */
+  /** The cost, in a step's budget, of a read that finds no record. */
   static final int GAP_BYTES = 64 << 10;
 
   private static final int RECORD_OVERHEAD_BYTES = 64;
@@ -32,7 +32,7 @@ final class LeaseGrant {
   private final Map<Long, Long> batchedKeys = new LinkedHashMap<>();
   private long bytes;
 
-  /** The part that is being read, and its leased records that are not in its window yet. */
+  /** The partition that is being read, and its leased records that are not in its window yet. */
   private @Nullable QueuePartitionState part;
 
   private @Nullable UnsettledRange open;
@@ -67,7 +67,9 @@ final class LeaseGrant {
     return deliveries;
   }
 
-  /** The keys of the current part whose next record may follow, with their last leased offset. */
+  /**
+   * The keys of the current partition whose next record may follow, with their last leased offset.
+   */
   Map<Long, Long> batchedKeys() {
     return batchedKeys;
   }
@@ -120,7 +122,7 @@ final class LeaseGrant {
             .build());
   }
 
-  /** Must follow the last record of each part. */
+  /** Must follow the last record of each partition. */
   void endPart() {
     closeRun();
     batchedKeys.clear();

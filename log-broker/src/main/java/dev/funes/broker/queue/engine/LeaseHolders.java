@@ -10,12 +10,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The holders of a shard, and which of them may lease. Only the exclusive or single active consumer
- * is stored, so that it keeps its place when leadership moves. The others announce themselves
- * again.
+ * Tracks a queue's holders in one Raft group, and which of them may lease. Only the exclusive or
+ * single active consumer is stored, so that it keeps its place when leadership moves. The others
+ * register again.
  */
 final class LeaseHolders {
-  /** A holder that is not heard of for this long loses its leases. */
+  /** A holder that makes no call for this long loses its leases. */
   static final long TIMEOUT_MILLIS = 10_000;
 
   private static final class Holder {
@@ -124,7 +124,7 @@ final class LeaseHolders {
   }
 
   /**
-   * Forgets the holders that have timed out.
+   * Removes the holders that have timed out.
    *
    * @param release releases a holder's leases, and returns false if some remain
    */

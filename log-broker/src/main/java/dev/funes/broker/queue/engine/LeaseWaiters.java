@@ -9,18 +9,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The calls that wait for records of a shard. They are served in the order of their arrival, and
- * each gets an equal share of the ready records, as far as its credit goes.
+ * The lease calls that wait for records. They are served in the order of their arrival, and each
+ * gets an equal share of the ready records, up to its credit.
  */
 final class LeaseWaiters {
   private static final int CALLS_MAX = 20_000;
   private static final long FULL_RETRY_MILLIS = 1_000;
 
-  /** How long an empty response is held back while the shard is still passing records. */
+  /** How long an empty response is delayed while steps are still skipping records. */
   private static final long UNFINISHED_MILLIS_MAX = 2_000;
 
   /**
-   * If the calls that were told about records do not take them, others are told after this long.
+   * If the notified callers do not lease the available records, others are notified after this
+   * long.
    */
   private static final long ANNOUNCE_AGAIN_MILLIS = 20;
 
@@ -64,7 +65,7 @@ final class LeaseWaiters {
     return credit;
   }
 
-  /** Leases records, and answers the calls that got some or have waited long enough. */
+  /** Leases records, and responds to the calls that got some or have waited long enough. */
   void serve(QueueStep step) {
     if (calls.isEmpty()) {
       return;

@@ -3,8 +3,8 @@ package dev.funes.broker.queue.engine;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What the shards of a node keep in memory. Each shard reports its use after a step, so steps that
- * run at the same time can exceed a limit by their own size. Thread-safe.
+ * Limits the memory of all queues on a node. Each state machine reports its use after a step, so
+ * concurrent steps can exceed a limit by their own size. Thread-safe.
  */
 final class NodeMemory {
   static final long WINDOW_RECORDS_MAX = 500_000;
@@ -19,7 +19,7 @@ final class NodeMemory {
   private final AtomicLong deliveryBytes = new AtomicLong();
   private final AtomicLong cacheBytes = new AtomicLong();
 
-  /** One shard's share of one total. Not thread-safe. */
+  /** One state machine's share of one total. Not thread-safe. */
   static final class Share {
     private final AtomicLong total;
     private final long totalMax;
@@ -30,7 +30,7 @@ final class NodeMemory {
       this.totalMax = totalMax;
     }
 
-    /** What the node has left. Negative if it is over the limit. */
+    /** Returns the node's remaining capacity, which is negative if it is over the limit. */
     long room() {
       return totalMax - total.get();
     }

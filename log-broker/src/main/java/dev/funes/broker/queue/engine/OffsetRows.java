@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of one kind that a part keeps on disk by offset. Their count and lowest offset are in
- * memory, so that a scan does not have to pass the tombstones of deleted rows again.
+ * The rows of one kind that a partition keeps on disk by offset. Their count and lowest offset are
+ * in memory, so that a scan does not have to pass the tombstones of deleted rows again.
  */
 final class OffsetRows {
   private final RowDraft rows;

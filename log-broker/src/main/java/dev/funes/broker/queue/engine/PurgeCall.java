@@ -62,7 +62,7 @@ final class PurgeCall extends QueueCall<PurgeQueueResponse> {
     return true;
   }
 
-  /** Pauses the parts, so that they deliver no record that a scan has counted. */
+  /** Pauses the partitions, so that they deliver no record that a scan has counted. */
   private boolean scanTails(QueueStateMachine shard, QueueStep step) {
     if (scans.isEmpty()) {
       for (QueuePartitionState part : shard.parts()) {

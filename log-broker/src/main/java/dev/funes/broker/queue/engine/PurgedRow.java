@@ -1,6 +1,9 @@
 package dev.funes.broker.queue.engine;
 
-/** The {@link PurgedTail} of a part, which is stored together with its head. Not thread-safe. */
+/**
+ * The {@link PurgedTail} of a partition, which is stored together with its {@link QueueProgress}.
+ * Not thread-safe.
+ */
 final class PurgedRow {
   private final RowDraft rows;
   private final int partition;

@@ -3,11 +3,11 @@ package dev.funes.broker.queue.engine;
 import java.util.Map;
 
 /**
- * Unread records that were purged while an open transaction held them back. The part cannot skip
+ * Unread records that were purged while an open transaction held them back. The queue cannot skip
  * them at once, because the records of that transaction are among them and must survive its commit.
  *
  * @param to the end offset at the time of the purge
- * @param remaining how many purged records the part has yet to pass
+ * @param remaining how many purged records the queue has yet to pass
  * @param open by producer id, the first offset of each transaction that was open
  */
 record PurgedTail(long to, long remaining, Map<Long, Long> open) {

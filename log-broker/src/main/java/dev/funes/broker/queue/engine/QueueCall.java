@@ -8,7 +8,10 @@ import dev.funes.broker.BrokerException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A request to a shard. Only the thread that runs the shard uses it, apart from its result. */
+/**
+ * A request to a state machine. Only the thread that runs the state machine uses it, apart from its
+ * result.
+ */
 abstract class QueueCall<T> {
   /** The phase of a step in which a call runs. */
   enum Phase {

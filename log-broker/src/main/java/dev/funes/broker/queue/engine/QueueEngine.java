@@ -261,7 +261,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
     return asLeader(parts.getRaftGroup(), leadership -> submit(leadership, parts, call));
   }
 
-  /** Returns the call's own future, so that the shard notices a cancellation. */
+  /** Returns the call's own future, so that the state machine notices a cancellation. */
   private <T> CompletableFuture<T> submit(
       QueueLeadership leadership, QueueParts parts, QueueCall<T> call) {
     var _ =

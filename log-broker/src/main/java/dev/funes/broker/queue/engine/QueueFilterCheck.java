@@ -6,7 +6,8 @@ import dev.funes.proto.v1.DeadLetterReason;
 import dev.funes.record.LogRecord;
 
 /**
- * Applies a queue's filter to an unread record. Only the thread that runs the shard may call it.
+ * Applies a queue's filter to an unread record. Only the thread that runs the state machine may
+ * call it.
  */
 final class QueueFilterCheck {
   private QueueFilterCheck() {}

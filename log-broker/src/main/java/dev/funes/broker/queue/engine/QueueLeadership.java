@@ -17,7 +17,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** The shards of one Raft group, during one period in which this node leads it. Thread-safe. */
+/**
+ * The queue runners of one Raft group, during one period in which this node leads it. Thread-safe.
+ */
 final class QueueLeadership {
   private static final long RETRY_MILLIS = 100;
 
@@ -119,7 +121,7 @@ final class QueueLeadership {
     }
   }
 
-  /** Fails the calls of all shards. */
+  /** Fails the calls of all queues. */
   void end() {
     if (!ended.getAndSet(true)) {
       barriers.values().forEach(each -> each.cancel(false));

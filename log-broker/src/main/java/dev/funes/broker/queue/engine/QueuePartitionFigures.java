@@ -3,9 +3,9 @@ package dev.funes.broker.queue.engine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part after a step.
+ * A snapshot of a {@link QueuePartitionState} after a step.
  *
- * @param readyBehind the ready records before the head's next offset
+ * @param readyBehind the ready records before the first unread offset
  * @param oldestOffset where the oldest ready or leased record is, if there is one
  * @param startOffset the lowest offset that is not settled
  * @param heldOffset the lowest offset that the stored state needs

@@ -6,11 +6,11 @@ import dev.funes.record.RecordBatch;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The committed records of a partition, as one part reads them. Offsets may have gaps. */
+/** The committed records of a partition, as one queue reads them. Offsets may have gaps. */
 interface QueuePartitionLog {
   long NO_PRODUCER = -1;
 
-  /** The independent positions at which a part reads. Each may keep decoded records. */
+  /** The independent positions at which a queue reads. Each may cache decoded records. */
   enum Cursor {
     /** At the first unread record. */
     HEAD,

@@ -4,8 +4,9 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Moves a part's next offset back, and deletes the rows that this makes invalid. The head records
- * that rows remain, so a new leader finishes the work. The part leases nothing until then.
+ * Moves a queue's next offset in a partition back, and deletes the rows that this makes invalid.
+ * The stored {@link QueueProgress} records that rows remain, so a new leader finishes the work. No
+ * record of the partition is leased until then.
  */
 final class QueuePartitionRewind {
   private final QueuePartitionState part;
@@ -36,7 +37,7 @@ final class QueuePartitionRewind {
   }
 
   /**
-   * Starts a rewind, unless the part has not reached the offset. No other may be in progress.
+   * Starts a rewind, unless the queue has not reached the offset. No other may be in progress.
    *
    * @param skip true to continue exactly at the offset, and to drop the unsettled records before it
    */

@@ -8,14 +8,38 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * The state of one queue on one partition. A record is in exactly one place: unread, in the window,
- * waiting, dead or done. This class moves records between those places; {@link LeaseCursor} decides
- * which one is leased next.
+ * The state of one queue on one partition. This class moves records between the states below, and
+ * {@link LeaseCursor} decides which one is leased next. Not thread-safe.
+ *
+ * <pre>{@code
+ *     not yet due             nack with a delay
+ *   +-------------> DELAYED <-------------------+
+ *   |                  | due                    |
+ *   |     selected     v         lease          |      ack
+ * UNREAD ----------> READY -----------------> LEASED ------> DONE
+ *                    | ^ ^                     | |            ^
+ *                    | | +---------------------+ |            |
+ *           expired, | |  nack, return, timeout  | reject,    |
+ *       length limit | |                         | delivery   |
+ *                    v | redrive                 | limit      |
+ *                    DEAD <----------------------+            |
+ *                      |   forwarded, discarded, 14 days old  |
+ *                      +--------------------------------------+
+ * }</pre>
+ *
+ * <p>Not shown: a record is done at once if it is filtered out, purged, skipped or lost from the
+ * log, or if the queue discards its dead letter. One that the filter cannot decode or afford is
+ * dead. A rewind makes records unread again, and a late settlement counts until the next lease.
+ *
+ * <p>A record is in exactly one place. Unread records start at {@link #next}. Ready and leased ones
+ * are in the {@link UnsettledWindow}, as are delayed ones that block their key. Other delayed
+ * records and redriven ones are in {@link WaitingRows} until the window admits them. Dead ones are
+ * in {@link DeadRows}, and done ones have no row.
  */
 final class QueuePartitionState {
   private static final long LAZY_HEAD_MILLIS = 1_000;
 
-  /** A part may have this many records in its window even when the node's windows are full. */
+  /** A partition may have this many records in its window even when the node's windows are full. */
   private static final int WINDOW_RECORDS_MIN = 16;
 
   private final int partition;
@@ -37,7 +61,7 @@ final class QueuePartitionState {
   private long deadTotal;
   private long lostTotal;
 
-  /** Loads the part. It starts at the given offset if it has no rows yet. */
+  /** Loads the state. It starts at the given offset if it has no rows yet. */
   QueuePartitionState(int partition, QueuePartitionLog log, RowDraft rows, long startOffset) {
     byte[] row = rows.get(RowKeys.of(partition, RowKeys.HEAD));
     this.stored = row == null ? QueueProgress.startingAt(startOffset) : RowValues.head(row);
@@ -140,8 +164,8 @@ final class QueuePartitionState {
       return 0;
     }
     long records = log.count(next, offset);
-    // Without a read, compacted records cannot be told from markers and aborted records. Once
-    // compaction has run, all of them count, so that no loss is hidden.
+    // Without a read, compacted records cannot be distinguished from markers and aborted records.
+    // Once compaction has run, all of them count, so that no loss is hidden.
     boolean mayBeCompacted = !log.hasTransactions() || log.generation() > 0;
     countDropped(DropReason.COMPACTED, mayBeCompacted ? offset - next - records : 0);
     moveNext(offset);
@@ -149,7 +173,7 @@ final class QueuePartitionState {
     return records;
   }
 
-  /** The ready records that the part has already read. */
+  /** Returns the number of ready records before the first unread offset. */
   long readyBehind() {
     return window.ready() + waiting.due();
   }
@@ -249,7 +273,7 @@ final class QueuePartitionState {
     waiting.advance(step);
   }
 
-  /** Writes the rows that have changed, except for a head that has only passed records. */
+  /** Writes the rows that have changed. Progress that has only skipped records is stored lazily. */
   void flush(QueueStep step) {
     window.flush();
     UnsettledRange timed = window.firstTimed();

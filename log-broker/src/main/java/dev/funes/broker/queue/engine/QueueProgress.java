@@ -3,9 +3,10 @@ package dev.funes.broker.queue.engine;
 import java.util.Map;
 
 /**
- * The stored position and counters of a part. An offset below {@code next} without a row is done.
+ * The stored position and counters of a queue in one partition. An offset below {@code next}
+ * without a row is done.
  *
- * @param next the first offset that the part has not read
+ * @param next the first unread offset
  * @param leaseId the greatest lease id so far
  * @param waiting the number of waiting rows
  * @param dead the number of dead letters

@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a shard during one leadership: loads it, takes its steps on a thread pool, stores their rows
- * and then sends their responses. One step is in flight at a time, and the calls that arrive
- * meanwhile share the next. Thread-safe.
+ * Runs a state machine during one leadership: loads it, takes its steps on a thread pool, stores
+ * their rows and then sends their responses. One step is in flight at a time, and the calls that
+ * arrive meanwhile share the next. Thread-safe.
  */
 final class QueueRunner {
   private static final Logger LOG = LoggerFactory.getLogger(QueueRunner.class);
@@ -61,7 +61,7 @@ final class QueueRunner {
     return figures;
   }
 
-  /** Returns null until the shard has been loaded. */
+  /** Returns null until the state machine has been loaded. */
   @Nullable Published published() {
     return published;
   }
@@ -193,7 +193,8 @@ final class QueueRunner {
   }
 
   /**
-   * After a failure, the state in memory may differ from the rows, so the shard is loaded again.
+   * After a failure, the state in memory may differ from the rows, so the state machine is loaded
+   * again.
    */
   private void guarded(Runnable work) {
     try {
@@ -233,7 +234,7 @@ final class QueueRunner {
     return leadership.isCurrent() && !context.queues().isDeleted(queueId);
   }
 
-  /** Why the shard cannot continue. */
+  /** Why the state machine cannot continue. */
   private BrokerError interruption() {
     if (context.queues().byId(queueId) == null) {
       return BrokerErrors.of(ErrorCode.UNKNOWN_QUEUE, "queue " + queue.getName() + " was deleted")

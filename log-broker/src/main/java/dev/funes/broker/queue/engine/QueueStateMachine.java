@@ -11,9 +11,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of one queue in one Raft group, with their holders and calls. It has no threads, clocks
- * or Raft: {@link #step} changes the state in memory and returns the rows to store. The caller must
- * apply them before it sends the step's responses or runs another step, or else discard the shard.
+ * The state machine of one queue in one Raft group: its partitions, holders and calls. It has no
+ * threads, clocks or Raft: {@link #step} changes the state in memory and returns the rows to store.
+ * The caller must apply them before it sends the step's responses or runs another step, or else
+ * discard this instance.
  */
 final class QueueStateMachine {
   /** The result of a step. */
@@ -30,7 +31,7 @@ final class QueueStateMachine {
   private List<QueueCall<?>> answered = new ArrayList<>();
   private RecordRules rules;
 
-  /** The part that gets the budget first in the next step. */
+  /** The partition that gets the budget first in the next step. */
   private int firstPartition;
 
   QueueStateMachine(
@@ -95,7 +96,7 @@ final class QueueStateMachine {
     return taken;
   }
 
-  /** The calls that no step has answered. */
+  /** Returns the calls that have no response yet. */
   List<QueueCall<?>> unanswered() {
     return Stream.<QueueCall<?>>concat(calls.stream(), waiters.calls().stream()).toList();
   }

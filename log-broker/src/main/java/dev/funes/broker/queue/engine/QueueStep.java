@@ -3,8 +3,8 @@ package dev.funes.broker.queue.engine;
 import java.util.List;
 
 /**
- * One step of a shard: its inputs, its budget and its results other than rows. A step has a few
- * phases, each with its own budget, so that one kind of work cannot starve another.
+ * One step of a state machine: its inputs, its budget and its results other than rows. A step has a
+ * few phases, each with its own budget, so that one kind of work cannot starve another.
  */
 final class QueueStep {
   /** How many records an operation may change between two checks of the budget. */
@@ -18,11 +18,11 @@ final class QueueStep {
   private static final int READ_OVERHEAD_BYTES = 512;
   private static final int PHASE_DELIVERY_BYTES = 4 << 20;
 
-  /** How often a step is repeated while other shards use the node's memory. */
+  /** How often a step is repeated while other queues use the node's memory. */
   private static final long SHORTAGE_RETRY_MILLIS = 50;
 
   /**
-   * What a step knows about its node.
+   * The node's clocks and limits at the start of a step.
    *
    * @param nowMillis the wall clock, for times that are stored
    * @param elapsedMillis a monotonic clock, for timeouts
@@ -99,7 +99,7 @@ final class QueueStep {
     inputs.stopwatch().countRead();
   }
 
-  /** Returns how many more records the node allows in this shard's windows. */
+  /** Returns how many more records the node allows in this state machine's windows. */
   long windowRoom() {
     long room = inputs.windowRoom() - windowRecords;
     if (room <= 0) {
@@ -134,7 +134,9 @@ final class QueueStep {
     return unfinished;
   }
 
-  /** Makes the step store every head, even if only its next offset has changed. */
+  /**
+   * Makes the step store the progress of every partition, even if only its next offset has changed.
+   */
   void storeHeads() {
     urgentHeads = true;
   }

@@ -5,8 +5,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives one shard its turns on a thread pool: one at a time, and another if it was woken meanwhile.
- * A turn lasts until {@link #end}, which may come later and from another thread. Thread-safe.
+ * Gives a {@link QueueRunner} its turns on a thread pool: one at a time, and another if it was
+ * woken meanwhile. A turn lasts until {@link #end}, which may come later and from another thread.
+ * Thread-safe.
  */
 final class QueueTurnScheduler {
   /** Deadlines follow the wall clock, which can jump. */
@@ -53,7 +54,7 @@ final class QueueTurnScheduler {
     return busy;
   }
 
-  /** An earlier alarm stays, so a busy shard rarely touches the timer. */
+  /** Keeps an earlier alarm, so that a busy queue rarely touches the timer. */
   private void setAlarm(long millis) {
     long nanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     if (alarm != null && alarmNanos - nanos <= 0) {

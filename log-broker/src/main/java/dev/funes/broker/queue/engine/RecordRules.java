@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a queue's settings mean for a record. One thread at a time may use an instance. */
+/** Applies a queue's settings to records. Not thread-safe. */
 final class RecordRules {
   static final long DELAY_MILLIS_MAX = Duration.ofDays(7).toMillis();
   static final long NEVER = Long.MAX_VALUE;

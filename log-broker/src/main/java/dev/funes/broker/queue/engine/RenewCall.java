@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Renews, attaches and removes holders of one shard. */
+/** Renews, attaches and removes the holders of one queue. */
 final class RenewCall extends QueueCall<List<RenewHoldersResponse.Result>> {
   private final List<HolderRenewal> renewals;
   private final List<RenewHoldersResponse.Result> results = new ArrayList<>();
@@ -34,7 +34,7 @@ final class RenewCall extends QueueCall<List<RenewHoldersResponse.Result>> {
     return true;
   }
 
-  /** The engine confirms its leadership once for all shards of a request. */
+  /** The engine confirms its leadership once for all queues of a request. */
   @Override
   boolean needsLeadership() {
     return false;

@@ -27,8 +27,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a partition from the local replica for one part. A partition that has not been created yet
- * is empty. Only the thread that runs the shard may call it.
+ * Reads a partition from the local replica for one queue. A partition that has not been created yet
+ * is empty. Only the thread that runs the state machine may call it.
  */
 final class ReplicaLog implements QueuePartitionLog {
   private static final int SEQUENTIAL_READ_BYTES = 128 << 10;

@@ -4,7 +4,10 @@ import dev.funes.group.ClassicRecord.Phase;
 import dev.funes.proto.v1.ForwardingReport;
 import dev.funes.proto.v1.ReportForwardingResponse;
 
-/** Counts what a gateway has dropped for a part, and notes why its dead letters stay. */
+/**
+ * Counts the records of a partition that a gateway has dropped, and records why its dead letters
+ * cannot be forwarded.
+ */
 final class ReportCall extends QueueCall<ReportForwardingResponse> {
   private final ForwardingReport report;
 

@@ -4,7 +4,7 @@ import dev.funes.proto.v1.QueuePosition;
 import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 
-/** Rewinds parts, and responds when their invalid rows are gone. */
+/** Rewinds partitions, and responds when their invalid rows are gone. */
 final class RewindCall extends QueueCall<RewindQueueResponse> {
   private final RewindPartsRequest request;
   private final RewindQueueResponse.Builder response = RewindQueueResponse.newBuilder();

@@ -7,7 +7,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of a shard, including the changes of the current step. Not thread-safe. */
+/** The rows of a state machine, including the changes of the current step. Not thread-safe. */
 final class RowDraft {
   /** The changes of one step. No key occurs twice. */
   record Changes(List<StoredRows.Entry> puts, List<byte[]> deletes) {

@@ -4,14 +4,14 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The keys of a shard's rows, which are a stored format. A key is the partition (4 bytes), the kind
- * of row (1 byte) and up to two numbers (8 bytes each), all big-endian and not negative.
+ * The keys of a state machine's rows, which are a stored format. A key is the partition (4 bytes),
+ * the kind of row (1 byte) and up to two numbers (8 bytes each), all big-endian and not negative.
  */
 final class RowKeys {
-  /** One row for the part. */
+  /** One row for the partition. */
   static final byte HEAD = 'h';
 
-  /** By the offset after the run, which stays the same while records are settled in order. */
+  /** By the offset after the range, which stays the same while records are settled in order. */
   static final byte RUN = 'r';
 
   /** By offset. */
@@ -23,7 +23,7 @@ final class RowKeys {
   /** By offset. */
   static final byte DEAD = 'd';
 
-  /** At most one row for the part. */
+  /** At most one row for the partition. */
   static final byte PURGED = 'p';
 
   private static final byte SOLE_CONSUMER = 'c';
@@ -31,7 +31,7 @@ final class RowKeys {
 
   private RowKeys() {}
 
-  /** The row of the shard's exclusive or single active consumer. */
+  /** The row of the state machine's exclusive or single active consumer. */
   static byte[] soleConsumer() {
     return of(0, SOLE_CONSUMER);
   }

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The values of a shard's rows, which are a stored format. Each starts with a layout byte. Numbers
- * are big-endian, and a text is UTF-8 that runs to the end of the value.
+ * The values of a state machine's rows, which are a stored format. Each starts with a layout byte.
+ * Numbers are big-endian, and a text is UTF-8 that runs to the end of the value.
  */
 @SuppressWarnings("EnumOrdinal") // RowFormatTest pins the order of the constants.
 final class RowValues {
@@ -108,7 +108,7 @@ final class RowValues {
     long leaseId = in.getLong();
     long key = in.getLong();
     boolean redriven = in.get() != 0;
-    // The runs of a holder share one string.
+    // The ranges of a holder share one string.
     return new UnsettledRange(
         from, to, state, deliveries, millis, leaseId, text(in).intern(), key, redriven);
   }

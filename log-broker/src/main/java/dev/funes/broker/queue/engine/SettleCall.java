@@ -6,7 +6,7 @@ import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
 import java.util.List;
 
-/** Settles leased records. Equal settlements of consecutive records change their run once. */
+/** Settles leased records. Equal settlements of consecutive records change their range once. */
 final class SettleCall extends QueueCall<SettleResponse> {
   private final List<Settlement> settlements;
   private final SettleResponse.Builder response = SettleResponse.newBuilder();

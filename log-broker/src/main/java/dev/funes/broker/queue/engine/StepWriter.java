@@ -25,7 +25,7 @@ final class StepWriter {
   /** The step is applied, and the rows have this version. */
   record Applied(long version) implements Result {}
 
-  /** The shard's state in memory is no longer valid. */
+  /** The state in memory is no longer valid. */
   record Failed(boolean maybeApplied) implements Result {}
 
   private final Function<Command, CompletableFuture<Outcome>> proposer;
@@ -46,8 +46,8 @@ final class StepWriter {
   /**
    * The result never fails, and may complete on an apply thread.
    *
-   * @param soleWriter true while the leadership in which the shard was loaded lasts, and the queue
-   *     exists
+   * @param soleWriter true while the leadership in which the state machine was loaded lasts, and
+   *     the queue exists
    */
   static CompletableFuture<Result> write(
       Function<Command, CompletableFuture<Outcome>> proposer,

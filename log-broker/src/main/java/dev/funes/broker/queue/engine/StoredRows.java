@@ -3,7 +3,7 @@ package dev.funes.broker.queue.engine;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The applied rows of one shard, sorted by the unsigned bytes of their keys. */
+/** The applied rows of one state machine, sorted by the unsigned bytes of their keys. */
 interface StoredRows {
   @SuppressWarnings("ArrayRecordComponent") // Entries are never compared.
   record Entry(byte[] key, byte[] value) {}

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Finds the committed records of a part that open transactions hold back. It may take several
- * steps. Only the thread that runs the shard may call it.
+ * Finds the committed records of a partition that open transactions hold back. It may take several
+ * steps. Only the thread that runs the state machine may call it.
  */
 final class TailScan {
   private final QueuePartitionLog log;

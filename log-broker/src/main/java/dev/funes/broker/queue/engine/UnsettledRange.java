@@ -1,15 +1,15 @@
 package dev.funes.broker.queue.engine;
 
 /**
- * Consecutive unsettled records of a part that share one state.
+ * Consecutive unsettled records of a partition that share one state.
  *
  * @param to the offset after the last record
  * @param deliveries how often the records have been leased
  * @param millis when the lease or the delay ends
- * @param leaseId 0 without a lease. A run keeps the id when its lease expires, so that a late
+ * @param leaseId 0 without a lease. A range keeps the id when its lease expires, so that a late
  *     settlement counts
  * @param holder empty if only the deadline ends the lease
- * @param key the hash of the key that orders the run's only record, or 0 if nothing orders it
+ * @param key the hash of the key that orders the range's only record, or 0 if nothing orders it
  * @param redriven true if the records were dead letters. They no longer expire
  */
 record UnsettledRange(

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The runs of a part: the unsettled records that the leader keeps in memory. Each run is also a
- * row, which {@link #flush} brings up to date.
+ * The ranges of a partition: the unsettled records that the leader keeps in memory. Each range is
+ * also a row, which {@link #flush} brings up to date.
  */
 final class UnsettledWindow {
   static final int RECORDS_MAX = 10_000;
@@ -27,10 +27,10 @@ final class UnsettledWindow {
   /** By {@link UnsettledRange#to}, like {@link #eligible}. */
   private final NavigableMap<Long, UnsettledRange> runs = new TreeMap<>();
 
-  /** The ready runs that no other record of their key blocks. */
+  /** The ready ranges that no other record of their key blocks. */
   private final NavigableMap<Long, UnsettledRange> eligible = new TreeMap<>();
 
-  /** The leased and delayed runs. */
+  /** The leased and delayed ranges. */
   private final NavigableSet<UnsettledRange> timed = new TreeSet<>(BY_TIME);
 
   private final KeyOrder keys = new KeyOrder();
@@ -43,7 +43,7 @@ final class UnsettledWindow {
   private int ready;
   private int leased;
 
-  /** Loads the stored runs. */
+  /** Loads the stored ranges. */
   UnsettledWindow(RowDraft rows, int partition) {
     this.rows = rows;
     this.partition = partition;
@@ -74,7 +74,9 @@ final class UnsettledWindow {
     return keys;
   }
 
-  /** The runs that end after the offset, in order. The window must not change during iteration. */
+  /**
+   * The ranges that end after the offset, in order. The window must not change during iteration.
+   */
   Collection<UnsettledRange> from(long offset) {
     return runs.tailMap(offset, false).values();
   }
@@ -88,7 +90,7 @@ final class UnsettledWindow {
     return eligible.isEmpty() ? null : eligible.firstEntry().getValue();
   }
 
-  /** The leased or delayed run whose time ends first. */
+  /** The leased or delayed range whose time ends first. */
   @Nullable UnsettledRange firstTimed() {
     return timed.isEmpty() ? null : timed.first();
   }
@@ -108,7 +110,7 @@ final class UnsettledWindow {
   }
 
   /**
-   * Counts records in the size that are about to be added as one run. Undo it before adding them.
+   * Counts records in the size that are about to be added as one range. Undo it before adding them.
    */
   void reserve(int records) {
     size += records;
@@ -119,7 +121,7 @@ final class UnsettledWindow {
     index(run, -1);
   }
 
-  /** Removes some offsets of a run, and returns them as a run. */
+  /** Removes some offsets of a range, and returns them as a range. */
   UnsettledRange cut(UnsettledRange run, long from, long to) {
     remove(run);
     if (run.from() < from) {
@@ -131,12 +133,12 @@ final class UnsettledWindow {
     return run.slice(from, to);
   }
 
-  /** Removes the first records of a run, and returns them as a run. */
+  /** Removes the first records of a range, and returns them as a range. */
   UnsettledRange cutFirst(UnsettledRange run, int recordsMax) {
     return cut(run, run.from(), Math.min(run.to(), run.from() + recordsMax));
   }
 
-  /** Writes the rows of the runs that have changed. */
+  /** Writes the rows of the ranges that have changed. */
   void flush() {
     changed.forEach(
         (to, existed) -> {
@@ -155,7 +157,7 @@ final class UnsettledWindow {
     rows.reserve((first ? ROW_BYTES : 0) + (existed ? 0 : run.holder().length()));
   }
 
-  /** Adds the run to every index if the sign is 1, and removes it if the sign is -1. */
+  /** Adds the range to every index if the sign is 1, and removes it if the sign is -1. */
   private void index(UnsettledRange run, int sign) {
     int records = sign * run.size();
     size += records;

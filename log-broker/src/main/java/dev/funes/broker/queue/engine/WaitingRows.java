@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The waiting records of a part, on disk by offset and by due time. A cursor follows the clock
+ * The waiting records of a partition, on disk by offset and by due time. A cursor follows the clock
  * through the second order and counts the records that are due, so that no query has to.
  */
 final class WaitingRows {

@@ -1,7 +1,8 @@
 /**
- * The queue engine, which runs on the leaders of the data Raft groups. A <i>part</i> is one queue
- * on one partition, and a <i>shard</i> is the parts of one queue in one Raft group. A shard
- * advances in <i>steps</i>, each of which is one change of its replicated rows.
+ * The queue engine, which runs on the leaders of the data Raft groups. A {@code
+ * QueuePartitionState} is one queue on one partition, and its comment shows the states of a record.
+ * A {@code QueueStateMachine} holds a queue's partitions in one Raft group. Its {@code QueueRunner}
+ * advances it in <i>steps</i>, each of which is one change of the replicated rows.
  */
 @NullMarked
 package dev.funes.broker.queue.engine;

@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What assignors promise, for many consumer groups made up by chance. */
+/** Checks the guarantees of the assignors on many random consumer groups. */
 class AssignmentTest {
   private static final int ROUNDS = 300;
 
@@ -69,7 +69,7 @@ class AssignmentTest {
   void asLittleMovesAsTheSharesAllow() {
     for (int round = 0; round < ROUNDS; round++) {
       SpreadGroup group = SpreadGroup.alike(random.nextInt(1, 8), random.nextInt(1, 40));
-      // Some have too much, some too little, and some partitions are with nobody.
+      // The assignment is unbalanced, and some partitions have no owner.
       for (PartitionId partition : group.partitions()) {
         int owner = (int) (Math.pow(random.nextDouble(), 3) * (group.members.size() + 1));
         if (owner < group.members.size()) {
@@ -107,7 +107,7 @@ class AssignmentTest {
     group.requireEven(target);
     assertThat(target).allSatisfy((each, owner) -> assertThat(owner).isEqualTo(near(each)));
 
-    // Somebody in a zone without replicas has his share all the same.
+    // A member in a zone without replicas still gets its share.
     group.held = target;
     group.add("far", "elsewhere", group.topicIds());
     Map<PartitionId, String> shared = group.spread(Assignor.RACK);

@@ -22,9 +22,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Records in memory, and updates that wait for the test to say what becomes of them. */
+/** Keeps records in memory, and lets the test decide the outcome of each update. */
 final class FakeGroupStore implements GroupStore {
-  /** What the coordinator has proposed. */
+  /** An update that the coordinator has proposed. */
   record Update(
       String group, long expectedVersion, GroupRecord next, CompletableFuture<Outcome> outcome) {}
 
@@ -50,7 +50,7 @@ final class FakeGroupStore implements GroupStore {
     return update;
   }
 
-  /** Stores it, if it is of the version that it expects. */
+  /** Applies the update if its expected version matches. */
   void apply(Update update) {
     GroupRecord known = records.get(update.group);
     long version = known == null ? 0 : known.version();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the coordinator proposes, and what it makes of the outcome. */
+/** Checks the coordinator's proposals, and how it handles their outcomes. */
 class GroupCoordinatorTest {
   private static final String GROUP = "g";
   private static final int MANY = 1_000;
@@ -83,7 +83,7 @@ class GroupCoordinatorTest {
   @Test
   void aTopicThatIsCreatedWhileAMemberIsBeingStoredIsGivenToIt() throws InterruptedException {
     Sink sink = join("", "t.*");
-    FakeGroupStore.Update update = store.next(); // made without the topic
+    FakeGroupStore.Update update = store.next(); // Computed before the topic existed.
 
     store.topic("t-later", 2);
     coordinator.viewChanged();
@@ -146,7 +146,7 @@ class GroupCoordinatorTest {
     assertFails(pause, new Kind.UnknownOutcome());
     assertThat(join("").next()).isEqualTo("ended " + new Kind.NotCoordinator(new NodeId(2)));
 
-    // Back again: the member may come back with its id, and keeps what it holds.
+    // Once this node leads again, the member can rejoin with its id and keeps its partitions.
     store.leadership = 3;
     Sink again = join(member.memberId);
     assertThat(again.next()).isEqualTo("joined");
@@ -227,7 +227,7 @@ class GroupCoordinatorTest {
             GroupProblem.class, problem -> assertThat(problem.kind()).isEqualTo(kind));
   }
 
-  /** A stream that notes what it is told. */
+  /** A member stream that records its events. */
   private static final class Sink implements MemberSink {
     final BlockingQueue<String> told = new LinkedBlockingQueue<>();
     volatile String memberId = "";

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What a consumer group does, step by step. */
+/** Checks the state transitions of a consumer group. */
 class GroupStepTest {
   private final StepGroup group = new StepGroup();
 
@@ -156,7 +156,7 @@ class GroupStepTest {
     assertThat(group.take(reset(List.of(topic.partition(3)))).results())
         .containsExactly(new EventResult.Resetting());
 
-    // The next coordinator goes on with it.
+    // The next coordinator continues the reset.
     group.changeCoordinator();
     List<GroupStep> steps = new ArrayList<>();
     for (String id : List.of("a", "b")) {
@@ -230,7 +230,10 @@ class GroupStepTest {
     assertThat(group.record.members()).isEmpty();
   }
 
-  /** Whatever happens: one holder, two steps, and rest in balance when all release. */
+  /**
+   * Under random events, a partition has one owner and moves in two phases, and the group ends up
+   * balanced.
+   */
   @Test
   void byChance() {
     Random random = Seed.random("GroupStepTest");
@@ -267,7 +270,7 @@ class GroupStepTest {
           group.record.members().isEmpty()
               ? "nobody"
               : group.record.members().get(random.nextInt(group.record.members().size())).id();
-      String fresh = "m" + Long.toHexString(random.nextLong()); // so long that none comes twice
+      String fresh = "m" + Long.toHexString(random.nextLong()); // Long enough to be unique.
       events.add(
           switch (random.nextInt(8)) {
             case 0, 1 -> join(fresh, topics);
@@ -290,7 +293,7 @@ class GroupStepTest {
     return some;
   }
 
-  /** Who had a partition has it still, or is gone, or has released it. */
+  /** Each previous owner still has its partition, has left, or has released it. */
   private static void requireTwoSteps(
       StepGroup group, Map<PartitionId, Map.Entry<String, OwnedPartition>> before, GroupStep step) {
     Map<PartitionId, Map.Entry<String, OwnedPartition>> now = group.holders();

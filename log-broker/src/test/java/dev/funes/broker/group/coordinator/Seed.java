@@ -2,10 +2,7 @@ package dev.funes.broker.group.coordinator;
 
 import java.util.Random;
 
-/**
- * The seed of a randomized test: new each time, printed, and given again with {@code
- * -Dfunes.seed=}.
- */
+/** The seed of a randomized test. It is random and printed, or set with {@code -Dfunes.seed=}. */
 final class Seed {
   private Seed() {}
 

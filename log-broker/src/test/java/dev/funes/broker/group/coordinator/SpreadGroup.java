@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 
-/** Members, topics, and who has what: something to be spread. */
+/** The members, topics and current assignment for a test of an assignor. */
 final class SpreadGroup {
   final List<AssignorMember> members = new ArrayList<>();
   final List<Topic> topics = new ArrayList<>();
@@ -104,7 +104,7 @@ final class SpreadGroup {
         .over(assignor);
   }
 
-  /** Partitions of the first that have another owner in the second, with that one. */
+  /** Returns the partitions whose owner differs in the second assignment, with their new owners. */
   static Map<PartitionId, String> moved(
       Map<PartitionId, String> before, Map<PartitionId, String> after) {
     Map<PartitionId, String> moved = new HashMap<>();
@@ -118,7 +118,7 @@ final class SpreadGroup {
     return moved;
   }
 
-  /** Each partition that somebody reads is with one who does. */
+  /** Asserts that each subscribed partition is assigned to one of its subscribers. */
   void requireValid(Map<PartitionId, String> target) {
     Map<String, AssignorMember> byId = new HashMap<>();
     members.forEach(member -> byId.put(member.memberId(), member));
@@ -134,7 +134,7 @@ final class SpreadGroup {
                 .matches(each -> each.topicIds().contains(partition.topicId())));
   }
 
-  /** No partition could go from one to another who has at least two less. */
+  /** Asserts that no partition could move to a member that has at least two fewer. */
   void requireEven(Map<PartitionId, String> target) {
     Map<String, Integer> loads = loads(target);
     target.forEach(
@@ -149,7 +149,7 @@ final class SpreadGroup {
         });
   }
 
-  /** Of members who all read everything: those with most keep the larger shares. */
+  /** Assumes equal subscriptions. The most loaded members keep the larger shares. */
   int fewestMoves() {
     int each = partitions().size() / members.size();
     int more = partitions().size() % members.size();

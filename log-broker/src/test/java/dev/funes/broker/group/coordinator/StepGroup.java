@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A consumer group that goes from step to step, without a coordinator. */
+/** Runs the steps of a consumer group without a coordinator. */
 final class StepGroup {
   static final int MEMBERS_MAX = 20;
 
@@ -65,7 +65,7 @@ final class StepGroup {
     return new GroupEvent.Leave(id, GroupEvent.Why.ITSELF);
   }
 
-  /** To the start of these partitions. */
+  /** Resets these partitions to their start. */
   static GroupEvent reset(Iterable<PartitionId> partitions) {
     List<OffsetTarget> targets = new ArrayList<>();
     for (PartitionId each : partitions) {
@@ -83,7 +83,7 @@ final class StepGroup {
     return step;
   }
 
-  /** Another node takes over, which knows the record only. */
+  /** Simulates a new coordinator, which knows only the record. */
   void changeCoordinator() {
     record = GroupRecord.decode(record.encode());
     target = Map.of();
@@ -93,7 +93,7 @@ final class StepGroup {
     return record.members().stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
   }
 
-  /** What a member may read. */
+  /** Returns the partitions that a member may consume. */
   Set<PartitionId> granted(String id) {
     Set<PartitionId> granted = new TreeSet<>(member(id).held().keySet());
     granted.removeAll(revoking(id));
@@ -121,7 +121,7 @@ final class StepGroup {
     return holders;
   }
 
-  /** Everyone lets go of what it is to release, until nothing is. */
+  /** Releases revoked partitions until none remain. */
   void settle() {
     for (int round = 0; round < 100; round++) {
       List<GroupEvent> releases = new ArrayList<>();

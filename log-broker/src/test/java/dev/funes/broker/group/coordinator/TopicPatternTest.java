@@ -22,7 +22,7 @@ class TopicPatternTest {
     assertThat(TopicPattern.problem("")).isNull();
   }
 
-  /** Compiling would write all repetitions out, and take all memory. */
+  /** Compilation would expand all repetitions and exhaust the heap. */
   @Test
   void repetitionsAreBoundedTogether() {
     assertThat(TopicPattern.problem("((a{1000}){1000}){1000}")).contains("1000");

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
 
-/** What must hold for every delivery and after every step. */
+/** The invariants of every delivery and every step. */
 record ModelRules(TestShard test, List<ModelRecord> records) {
   void checkDelivery(ModelRecord model, Delivery delivery) {
     assertThat(model.selected).as("%s matches the filter", model).isTrue();

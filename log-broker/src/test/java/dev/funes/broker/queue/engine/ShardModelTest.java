@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs random requests, lost steps, failovers and changes to the log against a shard, and checks
- * every delivery and the stored rows after every step.
+ * Runs random requests, lost steps, failovers and changes to the log against a state machine, and
+ * checks every delivery and the stored rows after every step.
  */
 final class ShardModelTest {
   private static final int RUNS = Integer.getInteger("funes.runs", 20);
@@ -308,8 +308,8 @@ final class ShardModelTest {
   }
 
   /**
-   * Acks everything. Each record must then be accounted for, and only heads and dead letters
-   * remain.
+   * Acks everything. Each record must then be accounted for, and only progress rows and dead
+   * letters remain.
    */
   private void drain() {
     test.logs.forEach(log -> log.corruptOffset = -1);

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What happens to the records of a queue. */
+/** Checks the state transitions of a queue's records. */
 final class ShardRecordsTest {
   private static final Settlement.Action ACK = Settlement.Action.ACK;
   private static final Settlement.Action NACK = Settlement.Action.NACK;

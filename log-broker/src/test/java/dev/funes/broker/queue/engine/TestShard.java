@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** A shard with rows and logs in memory, and a clock that the test moves. */
+/** A state machine with rows and logs in memory, and a clock that the test moves. */
 final class TestShard implements StoredRows {
   static final long QUEUE_ID = 7;
   static final long LEASE_MILLIS = 5_000;
@@ -119,7 +119,7 @@ final class TestShard implements StoredRows {
         .forEach(shard::submit);
   }
 
-  /** Runs steps until the shard has nothing to do at this time. */
+  /** Runs steps until the state machine has nothing to do at this time. */
   void run() {
     int steps = 0;
     do {
