@@ -129,7 +129,7 @@ public final class ClusterAdmin implements ClusterApi {
         .describe()
         .thenCompose(
             now -> {
-              NodeRemovalCheck.demandNoVote(node, now);
+              NodeRemovalCheck.requireRemovable(node, now);
               return changes.remove(node);
             })
         .thenApply(_ -> RemoveNodeResponse.getDefaultInstance());
@@ -226,7 +226,7 @@ public final class ClusterAdmin implements ClusterApi {
     }
     RaftGroupId group = new RaftGroupId(request.getRaftGroup());
     if (request.getLeadOnly()) {
-      return lead(group, to);
+      return transferLeadership(group, to);
     }
     CompletableFuture<TransferLeaderResponse> preferred =
         changes.onLeader(
@@ -241,13 +241,13 @@ public final class ClusterAdmin implements ClusterApi {
         ? preferred
         : preferred.thenApply(
             response -> {
-              askToLead(request, group, to, context.peers());
+              requestTransfer(request, group, to, context.peers());
               return response;
             });
   }
 
   /** Speeds up the transfer, which would otherwise happen some seconds later. */
-  private void askToLead(
+  private void requestTransfer(
       TransferLeaderRequest request, RaftGroupId group, NodeId to, PeerClient peers) {
     if (to.equals(replica.leader(group))) {
       return;
@@ -258,14 +258,15 @@ public final class ClusterAdmin implements ClusterApi {
           router.route(
               group,
               false,
-              () -> lead(group, to),
+              () -> transferLeadership(group, to),
               leader -> peers.write(leader, leadOnly, TransferLeaderResponse.class));
     } catch (BrokerException _) {
       // An election is in progress. Its winner transfers leadership to the preferred leader.
     }
   }
 
-  private CompletableFuture<TransferLeaderResponse> lead(RaftGroupId group, NodeId to) {
+  private CompletableFuture<TransferLeaderResponse> transferLeadership(
+      RaftGroupId group, NodeId to) {
     if (!replica.isHere(group) || !replica.self().equals(replica.leader(group))) {
       throw new BrokerException(BrokerErrors.notLeader(replica.placement(), replica.leader(group)));
     }

@@ -151,16 +151,19 @@ final class ClusterStatus {
         problems.add(
             "raft group " + group + " is waiting for these nodes to become voters: " + missing);
       }
-      List<Integer> unheard = new ArrayList<>(desiredListeners(merged));
-      unheard.removeAll(leading.getVotersList());
-      unheard.removeAll(leading.getListenersList());
-      if (!unheard.isEmpty()) {
+      List<Integer> missingListeners = new ArrayList<>(desiredListeners(merged));
+      missingListeners.removeAll(leading.getVotersList());
+      missingListeners.removeAll(leading.getListenersList());
+      if (!missingListeners.isEmpty()) {
         problems.add(
-            "raft group " + group + " is waiting for these nodes to become listeners: " + unheard);
+            "raft group "
+                + group
+                + " is waiting for these nodes to become listeners: "
+                + missingListeners);
       }
       List<Integer> without =
           Stream.concat(leading.getVotersList().stream(), leading.getListenersList().stream())
-              .filter(voter -> isWithout(seen, responses, new NodeId(voter)))
+              .filter(voter -> lacksReplica(seen, responses, new NodeId(voter)))
               .toList();
       if (!without.isEmpty()) {
         problems.add("raft group " + group + " has no replica yet on nodes " + without);
@@ -179,7 +182,7 @@ final class ClusterStatus {
   }
 
   /** Returns true if the node responded but has no replica, for example after corruption. */
-  private static boolean isWithout(
+  private static boolean lacksReplica(
       Map<NodeId, RaftGroup> seen,
       Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> responses,
       NodeId node) {

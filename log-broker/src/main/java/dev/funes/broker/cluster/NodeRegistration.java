@@ -36,7 +36,7 @@ final class NodeRegistration {
   private final RegistrationAttempts attempts = new RegistrationAttempts(System::nanoTime);
   private boolean isLogged;
   private boolean isWaitLogged;
-  private boolean isOver;
+  private boolean isStopped;
 
   NodeRegistration(
       Replica replica,
@@ -59,14 +59,14 @@ final class NodeRegistration {
 
   void check() {
     ClusterView view = replica.view();
-    if (isOver) {
+    if (isStopped) {
       return;
     }
     NodeId self = replica.self();
     NodeEndpoint known = view.placement().node(self);
     if (known == null) {
       if (view.members().retired().contains(self)) {
-        isOver = true;
+        isStopped = true;
         LOG.warn("node {} was removed from the cluster; it can be stopped", self);
       } else if (!isWaitLogged
           && replica.voters().movement(RaftGroupId.METADATA).voters().isEmpty()) {
@@ -84,7 +84,7 @@ final class NodeRegistration {
     }
     String knownId = view.members().dataId(self);
     if (!view.members().admits(self, dataId)) {
-      isOver = true;
+      isStopped = true;
       fatal.fatal(
           ClusterMembers.isReservation(knownId)
               ? "the cluster was restored from a backup, but node %s was not restored like the others; empty its directories and run 'funes restore'"

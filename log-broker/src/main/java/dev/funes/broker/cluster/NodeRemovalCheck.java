@@ -24,7 +24,7 @@ final class NodeRemovalCheck {
    * @param now the status of the cluster, merged from all nodes
    * @throws BrokerException RETRY
    */
-  static void demandNoVote(NodeId node, DescribeClusterResponse now) {
+  static void requireRemovable(NodeId node, DescribeClusterResponse now) {
     for (RaftGroup group : now.getRaftGroupsList()) {
       if (!isMetadata(group) && group.getWishedList().contains(node.value())) {
         return;
@@ -42,7 +42,7 @@ final class NodeRemovalCheck {
                 .formatted(node));
       }
       if (isMetadata(group)) {
-        demandQuorumWithout(node, group);
+        requireQuorumWithout(node, group);
       }
       if (!isMetadata(group) && group.getVotersList().contains(node.value())) {
         throw notYet(
@@ -53,7 +53,7 @@ final class NodeRemovalCheck {
   }
 
   /** Nothing can be repaired without a quorum of the metadata voters. */
-  private static void demandQuorumWithout(NodeId node, RaftGroup metadata) {
+  private static void requireQuorumWithout(NodeId node, RaftGroup metadata) {
     List<Integer> staying =
         metadata.getVotersList().stream().filter(voter -> voter != node.value()).toList();
     long reachable =

@@ -62,7 +62,7 @@ final class PlacementDriver {
   private static boolean hasWork(ClusterView view) {
     return view.members().balancing()
         || view.placement().growth().founding()
-        || gone(view) != null
+        || removableNode(view) != null
         || PlacementPlan.next(view.placement(), view.members()) != null;
   }
 
@@ -96,10 +96,10 @@ final class PlacementDriver {
       LOG.info("raft group {}: moving from nodes {} to {}", move.group(), move.from(), move.to());
       return logIfRejected(replica.metadata().setReplicas(move.group(), move.from(), move.to()));
     }
-    NodeId gone = gone(view);
-    if (gone != null) {
-      LOG.info("node {} has been replaced; removing it from the cluster", gone);
-      return logIfRejected(replica.metadata().removeNode(gone));
+    NodeId removableNode = removableNode(view);
+    if (removableNode != null) {
+      LOG.info("node {} has been replaced; removing it from the cluster", removableNode);
+      return logIfRejected(replica.metadata().removeNode(removableNode));
     }
     LOG.info("raft groups are balanced across the nodes");
     return logIfRejected(replica.metadata().setBalancing(false));
@@ -122,7 +122,7 @@ final class PlacementDriver {
   }
 
   /** Returns a replaced node that has no data Raft groups left, or null. */
-  private static @Nullable NodeId gone(ClusterView view) {
+  private static @Nullable NodeId removableNode(ClusterView view) {
     for (Map.Entry<NodeId, NodeDuty> duty : view.members().duties().entrySet()) {
       if (duty.getValue() instanceof NodeDuty.Replaced
           && view.placement().dataRaftGroupsOf(duty.getKey()).isEmpty()) {

@@ -24,16 +24,17 @@ final class ScrubStarts {
     this.peers = peers;
   }
 
-  CompletableFuture<StartScrubResponse> start(int asked) {
+  CompletableFuture<StartScrubResponse> start(int requested) {
     List<NodeId> nodes = new ArrayList<>();
     for (NodeEndpoint node : replica.placement().nodes()) {
-      if (asked == 0 || node.id().value() == asked) {
+      if (requested == 0 || node.id().value() == requested) {
         nodes.add(node.id());
       }
     }
     if (nodes.isEmpty()) {
       throw new BrokerException(
-          BrokerErrors.invalid("node_id", "node_id must be a node of the cluster, was " + asked));
+          BrokerErrors.invalid(
+              "node_id", "node_id must be a node of the cluster, was " + requested));
     }
     List<CompletableFuture<Boolean>> starts = nodes.stream().map(this::start).toList();
     return CompletableFuture.allOf(starts.toArray(CompletableFuture<?>[]::new))

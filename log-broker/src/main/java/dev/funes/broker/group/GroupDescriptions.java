@@ -46,9 +46,9 @@ final class GroupDescriptions {
   }
 
   /** The group's membership, committed offsets and commit rates at the time of the request. */
-  private record Scene(
+  private record Snapshot(
       MembershipDescription membership,
-      Map<PartitionId, CommittedOffset> stored,
+      Map<PartitionId, CommittedOffset> committed,
       CommitRates rates) {}
 
   private final Replica replica;
@@ -98,11 +98,11 @@ final class GroupDescriptions {
         .thenCompose(_ -> membership(group))
         .thenComposeAsync(
             membership -> {
-              Scene scene = scene(group, membership, current.join());
-              List<Row> rows = rows(scene);
+              Snapshot snapshot = snapshot(group, membership, current.join());
+              List<Row> rows = rows(snapshot);
               return lookup
-                  .list(queries(rows, scene), false, peers)
-                  .thenApply(results -> response(group, scene, rows, results));
+                  .list(queries(rows, snapshot), false, peers)
+                  .thenApply(results -> response(group, snapshot, rows, results));
             },
             executor);
   }
@@ -114,17 +114,17 @@ final class GroupDescriptions {
             .thenApplyAsync(GroupMessages::membership, executor);
   }
 
-  private Scene scene(String group, MembershipDescription membership, KeyedState state) {
-    Map<PartitionId, CommittedOffset> stored = new HashMap<>();
+  private Snapshot snapshot(String group, MembershipDescription membership, KeyedState state) {
+    Map<PartitionId, CommittedOffset> committed = new HashMap<>();
     for (GroupOffset each : state.offsets(group)) {
-      stored.put(new PartitionId(each.topicId(), each.partition()), each.offset());
+      committed.put(new PartitionId(each.topicId(), each.partition()), each.offset());
     }
-    return new Scene(membership, stored, CommitRates.of(state, group, clock.millis()));
+    return new Snapshot(membership, committed, CommitRates.of(state, group, clock.millis()));
   }
 
-  private List<Row> rows(Scene scene) {
-    Set<PartitionId> partitions = new HashSet<>(scene.membership.subscribed());
-    partitions.addAll(scene.stored.keySet());
+  private List<Row> rows(Snapshot snapshot) {
+    Set<PartitionId> partitions = new HashSet<>(snapshot.membership.subscribed());
+    partitions.addAll(snapshot.committed.keySet());
     List<Row> rows = new ArrayList<>();
     for (PartitionId partition : partitions) {
       Topic topic = states.topic(partition.topicId());
@@ -138,44 +138,44 @@ final class GroupDescriptions {
     return rows;
   }
 
-  private static List<OffsetQuery> queries(List<Row> rows, Scene scene) {
+  private static List<OffsetQuery> queries(List<Row> rows, Snapshot snapshot) {
     List<OffsetQuery> queries = new ArrayList<>(rows.size() * QUERIES);
     for (Row row : rows) {
-      CommittedOffset stored = scene.stored.get(row.id());
+      CommittedOffset committed = snapshot.committed.get(row.id());
       OffsetQuery latest = OffsetQuery.latest(row.topic.name(), row.partition);
       queries.add(OffsetQuery.earliest(row.topic.name(), row.partition));
       queries.add(latest);
       queries.add(
-          stored == null
+          committed == null
               ? latest
               : OffsetQuery.unread(
-                  row.topic.name(), row.partition, stored.offset(), Long.MAX_VALUE));
+                  row.topic.name(), row.partition, committed.offset(), Long.MAX_VALUE));
     }
     return queries;
   }
 
   private DescribeGroupResponse response(
-      String group, Scene scene, List<Row> rows, List<OffsetResult> results) {
+      String group, Snapshot snapshot, List<Row> rows, List<OffsetResult> results) {
     DescribeGroupResponse.Builder response =
-        scene.membership.description().toBuilder().setGroup(group);
+        snapshot.membership.description().toBuilder().setGroup(group);
     NodeAddress address = NodeAddresses.of(replica.placement(), replica.self());
     if (address != null) {
       response.setCoordinator(address);
     }
     for (int i = 0; i < rows.size(); i++) {
       List<OffsetResult> found = results.subList(i * QUERIES, (i + 1) * QUERIES);
-      response.addPartitions(partition(rows.get(i), scene, found));
+      response.addPartitions(partition(rows.get(i), snapshot, found));
     }
     return response.build();
   }
 
-  private GroupPartition partition(Row row, Scene scene, List<OffsetResult> found) {
+  private GroupPartition partition(Row row, Snapshot snapshot, List<OffsetResult> found) {
     GroupPartition.Builder partition =
         GroupPartition.newBuilder()
             .setTopic(row.topic.name())
             .setPartition(row.partition)
-            .setRecordsPerSecond(scene.rates.perSecond(row.id()));
-    MembershipDescription.Owner owner = scene.membership.owners().get(row.id());
+            .setRecordsPerSecond(snapshot.rates.perSecond(row.id()));
+    MembershipDescription.Owner owner = snapshot.membership.owners().get(row.id());
     if (owner != null) {
       partition.setMemberId(owner.memberId()).setRevoking(owner.revoking());
     }
@@ -186,14 +186,14 @@ final class GroupDescriptions {
     partition
         .setLogStartOffset(isKnown ? found.get(0).offset() : log == null ? 0 : log.logStartOffset())
         .setEndOffset(isKnown ? found.get(1).offset() : log == null ? 0 : log.endOffset());
-    CommittedOffset stored = scene.stored.get(row.id());
-    if (stored == null) {
+    CommittedOffset committed = snapshot.committed.get(row.id());
+    if (committed == null) {
       return partition.build();
     }
     partition
-        .setStoredOffset(stored.offset())
-        .setCommitTimeMillis(stored.commitTimeMillis())
-        .setMetadata(stored.metadata());
+        .setStoredOffset(committed.offset())
+        .setCommitTimeMillis(committed.commitTimeMillis())
+        .setMetadata(committed.metadata());
     if (isKnown) {
       setLag(partition, found.get(2));
     }

@@ -142,14 +142,14 @@ final class JoinRequests {
     };
   }
 
-  private static int millis(String field, int asked, int absent, int min, int max) {
-    if (asked == 0) {
+  private static int millis(String field, int requested, int absent, int min, int max) {
+    if (requested == 0) {
       return absent;
     }
-    if (asked < min || asked > max) {
-      throw invalid(field, "%s must be %d to %d, was %d".formatted(field, min, max, asked));
+    if (requested < min || requested > max) {
+      throw invalid(field, "%s must be %d to %d, was %d".formatted(field, min, max, requested));
     }
-    return asked;
+    return requested;
   }
 
   /** Validates text that appears on terminals and in logs. */

@@ -46,38 +46,39 @@ final class OffsetCommits {
     this.lookup = lookup;
   }
 
-  CompletableFuture<Void> commit(RequestContext context, String group, List<OffsetCommit> asked) {
+  CompletableFuture<Void> commit(
+      RequestContext context, String group, List<OffsetCommit> requested) {
     names.requireCreatable(group);
     // The node that forwarded the request has already checked the end offsets.
-    return check(asked, !context.forwarded(), ErrorCode.UNKNOWN_TOPIC, context.peers())
+    return check(requested, !context.forwarded(), ErrorCode.UNKNOWN_TOPIC, context.peers())
         .thenCompose(
             offsets ->
                 routing.route(
                     group,
                     context.forwarded(),
                     () -> store(group, "", 0, offsets),
-                    leader -> context.peers().commitOffsets(leader, group, asked)));
+                    leader -> context.peers().commitOffsets(leader, group, requested)));
   }
 
   /** Validates a member's offsets. Fails with a {@link BrokerException}. */
-  CompletableFuture<List<GroupOffset>> check(List<OffsetCommit> asked, PeerClient peers) {
+  CompletableFuture<List<GroupOffset>> check(List<OffsetCommit> requested, PeerClient peers) {
     try {
       // To a member, a partition of a deleted topic is one that it has lost.
-      return check(asked, true, ErrorCode.NOT_OWNER, peers);
+      return check(requested, true, ErrorCode.NOT_OWNER, peers);
     } catch (BrokerException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
   CompletableFuture<List<GroupOffset>> check(
-      List<OffsetCommit> asked, boolean withinLogs, ErrorCode ifRecreated, PeerClient peers) {
-    requireCount(asked);
-    return findTopics(asked)
+      List<OffsetCommit> requested, boolean withinLogs, ErrorCode ifRecreated, PeerClient peers) {
+    requireCount(requested);
+    return findTopics(requested)
         .thenCompose(
             found -> {
-              List<GroupOffset> offsets = offsets(asked, found, ifRecreated);
+              List<GroupOffset> offsets = offsets(requested, found, ifRecreated);
               return withinLogs
-                  ? requireWithinLogs(asked, found, peers).thenApply(_ -> offsets)
+                  ? requireWithinLogs(requested, found, peers).thenApply(_ -> offsets)
                   : CompletableFuture.completedFuture(offsets);
             });
   }
@@ -91,9 +92,9 @@ final class OffsetCommits {
         .thenAccept(outcome -> OutcomeMapping.requireDone(replica.placement(), group, outcome));
   }
 
-  private CompletableFuture<List<Topic>> findTopics(List<OffsetCommit> asked) {
+  private CompletableFuture<List<Topic>> findTopics(List<OffsetCommit> requested) {
     List<CompletableFuture<Topic>> found =
-        asked.stream()
+        requested.stream()
             .map(
                 offset -> topics.find(offset.topic(), offset.expectedTopicId(), offset.partition()))
             .toList();
@@ -101,8 +102,8 @@ final class OffsetCommits {
         .thenApply(_ -> found.stream().map(CompletableFuture::join).toList());
   }
 
-  private static void requireCount(List<OffsetCommit> asked) {
-    int count = asked.size();
+  private static void requireCount(List<OffsetCommit> requested) {
+    int count = requested.size();
     if (count == 0 || count > OffsetCommit.PARTITIONS_MAX) {
       throw new BrokerException(
           BrokerErrors.invalid(
@@ -116,14 +117,14 @@ final class OffsetCommits {
     List<GroupOffset> offsets = new ArrayList<>();
     Set<PartitionId> seen = new HashSet<>();
     for (int i = 0; i < all.size(); i++) {
-      OffsetCommit asked = all.get(i);
+      OffsetCommit requested = all.get(i);
       String field = "offsets[" + i + "]";
-      if (TopicResolver.isRecreated(found.get(i), asked.expectedTopicId())) {
-        throw new BrokerException(BrokerErrors.topicRecreated(ifRecreated, asked.topic()));
+      if (TopicResolver.isRecreated(found.get(i), requested.expectedTopicId())) {
+        throw new BrokerException(BrokerErrors.topicRecreated(ifRecreated, requested.topic()));
       }
-      PartitionId partition = TopicResolver.partition(found.get(i), asked.partition());
+      PartitionId partition = TopicResolver.partition(found.get(i), requested.partition());
       require(seen.add(partition), field, field + " is a duplicate partition");
-      BrokerError problem = asked.problem(field + ".");
+      BrokerError problem = requested.problem(field + ".");
       if (problem != null) {
         throw new BrokerException(problem);
       }
@@ -131,7 +132,8 @@ final class OffsetCommits {
           new GroupOffset(
               partition.topicId(),
               partition.partition(),
-              new CommittedOffset(asked.offset(), asked.leaderEpoch(), asked.metadata(), 0)));
+              new CommittedOffset(
+                  requested.offset(), requested.leaderEpoch(), requested.metadata(), 0)));
     }
     return offsets;
   }
@@ -144,11 +146,11 @@ final class OffsetCommits {
     List<Integer> ahead = new ArrayList<>();
     List<OffsetQuery> queries = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
-      OffsetCommit asked = all.get(i);
-      PartitionLog log = replica.log(found.get(i).partition(asked.partition()));
-      if (asked.offset() > (log == null ? 0 : log.endOffset())) {
+      OffsetCommit requested = all.get(i);
+      PartitionLog log = replica.log(found.get(i).partition(requested.partition()));
+      if (requested.offset() > (log == null ? 0 : log.endOffset())) {
         ahead.add(i);
-        queries.add(OffsetQuery.latest(asked.topic(), asked.partition()));
+        queries.add(OffsetQuery.latest(requested.topic(), requested.partition()));
       }
     }
     if (queries.isEmpty()) {
@@ -165,13 +167,14 @@ final class OffsetCommits {
   }
 
   private static void requireWithin(List<OffsetCommit> all, int index, OffsetResult end) {
-    OffsetCommit asked = all.get(index);
+    OffsetCommit requested = all.get(index);
     String field = "offsets[" + index + "].offset";
     require(
-        asked.offset() <= end.offset(),
+        requested.offset() <= end.offset(),
         field,
         "%s is %d, beyond the end of partition %d of %s (end offset %d)"
-            .formatted(field, asked.offset(), asked.partition(), asked.topic(), end.offset()));
+            .formatted(
+                field, requested.offset(), requested.partition(), requested.topic(), end.offset()));
   }
 
   private static void require(boolean holds, String field, String message) {

@@ -55,13 +55,13 @@ final class OffsetResets {
   CompletableFuture<ResetOffsetsResponse> reset(
       RequestContext context, ResetOffsetsRequest request) {
     names.requireCreatable(request.getGroup());
-    requirePlace(request);
+    requirePosition(request);
     requireTargets(request);
     requireCause(request);
     return routing.route(
         request.getGroup(),
         context.forwarded(),
-        () -> request.getDryRun() ? dryRun(context, request) : resetAlone(context, request),
+        () -> request.getDryRun() ? dryRun(context, request) : resetExclusively(context, request),
         leader ->
             context
                 .peers()
@@ -75,7 +75,7 @@ final class OffsetResets {
                         : BrokerErrors::unknownOutcome));
   }
 
-  private static void requirePlace(ResetOffsetsRequest request) {
+  private static void requirePosition(ResetOffsetsRequest request) {
     boolean holds =
         switch (request.getToCase()) {
           case START -> request.getStart();
@@ -135,7 +135,7 @@ final class OffsetResets {
     return plan(context, request).thenApply(plan -> response(plan).build());
   }
 
-  private CompletableFuture<ResetOffsetsResponse> resetAlone(
+  private CompletableFuture<ResetOffsetsResponse> resetExclusively(
       RequestContext context, ResetOffsetsRequest request) {
     String group = request.getGroup();
     if (!inFlight.add(group)) {
@@ -165,14 +165,14 @@ final class OffsetResets {
                   .plan(request, state, context.peers())
                   .thenApply(
                       plan -> {
-                        requireStill(request, plan, record);
+                        requireStableOffsets(request, plan, record);
                         return plan;
                       });
             });
   }
 
   /** Rejects a relative reset whose result would depend on the concurrent commits of members. */
-  private static void requireStill(
+  private static void requireStableOffsets(
       ResetOffsetsRequest request, ResetPlan plan, GroupRecord record) {
     if (!request.hasShiftBy() || record.paused()) {
       return;

@@ -33,7 +33,7 @@ final class PastOffsets {
   private final Map<PartitionId, GroupOffset> offsets = new HashMap<>();
   private final Deque<HistoryEntry> page = new ArrayDeque<>();
   // All entries with this id or a greater one have been reverted.
-  private long takenBackFromId;
+  private long revertedFromId;
 
   private PastOffsets(KeyedState state, String group) {
     this.state = state;
@@ -63,16 +63,16 @@ final class PastOffsets {
 
   private Collection<GroupOffset> after(long historyId) {
     GroupStates.requireKnown(state, group);
-    readPresent();
-    if (historyId < 0 || historyId >= takenBackFromId) {
+    readCurrent();
+    if (historyId < 0 || historyId >= revertedFromId) {
       throw new BrokerException(
           BrokerErrors.invalid(
               "history_id",
               "history_id must be 0 to %d, the newest entry of group %s, was %d"
-                  .formatted(takenBackFromId - 1, group, historyId)));
+                  .formatted(revertedFromId - 1, group, historyId)));
     }
-    while (takenBackFromId > historyId + 1) {
-      takeBack(next("history_id"));
+    while (revertedFromId > historyId + 1) {
+      revert(next("history_id"));
     }
     return offsets.values();
   }
@@ -83,32 +83,32 @@ final class PastOffsets {
       throw new BrokerException(
           BrokerErrors.invalid("timestamp_millis", "timestamp_millis must be 0 or more"));
     }
-    readPresent();
-    boolean forgotten = state.history(group, 0, 1).isEmpty();
+    readCurrent();
+    boolean expired = state.history(group, 0, 1).isEmpty();
     boolean unchanged =
         offsets.values().stream().allMatch(each -> each.offset().commitTimeMillis() <= timeMillis);
     // If all entries have expired, the commit times can still show that nothing has changed.
-    if (forgotten && unchanged) {
+    if (expired && unchanged) {
       return offsets.values();
     }
-    while (takenBackFromId > 1) {
+    while (revertedFromId > 1) {
       HistoryEntry entry = next("timestamp_millis");
       if (entry.timeMillis() <= timeMillis) {
         break;
       }
-      takeBack(entry);
+      revert(entry);
     }
     return offsets.values();
   }
 
   /** Reads the offsets and the id of the newest entry consistently, despite concurrent commits. */
-  private void readPresent() {
+  private void readCurrent() {
     for (int i = 0; i < READS_MAX; i++) {
       long newestId = state.historyBounds(group).newestId();
       List<GroupOffset> present = state.offsets(group);
       if (state.historyBounds(group).newestId() == newestId) {
         present.forEach(each -> offsets.put(id(each.topicId(), each.partition()), each));
-        takenBackFromId = newestId + 1;
+        revertedFromId = newestId + 1;
         return;
       }
     }
@@ -120,21 +120,21 @@ final class PastOffsets {
   /** Returns the next entry to revert. */
   private HistoryEntry next(String field) {
     if (page.isEmpty()) {
-      page.addAll(state.history(group, takenBackFromId, PAGE_ENTRIES));
+      page.addAll(state.history(group, revertedFromId, PAGE_ENTRIES));
     }
     HistoryEntry entry = page.poll();
-    if (entry == null || entry.id() != takenBackFromId - 1) {
-      throw notSoFar(field); // The commits in between are no longer retained.
+    if (entry == null || entry.id() != revertedFromId - 1) {
+      throw historyTooShort(field); // The commits in between are no longer retained.
     }
     return entry;
   }
 
-  private void takeBack(HistoryEntry entry) {
-    entry.changes().forEach(this::takeBack);
-    takenBackFromId = entry.id();
+  private void revert(HistoryEntry entry) {
+    entry.changes().forEach(this::revert);
+    revertedFromId = entry.id();
   }
 
-  private void takeBack(OffsetChange change) {
+  private void revert(OffsetChange change) {
     PartitionId partition = id(change.topicId(), change.partition());
     Long from = change.from();
     if (from == null) {
@@ -153,14 +153,14 @@ final class PastOffsets {
     }
   }
 
-  private BrokerException notSoFar(String field) {
-    List<HistoryEntry> oldest = state.history(group, takenBackFromId + 1, 1);
-    boolean kept = !oldest.isEmpty() && oldest.getFirst().id() == takenBackFromId;
+  private BrokerException historyTooShort(String field) {
+    List<HistoryEntry> oldest = state.history(group, revertedFromId + 1, 1);
+    boolean kept = !oldest.isEmpty() && oldest.getFirst().id() == revertedFromId;
     String reach =
         kept
             ? "only goes back to entry %d of %s"
-                .formatted(takenBackFromId, Instant.ofEpochMilli(oldest.getFirst().timeMillis()))
-            : "only contains changes after entry " + (takenBackFromId - 1);
+                .formatted(revertedFromId, Instant.ofEpochMilli(oldest.getFirst().timeMillis()))
+            : "only contains changes after entry " + (revertedFromId - 1);
     return new BrokerException(
         BrokerErrors.invalid(field, "the history of group " + group + " " + reach));
   }

@@ -33,25 +33,25 @@ record ResetPlan(OffsetCause cause, long undoneId, List<Move> moves) {
    *
    * @param from the committed offset, or null if there is none
    */
-  record Target(Topic topic, int partition, @Nullable Long from, Aim aim) {}
+  record Target(Topic topic, int partition, @Nullable Long from, Destination destination) {}
 
   /** The requested position, before it is resolved against the log. */
-  sealed interface Aim {
-    record Start() implements Aim {}
+  sealed interface Destination {
+    record Start() implements Destination {}
 
-    record End() implements Aim {}
+    record End() implements Destination {}
 
     /** The first record at or after the time, or the end if there is none. */
-    record AtTime(long millis) implements Aim {}
+    record AtTime(long millis) implements Destination {}
 
     /** An offset that is clamped between the log start offset and the end offset. */
-    record Near(long offset) implements Aim {}
+    record Clamped(long offset) implements Destination {}
 
     /** A number of records after an offset, or before it. */
-    record Shift(OffsetQuery.Shift shift) implements Aim {}
+    record Shift(OffsetQuery.Shift shift) implements Destination {}
 
     /** An offset that may lie outside the log. Null deletes the committed offset. */
-    record Exactly(@Nullable Long offset) implements Aim {}
+    record Exactly(@Nullable Long offset) implements Destination {}
   }
 
   OffsetUpdate update() {

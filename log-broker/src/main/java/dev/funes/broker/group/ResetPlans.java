@@ -6,7 +6,7 @@ import dev.funes.broker.Isolation;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
-import dev.funes.broker.group.ResetPlan.Aim;
+import dev.funes.broker.group.ResetPlan.Destination;
 import dev.funes.broker.group.ResetPlan.Move;
 import dev.funes.broker.group.ResetPlan.Target;
 import dev.funes.broker.routing.OffsetLookup;
@@ -102,7 +102,7 @@ final class ResetPlans {
       queries.add(OffsetQuery.latest(topic, target.partition()));
       queries.add(
           new OffsetQuery(
-              topic, target.partition(), position(target.aim()), Isolation.READ_COMMITTED));
+              topic, target.partition(), position(target.destination()), Isolation.READ_COMMITTED));
     }
     return lookup
         .list(queries, false, peers)
@@ -118,11 +118,12 @@ final class ResetPlans {
   }
 
   /** The end is the stable offset, so that the group gets all or none of an open transaction. */
-  private static OffsetQuery.Position position(Aim aim) {
-    return switch (aim) {
-      case Aim.AtTime(long millis) -> new OffsetQuery.AtTime(millis);
-      case Aim.Shift(OffsetQuery.Shift shift) -> shift;
-      case Aim.Start _, Aim.End _, Aim.Near _, Aim.Exactly _ -> new OffsetQuery.Stable();
+  private static OffsetQuery.Position position(Destination destination) {
+    return switch (destination) {
+      case Destination.AtTime(long millis) -> new OffsetQuery.AtTime(millis);
+      case Destination.Shift(OffsetQuery.Shift shift) -> shift;
+      case Destination.Start _, Destination.End _, Destination.Clamped _, Destination.Exactly _ ->
+          new OffsetQuery.Stable();
     };
   }
 
@@ -138,9 +139,9 @@ final class ResetPlans {
     if (target.from() != null) {
       response.setFromOffset(target.from());
     }
-    switch (target.aim()) {
-      case Aim.Start() -> response.setToOffset(start);
-      case Aim.Shift(OffsetQuery.Shift shift) -> {
+    switch (target.destination()) {
+      case Destination.Start() -> response.setToOffset(start);
+      case Destination.Shift(OffsetQuery.Shift shift) -> {
         // A group that reads uncommitted may be past the stable offset, and must not move back.
         long least = shift.records() >= 0 ? shift.offset() : 0;
         response.setToOffset(Math.clamp(Math.max(least, found.get(2).offset()), start, end));
@@ -148,15 +149,15 @@ final class ResetPlans {
           response.setAskedOffset(shift.withoutGaps());
         }
       }
-      case Aim.End _, Aim.AtTime _ ->
+      case Destination.End _, Destination.AtTime _ ->
           response.setToOffset(Math.clamp(found.get(2).offset(), start, end));
-      case Aim.Near(long offset) -> {
+      case Destination.Clamped(long offset) -> {
         response.setToOffset(Math.clamp(offset, start, end));
         if (response.getToOffset() != offset) {
           response.setAskedOffset(offset);
         }
       }
-      case Aim.Exactly exactly -> {
+      case Destination.Exactly exactly -> {
         if (exactly.offset() != null) {
           response.setToOffset(exactly.offset());
         }

@@ -4,7 +4,7 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.OffsetQuery;
-import dev.funes.broker.group.ResetPlan.Aim;
+import dev.funes.broker.group.ResetPlan.Destination;
 import dev.funes.broker.group.ResetPlan.Target;
 import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.PartitionId;
@@ -55,10 +55,10 @@ final class ResetTargets {
   /** Throws a {@link BrokerException} if the request is invalid. */
   List<Target> targets() {
     return switch (request.getToCase()) {
-      case START -> each((_, _) -> new Aim.Start());
-      case END -> each((_, _) -> new Aim.End());
-      case OFFSET -> each((_, _) -> new Aim.Near(request.getOffset()));
-      case TIMESTAMP_MILLIS -> each((_, _) -> new Aim.AtTime(request.getTimestampMillis()));
+      case START -> each((_, _) -> new Destination.Start());
+      case END -> each((_, _) -> new Destination.End());
+      case OFFSET -> each((_, _) -> new Destination.Clamped(request.getOffset()));
+      case TIMESTAMP_MILLIS -> each((_, _) -> new Destination.AtTime(request.getTimestampMillis()));
       case SHIFT_BY -> each(this::shifted);
       case BOOKMARK -> bookmarked();
       case TARGETS -> targeted();
@@ -68,43 +68,44 @@ final class ResetTargets {
   }
 
   /** Selects the named partitions, or all with a committed offset if none is named. */
-  private List<Target> each(BiFunction<PartitionId, @Nullable Long, Aim> aim) {
+  private List<Target> each(BiFunction<PartitionId, @Nullable Long, Destination> destination) {
     List<Target> targets = new ArrayList<>();
     if (request.getTopicsCount() == 0) {
-      stored.forEach((partition, from) -> add(targets, partition, aim.apply(partition, from)));
+      stored.forEach(
+          (partition, from) -> add(targets, partition, destination.apply(partition, from)));
       if (targets.isEmpty()) {
         throw new BrokerException(BrokerErrors.unknownGroup(request.getGroup()));
       }
       return targets;
     }
     for (PartitionId partition : named()) {
-      add(targets, partition, aim.apply(partition, stored.get(partition)));
+      add(targets, partition, destination.apply(partition, stored.get(partition)));
     }
     return targets;
   }
 
   private Set<PartitionId> named() {
     Set<PartitionId> named = new HashSet<>();
-    for (ResetTopic asked : request.getTopicsList()) {
-      Topic topic = topic(asked.getTopic());
-      asked
+    for (ResetTopic requested : request.getTopicsList()) {
+      Topic topic = topic(requested.getTopic());
+      requested
           .getPartitionsList()
           .forEach(number -> named.add(TopicResolver.partition(topic, number)));
-      for (int i = 0; asked.getPartitionsCount() == 0 && i < topic.partitionCount(); i++) {
+      for (int i = 0; requested.getPartitionsCount() == 0 && i < topic.partitionCount(); i++) {
         named.add(topic.partition(i));
       }
     }
     return named;
   }
 
-  private Aim shifted(PartitionId partition, @Nullable Long from) {
+  private Destination shifted(PartitionId partition, @Nullable Long from) {
     if (from == null) {
       throw invalid(
           "shift_by",
           "shift_by requires a committed offset, and partition %d of %s has none"
               .formatted(partition.partition(), states.topicName(partition.topicId())));
     }
-    return new Aim.Shift(new OffsetQuery.Shift(from, request.getShiftBy()));
+    return new Destination.Shift(new OffsetQuery.Shift(from, request.getShiftBy()));
   }
 
   private List<Target> bookmarked() {
@@ -114,30 +115,30 @@ final class ResetTargets {
     for (GroupOffset each : bookmark.offsets()) {
       PartitionId partition = id(each.topicId(), each.partition());
       if (request.getTopicsCount() == 0 || named.remove(partition)) {
-        add(targets, partition, new Aim.Near(each.offset().offset()));
+        add(targets, partition, new Destination.Clamped(each.offset().offset()));
       }
     }
-    requireHeld(bookmark, targets);
+    requireBookmarked(bookmark, targets);
     return targets;
   }
 
   /** Requires an offset for each named partition, and at least one for each named topic. */
-  private void requireHeld(Bookmark bookmark, List<Target> targets) {
-    for (ResetTopic asked : request.getTopicsList()) {
+  private void requireBookmarked(Bookmark bookmark, List<Target> targets) {
+    for (ResetTopic requested : request.getTopicsList()) {
       List<Integer> held =
           targets.stream()
-              .filter(target -> target.topic().name().equals(asked.getTopic()))
+              .filter(target -> target.topic().name().equals(requested.getTopic()))
               .map(Target::partition)
               .toList();
-      if (held.isEmpty() || !held.containsAll(asked.getPartitionsList())) {
+      if (held.isEmpty() || !held.containsAll(requested.getPartitionsList())) {
         throw invalid(
             "topics",
             "bookmark %s has no offset for %s"
                 .formatted(
                     bookmark.name(),
                     held.isEmpty()
-                        ? "topic " + asked.getTopic()
-                        : "one of these partitions of topic " + asked.getTopic()));
+                        ? "topic " + requested.getTopic()
+                        : "one of these partitions of topic " + requested.getTopic()));
       }
     }
     if (targets.isEmpty()) {
@@ -150,19 +151,22 @@ final class ResetTargets {
     List<Target> targets = new ArrayList<>();
     Set<PartitionId> seen = new HashSet<>();
     for (int i = 0; i < request.getTargets().getTargetsCount(); i++) {
-      OffsetTarget asked = request.getTargets().getTargets(i);
+      OffsetTarget requested = request.getTargets().getTargets(i);
       PartitionId partition =
-          TopicResolver.partition(topic(asked.getTopic()), asked.getPartition());
+          TopicResolver.partition(topic(requested.getTopic()), requested.getPartition());
       String field = "targets[" + i + "]";
       if (!seen.add(partition)) {
         throw invalid(field, field + " is a duplicate partition");
       }
-      if (asked.getOffset() < 0) {
+      if (requested.getOffset() < 0) {
         throw invalid(
-            field + ".offset", field + ".offset must be 0 or more, was " + asked.getOffset());
+            field + ".offset", field + ".offset must be 0 or more, was " + requested.getOffset());
       }
-      Aim aim = asked.hasOffset() ? new Aim.Near(asked.getOffset()) : new Aim.Exactly(null);
-      add(targets, partition, aim);
+      Destination destination =
+          requested.hasOffset()
+              ? new Destination.Clamped(requested.getOffset())
+              : new Destination.Exactly(null);
+      add(targets, partition, destination);
     }
     return targets;
   }
@@ -170,7 +174,10 @@ final class ResetTargets {
   private List<Target> undoing(HistoryEntry entry) {
     List<Target> targets = new ArrayList<>();
     for (OffsetChange change : entry.changes()) {
-      add(targets, id(change.topicId(), change.partition()), new Aim.Exactly(change.from()));
+      add(
+          targets,
+          id(change.topicId(), change.partition()),
+          new Destination.Exactly(change.from()));
     }
     return targets;
   }
@@ -178,15 +185,15 @@ final class ResetTargets {
   /** Returns the entry that an undo reverts: the newest eligible one that is not yet undone. */
   HistoryEntry undone() {
     GroupStates.requireKnown(state, request.getGroup());
-    Set<Long> before = new HashSet<>();
+    Set<Long> undoneIds = new HashSet<>();
     long beforeId = 0;
     while (true) {
       List<HistoryEntry> page = state.resets(request.getGroup(), beforeId, PAGE_ENTRIES);
       for (HistoryEntry entry : page) {
         beforeId = entry.id();
         if (entry.cause() == OffsetCause.UNDO) {
-          before.add(entry.undoneId());
-        } else if (!before.contains(entry.id()) && hasTopics(entry)) {
+          undoneIds.add(entry.undoneId());
+        } else if (!undoneIds.contains(entry.id()) && hasTopics(entry)) {
           return entry;
         }
       }
@@ -213,10 +220,10 @@ final class ResetTargets {
   }
 
   /** Adds a target unless its topic was deleted. */
-  private void add(List<Target> targets, PartitionId partition, Aim aim) {
+  private void add(List<Target> targets, PartitionId partition, Destination destination) {
     Topic topic = states.topic(partition.topicId());
     if (topic != null) {
-      targets.add(new Target(topic, partition.partition(), stored.get(partition), aim));
+      targets.add(new Target(topic, partition.partition(), stored.get(partition), destination));
     }
   }
 

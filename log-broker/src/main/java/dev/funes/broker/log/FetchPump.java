@@ -39,20 +39,20 @@ final class FetchPump implements Consumer<PartitionId> {
    *
    * @param filter selects decoded records; null selects all
    */
-  record Form(int responseBytesMax, boolean decoded, @Nullable Filter filter) {
-    Form(int responseBytesMax, boolean decoded, @Nullable Filter filter) {
+  record ResultFormat(int responseBytesMax, boolean decoded, @Nullable Filter filter) {
+    ResultFormat(int responseBytesMax, boolean decoded, @Nullable Filter filter) {
       this.responseBytesMax = responseBytesMax;
       this.decoded = decoded;
       this.filter = filter;
     }
   }
 
-  private record Beginning(
+  private record Sources(
       List<FetchResult> known, List<PartitionReader> local, List<RemoteFetch> remote) {}
 
   /** Opens one fetch for several partitions on another node, or returns null if that fails. */
   @FunctionalInterface
-  interface Others {
+  interface RemoteOpener {
     @Nullable RemoteFetch open(NodeId node, List<FetchRange> partitions);
   }
 
@@ -73,19 +73,19 @@ final class FetchPump implements Consumer<PartitionId> {
   private final FetchSink sink;
   private final FetchContext context;
   private final ConnectionThrottle throttle;
-  private final Form form;
+  private final ResultFormat format;
   private final Executor executor;
   private final int roundsMax;
-  private final AtomicInteger news = new AtomicInteger();
+  private final AtomicInteger wakeups = new AtomicInteger();
   private final Runnable wake = this::wake;
-  private final AtomicReference<@Nullable Beginning> beginning = new AtomicReference<>();
+  private final AtomicReference<@Nullable Sources> pendingSources = new AtomicReference<>();
 
   private volatile boolean cancelled;
-  private volatile Others others = (_, _) -> null;
+  private volatile RemoteOpener remoteOpener = (_, _) -> null;
 
   // Only the running pump uses the following fields.
   private final Queue<FetchResult> ready = new ArrayDeque<>();
-  private final List<PartitionReader> parts = new ArrayList<>();
+  private final List<PartitionReader> readers = new ArrayList<>();
   private final List<RemoteFetch> proxies = new ArrayList<>();
   private final Map<NodeId, List<FetchRange>> moved = new HashMap<>();
   private CompletableFuture<Void> withinQuota = CompletableFuture.completedFuture(null);
@@ -101,18 +101,18 @@ final class FetchPump implements Consumer<PartitionId> {
       FetchSink sink,
       FetchContext context,
       ConnectionThrottle throttle,
-      Form form) {
+      ResultFormat format) {
     this.replica = replica;
     this.sink = sink;
     this.context = context;
     this.throttle = throttle;
-    this.form = form;
-    this.executor = form.filter == null ? context.executor() : context.filterExecutor();
-    this.roundsMax = form.filter == null ? ROUNDS_MAX : 1;
+    this.format = format;
+    this.executor = format.filter == null ? context.executor() : context.filterExecutor();
+    this.roundsMax = format.filter == null ? ROUNDS_MAX : 1;
   }
 
   int unsentBytesMax() {
-    return Math.min(form.responseBytesMax, UNSENT_BYTES_MAX);
+    return Math.min(format.responseBytesMax, UNSENT_BYTES_MAX);
   }
 
   void cancel() {
@@ -128,15 +128,15 @@ final class FetchPump implements Consumer<PartitionId> {
   /**
    * Starts sending, beginning with the known results.
    *
-   * @param later opens fetches for partitions that must continue on another node
+   * @param opener opens fetches for partitions that must continue on another node
    */
   void start(
       List<FetchResult> known,
       List<PartitionReader> local,
       List<RemoteFetch> remote,
-      Others later) {
-    others = later;
-    beginning.set(new Beginning(known, local, remote));
+      RemoteOpener opener) {
+    remoteOpener = opener;
+    pendingSources.set(new Sources(known, local, remote));
     wake();
   }
 
@@ -147,7 +147,7 @@ final class FetchPump implements Consumer<PartitionId> {
   }
 
   void wake() {
-    if (news.getAndIncrement() == 0) {
+    if (wakeups.getAndIncrement() == 0) {
       reschedule();
     }
   }
@@ -161,7 +161,7 @@ final class FetchPump implements Consumer<PartitionId> {
   }
 
   private void pump() {
-    int seen = news.get();
+    int seen = wakeups.get();
     int rounds = 0;
     while (seen != 0) {
       begin();
@@ -174,16 +174,16 @@ final class FetchPump implements Consumer<PartitionId> {
           return;
         }
       }
-      seen = news.addAndGet(-seen);
+      seen = wakeups.addAndGet(-seen);
     }
   }
 
   private void begin() {
-    Beginning begun = beginning.getAndSet(null);
-    if (begun != null) {
-      ready.addAll(begun.known);
-      parts.addAll(begun.local);
-      proxies.addAll(begun.remote);
+    Sources sources = pendingSources.getAndSet(null);
+    if (sources != null) {
+      ready.addAll(sources.known);
+      readers.addAll(sources.local);
+      proxies.addAll(sources.remote);
       started = true;
       awaitQuota();
     }
@@ -195,10 +195,10 @@ final class FetchPump implements Consumer<PartitionId> {
     boolean sent = sendReady();
     // Alternate, or a slow client would get only local or only remote partitions.
     proxiesFirst = !proxiesFirst;
-    sent |= proxiesFirst ? sendProxies() : sendParts();
-    sent |= proxiesFirst ? sendParts() : sendProxies();
+    sent |= proxiesFirst ? sendProxies() : sendLocal();
+    sent |= proxiesFirst ? sendLocal() : sendProxies();
     followMoved();
-    if (parts.isEmpty() && proxies.isEmpty() && ready.isEmpty() && !cancelled) {
+    if (readers.isEmpty() && proxies.isEmpty() && ready.isEmpty() && !cancelled) {
       close();
       sink.complete();
     }
@@ -208,7 +208,7 @@ final class FetchPump implements Consumer<PartitionId> {
   private boolean sendProxies() {
     boolean sent = false;
     int stayed = 0;
-    for (Iterator<RemoteFetch> each = proxies.iterator(); each.hasNext() && takes(); ) {
+    for (Iterator<RemoteFetch> each = proxies.iterator(); each.hasNext() && canSend(); ) {
       RemoteFetch proxy = each.next();
       sent |= send(proxy.next());
       if (proxy.isDone()) {
@@ -230,7 +230,7 @@ final class FetchPump implements Consumer<PartitionId> {
   private void followMoved() {
     moved.forEach(
         (node, partitions) -> {
-          RemoteFetch proxy = others.open(node, partitions);
+          RemoteFetch proxy = remoteOpener.open(node, partitions);
           if (proxy != null) {
             proxies.add(proxy);
           } else {
@@ -240,43 +240,45 @@ final class FetchPump implements Consumer<PartitionId> {
     moved.clear();
   }
 
-  private boolean sendParts() {
+  private boolean sendLocal() {
     boolean sent = false;
     int stayed = 0;
     long started = System.nanoTime();
-    for (Iterator<PartitionReader> each = parts.iterator(); each.hasNext() && takes(); ) {
-      PartitionReader part = each.next();
+    for (Iterator<PartitionReader> each = readers.iterator(); each.hasNext() && canSend(); ) {
+      PartitionReader reader = each.next();
       int bytesMax =
-          context.bytes().chunkBytesMax(throttle.responseBytesMax(form.responseBytesMax));
-      sent |= send(part.next(bytesMax, form.decoded, form.filter));
-      if (part.isDone()) {
+          context.bytes().chunkBytesMax(throttle.responseBytesMax(format.responseBytesMax));
+      sent |= send(reader.next(bytesMax, format.decoded, format.filter));
+      if (reader.isDone()) {
         each.remove();
-        PartitionReader.Rest rest = part.rest();
-        if (rest != null) {
-          moved.computeIfAbsent(rest.node(), _ -> new ArrayList<>()).add(rest.partition());
+        PartitionReader.Remainder remainder = reader.remainder();
+        if (remainder != null) {
+          moved
+              .computeIfAbsent(remainder.node(), _ -> new ArrayList<>())
+              .add(remainder.partition());
         }
       } else {
         stayed++;
       }
-      if (form.filter != null && System.nanoTime() - started > ROUND_NANOS_MAX) {
+      if (format.filter != null && System.nanoTime() - started > ROUND_NANOS_MAX) {
         break;
       }
     }
-    if (stayed < parts.size()) {
-      Collections.rotate(parts, -stayed);
+    if (stayed < readers.size()) {
+      Collections.rotate(readers, -stayed);
     }
     return sent;
   }
 
   private boolean sendReady() {
     boolean sent = false;
-    while (takes() && send(ready.poll())) {
+    while (canSend() && send(ready.poll())) {
       sent = true;
     }
     return sent;
   }
 
-  private boolean takes() {
+  private boolean canSend() {
     return sink.isReady() && !cancelled && withinQuota.isDone();
   }
 
@@ -311,7 +313,7 @@ final class FetchPump implements Consumer<PartitionId> {
     ended = true;
     withinQuota.cancel(false);
     release();
-    parts.forEach(PartitionReader::close);
+    readers.forEach(PartitionReader::close);
     proxies.forEach(RemoteFetch::close);
     replica.removePartitionListener(this);
   }

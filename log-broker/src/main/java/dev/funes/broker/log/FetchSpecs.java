@@ -23,7 +23,7 @@ final class FetchSpecs {
   private FetchSpecs() {}
 
   /** Returns the form of the results; throws {@link BrokerException} that names the field. */
-  static FetchPump.Form validate(FetchSpec spec, ValueDecoder decoder) {
+  static FetchPump.ResultFormat validate(FetchSpec spec, ValueDecoder decoder) {
     List<FetchRange> ranges = spec.ranges();
     require(!ranges.isEmpty(), "partitions", "partitions must have at least one entry");
     require(
@@ -38,7 +38,8 @@ final class FetchSpecs {
     for (int i = 0; i < ranges.size(); i++) {
       validate("partitions[" + i + "]", ranges.get(i), seen);
     }
-    return new FetchPump.Form(responseBytesMax(spec), spec.decoded(), filter(spec, decoder));
+    return new FetchPump.ResultFormat(
+        responseBytesMax(spec), spec.decoded(), filter(spec, decoder));
   }
 
   private static void validate(

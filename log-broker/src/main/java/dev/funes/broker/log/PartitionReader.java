@@ -43,30 +43,30 @@ final class PartitionReader {
   private final DownloadWatch downloads;
   private long offset;
   private long until;
-  private final Elsewhere elsewhere;
+  private final ReplicaFinder otherReplica;
   private final Isolation isolation;
   private @Nullable IsolatedLog isolated;
-  private @Nullable Rest rest;
+  private @Nullable Remainder remainder;
   private boolean done;
 
   /** The offset at which decoding failed and the batches are being verified again. */
-  private long doubted = -1;
+  private long suspectOffset = -1;
 
   /**
    * Finds another replica of a partition. Returns null if there is none or forwarding is not
    * allowed.
    */
   @FunctionalInterface
-  interface Elsewhere {
+  interface ReplicaFinder {
     @Nullable NodeId node(PartitionId id);
   }
 
   /** The unread range of a partition, and the node that can serve it. */
-  record Rest(NodeId node, FetchRange partition) {}
+  record Remainder(NodeId node, FetchRange partition) {}
 
   /**
    * @param wake called on any thread when more records may be available
-   * @param elsewhere finds the node to continue on if the local replica is corrupt or removed
+   * @param otherReplica finds the node to continue on if the local replica is corrupt or removed
    */
   PartitionReader(
       Replica replica,
@@ -74,7 +74,7 @@ final class PartitionReader {
       PartitionId id,
       Isolation isolation,
       Runnable wake,
-      Elsewhere elsewhere) {
+      ReplicaFinder otherReplica) {
     this.isolation = isolation;
     this.replica = replica;
     this.range = range;
@@ -83,7 +83,7 @@ final class PartitionReader {
     this.until = range.untilOffset();
     this.wake = wake;
     this.downloads = new DownloadWatch(wake);
-    this.elsewhere = elsewhere;
+    this.otherReplica = otherReplica;
   }
 
   boolean isDone() {
@@ -96,8 +96,8 @@ final class PartitionReader {
   }
 
   /** Returns the range that another node must serve after this reader has ended, or null. */
-  @Nullable Rest rest() {
-    return rest;
+  @Nullable Remainder remainder() {
+    return remainder;
   }
 
   /** Closes the reader, and returns the error as its final result. */
@@ -227,12 +227,12 @@ final class PartitionReader {
    * @param problem the error to report if there is none
    */
   private @Nullable FetchResult continueElsewhere(BrokerError problem) {
-    NodeId node = elsewhere.node(id);
+    NodeId node = otherReplica.node(id);
     if (node == null) {
       return fail(problem);
     }
-    rest =
-        new Rest(
+    remainder =
+        new Remainder(
             node, new FetchRange(range.topic(), range.partition(), offset, until, range.topicId()));
     close();
     return null;
@@ -256,7 +256,7 @@ final class PartitionReader {
       @Nullable Filter filter) {
     RecordChunk chunk =
         new RecordChunk(
-            new RecordChunk.Wanted(range.topic(), range.partition(), offset, until, filter),
+            new RecordChunk.Selection(range.topic(), range.partition(), offset, until, filter),
             bytesMax,
             System::nanoTime);
     long reached;
@@ -264,8 +264,8 @@ final class PartitionReader {
       reached = chunk.fill(found, hidden);
     } catch (InvalidBatchException | FilterCostException e) {
       if (chunk.nextOffset() == offset) {
-        if (e instanceof InvalidBatchException && isolated != null && doubted != offset) {
-          doubted = offset;
+        if (e instanceof InvalidBatchException && isolated != null && suspectOffset != offset) {
+          suspectOffset = offset;
           new LogScrub(isolated.log()).expireCheckMarks();
           wake.run(); // The next read verifies the batches.
           return null;

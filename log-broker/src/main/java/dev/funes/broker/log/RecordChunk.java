@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordChunk implements Predicate<LogRecord> {
   /** The partition, offset range and filter that select the records. */
-  record Wanted(String topic, int partition, long from, long until, @Nullable Filter filter) {
-    Wanted(String topic, int partition, long from, long until, @Nullable Filter filter) {
+  record Selection(String topic, int partition, long from, long until, @Nullable Filter filter) {
+    Selection(String topic, int partition, long from, long until, @Nullable Filter filter) {
       this.topic = topic;
       this.partition = partition;
       this.from = from;
@@ -52,7 +52,7 @@ final class RecordChunk implements Predicate<LogRecord> {
   static final long SCAN_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final List<LogRecord> records = new ArrayList<>();
-  private final Wanted wanted;
+  private final Selection selection;
   private final int bytesMax;
   private final LongSupplier nanos;
   private final long startedNanos;
@@ -60,15 +60,15 @@ final class RecordChunk implements Predicate<LogRecord> {
   private long bytes;
   private long scannedBytes;
   private boolean scanning;
-  private boolean late;
+  private boolean timedOut;
   private long nextOffset;
 
-  RecordChunk(Wanted wanted, int bytesMax, LongSupplier nanos) {
+  RecordChunk(Selection selection, int bytesMax, LongSupplier nanos) {
     this.nanos = nanos;
     this.startedNanos = nanos.getAsLong();
-    this.wanted = wanted;
+    this.selection = selection;
     this.bytesMax = bytesMax;
-    this.nextOffset = wanted.from;
+    this.nextOffset = selection.from;
   }
 
   /** Decodes batches until the chunk is full. Returns the offset at which to continue. */
@@ -85,7 +85,7 @@ final class RecordChunk implements Predicate<LogRecord> {
   }
 
   FetchResult.Content content(long reachedOffset) {
-    return wanted.filter != null && records.isEmpty()
+    return selection.filter != null && records.isEmpty()
         ? new FetchResult.Progress(reachedOffset)
         : new FetchResult.Records(records, reachedOffset);
   }
@@ -93,9 +93,9 @@ final class RecordChunk implements Predicate<LogRecord> {
   /** Adds the record if it is selected. Returns false once the chunk is full. */
   @Override
   public boolean test(LogRecord logged) {
-    if (logged.offset() >= wanted.from && logged.offset() < wanted.until) {
+    if (logged.offset() >= selection.from && logged.offset() < selection.until) {
       startScan();
-      if (wanted.has(logged)) {
+      if (selection.has(logged)) {
         records.add(logged);
         bytes += memoryBytes(logged);
       }
@@ -106,7 +106,7 @@ final class RecordChunk implements Predicate<LogRecord> {
   }
 
   private void startScan() {
-    if (!scanning && wanted.filter != null) {
+    if (!scanning && selection.filter != null) {
       scanning = true;
       long now = nanos.getAsLong();
       scanUntilNanos = now + Math.max(SCAN_NANOS_MAX, now - startedNanos);
@@ -114,9 +114,9 @@ final class RecordChunk implements Predicate<LogRecord> {
   }
 
   private void scanned(LogRecord logged) {
-    if (wanted.filter != null) {
+    if (selection.filter != null) {
       scannedBytes += RECORD_BYTES + size(logged.key()) + size(logged.value());
-      late = nanos.getAsLong() - scanUntilNanos > 0;
+      timedOut = nanos.getAsLong() - scanUntilNanos > 0;
     }
   }
 
@@ -137,7 +137,7 @@ final class RecordChunk implements Predicate<LogRecord> {
 
   /** Returns true if the chunk has reached a limit, so its batches may have more records. */
   boolean isFull() {
-    return bytes >= bytesMax || scannedBytes >= SCANNED_BYTES_MAX || late;
+    return bytes >= bytesMax || scannedBytes >= SCANNED_BYTES_MAX || timedOut;
   }
 
   /** Returns the offset after the last record that was scanned. */

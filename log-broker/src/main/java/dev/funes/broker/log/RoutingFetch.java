@@ -45,7 +45,7 @@ final class RoutingFetch implements FetchSession {
   private sealed interface Source {
     record Known(FetchResult response) implements Source {}
 
-    record Local(PartitionReader part) implements Source {}
+    record Local(PartitionReader reader) implements Source {}
 
     record Remote(FetchRange range, NodeId node) implements Source {}
   }
@@ -171,30 +171,30 @@ final class RoutingFetch implements FetchSession {
     if (leader != null && !leader.equals(replica.self())) {
       return CompletableFuture.completedFuture(new Source.Remote(range, leader));
     }
-    PartitionReader part =
-        new PartitionReader(replica, range, id, spec.isolation(), pump.waker(), this::elsewhere);
-    if (spec.follow() && range.offset() <= part.localEnd()) {
-      return CompletableFuture.completedFuture(new Source.Local(part));
+    PartitionReader reader =
+        new PartitionReader(replica, range, id, spec.isolation(), pump.waker(), this::otherReplica);
+    if (spec.follow() && range.offset() <= reader.localEnd()) {
+      return CompletableFuture.completedFuture(new Source.Local(reader));
     }
     // The local replica may lag behind acknowledged writes, so ask the leader for the end offset.
     return ends(range, LEADER_TRIES_MAX)
         .handle(
             (ends, failure) -> {
               if (failure != null) {
-                return new Source.Known(part.fail(BrokerErrors.from(failure)));
+                return new Source.Known(reader.fail(BrokerErrors.from(failure)));
               }
               if (range.offset() > ends.log) {
-                return new Source.Known(part.outOfRange());
+                return new Source.Known(reader.outOfRange());
               }
               if (!spec.follow()) {
-                part.stopAt(ends.readable);
+                reader.stopAt(ends.readable);
               }
-              return new Source.Local(part);
+              return new Source.Local(reader);
             });
   }
 
   /** Returns the leader if it is another node, and otherwise a random other replica. */
-  private @Nullable NodeId elsewhere(PartitionId id) {
+  private @Nullable NodeId otherReplica(PartitionId id) {
     Replica replica = log.replica();
     RaftGroupId group = log.topics().raftGroup(id);
     List<NodeId> others = new ArrayList<>(replica.placement().replicas(group));

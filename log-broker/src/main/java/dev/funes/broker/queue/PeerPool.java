@@ -27,14 +27,14 @@ final class PeerPool implements AutoCloseable {
   private static final long RETRY_MILLIS = 100;
 
   private final Supplier<PeerClient> newClient;
-  private final Map<NodeId, List<Line>> lines = new HashMap<>();
+  private final Map<NodeId, List<PooledClient>> clients = new HashMap<>();
   private boolean closed;
 
-  private static final class Line {
+  private static final class PooledClient {
     final PeerClient client;
     int calls;
 
-    Line(PeerClient client) {
+    PooledClient(PeerClient client) {
       this.client = client;
     }
   }
@@ -50,40 +50,40 @@ final class PeerPool implements AutoCloseable {
       Class<R> response,
       int millisMax,
       Function<String, BrokerError> noResponse) {
-    Line line = take(node);
+    PooledClient pooled = take(node);
     CompletableFuture<R> result =
-        line.client.callDetached(node, request, response, millisMax, noResponse);
-    var _ = result.whenComplete((_, _) -> release(line));
+        pooled.client.callDetached(node, request, response, millisMax, noResponse);
+    var _ = result.whenComplete((_, _) -> release(pooled));
     return result;
   }
 
   @Override
   public synchronized void close() {
     closed = true;
-    lines.values().forEach(toNode -> toNode.forEach(line -> line.client.close()));
+    clients.values().forEach(toNode -> toNode.forEach(pooled -> pooled.client.close()));
   }
 
-  private synchronized Line take(NodeId node) {
+  private synchronized PooledClient take(NodeId node) {
     if (closed) {
       throw new BrokerException(BrokerErrors.unavailable("this node is shutting down"));
     }
-    List<Line> toNode = lines.computeIfAbsent(node, _ -> new ArrayList<>());
-    Line line =
+    List<PooledClient> toNode = clients.computeIfAbsent(node, _ -> new ArrayList<>());
+    PooledClient pooled =
         toNode.stream().filter(each -> each.calls < CONNECTION_CALLS_MAX).findFirst().orElse(null);
-    if (line == null) {
+    if (pooled == null) {
       if (toNode.size() == CONNECTIONS_MAX) {
         throw new BrokerException(
             BrokerErrors.retry(
                 "too many queue calls to node " + node + " are in flight", RETRY_MILLIS));
       }
-      line = new Line(newClient.get());
-      toNode.add(line);
+      pooled = new PooledClient(newClient.get());
+      toNode.add(pooled);
     }
-    line.calls++;
-    return line;
+    pooled.calls++;
+    return pooled;
   }
 
-  private synchronized void release(Line line) {
-    line.calls--;
+  private synchronized void release(PooledClient pooled) {
+    pooled.calls--;
   }
 }

@@ -21,11 +21,11 @@ final class QueueMetersTest {
 
   @Test
   void countersDoNotJumpWhenLeadershipMoves() {
-    meters.update(List.of(shard(0, 1_000)));
-    meters.update(List.of(shard(0, 1_005), shard(1, 9_000)));
+    meters.update(List.of(figures(0, 1_000)));
+    meters.update(List.of(figures(0, 1_005), figures(1, 9_000)));
     assertThat(registry.scrape()).contains(line("acks_total", 5), line("ready_records", 6));
 
-    meters.update(List.of(shard(1, 9_002)));
+    meters.update(List.of(figures(1, 9_002)));
     assertThat(registry.scrape()).contains(line("acks_total", 7), line("ready_records", 3));
 
     meters.update(List.of());
@@ -53,7 +53,7 @@ final class QueueMetersTest {
     return "funes_queue_" + metric + "{queue=\"jobs\",topic=\"t\"} " + value;
   }
 
-  private static QueueStateFigures shard(int partition, long acked) {
+  private static QueueStateFigures figures(int partition, long acked) {
     QueueFigures.Builder figures = QueueFigures.newBuilder().setReady(3).setAckedTotal(acked);
     return new QueueStateFigures(
         Queue.newBuilder().setName("jobs").setTopic("t").build(),

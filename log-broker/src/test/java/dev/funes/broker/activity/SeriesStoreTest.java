@@ -65,7 +65,7 @@ final class SeriesStoreTest {
   }
 
   @Test
-  void aFigureThatFoundNoRoomIsUnknownInsteadOfZero() {
+  void aFigureBeyondTheCapacityIsUnknownInsteadOfZero() {
     SeriesStore<String> store = new SeriesStore<>(50, 1, 100);
     store.append(Map.of("first", 1.0));
     store.append(Map.of("first", 1.0, "second", 2.0));

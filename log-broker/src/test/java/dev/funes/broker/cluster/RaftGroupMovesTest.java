@@ -36,7 +36,7 @@ class RaftGroupMovesTest {
   private static final RaftGroup SETTLED = raftGroup(1, List.of(1, 2, 3), List.of(3, 2, 1));
 
   @Test
-  void nothingMovesWhileALeadMoves() {
+  void nothingMovesWhileLeadershipChanges() {
     assertThat(PlacementDriver.waitsFor(VIEW, cluster(METADATA, SETTLED))).isEmpty();
 
     assertThat(
@@ -86,7 +86,7 @@ class RaftGroupMovesTest {
   }
 
   @Test
-  void aRaftGroupThatMovesIsAMoveLeft() {
+  void aMovingRaftGroupCountsAsARemainingMove() {
     assertThat(ClusterStatus.moving(List.of(METADATA, SETTLED))).isZero();
     assertThat(ClusterStatus.moving(List.of(SETTLED.toBuilder().setState("being added").build())))
         .isOne();
@@ -103,7 +103,7 @@ class RaftGroupMovesTest {
 
   @Test
   void aNodeIsRemovedOnlyWhenNoQuorumCountsOnIt() {
-    assertThatCode(() -> NodeRemovalCheck.demandNoVote(FOUR, cluster(METADATA, SETTLED)))
+    assertThatCode(() -> NodeRemovalCheck.requireRemovable(FOUR, cluster(METADATA, SETTLED)))
         .doesNotThrowAnyException();
 
     assertNotYet(
@@ -128,7 +128,8 @@ class RaftGroupMovesTest {
     for (int node = 1; node <= 4; node++) {
       metadata.addReplicas(replica(node, node != 3));
     }
-    assertThatCode(() -> NodeRemovalCheck.demandNoVote(FOUR, cluster(metadata.build(), SETTLED)))
+    assertThatCode(
+            () -> NodeRemovalCheck.requireRemovable(FOUR, cluster(metadata.build(), SETTLED)))
         .doesNotThrowAnyException();
 
     metadata.setReplicas(0, replica(1, false));
@@ -144,7 +145,7 @@ class RaftGroupMovesTest {
   void aNodeOnWhichARaftGroupIsPlacedIsLeftToTheMetadata() {
     assertThatCode(
             () ->
-                NodeRemovalCheck.demandNoVote(
+                NodeRemovalCheck.requireRemovable(
                     FOUR,
                     cluster(
                         raftGroup(0, List.of(1, 2, 3, 4), List.of()),
@@ -153,7 +154,7 @@ class RaftGroupMovesTest {
   }
 
   private static void assertNotYet(String message, RaftGroup... groups) {
-    assertThatThrownBy(() -> NodeRemovalCheck.demandNoVote(FOUR, cluster(groups)))
+    assertThatThrownBy(() -> NodeRemovalCheck.requireRemovable(FOUR, cluster(groups)))
         .isInstanceOfSatisfying(
             BrokerException.class,
             problem -> {

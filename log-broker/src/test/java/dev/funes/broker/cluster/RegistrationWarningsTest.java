@@ -19,7 +19,7 @@ class RegistrationWarningsTest {
   private final RegistrationWarnings warnings = new RegistrationWarnings(nanos::get);
 
   @Test
-  void tellsTheFirstFailureWithItsReasonAndWhatToDo() {
+  void reportsTheFirstFailureWithItsReasonAndAdvice() {
     BrokerException refused =
         new BrokerException(BrokerErrors.unavailable("node 1 did not respond: gone"));
 
@@ -31,7 +31,7 @@ class RegistrationWarningsTest {
   }
 
   @Test
-  void tellsItAgainAfterAMinuteAndNotBefore() {
+  void repeatsTheWarningOnlyAfterAMinute() {
     assertThat(warnings.failed(SELF, new IllegalStateException()))
         .contains("IllegalStateException");
 

@@ -143,7 +143,7 @@ class PartitionDeduplicatorTest {
   }
 
   @Test
-  void aFullMemoryDelaysNewIdsAndForgetsNone() throws IOException {
+  void aFullMemoryDelaysNewIdsAndEvictsNone() throws IOException {
     commit(batch("a1"));
     memory.add(memory.bytesMax(), 0);
 

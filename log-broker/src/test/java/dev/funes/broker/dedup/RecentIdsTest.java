@@ -32,7 +32,7 @@ class RecentIdsTest {
   }
 
   @Test
-  void aBusyPartitionLeavesRoomForAQuietOne() {
+  void aBusyPartitionLeavesCapacityForAQuietOne() {
     IdMemory shared = new IdMemory(16 << 20);
     RecentIds busy = new RecentIds(shared);
     for (int i = 0; busy.hasRoom(); i++) {

@@ -105,7 +105,7 @@ class ClusterChecksTest {
   }
 
   @Test
-  void disksAreJudgedByLatencyKindAndSpace() {
+  void disksAreEvaluatedByLatencyKindAndSpace() {
     reports.get(0).getFsyncsBuilder(0).setMedianMillis(40);
     reports.get(1).getFsyncsBuilder(0).setFileSystem("tmpfs");
     reports.get(2).getFsyncsBuilder(0).setFailure("permission denied");
@@ -121,7 +121,7 @@ class ClusterChecksTest {
   }
 
   @Test
-  void limitsAreJudgedByThePartitions() {
+  void limitsAreComparedWithThePartitionCount() {
     reports.get(0).setPartitionCount(60_000);
     reports.get(1).setOpenFiles(65_000);
     assertThat(alarms())

@@ -73,7 +73,7 @@ class TopicRulesTest {
   }
 
   @Test
-  void electionIsToldFromALostQuorum() {
+  void electionIsDistinguishedFromALostQuorum() {
     cluster.raftGroup(2).clearLeader().clearVoters();
     assertThat(explain().getFindings(0).getText())
         .startsWith("Partition 1 has no leader")

@@ -15,12 +15,12 @@ class RecordChunkTest {
   private final AtomicLong nanos = new AtomicLong(5);
   private final RecordChunk piece =
       new RecordChunk(
-          new RecordChunk.Wanted("t", 0, 10, 1_000, Filter.compile("offset == 999")),
+          new RecordChunk.Selection("t", 0, 10, 1_000, Filter.compile("offset == 999")),
           1 << 20,
           nanos::get);
 
   @Test
-  void looksForAsLongAsItMay() {
+  void scansUntilItsTimeLimit() {
     assertThat(piece.test(record(10))).isTrue();
     nanos.addAndGet(LIMIT);
     assertThat(piece.test(record(11))).isTrue();
@@ -34,7 +34,7 @@ class RecordChunkTest {
    * Otherwise each chunk would have one record, and would decode the batch from its start again.
    */
   @Test
-  void looksForAsLongAsItTookToComeToTheFirstRecord() {
+  void scansForAsLongAsItTookToReachTheFirstRecord() {
     for (int offset = 0; offset < 10; offset++) {
       nanos.addAndGet(LIMIT);
       assertThat(piece.test(record(offset))).isTrue();

@@ -9,7 +9,7 @@ class InFlightBytesTest {
   private final AtomicInteger asked = new AtomicInteger();
 
   @Test
-  void letsThroughWhileThereIsRoom() {
+  void admitsRequestsBelowTheLimit() {
     InFlightBytes bytes = new InFlightBytes(100);
     bytes.add(99);
 
@@ -19,7 +19,7 @@ class InFlightBytesTest {
   }
 
   @Test
-  void holdsBackAtTheLimitUntilThereIsRoomAgain() {
+  void pausesAtTheLimitUntilCapacityIsFreed() {
     InFlightBytes bytes = new InFlightBytes(100);
     bytes.add(150);
     bytes.whenCapacity(asked::incrementAndGet);

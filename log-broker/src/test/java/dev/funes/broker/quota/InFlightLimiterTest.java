@@ -13,7 +13,7 @@ class InFlightLimiterTest {
   private final List<String> went = new ArrayList<>();
 
   @Test
-  void letsThroughWhileThereIsRoom() {
+  void admitsRequestsBelowTheLimit() {
     bytes.add(99 * MIB);
 
     whenCapacity("a", 10 * MIB);
@@ -22,7 +22,7 @@ class InFlightLimiterTest {
   }
 
   @Test
-  void lettingGoOfABatchLetsInAsMuchAndNotEverybody() {
+  void releasingABatchResumesOnlyTheStreamsThatFit() {
     bytes.add(120 * MIB);
     for (String stream : List.of("a", "b", "c", "d")) {
       whenCapacity(stream, 10 * MIB);
@@ -37,7 +37,7 @@ class InFlightLimiterTest {
   }
 
   @Test
-  void nobodyOvertakesThoseThatWait() {
+  void aNewStreamDoesNotOvertakeWaitingOnes() {
     bytes.add(100 * MIB);
     whenCapacity("first", 10 * MIB);
     whenCapacity("second", 10 * MIB);
@@ -51,7 +51,7 @@ class InFlightLimiterTest {
   }
 
   @Test
-  void onesThatAreLargerThanTheRoomGoAllTheSame() {
+  void requestsLargerThanTheFreeCapacityStillResume() {
     bytes.add(100 * MIB);
     whenCapacity("large", 5_000 * MIB);
 
@@ -78,7 +78,7 @@ class InFlightLimiterTest {
   }
 
   @Test
-  void whoSendsLittleNeedNotWaitBehindThoseWhoSendMuch() {
+  void smallRequestsDoNotWaitBehindLargeOnes() {
     bytes.add(100 * MIB);
     whenCapacity("large", 10 * MIB);
 
@@ -111,7 +111,7 @@ class InFlightLimiterTest {
   }
 
   @Test
-  void whoSendsHalfAsMuchGoesTwiceAsOften() {
+  void aStreamWithHalfTheRequestSizeResumesTwiceAsOften() {
     bytes.add(100 * MIB);
     whenCapacity("a", 10 * MIB);
     whenCapacity("b", 10 * MIB);

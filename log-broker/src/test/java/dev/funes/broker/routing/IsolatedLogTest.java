@@ -118,7 +118,7 @@ class IsolatedLogTest {
   }
 
   @Test
-  void aReplacedLogIsNotJudgedByTheAbortsOfItsSuccessor() {
+  void aReplacedLogIsNotFilteredByTheAbortsOfItsSuccessor() {
     abortedThenPlain();
     partition.beforeAbortsAreRead = () -> partition.replaced = true;
 

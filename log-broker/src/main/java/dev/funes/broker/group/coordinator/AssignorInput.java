@@ -24,7 +24,7 @@ record AssignorInput(
     Function<PartitionId, Set<String>> zones) {
 
   /** Returns the target owner of each partition that has a subscriber. */
-  Map<PartitionId, String> over(Assignor assignor) {
+  Map<PartitionId, String> assign(Assignor assignor) {
     return switch (assignor) {
       case BALANCED -> StickyAssignment.of(this, (_, _) -> false);
       case RANGE -> RangeAssignment.of(this);

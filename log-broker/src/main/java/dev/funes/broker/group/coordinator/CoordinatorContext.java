@@ -13,12 +13,12 @@ interface CoordinatorContext {
 
   MemberSubscriptions subscriptions(String group);
 
-  String freshId(String clientId);
+  String newMemberId(String clientId);
 
   <T> void whenDone(CompletableFuture<T> future, Consumer<@Nullable T> then);
 
   /** Runs a task after the calls that are already queued, so that their events form one batch. */
-  void soon(Runnable task);
+  void enqueue(Runnable task);
 
   void later(long millis, Runnable task);
 

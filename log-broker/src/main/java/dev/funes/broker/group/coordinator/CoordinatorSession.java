@@ -51,7 +51,7 @@ final class CoordinatorSession {
     lastSeenMillis = nowMillis;
   }
 
-  boolean isSilent(long nowMillis, int timeoutMillis) {
+  boolean isExpired(long nowMillis, int timeoutMillis) {
     return nowMillis - lastSeenMillis >= timeoutMillis;
   }
 
@@ -89,11 +89,11 @@ final class CoordinatorSession {
     return leaving;
   }
 
-  void leaving() {
+  void beginLeave() {
     leaving = true;
   }
 
-  void staying() {
+  void cancelLeave() {
     leaving = false;
   }
 }

@@ -1,6 +1,6 @@
 package dev.funes.broker.group.coordinator;
 
-import dev.funes.broker.group.coordinator.GroupEvent.Why;
+import dev.funes.broker.group.coordinator.GroupEvent.LeaveReason;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.group.GroupRecord;
@@ -28,8 +28,8 @@ final class CoordinatorSessions {
   private static final int HEARTBEAT_MILLIS_MAX = 3_000;
 
   /** Receives the members whose session or rebalance timeout has expired. */
-  interface TimeUp {
-    void timeUp(String memberId, CoordinatorSession session, Why why, String message);
+  interface TimeoutListener {
+    void timedOut(String memberId, CoordinatorSession session, LeaveReason why, String message);
   }
 
   private final String group;
@@ -142,23 +142,23 @@ final class CoordinatorSessions {
   }
 
   /** Reports the members whose session or rebalance timeout has expired. */
-  void tick(GroupRecord record, TimeUp due) {
+  void tick(GroupRecord record, TimeoutListener due) {
     long now = now();
     for (Member member : record.members()) {
       CoordinatorSession session = session(member.id());
       if (session.isLeaving()) {
         continue;
       }
-      if (session.isSilent(now, member.sessionTimeoutMillis())) {
+      if (session.isExpired(now, member.sessionTimeoutMillis())) {
         String message =
             "the session timed out: no heartbeat from the member for %d ms"
                 .formatted(member.sessionTimeoutMillis());
-        due.timeUp(member.id(), session, Why.SESSION_ENDED, message);
+        due.timedOut(member.id(), session, LeaveReason.SESSION_ENDED, message);
       } else if (session.isLateToRelease(now, member.rebalanceTimeoutMillis())) {
         String message =
             "the member did not release its partitions within %d ms"
                 .formatted(member.rebalanceTimeoutMillis());
-        due.timeUp(member.id(), session, Why.RELEASE_TIMED_OUT, message);
+        due.timedOut(member.id(), session, LeaveReason.RELEASE_TIMED_OUT, message);
       }
     }
   }

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ElapsedClock {
   /** Any longer gap between two readings counts as a pause. */
-  private static final int LATE_MILLIS_MAX = 1_000;
+  private static final int GAP_MILLIS_MAX = 1_000;
 
   private long elapsedMillis;
   private long checkedNanos = System.nanoTime();
@@ -16,8 +16,8 @@ public final class ElapsedClock {
   public long millis() {
     long now = System.nanoTime();
     long millis = TimeUnit.NANOSECONDS.toMillis(now - checkedNanos);
-    if (millis > LATE_MILLIS_MAX) {
-      elapsedMillis += LATE_MILLIS_MAX;
+    if (millis > GAP_MILLIS_MAX) {
+      elapsedMillis += GAP_MILLIS_MAX;
       checkedNanos = now;
     } else {
       elapsedMillis += millis;

@@ -37,7 +37,7 @@ public final class GroupCoordinator implements AutoCloseable {
   private static final int TICK_MILLIS = 200;
 
   /** Usually long enough for an update with an unknown outcome to be applied. */
-  private static final int READ_AGAIN_MILLIS = 200;
+  private static final int RELOAD_MILLIS = 200;
 
   private static final int CLIENT_ID_SHOWN_MAX = 40;
 
@@ -51,7 +51,7 @@ public final class GroupCoordinator implements AutoCloseable {
   // Only the coordinator's thread uses the following fields.
   private final Map<String, LiveGroup> groups = new HashMap<>();
   private final Map<RaftGroupId, Integer> leaderships = new HashMap<>();
-  private final CoordinatorContext context = new Here();
+  private final CoordinatorContext context = new GroupContext();
   private final ElapsedClock elapsed = new ElapsedClock();
   private MemberSubscriptions subscriptions;
 
@@ -90,7 +90,7 @@ public final class GroupCoordinator implements AutoCloseable {
 
   /** Adds a member, reconnects one, or changes its subscription. The sink receives the result. */
   public void join(String group, ValidatedJoin joining, MemberSink sink) {
-    boolean taken =
+    boolean accepted =
         thread.execute(
             () -> {
               try {
@@ -99,7 +99,7 @@ public final class GroupCoordinator implements AutoCloseable {
                 sink.ended(e);
               }
             });
-    if (!taken) {
+    if (!accepted) {
       sink.ended(closing());
     }
   }
@@ -111,7 +111,7 @@ public final class GroupCoordinator implements AutoCloseable {
 
   /** Handles the heartbeat of a polling member, with which it also joins and leaves. */
   public CompletableFuture<HeartbeatResult> heartbeat(String group, PollingHeartbeat heartbeat) {
-    return with(group, live -> live.polling().heartbeat(heartbeat), false);
+    return withGroup(group, live -> live.polling().heartbeat(heartbeat), false);
   }
 
   /** Renews the member's session without sending a response. */
@@ -149,8 +149,8 @@ public final class GroupCoordinator implements AutoCloseable {
     ifLive(
         group,
         live ->
-            live.happened(
-                new GroupEvent.Leave(memberId, GroupEvent.Why.REVOKED), _ -> {}, _ -> {}));
+            live.submit(
+                new GroupEvent.Leave(memberId, GroupEvent.LeaveReason.REVOKED), _ -> {}, _ -> {}));
   }
 
   /** Matches the patterns of the members again, because their visible topics have changed. */
@@ -178,22 +178,22 @@ public final class GroupCoordinator implements AutoCloseable {
    * Returns the group's state. Fails with {@link Kind.UnknownGroup} if the group does not exist.
    */
   public CompletableFuture<GroupSnapshot> describe(String group) {
-    return with(group, live -> CompletableFuture.completedFuture(live.snapshot()), true);
+    return withGroup(group, live -> CompletableFuture.completedFuture(live.snapshot()), true);
   }
 
   /** Pauses or resumes consumption for all members of the group. */
   public CompletableFuture<Void> pause(String group, boolean paused) {
-    return with(group, live -> live.pause(paused), true);
+    return withGroup(group, live -> live.pause(paused), true);
   }
 
   /** Removes a member, identified by its member id or instance id. */
   public CompletableFuture<Void> kick(String group, String memberOrInstanceId) {
-    return with(group, live -> live.kick(memberOrInstanceId), true);
+    return withGroup(group, live -> live.kick(memberOrInstanceId), true);
   }
 
   /** Deletes a consumer group. Fails with {@link Kind.NotEmpty} if it has members. */
   public CompletableFuture<Void> delete(String group) {
-    return with(group, LiveGroup::delete, true);
+    return withGroup(group, LiveGroup::delete, true);
   }
 
   /**
@@ -204,7 +204,7 @@ public final class GroupCoordinator implements AutoCloseable {
    * update.
    */
   public CompletableFuture<OffsetsUpdated> updateOffsets(String group, OffsetUpdate update) {
-    return with(group, live -> live.updateOffsets(update), false);
+    return withGroup(group, live -> live.updateOffsets(update), false);
   }
 
   /**
@@ -232,7 +232,7 @@ public final class GroupCoordinator implements AutoCloseable {
     if (leadership < 0 ? known == null : known != null && known == leadership) {
       return;
     }
-    GroupProblem moved = notHere(raftGroup);
+    GroupProblem moved = notCoordinator(raftGroup);
     for (LiveGroup live : List.copyOf(groups.values())) {
       if (store.raftGroup(live.name()).equals(raftGroup)) {
         live.close(moved);
@@ -247,14 +247,14 @@ public final class GroupCoordinator implements AutoCloseable {
     for (String group : store.groups(raftGroup)) {
       GroupRecord record = store.record(group);
       if (record != null && !record.members().isEmpty()) {
-        take(group, record);
+        load(group, record);
         count++;
       }
     }
     LOG.debug("raft group {}: coordinating {} consumer groups with members", raftGroup, count);
   }
 
-  private LiveGroup take(String group, GroupRecord record) {
+  private LiveGroup load(String group, GroupRecord record) {
     LiveGroup live = new LiveGroup(group, record, store, context);
     groups.put(group, live);
     if (!record.members().isEmpty()) {
@@ -271,30 +271,30 @@ public final class GroupCoordinator implements AutoCloseable {
     RaftGroupId raftGroup = store.raftGroup(group);
     checkLeadership(raftGroup);
     if (!leaderships.containsKey(raftGroup)) {
-      throw notHere(raftGroup);
+      throw notCoordinator(raftGroup);
     }
     LiveGroup live = groups.get(group);
     if (live != null) {
       return live;
     }
     GroupRecord record = store.record(group);
-    return take(group, record == null ? GroupRecord.empty(clock.millis()) : record);
+    return load(group, record == null ? GroupRecord.empty(clock.millis()) : record);
   }
 
   /** Reloads an evicted group that has members, so that their sessions can still expire. */
-  private void takeAgain(String group) {
+  private void reload(String group) {
     if (leaderships.containsKey(store.raftGroup(group)) && !groups.containsKey(group)) {
       GroupRecord record = store.record(group);
       if (record != null && !record.members().isEmpty()) {
-        take(group, record);
+        load(group, record);
       }
     }
   }
 
-  private <T> CompletableFuture<T> with(
+  private <T> CompletableFuture<T> withGroup(
       String group, Function<LiveGroup, CompletableFuture<T>> call, boolean mustExist) {
     CompletableFuture<T> result = new CompletableFuture<>();
-    boolean taken =
+    boolean accepted =
         thread.execute(
             () -> {
               try {
@@ -319,7 +319,7 @@ public final class GroupCoordinator implements AutoCloseable {
                 result.completeExceptionally(e);
               }
             });
-    if (!taken) {
+    if (!accepted) {
       result.completeExceptionally(closing());
     }
     return result;
@@ -360,7 +360,7 @@ public final class GroupCoordinator implements AutoCloseable {
     }
   }
 
-  private GroupProblem notHere(RaftGroupId raftGroup) {
+  private GroupProblem notCoordinator(RaftGroupId raftGroup) {
     return new GroupProblem(
         new Kind.NotCoordinator(store.leader(raftGroup)),
         "this node is not the coordinator of the consumer group");
@@ -370,7 +370,7 @@ public final class GroupCoordinator implements AutoCloseable {
     return GroupProblem.unavailable("the node is shutting down");
   }
 
-  private final class Here implements CoordinatorContext {
+  private final class GroupContext implements CoordinatorContext {
     @Override
     public long elapsedMillis() {
       return elapsed.millis();
@@ -387,7 +387,7 @@ public final class GroupCoordinator implements AutoCloseable {
     }
 
     @Override
-    public String freshId(String clientId) {
+    public String newMemberId(String clientId) {
       String shown =
           clientId.codePoints().allMatch(c -> c > ' ' && c < 0x7f)
               ? clientId.substring(0, Math.min(CLIENT_ID_SHOWN_MAX, clientId.length()))
@@ -401,7 +401,7 @@ public final class GroupCoordinator implements AutoCloseable {
     }
 
     @Override
-    public void soon(Runnable task) {
+    public void enqueue(Runnable task) {
       thread.execute(task);
     }
 
@@ -413,7 +413,7 @@ public final class GroupCoordinator implements AutoCloseable {
     @Override
     public void evict(LiveGroup group) {
       if (groups.remove(group.name(), group)) {
-        later(READ_AGAIN_MILLIS, () -> takeAgain(group.name()));
+        later(RELOAD_MILLIS, () -> reload(group.name()));
       }
     }
   }

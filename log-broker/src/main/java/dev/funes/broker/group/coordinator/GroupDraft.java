@@ -49,10 +49,10 @@ final class GroupDraft {
     this.reset = before.reset();
   }
 
-  EventResult take(GroupEvent event) {
+  EventResult apply(GroupEvent event) {
     return switch (event) {
       case GroupEvent.Join(Member member, boolean returning) ->
-          returning ? comeBack(member) : join(member);
+          returning ? rejoin(member) : join(member);
       case GroupEvent.Enter(Member member) -> enter(member);
       case GroupEvent.Leave(String memberId, _) -> remove(index(memberId));
       case GroupEvent.Release release -> release(release);
@@ -82,12 +82,12 @@ final class GroupDraft {
   }
 
   private EventResult enter(Member member) {
-    EventResult result = index(member.id()) < 0 ? join(member) : comeBack(member);
+    EventResult result = index(member.id()) < 0 ? join(member) : rejoin(member);
     entered |= result instanceof Joined;
     return result;
   }
 
-  private EventResult comeBack(Member member) {
+  private EventResult rejoin(Member member) {
     int index = index(member.id());
     if (index < 0) {
       return indexOfInstance(member.instanceId()) >= 0 ? new Replaced() : new UnknownMember();

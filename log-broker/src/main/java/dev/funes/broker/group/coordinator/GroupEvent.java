@@ -24,7 +24,7 @@ sealed interface GroupEvent {
   record Enter(Member member) implements GroupEvent {}
 
   /** A member leaves or is removed. */
-  record Leave(String memberId, Why why) implements GroupEvent {}
+  record Leave(String memberId, LeaveReason why) implements GroupEvent {}
 
   /** A member has stopped consuming these partitions. */
   record Release(String memberId, Set<PartitionId> partitions) implements GroupEvent {
@@ -45,7 +45,7 @@ sealed interface GroupEvent {
   /** The topics or the coordinator have changed. */
   record Refresh() implements GroupEvent {}
 
-  enum Why {
+  enum LeaveReason {
     ITSELF,
     SESSION_ENDED,
     RELEASE_TIMED_OUT,

@@ -58,7 +58,7 @@ record GroupStep(
       long nowMillis) {
     GroupDraft draft = new GroupDraft(before, sticky, membersMax, nowMillis);
     List<EventResult> results = new ArrayList<>();
-    events.forEach(event -> results.add(draft.take(event)));
+    events.forEach(event -> results.add(draft.apply(event)));
 
     Holdings holdings = new Holdings(draft.members());
     holdings.removeIf(partition -> !subscriptions.mayExist(partition.topicId()));
@@ -70,14 +70,14 @@ record GroupStep(
                 || (subscriptions.knows(partition) && !member.id().equals(target.get(partition))));
     PendingReset reset = draft.pendingReset();
     OffsetUpdate offsets = null;
-    Set<PartitionId> kept = resetting; // These stay unassigned.
+    Set<PartitionId> unassigned = resetting; // These stay unassigned.
     if (reset != null && resetting.stream().noneMatch(holdings::isHeld)) {
       offsets = new OffsetUpdate(reset.cause(), reset.undoneId(), reset.targets());
       draft.resetDone();
-      kept = Set.of();
+      unassigned = Set.of();
     }
     for (Map.Entry<PartitionId, String> desired : target.entrySet()) {
-      if (!holdings.isHeld(desired.getKey()) && !kept.contains(desired.getKey())) {
+      if (!holdings.isHeld(desired.getKey()) && !unassigned.contains(desired.getKey())) {
         holdings.grant(desired.getKey(), desired.getValue(), draft.nextGeneration());
       }
     }
@@ -127,7 +127,7 @@ record GroupStep(
     Assignor assignor = members.getFirst().assignor();
     return new AssignorInput(
             subscribers, subscriptions.topics(members), sticky, subscriptions::zones)
-        .over(assignor);
+        .assign(assignor);
   }
 
   /** The partitions of each member, as the step modifies them. */

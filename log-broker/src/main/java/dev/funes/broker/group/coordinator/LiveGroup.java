@@ -1,6 +1,6 @@
 package dev.funes.broker.group.coordinator;
 
-import dev.funes.broker.group.coordinator.GroupEvent.Why;
+import dev.funes.broker.group.coordinator.GroupEvent.LeaveReason;
 import dev.funes.broker.group.coordinator.GroupProblem.Kind;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.GroupRecord;
@@ -40,7 +40,7 @@ final class LiveGroup {
   private final List<CompletableFuture<OffsetsUpdated>> resets = new ArrayList<>();
 
   /** For each kicked member, the time until which a rejoin is rejected as kicked. */
-  private final Map<String, Long> sentAway = new HashMap<>();
+  private final Map<String, Long> kickedUntil = new HashMap<>();
 
   private GroupRecord record;
   private Map<PartitionId, String> target = Map.of();
@@ -76,7 +76,7 @@ final class LiveGroup {
   }
 
   boolean wasKicked(String memberId) {
-    return sentAway.containsKey(memberId);
+    return kickedUntil.containsKey(memberId);
   }
 
   GroupSnapshot snapshot() {
@@ -89,9 +89,9 @@ final class LiveGroup {
 
   void join(ValidatedJoin joining, MemberSink sink) {
     boolean returning = !joining.memberId().isEmpty();
-    String id = returning ? joining.memberId() : coordinator.freshId(joining.clientId());
+    String id = returning ? joining.memberId() : coordinator.newMemberId(joining.clientId());
     Member member = joining.member(id, coordinator.nowMillis());
-    happened(
+    submit(
         new GroupEvent.Join(member, returning),
         result -> joined(joining, sink, result),
         sink::ended);
@@ -126,7 +126,7 @@ final class LiveGroup {
 
   void release(String memberId, MemberSink sink, Set<PartitionId> partitions) {
     if (sessions.releases(record, memberId, sink, partitions)) {
-      happened(new GroupEvent.Release(memberId, partitions), _ -> {}, _ -> {});
+      submit(new GroupEvent.Release(memberId, partitions), _ -> {}, _ -> {});
     }
   }
 
@@ -142,8 +142,8 @@ final class LiveGroup {
       sink.left();
       return;
     }
-    session.leaving();
-    happened(new GroupEvent.Leave(memberId, Why.ITSELF), _ -> sink.left(), sink::ended);
+    session.beginLeave();
+    submit(new GroupEvent.Leave(memberId, LeaveReason.ITSELF), _ -> sink.left(), sink::ended);
   }
 
   void disconnected(MemberSink sink) {
@@ -152,13 +152,13 @@ final class LiveGroup {
 
   CompletableFuture<Void> kick(String memberOrInstanceId) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    happened(
+    submit(
         new GroupEvent.Kick(memberOrInstanceId),
         result -> {
           if (result instanceof EventResult.Kicked(String memberId, int sessionTimeoutMillis)) {
             sessions.end(memberId, GroupProblem.kicked());
             // A member that misses this notification will try to rejoin with its id.
-            sentAway.put(memberId, coordinator.elapsedMillis() + sessionTimeoutMillis);
+            kickedUntil.put(memberId, coordinator.elapsedMillis() + sessionTimeoutMillis);
             done.complete(null);
           } else {
             done.completeExceptionally(GroupProblem.unknownMember(name, memberOrInstanceId));
@@ -170,13 +170,13 @@ final class LiveGroup {
 
   CompletableFuture<Void> pause(boolean paused) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    happened(new GroupEvent.Pause(paused), _ -> done.complete(null), done::completeExceptionally);
+    submit(new GroupEvent.Pause(paused), _ -> done.complete(null), done::completeExceptionally);
     return done;
   }
 
   CompletableFuture<OffsetsUpdated> updateOffsets(OffsetUpdate update) {
     CompletableFuture<OffsetsUpdated> done = new CompletableFuture<>();
-    happened(
+    submit(
         new GroupEvent.Reset(update),
         result -> {
           if (result instanceof EventResult.Resetting) {
@@ -198,7 +198,7 @@ final class LiveGroup {
 
   /** Recomputes the assignment after the topics or the coordinator have changed. */
   void refresh() {
-    happened(new GroupEvent.Refresh(), _ -> {}, _ -> {});
+    submit(new GroupEvent.Refresh(), _ -> {}, _ -> {});
   }
 
   /** Evicts the group from memory unless it has members or pending work. */
@@ -219,25 +219,26 @@ final class LiveGroup {
 
   /** Removes timed-out members, and sends partitions that are no longer withheld. */
   void tick() {
-    sessions.tick(record, this::timeUp);
+    sessions.tick(record, this::timedOut);
     if (!inFlight) {
       sessions.sendWithheld(record);
     }
     long now = coordinator.elapsedMillis();
-    if (sentAway.values().removeIf(until -> until <= now) && sentAway.isEmpty()) {
+    if (kickedUntil.values().removeIf(until -> until <= now) && kickedUntil.isEmpty()) {
       evictWhenIdle();
     }
   }
 
-  private void timeUp(String memberId, CoordinatorSession session, Why why, String message) {
-    session.leaving();
-    happened(
+  private void timedOut(
+      String memberId, CoordinatorSession session, LeaveReason why, String message) {
+    session.beginLeave();
+    submit(
         new GroupEvent.Leave(memberId, why),
         _ -> sessions.end(memberId, new GroupProblem(new Kind.UnknownMember(), message)),
-        _ -> session.staying());
+        _ -> session.cancelLeave());
   }
 
-  void happened(GroupEvent event, Consumer<EventResult> then, Consumer<GroupProblem> failed) {
+  void submit(GroupEvent event, Consumer<EventResult> then, Consumer<GroupProblem> failed) {
     queue.add(new Queued(event, then, failed));
     advanceSoon();
   }
@@ -245,7 +246,7 @@ final class LiveGroup {
   private void advanceSoon() {
     if (!advancing && !inFlight) {
       advancing = true;
-      coordinator.soon(
+      coordinator.enqueue(
           () -> {
             advancing = false;
             guarded(List.of(), this::advance);
@@ -254,12 +255,12 @@ final class LiveGroup {
   }
 
   /** Closes the group after an unexpected exception, so that it is reloaded instead of stalling. */
-  private void guarded(List<Queued> taken, Runnable action) {
+  private void guarded(List<Queued> batch, Runnable action) {
     try {
       action.run();
     } catch (RuntimeException e) {
       GroupProblem problem = GroupProblem.unknownOutcome("the coordinator failed");
-      taken.forEach(each -> each.failed.accept(problem));
+      batch.forEach(each -> each.failed.accept(problem));
       close(problem);
       throw e;
     }
@@ -273,17 +274,17 @@ final class LiveGroup {
       step(List.copyOf(queue));
     } else if (!deletions.isEmpty()) {
       deleteNow();
-    } else if (record.members().isEmpty() && resets.isEmpty() && sentAway.isEmpty()) {
+    } else if (record.members().isEmpty() && resets.isEmpty() && kickedUntil.isEmpty()) {
       closed = true;
       coordinator.evict(this);
     }
   }
 
-  private void step(List<Queued> taken) {
+  private void step(List<Queued> batch) {
     GroupStep step =
         GroupStep.of(
             record,
-            taken.stream().map(Queued::event).toList(),
+            batch.stream().map(Queued::event).toList(),
             coordinator.subscriptions(name),
             target,
             store.membersMax(),
@@ -291,22 +292,22 @@ final class LiveGroup {
     queue.clear();
     inFlight = true;
     if (step.next().version() == record.version()) {
-      finish(taken, step, 0);
+      finish(batch, step, 0);
       return;
     }
     coordinator.whenDone(
         store.update(name, record.version(), step.next(), step.offsets()),
-        outcome -> guarded(taken, () -> onOutcome(taken, step, outcome)));
+        outcome -> guarded(batch, () -> onOutcome(batch, step, outcome)));
   }
 
-  private void onOutcome(List<Queued> taken, GroupStep step, @Nullable Outcome outcome) {
+  private void onOutcome(List<Queued> batch, GroupStep step, @Nullable Outcome outcome) {
     switch (outcome) {
-      case Outcome.GroupUpdated(_, long historyId) -> finish(taken, step, historyId);
-      case Outcome.Busy(long millis) -> again(millis, taken);
-      case Outcome.Invalid(String why) -> rejectJoins(taken, why);
+      case Outcome.GroupUpdated(_, long historyId) -> finish(batch, step, historyId);
+      case Outcome.Busy(long millis) -> retryAfter(millis, batch);
+      case Outcome.Invalid(String why) -> rejectJoins(batch, why);
       case null, default -> {
         GroupProblem problem = GroupProblem.of(name, outcome);
-        taken.forEach(each -> each.failed.accept(problem));
+        batch.forEach(each -> each.failed.accept(problem));
         close(problem);
       }
     }
@@ -316,12 +317,12 @@ final class LiveGroup {
    * Rejects the joins that make the record too large for a command, and retries the other events.
    * Without joins, it rejects all events.
    */
-  private void rejectJoins(List<Queued> taken, String why) {
+  private void rejectJoins(List<Queued> batch, String why) {
     GroupProblem problem = GroupProblem.tooLarge(name, why);
-    boolean joins = taken.stream().anyMatch(each -> each.event.isJoin());
+    boolean joins = batch.stream().anyMatch(each -> each.event.isJoin());
     List<Queued> since = List.copyOf(queue);
     queue.clear();
-    for (Queued each : taken) {
+    for (Queued each : batch) {
       if (!joins || each.event.isJoin()) {
         each.failed.accept(problem);
       } else {
@@ -333,37 +334,37 @@ final class LiveGroup {
     advance();
   }
 
-  private void again(long millis, List<Queued> taken) {
+  private void retryAfter(long millis, List<Queued> batch) {
     coordinator.later(
         Math.max(1, millis),
         () -> {
           if (closed) {
             GroupProblem problem = GroupProblem.unavailable("the coordinator has changed");
-            taken.forEach(each -> each.failed.accept(problem));
+            batch.forEach(each -> each.failed.accept(problem));
             return;
           }
           List<Queued> since = List.copyOf(queue);
           queue.clear();
-          queue.addAll(taken);
+          queue.addAll(batch);
           queue.addAll(since);
           inFlight = false;
           advance();
         });
   }
 
-  private void finish(List<Queued> taken, GroupStep step, long historyId) {
+  private void finish(List<Queued> batch, GroupStep step, long historyId) {
     if (closed) {
       GroupProblem unknown =
           GroupProblem.unknownOutcome("the coordinator changed while the request was in flight");
-      taken.forEach(each -> each.failed.accept(unknown));
+      batch.forEach(each -> each.failed.accept(unknown));
       return;
     }
     GroupRecord before = record;
     record = step.next();
     target = step.target();
     polling.recordChanged();
-    for (int i = 0; i < taken.size(); i++) {
-      taken.get(i).then.accept(step.results().get(i));
+    for (int i = 0; i < batch.size(); i++) {
+      batch.get(i).then.accept(step.results().get(i));
     }
     sessions.notifyMembers(before, record);
     polling.releaseUnused();
@@ -379,11 +380,11 @@ final class LiveGroup {
   }
 
   private void deleteNow() {
-    List<CompletableFuture<Void>> taken = List.copyOf(deletions);
+    List<CompletableFuture<Void>> batch = List.copyOf(deletions);
     deletions.clear();
     if (!record.members().isEmpty()) {
       GroupProblem notEmpty = GroupProblem.notEmpty(name, record.members().size());
-      taken.forEach(each -> each.completeExceptionally(notEmpty));
+      batch.forEach(each -> each.completeExceptionally(notEmpty));
       return;
     }
     inFlight = true;
@@ -392,12 +393,12 @@ final class LiveGroup {
         outcome -> {
           if (outcome instanceof Outcome.Done) {
             record = GroupRecord.empty(coordinator.nowMillis());
-            taken.forEach(each -> each.complete(null));
+            batch.forEach(each -> each.complete(null));
             inFlight = false;
             advance();
           } else {
             GroupProblem problem = GroupProblem.of(name, outcome);
-            taken.forEach(each -> each.completeExceptionally(problem));
+            batch.forEach(each -> each.completeExceptionally(problem));
             close(problem);
           }
         });

@@ -64,7 +64,7 @@ final class PollingMember {
   }
 
   /** Records a heartbeat, and returns true if it ends the use of a partition. */
-  boolean heard(long seenEpoch, @Nullable Set<PartitionId> owned, long nowMillis) {
+  boolean onHeartbeat(long seenEpoch, @Nullable Set<PartitionId> owned, long nowMillis) {
     epoch = seenEpoch;
     lastSeenMillis = nowMillis;
     return inUse

@@ -2,7 +2,7 @@ package dev.funes.broker.group.coordinator;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.funes.broker.group.coordinator.GroupEvent.Why;
+import dev.funes.broker.group.coordinator.GroupEvent.LeaveReason;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.Member;
@@ -63,13 +63,14 @@ final class PollingMembers {
       release(member, state);
       return CompletableFuture.completedFuture(new HeartbeatResult.Left());
     }
-    return store(new GroupEvent.Leave(member.id(), Why.ITSELF), _ -> new HeartbeatResult.Left());
+    return store(
+        new GroupEvent.Leave(member.id(), LeaveReason.ITSELF), _ -> new HeartbeatResult.Left());
   }
 
   private CompletableFuture<HeartbeatResult> join(PollingHeartbeat heartbeat) {
     String id =
         heartbeat.memberId().isEmpty()
-            ? coordinator.freshId(heartbeat.settings().clientId())
+            ? coordinator.newMemberId(heartbeat.settings().clientId())
             : heartbeat.memberId();
     if (group.wasKicked(id)) {
       throw GroupProblem.kicked();
@@ -114,7 +115,7 @@ final class PollingMembers {
     }
     states.put(member.id(), state);
     sessions.renew(member.id());
-    if (state.heard(heartbeat.epoch(), heartbeat.owned(), now())) {
+    if (state.onHeartbeat(heartbeat.epoch(), heartbeat.owned(), now())) {
       release(member, state);
     }
     if (known == null && heartbeat.owned() == null && state.owesReport()) {
@@ -160,7 +161,7 @@ final class PollingMembers {
     Set<PartitionId> partitions = state.releasable(member);
     if (!partitions.isEmpty()) {
       sessions.released(member.id());
-      group.happened(new GroupEvent.Release(member.id(), partitions), _ -> {}, _ -> {});
+      group.submit(new GroupEvent.Release(member.id(), partitions), _ -> {}, _ -> {});
     }
   }
 
@@ -177,7 +178,7 @@ final class PollingMembers {
   private CompletableFuture<HeartbeatResult> store(
       GroupEvent event, Function<EventResult, HeartbeatResult> respond) {
     CompletableFuture<EventResult> stored = new CompletableFuture<>();
-    group.happened(event, stored::complete, stored::completeExceptionally);
+    group.submit(event, stored::complete, stored::completeExceptionally);
     return stored.thenApply(respond);
   }
 

@@ -13,26 +13,28 @@ import java.util.Map;
 final class RangeAssignment {
   private RangeAssignment() {}
 
-  static Map<PartitionId, String> of(AssignorInput spread) {
+  static Map<PartitionId, String> of(AssignorInput input) {
     Map<PartitionId, String> target = new HashMap<>();
-    for (Topic topic : spread.topics()) {
-      List<AssignorMember> readers =
-          spread.members().stream()
+    for (Topic topic : input.topics()) {
+      List<AssignorMember> subscribers =
+          input.members().stream()
               .filter(member -> member.topicIds().contains(topic.topicId()))
               .toList();
-      for (int number = 0; !readers.isEmpty() && number < topic.partitionCount(); number++) {
-        target.put(topic.partition(number), reader(readers, number, topic.partitionCount()));
+      for (int number = 0; !subscribers.isEmpty() && number < topic.partitionCount(); number++) {
+        target.put(
+            topic.partition(number), subscriber(subscribers, number, topic.partitionCount()));
       }
     }
     return target;
   }
 
   /** If the partitions do not divide evenly, the first subscribers get one more. */
-  private static String reader(List<AssignorMember> readers, int number, int partitionCount) {
-    int each = partitionCount / readers.size();
-    int more = partitionCount % readers.size();
+  private static String subscriber(
+      List<AssignorMember> subscribers, int number, int partitionCount) {
+    int each = partitionCount / subscribers.size();
+    int more = partitionCount % subscribers.size();
     int ofFirst = more * (each + 1);
     int index = number < ofFirst ? number / (each + 1) : more + (number - ofFirst) / each;
-    return readers.get(index).memberId();
+    return subscribers.get(index).memberId();
   }
 }

@@ -53,20 +53,20 @@ final class StickyAssignment {
     }
   }
 
-  private final AssignorInput spread;
+  private final AssignorInput input;
   private final BiPredicate<String, PartitionId> isNear;
   private final List<Owner> owners = new ArrayList<>();
-  private final Map<Long, List<Owner>> readers = new HashMap<>();
+  private final Map<Long, List<Owner>> subscribers = new HashMap<>();
   private int searches;
 
-  private StickyAssignment(AssignorInput spread, BiPredicate<String, PartitionId> isNear) {
-    this.spread = spread;
+  private StickyAssignment(AssignorInput input, BiPredicate<String, PartitionId> isNear) {
+    this.input = input;
     this.isNear = isNear;
-    for (AssignorMember member : spread.members()) {
+    for (AssignorMember member : input.members()) {
       Owner owner = new Owner(member);
       owners.add(owner);
       for (Long topicId : member.topicIds()) {
-        readers.computeIfAbsent(topicId, _ -> new ArrayList<>()).add(owner);
+        subscribers.computeIfAbsent(topicId, _ -> new ArrayList<>()).add(owner);
       }
     }
   }
@@ -77,9 +77,8 @@ final class StickyAssignment {
    * @param isNear tests whether a zone has a replica of a partition. Members in such a zone are
    *     preferred where the balance allows it
    */
-  static Map<PartitionId, String> of(
-      AssignorInput spread, BiPredicate<String, PartitionId> isNear) {
-    StickyAssignment assignment = new StickyAssignment(spread, isNear);
+  static Map<PartitionId, String> of(AssignorInput input, BiPredicate<String, PartitionId> isNear) {
+    StickyAssignment assignment = new StickyAssignment(input, isNear);
     assignment.place(assignment.keep());
     assignment.balance();
     return assignment.target();
@@ -89,30 +88,30 @@ final class StickyAssignment {
   private List<PartitionId> keep() {
     Map<String, Owner> byId = new HashMap<>();
     owners.forEach(owner -> byId.put(owner.member.memberId(), owner));
-    List<PartitionId> left = new ArrayList<>();
-    for (Topic topic : spread.topics()) {
+    List<PartitionId> unowned = new ArrayList<>();
+    for (Topic topic : input.topics()) {
       for (int number = 0; number < topic.partitionCount(); number++) {
         PartitionId partition = topic.partition(number);
-        Owner owner = byId.get(spread.sticky().getOrDefault(partition, ""));
+        Owner owner = byId.get(input.sticky().getOrDefault(partition, ""));
         if (owner != null && owner.member.topicIds().contains(topic.topicId())) {
           owner.take(partition);
-        } else if (readers.containsKey(topic.topicId())) {
-          left.add(partition);
+        } else if (subscribers.containsKey(topic.topicId())) {
+          unowned.add(partition);
         }
       }
     }
-    return left;
+    return unowned;
   }
 
-  private void place(List<PartitionId> left) {
+  private void place(List<PartitionId> unowned) {
     // Partitions with the fewest subscribers come first.
-    left.sort(
-        Comparator.<PartitionId>comparingInt(each -> readersOf(each).size())
+    unowned.sort(
+        Comparator.<PartitionId>comparingInt(each -> subscribersOf(each).size())
             .thenComparing(Comparator.naturalOrder()));
-    int all = left.size() + owners.stream().mapToInt(owner -> owner.load).sum();
+    int all = unowned.size() + owners.stream().mapToInt(owner -> owner.load).sum();
     int fair = owners.isEmpty() ? 0 : (all + owners.size() - 1) / owners.size();
     List<PartitionId> far = new ArrayList<>();
-    for (PartitionId partition : left) {
+    for (PartitionId partition : unowned) {
       Owner near = leastLoaded(partition, true);
       if (near != null && near.load < fair) {
         near.take(partition);
@@ -130,17 +129,17 @@ final class StickyAssignment {
 
   private @Nullable Owner leastLoaded(PartitionId partition, boolean nearOnly) {
     Owner least = null;
-    for (Owner reader : readersOf(partition)) {
-      if ((least == null || reader.load < least.load)
-          && (!nearOnly || isNear.test(reader.member.zone(), partition))) {
-        least = reader;
+    for (Owner subscriber : subscribersOf(partition)) {
+      if ((least == null || subscriber.load < least.load)
+          && (!nearOnly || isNear.test(subscriber.member.zone(), partition))) {
+        least = subscriber;
       }
     }
     return least;
   }
 
-  private List<Owner> readersOf(PartitionId partition) {
-    return readers.getOrDefault(partition.topicId(), List.of());
+  private List<Owner> subscribersOf(PartitionId partition) {
+    return subscribers.getOrDefault(partition.topicId(), List.of());
   }
 
   private void balance() {
@@ -181,12 +180,12 @@ final class StickyAssignment {
       for (Owner owner : level) {
         for (Long topicId : owner.byTopic.keySet()) {
           if (topics.add(topicId)) {
-            for (Owner reader : readers.getOrDefault(topicId, List.of())) {
-              if (!reader.settled && reader.visitedIn != searches) {
-                reader.visitedIn = searches;
-                reader.from = owner;
-                next.add(reader);
-                least = least == null || reader.load < least.load ? reader : least;
+            for (Owner subscriber : subscribers.getOrDefault(topicId, List.of())) {
+              if (!subscriber.settled && subscriber.visitedIn != searches) {
+                subscriber.visitedIn = searches;
+                subscriber.from = owner;
+                next.add(subscriber);
+                least = least == null || subscriber.load < least.load ? subscriber : least;
               }
             }
           }
@@ -241,12 +240,12 @@ final class StickyAssignment {
   }
 
   private int score(PartitionId partition, Owner from, Owner to) {
-    String had = spread.sticky().get(partition);
+    String previousOwner = input.sticky().get(partition);
     int score = 0;
-    if (to.member.memberId().equals(had)) {
+    if (to.member.memberId().equals(previousOwner)) {
       score += 16;
     }
-    if (!from.member.memberId().equals(had)) {
+    if (!from.member.memberId().equals(previousOwner)) {
       score += 8;
     }
     if (isNear.test(to.member.zone(), partition)) {

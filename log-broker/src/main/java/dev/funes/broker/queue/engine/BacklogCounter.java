@@ -8,7 +8,7 @@ import dev.funes.record.LogRecord;
  * offsets alone suggest that the queue is too long.
  */
 final class BacklogCounter {
-  private final QueuePartitionState part;
+  private final QueuePartitionState state;
 
   /** The unread records before this offset have been counted. */
   private long countedTo;
@@ -16,8 +16,8 @@ final class BacklogCounter {
   private long counted;
   private long generation;
 
-  BacklogCounter(QueuePartitionState part) {
-    this.part = part;
+  BacklogCounter(QueuePartitionState state) {
+    this.state = state;
   }
 
   /**
@@ -43,13 +43,13 @@ final class BacklogCounter {
    * Returns true if more records than the limit are ready, besides those that the credit will take.
    */
   boolean exceeds(QueueStep step, long lengthMax, long credit) {
-    QueuePartitionLog log = part.log();
-    long behind = part.readyBehind() - credit;
-    if (behind + Math.max(0, log.end() - part.next()) <= lengthMax) {
+    QueuePartitionLog log = state.log();
+    long behind = state.readyBehind() - credit;
+    if (behind + Math.max(0, log.end() - state.next()) <= lengthMax) {
       return false;
     }
-    if (countedTo <= part.next() || generation != log.generation()) {
-      countedTo = part.next();
+    if (countedTo <= state.next() || generation != log.generation()) {
+      countedTo = state.next();
       counted = 0;
       generation = log.generation();
     }
@@ -59,9 +59,9 @@ final class BacklogCounter {
       step.countRead(record == null ? LeaseGrant.GAP_BYTES : LeaseGrant.sizeBytes(record));
       countedTo = record == null ? found.offset() : found.offset() + 1;
       if (record != null
-          && !part.purged().tail().contains(found)
+          && !state.purged().tail().contains(found)
           && counts(step.rules(), record)
-          && QueueFilterCheck.wouldAdmit(step, part, record)) {
+          && QueueFilterCheck.wouldAdmit(step, state, record)) {
         counted++;
       }
     }

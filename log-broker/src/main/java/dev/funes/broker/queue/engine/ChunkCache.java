@@ -55,7 +55,7 @@ final class ChunkCache {
     }
     memory.set(bytes);
     long leftMillis = usedMillis + IDLE_MILLIS - step.elapsedMillis();
-    if (leftMillis <= 0 || memory.room() < 0) {
+    if (leftMillis <= 0 || memory.capacity() < 0) {
       clear();
     } else if (!filled.isEmpty()) {
       step.wakeIn(leftMillis);

@@ -15,18 +15,19 @@ final class DeadLetterNotices {
   private long reportedMillis;
 
   /** Call it once the step is applied. */
-  void report(QueueStep step, List<QueuePartitionFigures> parts, ObjIntConsumer<Queue> listener) {
+  void report(
+      QueueStep step, List<QueuePartitionFigures> partitions, ObjIntConsumer<Queue> listener) {
     if (!step.rules().hasDeadLetterTarget()
-        || parts.stream().allMatch(part -> part.head().dead() == 0)) {
+        || partitions.stream().allMatch(snapshot -> snapshot.progress().dead() == 0)) {
       return;
     }
-    long total = parts.stream().mapToLong(part -> part.head().deadTotal()).sum();
+    long total = partitions.stream().mapToLong(snapshot -> snapshot.progress().deadTotal()).sum();
     if (total != reportedTotal || step.elapsedMillis() - reportedMillis >= REPEAT_MILLIS) {
       reportedTotal = total;
       reportedMillis = step.elapsedMillis();
-      parts.stream()
-          .filter(part -> part.head().dead() > 0)
-          .forEach(part -> listener.accept(step.rules().queue(), part.partition()));
+      partitions.stream()
+          .filter(snapshot -> snapshot.progress().dead() > 0)
+          .forEach(snapshot -> listener.accept(step.rules().queue(), snapshot.partition()));
     }
     step.wakeIn(reportedMillis + REPEAT_MILLIS - step.elapsedMillis());
   }

@@ -21,30 +21,30 @@ final class DeadLettersCall extends QueueCall<ListDeadLettersResponse> {
   }
 
   @Override
-  boolean run(QueueStateMachine shard, QueueStep step) {
-    if (!step.hasDeliveryRoom()) {
+  boolean run(QueueStateMachine machine, QueueStep step) {
+    if (!step.hasDeliveryCapacity()) {
       return false;
     }
-    QueuePartitionState part = shard.part(request.getFrom().getPartition());
+    QueuePartitionState state = machine.partition(request.getFrom().getPartition());
     try {
-      step.answer(
-          this, part == null ? ListDeadLettersResponse.getDefaultInstance() : list(step, part));
+      step.respond(
+          this, state == null ? ListDeadLettersResponse.getDefaultInstance() : list(step, state));
     } catch (QueuePartitionLog.UnreadableException e) {
       fail(BrokerErrors.unavailable(String.valueOf(e.getMessage())), false);
     }
     return true;
   }
 
-  private ListDeadLettersResponse list(QueueStep step, QueuePartitionState part) {
+  private ListDeadLettersResponse list(QueueStep step, QueuePartitionState state) {
     int recordsMax = Math.clamp(request.getRecordsMax(), 1, RECORDS_MAX);
     long bytesLeft =
         request.getBytesMax() > 0 ? Math.min(request.getBytesMax(), BYTES_MAX) : BYTES_MAX;
     ListDeadLettersResponse.Builder response = ListDeadLettersResponse.newBuilder();
     for (DeadLetterRow dead :
-        part.dead().scan(request.getFrom().getOffset(), Long.MAX_VALUE, recordsMax + 1)) {
+        state.dead().scan(request.getFrom().getOffset(), Long.MAX_VALUE, recordsMax + 1)) {
       QueuePosition position =
           QueuePosition.newBuilder()
-              .setPartition(part.partition())
+              .setPartition(state.partition())
               .setOffset(dead.offset())
               .build();
       if (response.getDeadLettersCount() == recordsMax || bytesLeft <= 0) {
@@ -59,7 +59,7 @@ final class DeadLettersCall extends QueueCall<ListDeadLettersResponse> {
               .setDeadMillis(dead.millis());
       LogRecord record;
       try {
-        record = part.log().recordAt(dead.offset(), QueuePartitionLog.Cursor.BEHIND);
+        record = state.log().recordAt(dead.offset(), QueuePartitionLog.Cursor.BEHIND);
       } catch (QueuePartitionLog.UnreadableException e) {
         if (e.isLoading() && response.getDeadLettersCount() > 0) {
           return response.setNext(position).build();

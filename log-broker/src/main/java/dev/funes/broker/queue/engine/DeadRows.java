@@ -20,9 +20,9 @@ final class DeadRows {
   private long sweepAgainMillis;
   private String forwardingProblem = "";
 
-  DeadRows(RowDraft draft, int partition, QueueProgress head) {
-    this.rows = new OffsetRows(draft, partition, RowKeys.DEAD, head.dead());
-    this.sinceMillis = head.deadSinceMillis();
+  DeadRows(RowDraft draft, int partition, QueueProgress progress) {
+    this.rows = new OffsetRows(draft, partition, RowKeys.DEAD, progress.dead());
+    this.sinceMillis = progress.deadSinceMillis();
   }
 
   long count() {

@@ -24,7 +24,7 @@ final class DescribeCall extends QueueCall<DescribeCall.Description> {
    * @param consumers the response without its partitions
    */
   record Description(
-      List<QueuePartitionFigures> parts,
+      List<QueuePartitionFigures> partitions,
       Map<Integer, ByteString> blockingKeys,
       DescribePartsResponse.Parts consumers) {}
 
@@ -33,22 +33,23 @@ final class DescribeCall extends QueueCall<DescribeCall.Description> {
   }
 
   @Override
-  boolean run(QueueStateMachine shard, QueueStep step) {
-    LeaseHolders holders = shard.holders();
+  boolean run(QueueStateMachine machine, QueueStep step) {
+    LeaseHolders holders = machine.holders();
     DescribePartsResponse.Parts.Builder consumers =
         DescribePartsResponse.Parts.newBuilder()
             .setConsumerCount(holders.subscribers().size())
             .setUnusedMillis(holders.unusedMillis(step.nowMillis()));
     Map<String, Integer> leased = new HashMap<>();
     Map<Integer, ByteString> blockingKeys = new HashMap<>();
-    for (QueuePartitionState part : shard.parts()) {
-      part.window()
+    for (QueuePartitionState state : machine.partitions()) {
+      state
+          .window()
           .leasedByHolder()
           .forEach((holder, count) -> leased.merge(holder, count, Integer::sum));
-      byte[] key = blockingKey(step, part);
+      byte[] key = blockingKey(step, state);
       if (key != null) {
         blockingKeys.put(
-            part.partition(), ByteString.copyFrom(key, 0, Math.min(key.length, KEY_BYTES_MAX)));
+            state.partition(), ByteString.copyFrom(key, 0, Math.min(key.length, KEY_BYTES_MAX)));
       }
     }
     holders.subscribers().stream()
@@ -61,7 +62,7 @@ final class DescribeCall extends QueueCall<DescribeCall.Description> {
                         .setHolder(holder)
                         .setLeased(leased.getOrDefault(holder, 0))
                         .setActive(holders.mayLease(step.rules(), holder))));
-    step.answer(this, new Description(shard.figures(), blockingKeys, consumers.build()));
+    step.respond(this, new Description(machine.figures(), blockingKeys, consumers.build()));
     return true;
   }
 
@@ -71,14 +72,14 @@ final class DescribeCall extends QueueCall<DescribeCall.Description> {
     return false;
   }
 
-  private static byte @Nullable [] blockingKey(QueueStep step, QueuePartitionState part) {
+  private static byte @Nullable [] blockingKey(QueueStep step, QueuePartitionState state) {
     long offset =
-        part.room(step) > 0 || part.window().firstEligible() != null
+        state.capacity(step) > 0 || state.window().firstEligible() != null
             ? -1
-            : part.window().keys().firstOfLongest();
+            : state.window().keys().firstOfLongest();
     try {
       LogRecord record =
-          offset < 0 ? null : part.log().recordAt(offset, QueuePartitionLog.Cursor.BEHIND);
+          offset < 0 ? null : state.log().recordAt(offset, QueuePartitionLog.Cursor.BEHIND);
       return record == null ? null : record.key();
     } catch (QueuePartitionLog.UnreadableException e) {
       return null;

@@ -39,27 +39,27 @@ final class FigureReader {
     this.topicId = topicId;
   }
 
-  QueuePartition.Builder read(QueuePartitionFigures part) {
-    QueueProgress head = part.head();
+  QueuePartition.Builder read(QueuePartitionFigures snapshot) {
+    QueueProgress progress = snapshot.progress();
     QueueFigures.Builder figures =
         QueueFigures.newBuilder()
-            .setReady(part.readyBehind())
-            .setLeased(part.leased())
-            .setDelayed(part.delayed())
-            .setDead(head.dead())
-            .setDeliveredTotal(head.deliveredTotal())
-            .setAckedTotal(head.ackedTotal())
-            .setDeadTotal(head.deadTotal())
-            .setLostTotal(head.lostTotal());
-    head.dropped().forEach((reason, count) -> figures.putDroppedTotal(reason.label(), count));
+            .setReady(snapshot.readyBehind())
+            .setLeased(snapshot.leased())
+            .setDelayed(snapshot.delayed())
+            .setDead(progress.dead())
+            .setDeliveredTotal(progress.deliveredTotal())
+            .setAckedTotal(progress.ackedTotal())
+            .setDeadTotal(progress.deadTotal())
+            .setLostTotal(progress.lostTotal());
+    progress.dropped().forEach((reason, count) -> figures.putDroppedTotal(reason.label(), count));
     QueuePartition.Builder partition =
         QueuePartition.newBuilder()
-            .setPartition(part.partition())
+            .setPartition(snapshot.partition())
             .setLeaderNodeId(context.replica().self().value())
-            .setNextOffset(head.next())
-            .setStartOffset(part.startOffset())
-            .setForwardingProblem(part.forwardingProblem());
-    PartitionId id = new PartitionId(topicId, part.partition());
+            .setNextOffset(progress.next())
+            .setStartOffset(snapshot.startOffset())
+            .setForwardingProblem(snapshot.forwardingProblem());
+    PartitionId id = new PartitionId(topicId, snapshot.partition());
     PartitionLog log = group.log(id);
     if (log != null) {
       IsolatedLog isolated =
@@ -70,38 +70,38 @@ final class FigureReader {
               start,
               // The end is read first, so that a concurrent append is not mistaken for an open
               // transaction.
-              head.next());
+              progress.next());
       long end = log.endOffset();
       long stable = Math.max(from, isolated.end());
       long unread = ReplicaLog.count(isolated, from, stable);
       long behind = stable < end ? RecordCounts.stored(log, stable, end) : 0;
       // Where the purged records lie is not known. They were all behind a transaction at first.
-      unread = Math.clamp(unread + behind - part.purgedAhead(), 0, unread);
-      behind = Math.max(0, behind - part.purgedAhead());
+      unread = Math.clamp(unread + behind - snapshot.purgedAhead(), 0, unread);
+      behind = Math.max(0, behind - snapshot.purgedAhead());
       // A trim causes no step. The next one will count the same loss.
-      long trimmed = start - head.next();
+      long trimmed = start - progress.next();
       if (trimmed > 0) {
         figures
-            .setLostTotal(head.lostTotal() + trimmed)
+            .setLostTotal(progress.lostTotal() + trimmed)
             .putDroppedTotal(
                 DropReason.REMOVED.label(),
-                head.dropped().getOrDefault(DropReason.REMOVED, 0L) + trimmed);
+                progress.dropped().getOrDefault(DropReason.REMOVED, 0L) + trimmed);
       }
       figures
-          .setReady(part.readyBehind() + unread)
+          .setReady(snapshot.readyBehind() + unread)
           .setBehindTransaction(behind)
-          .setRetainedBytes(bytesFrom(log, Math.max(start, part.heldOffset())));
+          .setRetainedBytes(bytesFrom(log, Math.max(start, snapshot.heldOffset())));
       if (figures.getReady() + figures.getLeased() > 0) {
         figures.setOldestAgeMillis(
-            ageMillis(isolated, part.partition(), Math.max(start, part.oldestOffset())));
+            ageMillis(isolated, snapshot.partition(), Math.max(start, snapshot.oldestOffset())));
       }
       partition.setEndOffset(log.endOffset());
     }
-    if (part.problem() != null) {
+    if (snapshot.problem() != null) {
       partition.setError(
           dev.funes.proto.v1.Error.newBuilder()
               .setCode(dev.funes.proto.v1.ErrorCode.UNAVAILABLE)
-              .setMessage(part.problem()));
+              .setMessage(snapshot.problem()));
     }
     return partition.setFigures(figures);
   }

@@ -18,17 +18,17 @@ final class KeyOrder {
   private static final long FNV_PRIME = 0x100000001b3L;
 
   /** The records of one key, by offset. */
-  private static final class Line {
-    final NavigableMap<Long, UnsettledRange> runs = new TreeMap<>();
+  private static final class KeyRecords {
+    final NavigableMap<Long, UnsettledRange> ranges = new TreeMap<>();
     int leased;
 
     @Nullable UnsettledRange eligible() {
-      UnsettledRange first = runs.isEmpty() || leased > 0 ? null : runs.firstEntry().getValue();
+      UnsettledRange first = ranges.isEmpty() || leased > 0 ? null : ranges.firstEntry().getValue();
       return first != null && first.state() == UnsettledRange.State.READY ? first : null;
     }
   }
 
-  private Map<Long, Line> lines = Map.of();
+  private Map<Long, KeyRecords> byKey = Map.of();
 
   /**
    * Returns the 64-bit FNV-1a hash of a key, or 0 without a key. Rows store it. Two keys with one
@@ -46,51 +46,52 @@ final class KeyOrder {
   }
 
   boolean contains(long key) {
-    return lines.containsKey(key);
+    return byKey.containsKey(key);
   }
 
   /** Returns the record of the key that may be leased now. */
   @Nullable UnsettledRange eligible(long key) {
-    Line line = lines.get(key);
-    return line == null ? null : line.eligible();
+    KeyRecords records = byKey.get(key);
+    return records == null ? null : records.eligible();
   }
 
   /** Returns the record of the key that follows the offset, if it is ready. */
   @Nullable UnsettledRange readyAfter(long key, long offset) {
-    Line line = lines.get(key);
-    Map.Entry<Long, UnsettledRange> next = line == null ? null : line.runs.higherEntry(offset);
+    KeyRecords records = byKey.get(key);
+    Map.Entry<Long, UnsettledRange> next =
+        records == null ? null : records.ranges.higherEntry(offset);
     return next != null && next.getValue().state() == UnsettledRange.State.READY
         ? next.getValue()
         : null;
   }
 
-  void add(UnsettledRange run) {
-    if (lines.isEmpty()) {
-      lines = new HashMap<>(); // A HashMap never shrinks.
+  void add(UnsettledRange range) {
+    if (byKey.isEmpty()) {
+      byKey = new HashMap<>(); // A HashMap never shrinks.
     }
-    Line line = lines.computeIfAbsent(run.key(), _ -> new Line());
-    line.runs.put(run.from(), run);
-    line.leased += run.state() == UnsettledRange.State.LEASED ? 1 : 0;
+    KeyRecords records = byKey.computeIfAbsent(range.key(), _ -> new KeyRecords());
+    records.ranges.put(range.from(), range);
+    records.leased += range.state() == UnsettledRange.State.LEASED ? 1 : 0;
   }
 
-  void remove(UnsettledRange run) {
-    Line line = requireNonNull(lines.get(run.key()));
-    line.runs.remove(run.from());
-    line.leased -= run.state() == UnsettledRange.State.LEASED ? 1 : 0;
-    if (line.runs.isEmpty()) {
-      lines.remove(run.key());
+  void remove(UnsettledRange range) {
+    KeyRecords records = requireNonNull(byKey.get(range.key()));
+    records.ranges.remove(range.from());
+    records.leased -= range.state() == UnsettledRange.State.LEASED ? 1 : 0;
+    if (records.ranges.isEmpty()) {
+      byKey.remove(range.key());
     }
-    if (lines.isEmpty()) {
-      lines = Map.of();
+    if (byKey.isEmpty()) {
+      byKey = Map.of();
     }
   }
 
   /** Returns the first offset of the key with the most records, or -1 if no key has several. */
   long firstOfLongest() {
-    return lines.values().stream()
-        .filter(line -> line.runs.size() > 1)
-        .max(Comparator.comparingInt(line -> line.runs.size()))
-        .map(line -> line.runs.firstKey())
+    return byKey.values().stream()
+        .filter(records -> records.ranges.size() > 1)
+        .max(Comparator.comparingInt(records -> records.ranges.size()))
+        .map(records -> records.ranges.firstKey())
         .orElse(-1L);
   }
 }

@@ -25,11 +25,11 @@ final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
   }
 
   @Override
-  boolean run(QueueStateMachine shard, QueueStep step) {
+  boolean run(QueueStateMachine machine, QueueStep step) {
     arrivedMillis = step.elapsedMillis();
-    if (shard.holders().isCurrent(holder(), epoch())) {
-      shard.holders().use(step, holder(), epoch());
-      shard.waiters().add(this);
+    if (machine.holders().isCurrent(holder(), epoch())) {
+      machine.holders().use(step, holder(), epoch());
+      machine.waiters().add(this);
     } else {
       failAsReplaced();
     }
@@ -52,8 +52,8 @@ final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
     return partitions.isEmpty();
   }
 
-  boolean reads(QueuePartitionState part) {
-    return readsAll() || partitions.contains(part.partition());
+  boolean reads(QueuePartitionState state) {
+    return readsAll() || partitions.contains(state.partition());
   }
 
   long deadlineMillis() {

@@ -19,17 +19,17 @@ final class LeaseCursor {
   /** A record that can be leased until it expires. */
   private record Checked(long offset, long expiresMillis, long key, boolean counted) {}
 
-  private final QueuePartitionState part;
+  private final QueuePartitionState state;
   private final BacklogCounter backlog;
   private @Nullable Checked behind;
-  private @Nullable Checked head;
+  private @Nullable Checked unread;
   private @Nullable String problem;
   private long retryMillis;
   private boolean paused;
 
-  LeaseCursor(QueuePartitionState part) {
-    this.part = part;
-    this.backlog = new BacklogCounter(part);
+  LeaseCursor(QueuePartitionState state) {
+    this.state = state;
+    this.backlog = new BacklogCounter(state);
   }
 
   @Nullable String problem() {
@@ -44,7 +44,7 @@ final class LeaseCursor {
   /** Discards the cached reads, because the settings or the next offset have changed. */
   void reset() {
     behind = null;
-    head = null;
+    unread = null;
     backlog.reset();
   }
 
@@ -53,7 +53,7 @@ final class LeaseCursor {
    *
    * @param credit the number of records that waiting consumers will take in this step
    */
-  void tidy(QueueStep step, long credit) {
+  void removeIneligible(QueueStep step, long credit) {
     var _ =
         guarded(
             step,
@@ -68,8 +68,8 @@ final class LeaseCursor {
   /** False if an append changes nothing, because it would only lengthen the backlog. */
   boolean awaitsAppend(QueueStep step) {
     return step.rules().settings().getLengthMax() >= 0
-        || head == null
-        || head.offset() != part.next();
+        || unread == null
+        || unread.offset() != state.next();
   }
 
   boolean hasRecord(QueueStep step) {
@@ -83,12 +83,15 @@ final class LeaseCursor {
             step,
             () -> {
               boolean more = true;
-              while (more && grant.hasRoom() && step.hasBudget() && step.hasDeliveryRoom()) {
+              while (more
+                  && grant.hasCapacity()
+                  && step.hasBudget()
+                  && step.hasDeliveryCapacity()) {
                 more = leaseOne(step, grant);
               }
               return true;
             });
-    grant.endPart();
+    grant.endPartition();
   }
 
   /** Runs work that reads the log. An unreadable batch is retried later, never skipped. */
@@ -97,7 +100,7 @@ final class LeaseCursor {
       step.postpone(0); // The partition is not empty, so lease calls wait.
       return false;
     }
-    if (part.rewind().isClearing()) {
+    if (state.rewind().isClearing()) {
       return false;
     }
     if (problem == null || step.elapsedMillis() >= retryMillis) {
@@ -123,24 +126,24 @@ final class LeaseCursor {
     if (leaseSuccessor(step, grant)) {
       return true;
     }
-    UnsettledRange run = inWindow(step);
-    if (run != null) {
-      LogRecord record = part.log().recordAt(run.from(), QueuePartitionLog.Cursor.BEHIND);
+    UnsettledRange range = inWindow(step);
+    if (range != null) {
+      LogRecord record = state.log().recordAt(range.from(), QueuePartitionLog.Cursor.BEHIND);
       behind = null;
       if (record != null) {
-        grant.add(step, part, part.window().cutFirst(run, 1), record);
+        grant.add(step, state, state.window().extractFirst(range, 1), record);
       }
       return true;
     }
     if (!mayLeaseFromLog(step)) {
       return leaseSuccessor(step, grant); // The search may have passed one.
     }
-    LogRecord record = part.log().recordAt(part.next(), QueuePartitionLog.Cursor.HEAD);
+    LogRecord record = state.log().recordAt(state.next(), QueuePartitionLog.Cursor.NEXT);
     if (record == null) {
-      head = null;
+      unread = null;
     } else {
       step.countWindowRecord();
-      grant.add(step, part, pass(), record);
+      grant.add(step, state, pass(), record);
     }
     return true;
   }
@@ -149,69 +152,72 @@ final class LeaseCursor {
   private boolean leaseSuccessor(QueueStep step, LeaseGrant grant) {
     Map<Long, Long> batched = grant.batchedKeys();
     for (Map.Entry<Long, Long> last : batched.entrySet()) {
-      UnsettledRange run = part.window().keys().readyAfter(last.getKey(), last.getValue());
+      UnsettledRange range = state.window().keys().readyAfter(last.getKey(), last.getValue());
       LogRecord record =
-          run == null ? null : part.log().recordAt(run.from(), QueuePartitionLog.Cursor.BEHIND);
-      if (run != null
+          range == null
+              ? null
+              : state.log().recordAt(range.from(), QueuePartitionLog.Cursor.BEHIND);
+      if (range != null
           && record != null
-          && (run.redriven() || step.rules().expiresMillis(record) > step.nowMillis())) {
-        grant.add(step, part, part.window().cutFirst(run, 1), record);
+          && (range.redriven() || step.rules().expiresMillis(record) > step.nowMillis())) {
+        grant.add(step, state, state.window().extractFirst(range, 1), record);
         return true;
       }
     }
     if (!batched.isEmpty()
-        && head == null
-        && part.next() >= part.log().start()
-        && part.next() < part.log().end()) {
-      var _ = readHead(step);
+        && unread == null
+        && state.next() >= state.log().start()
+        && state.next() < state.log().end()) {
+      var _ = readNext(step);
     }
-    if (head == null || !batched.containsKey(head.key()) || !mayPassOver(step)) {
+    if (unread == null || !batched.containsKey(unread.key()) || !mayPassOver(step)) {
       return false;
     }
     step.countWindowRecord();
-    part.window().add(pass());
+    state.window().add(pass());
     return true;
   }
 
   private boolean mayLeaseFromLog(QueueStep step) {
     // Without a budget, the window may have an eligible record that was not checked.
-    return part.window().firstEligible() == null
-        && part.waiting().due() == 0
+    return state.window().firstEligible() == null
+        && state.waiting().due() == 0
         && inLog(step)
-        && part.room(step) > 0;
+        && state.capacity(step) > 0;
   }
 
   /** Returns the range whose first record can be leased. */
   private @Nullable UnsettledRange inWindow(QueueStep step) {
-    UnsettledWindow window = part.window();
+    UnsettledWindow window = state.window();
     while (true) {
       admitDue(step);
-      UnsettledRange run = window.firstEligible();
-      if (run == null) {
+      UnsettledRange range = window.firstEligible();
+      if (range == null) {
         return null;
       }
-      if (behind == null || behind.offset() != run.from() || run.from() < part.log().start()) {
+      if (behind == null || behind.offset() != range.from() || range.from() < state.log().start()) {
         if (!step.hasBudget()) {
           return null;
         }
-        LogRecord record = part.log().recordAt(run.from(), QueuePartitionLog.Cursor.BEHIND);
+        LogRecord record = state.log().recordAt(range.from(), QueuePartitionLog.Cursor.BEHIND);
         step.countRead(record == null ? 0 : LeaseGrant.sizeBytes(record));
         if (record == null) {
-          part.countLost(
-              run.from() < part.log().start() ? DropReason.REMOVED : DropReason.COMPACTED,
-              window.cutFirst(run, 1).size());
+          state.countLost(
+              range.from() < state.log().start() ? DropReason.REMOVED : DropReason.COMPACTED,
+              window.extractFirst(range, 1).size());
           continue;
         }
-        behind = new Checked(run.from(), step.rules().expiresMillis(record), run.key(), false);
+        behind = new Checked(range.from(), step.rules().expiresMillis(record), range.key(), false);
       }
-      if (run.redriven()) {
-        return run;
+      if (range.redriven()) {
+        return range;
       }
       if (behind.expiresMillis() > step.nowMillis()) {
         step.wakeAt(behind.expiresMillis());
-        return run;
+        return range;
       }
-      part.bury(step, window.cutFirst(run, 1), DeadLetterReason.DEAD_LETTER_REASON_EXPIRED, "");
+      state.deadLetter(
+          step, window.extractFirst(range, 1), DeadLetterReason.DEAD_LETTER_REASON_EXPIRED, "");
     }
   }
 
@@ -220,14 +226,15 @@ final class LeaseCursor {
    */
   private void admitDue(QueueStep step) {
     boolean ordered = step.rules().settings().getOrderedByKey();
-    while (part.waiting().due() > 0
-        && (ordered || part.window().firstEligible() == null)
-        && part.room(step) > 0
+    while (state.waiting().due() > 0
+        && (ordered || state.window().firstEligible() == null)
+        && state.capacity(step) > 0
         && step.hasBudget()) {
       for (WaitingRow due :
-          part.waiting().takeDue(Math.min(part.room(step), QueueStep.SLICE_RECORDS))) {
+          state.waiting().takeDue(Math.min(state.capacity(step), QueueStep.SLICE_RECORDS))) {
         step.countWindowRecord();
-        part.window()
+        state
+            .window()
             .add(UnsettledRange.ready(due.offset(), due.deliveries(), due.key(), due.redriven()));
       }
     }
@@ -235,48 +242,48 @@ final class LeaseCursor {
 
   /** Returns true if the record at the next offset can be leased, given capacity in the window. */
   private boolean inLog(QueueStep step) {
-    part.passRemoved();
+    state.passRemoved();
     while (true) {
-      if (head == null) {
-        if (part.next() >= part.log().end() || !step.hasBudget() || !readHead(step)) {
+      if (unread == null) {
+        if (state.next() >= state.log().end() || !step.hasBudget() || !readNext(step)) {
           return false;
         }
-      } else if (head.expiresMillis() <= step.nowMillis()) {
-        part.bury(step, pass(), DeadLetterReason.DEAD_LETTER_REASON_EXPIRED, "");
+      } else if (unread.expiresMillis() <= step.nowMillis()) {
+        state.deadLetter(step, pass(), DeadLetterReason.DEAD_LETTER_REASON_EXPIRED, "");
       } else {
-        boolean blocked = head.key() != 0 && part.window().keys().contains(head.key());
+        boolean blocked = unread.key() != 0 && state.window().keys().contains(unread.key());
         if (!blocked || !mayPassOver(step)) {
-          step.wakeAt(head.expiresMillis());
+          step.wakeAt(unread.expiresMillis());
           return !blocked;
         }
         step.countWindowRecord();
-        part.window().add(pass());
+        state.window().add(pass());
       }
     }
   }
 
   private boolean mayPassOver(QueueStep step) {
-    return part.waiting().due() == 0 && part.room(step) > 0;
+    return state.waiting().due() == 0 && state.capacity(step) > 0;
   }
 
   /**
    * Checks the next record or passes it. Returns false if a full window keeps it from doing either.
    */
-  private boolean readHead(QueueStep step) {
-    QueuePartitionLog.Found found = part.log().read(part.next(), QueuePartitionLog.Cursor.HEAD);
+  private boolean readNext(QueueStep step) {
+    QueuePartitionLog.Found found = state.log().read(state.next(), QueuePartitionLog.Cursor.NEXT);
     LogRecord record = found.record();
-    if (found.offset() > part.next() && part.next() < part.log().start()) {
+    if (found.offset() > state.next() && state.next() < state.log().start()) {
       step.wakeIn(0); // The log was trimmed just now. The next step counts the loss.
       return false;
     }
-    part.moveNext(found.offset());
-    part.countDropped(DropReason.COMPACTED, found.compacted());
+    state.moveNext(found.offset());
+    state.countDropped(DropReason.COMPACTED, found.compacted());
     step.countRead(record == null ? LeaseGrant.GAP_BYTES : LeaseGrant.sizeBytes(record));
     if (record == null) {
       return true;
     }
-    if (part.purged().passes(found) || !QueueFilterCheck.admits(step, part, record)) {
-      part.moveNext(record.offset() + 1);
+    if (state.purged().passes(found) || !QueueFilterCheck.admits(step, state, record)) {
+      state.moveNext(record.offset() + 1);
       return true;
     }
     RecordRules rules = step.rules();
@@ -290,18 +297,18 @@ final class LeaseCursor {
       }
       step.countWindowRecord();
     }
-    head = new Checked(record.offset(), expiresMillis, key, BacklogCounter.counts(rules, record));
+    unread = new Checked(record.offset(), expiresMillis, key, BacklogCounter.counts(rules, record));
     if (delayed) {
-      part.delay(pass(), Math.min(dueMillis, step.nowMillis() + RecordRules.DELAY_MILLIS_MAX));
+      state.delay(pass(), Math.min(dueMillis, step.nowMillis() + RecordRules.DELAY_MILLIS_MAX));
     }
     return true;
   }
 
   /** Moves the next offset past the checked record, and returns that record. */
   private UnsettledRange pass() {
-    Checked passed = requireNonNull(head);
-    head = null;
-    part.moveNext(passed.offset() + 1);
+    Checked passed = requireNonNull(unread);
+    unread = null;
+    state.moveNext(passed.offset() + 1);
     if (passed.counted()) {
       backlog.passed(passed.offset());
     }
@@ -313,23 +320,23 @@ final class LeaseCursor {
     long lengthMax = step.rules().settings().getLengthMax();
     while (lengthMax >= 0 && backlog.exceeds(step, lengthMax, credit) && step.hasBudget()) {
       admitDue(step);
-      UnsettledRange run =
-          part.window().ready() == 0
+      UnsettledRange range =
+          state.window().ready() == 0
               ? null
-              : part.window().first(each -> each.state() == UnsettledRange.State.READY);
+              : state.window().first(each -> each.state() == UnsettledRange.State.READY);
       UnsettledRange oldest;
-      if (run != null) {
-        oldest = part.window().cutFirst(run, 1);
-      } else if (part.waiting().due() > 0) {
-        WaitingRow due = part.waiting().takeDue(1).getFirst();
+      if (range != null) {
+        oldest = state.window().extractFirst(range, 1);
+      } else if (state.waiting().due() > 0) {
+        WaitingRow due = state.waiting().takeDue(1).getFirst();
         oldest = UnsettledRange.ready(due.offset(), due.deliveries(), due.key(), due.redriven());
-      } else if (head != null) {
+      } else if (unread != null) {
         oldest = pass();
       } else {
         return;
       }
       step.countRead(0);
-      part.bury(step, oldest, DeadLetterReason.DEAD_LETTER_REASON_LENGTH_LIMIT, "");
+      state.deadLetter(step, oldest, DeadLetterReason.DEAD_LETTER_REASON_LENGTH_LIMIT, "");
       var _ = inLog(step);
     }
   }

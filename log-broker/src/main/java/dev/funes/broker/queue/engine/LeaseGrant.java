@@ -33,7 +33,7 @@ final class LeaseGrant {
   private long bytes;
 
   /** The partition that is being read, and its leased records that are not in its window yet. */
-  private @Nullable QueuePartitionState part;
+  private @Nullable QueuePartitionState state;
 
   private @Nullable UnsettledRange open;
   private long openTo;
@@ -74,14 +74,14 @@ final class LeaseGrant {
     return batchedKeys;
   }
 
-  boolean hasRoom() {
+  boolean hasCapacity() {
     return deliveries.size() < recordsMax && bytes < bytesMax;
   }
 
   /** Leases a record that has been removed from its place. */
   void add(QueueStep step, QueuePartitionState from, UnsettledRange taken, LogRecord record) {
-    if (part == null) {
-      part = from;
+    if (state == null) {
+      state = from;
       leaseId = from.newLeaseId();
     }
     if (open != null
@@ -92,12 +92,12 @@ final class LeaseGrant {
       openTo++;
       from.window().reserve(1);
     } else {
-      closeRun();
+      closeRange();
       open = taken.leased(leaseId, holder, deadlineMillis);
       openTo = taken.to();
       from.window().reserve(1);
       if (taken.key() != 0) {
-        closeRun(); // The next record must find the key taken.
+        closeRange(); // The next record must find the key taken.
       }
     }
     if (batchesKeys && taken.key() != 0) {
@@ -123,16 +123,16 @@ final class LeaseGrant {
   }
 
   /** Must follow the last record of each partition. */
-  void endPart() {
-    closeRun();
+  void endPartition() {
+    closeRange();
     batchedKeys.clear();
-    part = null;
+    state = null;
   }
 
-  private void closeRun() {
-    if (open != null && part != null) {
-      part.window().reserve((int) (open.from() - openTo));
-      part.window().add(open.slice(open.from(), openTo));
+  private void closeRange() {
+    if (open != null && state != null) {
+      state.window().reserve((int) (open.from() - openTo));
+      state.window().add(open.slice(open.from(), openTo));
     }
     open = null;
   }

@@ -25,12 +25,12 @@ final class LeaseWaiters {
    */
   private static final long ANNOUNCE_AGAIN_MILLIS = 20;
 
-  private final QueueStateMachine shard;
+  private final QueueStateMachine machine;
   private List<LeaseCall> calls = new ArrayList<>();
   private int rotation;
 
-  LeaseWaiters(QueueStateMachine shard) {
-    this.shard = shard;
+  LeaseWaiters(QueueStateMachine machine) {
+    this.machine = machine;
   }
 
   List<LeaseCall> calls() {
@@ -55,7 +55,7 @@ final class LeaseWaiters {
   long prune(QueueStep step) {
     long credit = 0;
     for (LeaseCall call : calls) {
-      if (!shard.holders().isCurrent(call.holder(), call.epoch())) {
+      if (!machine.holders().isCurrent(call.holder(), call.epoch())) {
         call.failAsReplaced();
       } else if (call.hasWaited() && isTaker(step, call)) {
         credit += call.recordsMax();
@@ -71,12 +71,12 @@ final class LeaseWaiters {
       return;
     }
     Map<LeaseCall, List<Delivery>> served = lease(step);
-    List<QueuePartitionState> stocked = stocked(step);
+    List<QueuePartitionState> withRecords = withRecords(step);
 
-    long unannounced = ready(stocked);
+    long unannounced = ready(withRecords);
     List<LeaseCall> staying = new ArrayList<>();
     for (LeaseCall call : calls) {
-      boolean available = isAvailable(step, call, stocked);
+      boolean available = isAvailable(step, call, withRecords);
       long leftMillis = call.deadlineMillis() - step.elapsedMillis();
       boolean over = leftMillis <= (step.isUnfinished() ? -UNFINISHED_MILLIS_MAX : 0);
       List<Delivery> deliveries = served.getOrDefault(call, List.of());
@@ -84,7 +84,7 @@ final class LeaseWaiters {
           || over
           || isAbandoned(call)
           || (available && call.recordsMax() == 0 && unannounced-- > 0)) {
-        step.answer(
+        step.respond(
             call,
             LeaseRecordsResponse.newBuilder()
                 .addAllDeliveries(deliveries)
@@ -100,20 +100,20 @@ final class LeaseWaiters {
   }
 
   private Map<LeaseCall, List<Delivery>> lease(QueueStep step) {
-    List<QueuePartitionState> stocked = stocked(step);
-    if (stocked.isEmpty()) {
+    List<QueuePartitionState> withRecords = withRecords(step);
+    if (withRecords.isEmpty()) {
       return Map.of();
     }
     Map<LeaseCall, List<Delivery>> served = new HashMap<>();
     List<LeaseCall> takers = calls.stream().filter(call -> isTaker(step, call)).toList();
-    long ready = ready(stocked);
+    long ready = ready(withRecords);
     for (LeaseCall call : takers) {
       LeaseGrant grant =
           call.newGrant(step, Math.max(1, Math.ceilDiv(ready, takers.size() - served.size())));
-      fill(step, call, grant, stocked);
+      fill(step, call, grant, withRecords);
       served.put(call, grant.deliveries());
       ready -= grant.deliveries().size();
-      if (grant.hasRoom() && call.readsAll()) {
+      if (grant.hasCapacity() && call.readsAll()) {
         break; // Nothing is left for the others.
       }
     }
@@ -122,35 +122,35 @@ final class LeaseWaiters {
 
   /** Each grant starts at another partition, so that none is starved. */
   private void fill(
-      QueueStep step, LeaseCall call, LeaseGrant grant, List<QueuePartitionState> stocked) {
-    List<QueuePartitionState> parts =
-        call.readsAll() ? stocked : stocked.stream().filter(call::reads).toList();
+      QueueStep step, LeaseCall call, LeaseGrant grant, List<QueuePartitionState> withRecords) {
+    List<QueuePartitionState> partitions =
+        call.readsAll() ? withRecords : withRecords.stream().filter(call::reads).toList();
     int first = 0;
-    while (first < parts.size() && parts.get(first).partition() < rotation) {
+    while (first < partitions.size() && partitions.get(first).partition() < rotation) {
       first++;
     }
-    for (int i = 0; i < parts.size() && grant.hasRoom(); i++) {
-      QueuePartitionState part = parts.get((first + i) % parts.size());
-      part.front().lease(step, grant);
-      rotation = part.partition() + 1;
+    for (int i = 0; i < partitions.size() && grant.hasCapacity(); i++) {
+      QueuePartitionState state = partitions.get((first + i) % partitions.size());
+      state.cursor().lease(step, grant);
+      rotation = state.partition() + 1;
     }
   }
 
-  private List<QueuePartitionState> stocked(QueueStep step) {
-    List<QueuePartitionState> stocked = new ArrayList<>();
-    for (QueuePartitionState part : shard.parts()) {
-      if (part.front().hasRecord(step)) {
-        stocked.add(part);
+  private List<QueuePartitionState> withRecords(QueueStep step) {
+    List<QueuePartitionState> withRecords = new ArrayList<>();
+    for (QueuePartitionState state : machine.partitions()) {
+      if (state.cursor().hasRecord(step)) {
+        withRecords.add(state);
       }
     }
-    return stocked;
+    return withRecords;
   }
 
   /** An upper bound on the records that can be leased. */
-  private static long ready(List<QueuePartitionState> parts) {
+  private static long ready(List<QueuePartitionState> partitions) {
     long ready = 0;
-    for (QueuePartitionState part : parts) {
-      ready += part.readyBehind() + Math.max(0, part.log().end() - part.next());
+    for (QueuePartitionState state : partitions) {
+      ready += state.readyBehind() + Math.max(0, state.log().end() - state.next());
     }
     return ready;
   }
@@ -159,18 +159,19 @@ final class LeaseWaiters {
     return call.recordsMax() > 0 && mayLease(step, call);
   }
 
-  private boolean isAvailable(QueueStep step, LeaseCall call, List<QueuePartitionState> stocked) {
-    return !stocked.isEmpty()
+  private boolean isAvailable(
+      QueueStep step, LeaseCall call, List<QueuePartitionState> withRecords) {
+    return !withRecords.isEmpty()
         && mayLease(step, call)
-        && (call.readsAll() || stocked.stream().anyMatch(call::reads));
+        && (call.readsAll() || withRecords.stream().anyMatch(call::reads));
   }
 
   private boolean mayLease(QueueStep step, LeaseCall call) {
-    return !isAbandoned(call) && shard.holders().mayLease(step.rules(), call.holder());
+    return !isAbandoned(call) && machine.holders().mayLease(step.rules(), call.holder());
   }
 
   /** True if the call's holder has timed out. */
   private boolean isAbandoned(LeaseCall call) {
-    return !call.holder().isEmpty() && !shard.holders().contains(call.holder());
+    return !call.holder().isEmpty() && !machine.holders().contains(call.holder());
   }
 }

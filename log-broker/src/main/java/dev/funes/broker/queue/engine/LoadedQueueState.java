@@ -19,7 +19,7 @@ final class LoadedQueueState {
   private final EngineContext context;
   private final DataGroup group;
   private final Runnable wake;
-  private final QueueStateMachine shard;
+  private final QueueStateMachine machine;
   private final List<ReplicaLog> logs = new ArrayList<>(1);
   private final ChunkCache cache;
   private final NodeMemory.Share window;
@@ -32,7 +32,7 @@ final class LoadedQueueState {
     ReplicaRows rows = new ReplicaRows(group.rows(), queue.getQueueId());
     this.version =
         rows.version(); // First, so that a change during the load makes the next step conflict.
-    this.shard =
+    this.machine =
         new QueueStateMachine(
             queue,
             context.decoder(),
@@ -47,8 +47,8 @@ final class LoadedQueueState {
     this.deliveries = context.memory().deliveries();
   }
 
-  QueueStateMachine shard() {
-    return shard;
+  QueueStateMachine machine() {
+    return machine;
   }
 
   long version() {
@@ -58,22 +58,23 @@ final class LoadedQueueState {
   /** Runs a step with the queue's current definition. */
   QueueStateMachine.Result step(Queue queue) {
     long elapsedMillis = context.elapsedMillis().getAsLong();
-    shard.alter(queue);
+    machine.alter(queue);
     addPartitions(queue, elapsedMillis);
     logs.forEach(ReplicaLog::open);
     int weight = queue.getSettings().getOrderedByKey() ? NodeMemory.ORDERED_WEIGHT : 1;
     QueueStateMachine.Result result =
-        shard.step(
+        machine.step(
             new QueueStep.Inputs(
                 context.clock().millis(),
                 elapsedMillis,
                 new PhaseTimer(System::nanoTime, UNTIMED_READS),
-                window.room() / weight,
-                deliveries.room(),
+                window.capacity() / weight,
+                deliveries.capacity(),
                 context.replica().view().featureLevel()));
     cache.endStep(result.step());
     deliveries.set(result.step().deliveryBytes());
-    window.set(weight * shard.parts().stream().mapToLong(part -> part.window().size()).sum());
+    window.set(
+        weight * machine.partitions().stream().mapToLong(state -> state.window().size()).sum());
     return result;
   }
 
@@ -97,7 +98,7 @@ final class LoadedQueueState {
       PartitionId id = topic.partition(partitionCount);
       if (view.placement().raftGroupOf(id).equals(group.id())) {
         logs.add(new ReplicaLog(context.replica(), group, id, cache, wake));
-        shard.addPart(id.partition(), logs.getLast(), elapsedMillis);
+        machine.addPartition(id.partition(), logs.getLast(), elapsedMillis);
       }
     }
   }

@@ -31,7 +31,7 @@ final class NodeMemory {
     }
 
     /** Returns the node's remaining capacity, which is negative if it is over the limit. */
-    long room() {
+    long capacity() {
       return totalMax - total.get();
     }
 

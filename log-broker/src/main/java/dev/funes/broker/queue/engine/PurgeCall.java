@@ -31,10 +31,10 @@ final class PurgeCall extends QueueCall<PurgeQueueResponse> {
   }
 
   @Override
-  boolean run(QueueStateMachine shard, QueueStep step) {
+  boolean run(QueueStateMachine machine, QueueStep step) {
     if (ends.isEmpty()) {
       try {
-        if (!scanTails(shard, step)) {
+        if (!scanTails(machine, step)) {
           return false;
         }
       } catch (QueuePartitionLog.UnreadableException e) {
@@ -50,31 +50,31 @@ final class PurgeCall extends QueueCall<PurgeQueueResponse> {
             BrokerErrors.overLimit(
                 ErrorCode.LIMIT_EXCEEDED, "queue", message, OPEN_TRANSACTIONS_MAX));
       }
-      scans.forEach((part, scan) -> skipUnread(step, part, scan));
+      scans.forEach((state, scan) -> skipUnread(step, state, scan));
       resume(step);
     }
-    for (QueuePartitionState part : shard.parts()) {
-      if (!dropRows(step, part, ends.getOrDefault(part.partition(), 0L))) {
+    for (QueuePartitionState state : machine.partitions()) {
+      if (!dropRows(step, state, ends.getOrDefault(state.partition(), 0L))) {
         return false;
       }
     }
-    step.answer(this, PurgeQueueResponse.newBuilder().setCount(count).build());
+    step.respond(this, PurgeQueueResponse.newBuilder().setCount(count).build());
     return true;
   }
 
   /** Pauses the partitions, so that they deliver no record that a scan has counted. */
-  private boolean scanTails(QueueStateMachine shard, QueueStep step) {
+  private boolean scanTails(QueueStateMachine machine, QueueStep step) {
     if (scans.isEmpty()) {
-      for (QueuePartitionState part : shard.parts()) {
-        scans.put(part, new TailScan(step, part));
-        part.front().pause(true);
+      for (QueuePartitionState state : machine.partitions()) {
+        scans.put(state, new TailScan(step, state));
+        state.cursor().pause(true);
       }
     }
     return scans.values().stream().allMatch(scan -> scan.proceed(step));
   }
 
   private void resume(QueueStep step) {
-    scans.keySet().forEach(part -> part.front().pause(false));
+    scans.keySet().forEach(state -> state.cursor().pause(false));
     step.wakeIn(0);
   }
 
@@ -84,38 +84,38 @@ final class PurgeCall extends QueueCall<PurgeQueueResponse> {
     return true;
   }
 
-  private void skipUnread(QueueStep step, QueuePartitionState part, TailScan scan) {
+  private void skipUnread(QueueStep step, QueuePartitionState state, TailScan scan) {
     PurgedTail tail = scan.result();
-    long purgedEarlier = part.purged().replace(tail);
-    count(part, Math.max(0, part.skipTo(scan.from()) + tail.remaining() - purgedEarlier));
-    part.front().reset();
-    step.storeHeads();
-    ends.put(part.partition(), part.next());
+    long purgedEarlier = state.purged().replace(tail);
+    count(state, Math.max(0, state.skipTo(scan.from()) + tail.remaining() - purgedEarlier));
+    state.cursor().reset();
+    step.requireProgressWrite();
+    ends.put(state.partition(), state.next());
   }
 
   /** Waiting records come first, because between two steps they can move into the window. */
-  private boolean dropRows(QueueStep step, QueuePartitionState part, long end) {
-    while (part.waiting().lowestOffset() < end) {
+  private boolean dropRows(QueueStep step, QueuePartitionState state, long end) {
+    while (state.waiting().lowestOffset() < end) {
       if (!step.hasBudget()) {
         return false;
       }
-      List<WaitingRow> slice = part.waiting().scan(0, end, QueueStep.SLICE_RECORDS);
-      slice.forEach(part.waiting()::remove);
-      count(part, slice.size());
+      List<WaitingRow> slice = state.waiting().scan(0, end, QueueStep.SLICE_RECORDS);
+      slice.forEach(state.waiting()::remove);
+      count(state, slice.size());
     }
-    for (UnsettledRange run : List.copyOf(part.window().from(0))) {
-      if ((includeLeased || run.state() != UnsettledRange.State.LEASED) && run.from() < end) {
+    for (UnsettledRange range : List.copyOf(state.window().from(0))) {
+      if ((includeLeased || range.state() != UnsettledRange.State.LEASED) && range.from() < end) {
         if (!step.hasBudget()) {
           return false;
         }
-        count(part, part.window().cut(run, run.from(), Math.min(run.to(), end)).size());
+        count(state, state.window().extract(range, range.from(), Math.min(range.to(), end)).size());
       }
     }
     return true;
   }
 
-  private void count(QueuePartitionState part, long records) {
+  private void count(QueuePartitionState state, long records) {
     count += records;
-    part.countDropped(DropReason.PURGED, records);
+    state.countDropped(DropReason.PURGED, records);
   }
 }

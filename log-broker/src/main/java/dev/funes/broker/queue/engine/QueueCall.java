@@ -41,7 +41,7 @@ abstract class QueueCall<T> {
   }
 
   /** Does as much as the budget allows. Returns false if it must run again in the next step. */
-  abstract boolean run(QueueStateMachine shard, QueueStep step);
+  abstract boolean run(QueueStateMachine machine, QueueStep step);
 
   /**
    * True if the response is valid only while this node leads, which a step without rows does not

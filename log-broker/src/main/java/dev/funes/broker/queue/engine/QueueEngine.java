@@ -105,14 +105,16 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
   public List<QueueStateFigures> figures() {
     List<QueueStateFigures> all = new ArrayList<>();
     for (QueueLeadership leadership : leaderships.all()) {
-      for (QueueRunner shard : leadership.shards()) {
-        QueueRunner.Published published = shard.published();
-        if (published != null && !published.parts().isEmpty()) {
+      for (QueueRunner runner : leadership.runners()) {
+        QueueRunner.Published published = runner.published();
+        if (published != null && !published.partitions().isEmpty()) {
           List<QueuePartition> partitions =
-              published.parts().stream().map(part -> shard.figures().read(part).build()).toList();
+              published.partitions().stream()
+                  .map(snapshot -> runner.figures().read(snapshot).build())
+                  .toList();
           all.add(
               new QueueStateFigures(
-                  shard.queue(), leadership.group().id(), partitions, published.consumerCount()));
+                  runner.queue(), leadership.group().id(), partitions, published.consumerCount()));
         }
       }
     }
@@ -168,11 +170,11 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
           Map<QueueParts, CompletableFuture<Iterator<RenewHoldersResponse.Result>>> results =
               new HashMap<>();
           byQueue.forEach(
-              (parts, renewals) ->
+              (target, renewals) ->
                   results.put(
-                      parts,
+                      target,
                       orIfDeleted(
-                              submit(leadership, parts, new RenewCall(renewals)),
+                              submit(leadership, target, new RenewCall(renewals)),
                               Collections.nCopies(
                                   renewals.size(), RenewHoldersResponse.Result.UNKNOWN_QUEUE))
                           .thenApply(List::iterator)));
@@ -210,9 +212,9 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
           List<CompletableFuture<DescribePartsResponse.Parts>> results =
               request.getQueuesList().stream()
                   .map(
-                      parts ->
+                      target ->
                           orIfDeleted(
-                              describe(leadership, parts),
+                              describe(leadership, target),
                               DescribePartsResponse.Parts.getDefaultInstance()))
                   .toList();
           return allOf(results)
@@ -233,22 +235,22 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
   }
 
   private CompletableFuture<DescribePartsResponse.Parts> describe(
-      QueueLeadership leadership, QueueParts parts) {
-    return find(parts)
-        .thenApply(leadership::shard)
+      QueueLeadership leadership, QueueParts target) {
+    return find(target)
+        .thenApply(leadership::runner)
         .thenCompose(
-            shard ->
-                shard
+            runner ->
+                runner
                     .submit(new DescribeCall())
                     .thenApplyAsync(
                         described -> {
                           DescribePartsResponse.Parts.Builder response =
                               described.consumers().toBuilder()
                                   .setConsumersIncomplete(
-                                      leadership.awaitsConsumers(shard.queue()));
-                          for (QueuePartitionFigures part : described.parts()) {
-                            QueuePartition.Builder partition = shard.figures().read(part);
-                            Optional.ofNullable(described.blockingKeys().get(part.partition()))
+                                      leadership.awaitsConsumers(runner.queue()));
+                          for (QueuePartitionFigures snapshot : described.partitions()) {
+                            QueuePartition.Builder partition = runner.figures().read(snapshot);
+                            Optional.ofNullable(described.blockingKeys().get(snapshot.partition()))
                                 .ifPresent(partition::setBlockingKey);
                             response.addPartitions(partition);
                           }
@@ -257,18 +259,18 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
                         context.fetches()));
   }
 
-  private <T> CompletableFuture<T> submit(QueueParts parts, QueueCall<T> call) {
-    return asLeader(parts.getRaftGroup(), leadership -> submit(leadership, parts, call));
+  private <T> CompletableFuture<T> submit(QueueParts target, QueueCall<T> call) {
+    return asLeader(target.getRaftGroup(), leadership -> submit(leadership, target, call));
   }
 
   /** Returns the call's own future, so that the state machine notices a cancellation. */
   private <T> CompletableFuture<T> submit(
-      QueueLeadership leadership, QueueParts parts, QueueCall<T> call) {
+      QueueLeadership leadership, QueueParts target, QueueCall<T> call) {
     var _ =
-        find(parts)
+        find(target)
             .thenAccept(
                 queue -> {
-                  var _ = leadership.shard(queue).submit(call);
+                  var _ = leadership.runner(queue).submit(call);
                 })
             .exceptionally(
                 failure -> {
@@ -278,8 +280,8 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
     return call.result();
   }
 
-  private CompletableFuture<Queue> find(QueueParts parts) {
-    return context.queues().find(parts.getQueue(), parts.getQueueId());
+  private CompletableFuture<Queue> find(QueueParts target) {
+    return context.queues().find(target.getQueue(), target.getQueueId());
   }
 
   private <T> CompletableFuture<T> asLeader(
@@ -294,12 +296,12 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
   private long retentionFloor(long queueId, PartitionId partition) {
     QueueLeadership leadership =
         leaderships.find(context.replica().placement().raftGroupOf(partition));
-    QueueRunner shard = leadership == null ? null : leadership.find(queueId);
-    QueueRunner.Published published = shard == null ? null : shard.published();
+    QueueRunner runner = leadership == null ? null : leadership.find(queueId);
+    QueueRunner.Published published = runner == null ? null : runner.published();
     return published == null
         ? RetentionFloor.UNKNOWN
-        : published.parts().stream()
-            .filter(part -> part.partition() == partition.partition())
+        : published.partitions().stream()
+            .filter(snapshot -> snapshot.partition() == partition.partition())
             .mapToLong(QueuePartitionFigures::heldOffset)
             .findAny()
             .orElse(RetentionFloor.UNKNOWN);

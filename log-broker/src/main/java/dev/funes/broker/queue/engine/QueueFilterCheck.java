@@ -13,39 +13,39 @@ final class QueueFilterCheck {
   private QueueFilterCheck() {}
 
   /** Returns false after it has counted the record as dropped, or made it a dead letter. */
-  static boolean admits(QueueStep step, QueuePartitionState part, LogRecord record) {
+  static boolean admits(QueueStep step, QueuePartitionState state, LogRecord record) {
     try {
-      switch (step.rules().evaluate(part.partition(), record)) {
+      switch (step.rules().evaluate(state.partition(), record)) {
         case MATCH -> {
           return true;
         }
-        case NO_MATCH -> part.countDropped(DropReason.FILTERED, step.rules().isRouter() ? 0 : 1);
-        case ERROR -> part.countDropped(DropReason.FILTER_ERROR, 1);
+        case NO_MATCH -> state.countDropped(DropReason.FILTERED, step.rules().isRouter() ? 0 : 1);
+        case ERROR -> state.countDropped(DropReason.FILTER_ERROR, 1);
         case UNDECODABLE ->
             reject(
                 step,
-                part,
+                state,
                 record,
                 "the filter cannot decode the value with the current schema of the topic");
       }
     } catch (FilterCostException e) {
-      reject(step, part, record, String.valueOf(e.getMessage()));
+      reject(step, state, record, String.valueOf(e.getMessage()));
     }
     return false;
   }
 
   /** Predicts {@link #admits}, and changes nothing. */
-  static boolean wouldAdmit(QueueStep step, QueuePartitionState part, LogRecord record) {
+  static boolean wouldAdmit(QueueStep step, QueuePartitionState state, LogRecord record) {
     try {
-      return step.rules().evaluate(part.partition(), record) == Filter.Result.MATCH;
+      return step.rules().evaluate(state.partition(), record) == Filter.Result.MATCH;
     } catch (FilterCostException e) {
       return false;
     }
   }
 
   private static void reject(
-      QueueStep step, QueuePartitionState part, LogRecord record, String why) {
-    part.bury(
+      QueueStep step, QueuePartitionState state, LogRecord record, String why) {
+    state.deadLetter(
         step,
         UnsettledRange.ready(record.offset(), 0, step.rules().key(record), false),
         DeadLetterReason.DEAD_LETTER_REASON_REJECTED,

@@ -30,7 +30,7 @@ final class QueueLeadership {
   private final DataGroup group;
   private final int number;
   private final long startMillis;
-  private final Map<Long, QueueRunner> shards = new ConcurrentHashMap<>();
+  private final Map<Long, QueueRunner> runners = new ConcurrentHashMap<>();
   private final AtomicBoolean ended = new AtomicBoolean();
 
   /** The read barriers in flight. Without a leader they would only end with their timeout. */
@@ -50,21 +50,21 @@ final class QueueLeadership {
     return group;
   }
 
-  Collection<QueueRunner> shards() {
-    return shards.values();
+  Collection<QueueRunner> runners() {
+    return runners.values();
   }
 
   @Nullable QueueRunner find(long queueId) {
-    return shards.get(queueId);
+    return runners.get(queueId);
   }
 
-  QueueRunner shard(Queue queue) {
-    QueueRunner shard =
-        shards.computeIfAbsent(queue.getQueueId(), _ -> new QueueRunner(context, this, queue));
+  QueueRunner runner(Queue queue) {
+    QueueRunner runner =
+        runners.computeIfAbsent(queue.getQueueId(), _ -> new QueueRunner(context, this, queue));
     if (context.queues().byId(queue.getQueueId()) == null) {
       remove(queue); // Its deletion may have been announced already.
     }
-    return shard;
+    return runner;
   }
 
   boolean isCurrent() {
@@ -94,7 +94,7 @@ final class QueueLeadership {
                   if (failure == null) {
                     readyElapsedMillis = context.elapsedMillis().getAsLong();
                     ready = true;
-                    shards().forEach(QueueRunner::wake);
+                    runners().forEach(QueueRunner::wake);
                     context.queues().all().values().forEach(this::refresh);
                   } else {
                     context.timer().after("load queues", RETRY_MILLIS, this::start);
@@ -109,15 +109,15 @@ final class QueueLeadership {
     Topic topic = view.topic(queue.getTopicId());
     if (topic != null
         && topic.partitions().anyMatch(id -> view.placement().raftGroupOf(id).equals(group.id()))) {
-      shard(queue).wake();
+      runner(queue).wake();
     }
   }
 
   /** Fails the calls of a deleted queue. The replica deletes its rows. */
   void remove(Queue queue) {
-    QueueRunner shard = shards.remove(queue.getQueueId());
-    if (shard != null) {
-      shard.wake();
+    QueueRunner runner = runners.remove(queue.getQueueId());
+    if (runner != null) {
+      runner.wake();
     }
   }
 
@@ -125,7 +125,7 @@ final class QueueLeadership {
   void end() {
     if (!ended.getAndSet(true)) {
       barriers.values().forEach(each -> each.cancel(false));
-      shards().forEach(QueueRunner::wake);
+      runners().forEach(QueueRunner::wake);
     }
   }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 record QueuePartitionFigures(
     int partition,
-    QueueProgress head,
+    QueueProgress progress,
     long readyBehind,
     long leased,
     long delayed,

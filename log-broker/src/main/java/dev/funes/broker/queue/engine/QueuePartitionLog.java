@@ -13,7 +13,7 @@ interface QueuePartitionLog {
   /** The independent positions at which a queue reads. Each may cache decoded records. */
   enum Cursor {
     /** At the first unread record. */
-    HEAD,
+    NEXT,
     /** At records that were read before. */
     BEHIND,
     /** Where the unread records are being counted. */

@@ -9,13 +9,13 @@ import java.util.List;
  * record of the partition is leased until then.
  */
 final class QueuePartitionRewind {
-  private final QueuePartitionState part;
+  private final QueuePartitionState state;
   private QueueProgress.Clearing clearing;
   private long waitingFrom;
   private long deadFrom;
 
-  QueuePartitionRewind(QueuePartitionState part, QueueProgress.Clearing clearing) {
-    this.part = part;
+  QueuePartitionRewind(QueuePartitionState state, QueueProgress.Clearing clearing) {
+    this.state = state;
     this.clearing = clearing;
   }
 
@@ -31,7 +31,7 @@ final class QueuePartitionRewind {
   long clearsFrom() {
     return switch (clearing) {
       case NONE -> Long.MAX_VALUE;
-      case FROM_NEXT -> part.next();
+      case FROM_NEXT -> state.next();
       case ALL_UNSETTLED -> 0;
     };
   }
@@ -42,22 +42,23 @@ final class QueuePartitionRewind {
    * @param skip true to continue exactly at the offset, and to drop the unsettled records before it
    */
   void begin(QueueStep step, long offset, boolean skip) {
-    long start = part.log().start();
-    long target = Math.clamp(offset, start, Math.max(start, part.log().end()));
-    step.storeHeads(); // The response reports the next offset.
+    long start = state.log().start();
+    long target = Math.clamp(offset, start, Math.max(start, state.log().end()));
+    step.requireProgressWrite(); // The response reports the next offset.
     long purged =
-        part.purged()
+        state
+            .purged()
             .replace(
-                skip || offset <= part.next()
+                skip || offset <= state.next()
                     ? PurgedTail.NONE
-                    : part.purged().tail().before(offset));
-    part.front().reset();
-    if (skip || (target < part.next() && offset < part.next())) {
+                    : state.purged().tail().before(offset));
+    state.cursor().reset();
+    if (skip || (target < state.next() && offset < state.next())) {
       clearing = skip ? QueueProgress.Clearing.ALL_UNSETTLED : QueueProgress.Clearing.FROM_NEXT;
       waitingFrom = 0;
       deadFrom = 0;
-      part.countDropped(DropReason.SKIPPED, part.skipTo(target) - purged);
-      part.moveNext(target);
+      state.countDropped(DropReason.SKIPPED, state.skipTo(target) - purged);
+      state.moveNext(target);
       step.wakeIn(0);
     }
   }
@@ -65,21 +66,22 @@ final class QueuePartitionRewind {
   /** Deletes as many rows as the budget allows. */
   void proceed(QueueStep step) {
     while (isClearing() && step.hasBudget()) {
-      if (!clearRun() && !clearWaiting() && !clearDead()) {
+      if (!clearRange() && !clearWaiting() && !clearDead()) {
         clearing = QueueProgress.Clearing.NONE;
         step.wakeIn(0);
       }
     }
   }
 
-  private boolean clearRun() {
-    Iterator<UnsettledRange> runs = part.window().from(clearsFrom()).iterator();
-    if (!runs.hasNext()) {
+  private boolean clearRange() {
+    Iterator<UnsettledRange> ranges = state.window().from(clearsFrom()).iterator();
+    if (!ranges.hasNext()) {
       return false;
     }
-    UnsettledRange run = runs.next();
-    UnsettledRange cut = part.window().cut(run, Math.max(run.from(), clearsFrom()), run.to());
-    part.countDropped(DropReason.SKIPPED, Math.min(cut.to(), part.next()) - cut.from());
+    UnsettledRange range = ranges.next();
+    UnsettledRange removed =
+        state.window().extract(range, Math.max(range.from(), clearsFrom()), range.to());
+    state.countDropped(DropReason.SKIPPED, Math.min(removed.to(), state.next()) - removed.from());
     return true;
   }
 
@@ -88,20 +90,23 @@ final class QueuePartitionRewind {
       return false;
     }
     List<WaitingRow> slice =
-        part.waiting()
+        state
+            .waiting()
             .scan(Math.max(waitingFrom, clearsFrom()), Long.MAX_VALUE, QueueStep.SLICE_RECORDS);
-    slice.forEach(part.waiting()::remove);
-    part.countDropped(
-        DropReason.SKIPPED, slice.stream().filter(each -> each.offset() < part.next()).count());
+    slice.forEach(state.waiting()::remove);
+    state.countDropped(
+        DropReason.SKIPPED, slice.stream().filter(each -> each.offset() < state.next()).count());
     waitingFrom = slice.isEmpty() ? Long.MAX_VALUE : slice.getLast().offset() + 1;
     return !slice.isEmpty();
   }
 
   private boolean clearDead() {
     List<DeadLetterRow> slice =
-        part.dead().scan(Math.max(deadFrom, part.next()), Long.MAX_VALUE, QueueStep.SLICE_RECORDS);
+        state
+            .dead()
+            .scan(Math.max(deadFrom, state.next()), Long.MAX_VALUE, QueueStep.SLICE_RECORDS);
     for (DeadLetterRow dead : slice) {
-      part.dead().remove(dead);
+      state.dead().remove(dead);
       deadFrom = dead.offset() + 1;
     }
     return !slice.isEmpty();

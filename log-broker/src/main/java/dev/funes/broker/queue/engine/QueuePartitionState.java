@@ -37,7 +37,7 @@ import java.util.function.UnaryOperator;
  * in {@link DeadRows}, and done ones have no row.
  */
 final class QueuePartitionState {
-  private static final long LAZY_HEAD_MILLIS = 1_000;
+  private static final long LAZY_PROGRESS_MILLIS = 1_000;
 
   /** A partition may have this many records in its window even when the node's windows are full. */
   private static final int WINDOW_RECORDS_MIN = 16;
@@ -49,7 +49,7 @@ final class QueuePartitionState {
   private final WaitingRows waiting;
   private final DeadRows dead;
   private final PurgedRow purged;
-  private final LeaseCursor front = new LeaseCursor(this);
+  private final LeaseCursor cursor = new LeaseCursor(this);
   private final QueuePartitionRewind rewind;
   private final Map<DropReason, Long> dropped = new EnumMap<>(DropReason.class);
   private QueueProgress stored;
@@ -63,8 +63,8 @@ final class QueuePartitionState {
 
   /** Loads the state. It starts at the given offset if it has no rows yet. */
   QueuePartitionState(int partition, QueuePartitionLog log, RowDraft rows, long startOffset) {
-    byte[] row = rows.get(RowKeys.of(partition, RowKeys.HEAD));
-    this.stored = row == null ? QueueProgress.startingAt(startOffset) : RowValues.head(row);
+    byte[] row = rows.get(RowKeys.of(partition, RowKeys.PROGRESS));
+    this.stored = row == null ? QueueProgress.startingAt(startOffset) : RowValues.progress(row);
     this.partition = partition;
     this.log = log;
     this.rows = rows;
@@ -106,8 +106,8 @@ final class QueuePartitionState {
     return purged;
   }
 
-  LeaseCursor front() {
-    return front;
+  LeaseCursor cursor() {
+    return cursor;
   }
 
   QueuePartitionRewind rewind() {
@@ -153,7 +153,7 @@ final class QueuePartitionState {
     if (next < start) {
       countLost(DropReason.REMOVED, start - next);
       moveNext(start);
-      front.reset();
+      cursor.reset();
     }
   }
 
@@ -169,7 +169,7 @@ final class QueuePartitionState {
     boolean mayBeCompacted = !log.hasTransactions() || log.generation() > 0;
     countDropped(DropReason.COMPACTED, mayBeCompacted ? offset - next - records : 0);
     moveNext(offset);
-    front.reset();
+    cursor.reset();
     return records;
   }
 
@@ -179,48 +179,49 @@ final class QueuePartitionState {
   }
 
   /** Returns how many more records the window may take. */
-  int room(QueueStep step) {
+  int capacity(QueueStep step) {
     int size = window.size();
     return (int)
         Math.min(
             UnsettledWindow.RECORDS_MAX - size,
-            Math.max(Math.max(0, WINDOW_RECORDS_MIN - size), step.windowRoom()));
+            Math.max(Math.max(0, WINDOW_RECORDS_MIN - size), step.windowCapacity()));
   }
 
   /** Makes dead letters of records that have been removed from their place. */
-  void bury(QueueStep step, UnsettledRange run, DeadLetterReason reason, String detail) {
-    deadTotal += run.size();
+  void deadLetter(QueueStep step, UnsettledRange range, DeadLetterReason reason, String detail) {
+    deadTotal += range.size();
     if (!step.rules().keepsDeadLetters(reason)) {
-      countDropped(DropReason.of(reason), run.size());
+      countDropped(DropReason.of(reason), range.size());
       return;
     }
-    for (long offset = run.from(); offset < run.to(); offset++) {
+    for (long offset = range.from(); offset < range.to(); offset++) {
       dead.add(
-          new DeadLetterRow(offset, reason, detail, run.deliveries(), step.nowMillis(), run.key()));
+          new DeadLetterRow(
+              offset, reason, detail, range.deliveries(), step.nowMillis(), range.key()));
     }
   }
 
   /**
    * Delays records that have been removed from their place. A key keeps blocking its successors.
    */
-  void delay(UnsettledRange run, long dueMillis) {
-    if (run.key() != 0) {
-      window.add(run.delayed(dueMillis));
+  void delay(UnsettledRange range, long dueMillis) {
+    if (range.key() != 0) {
+      window.add(range.delayed(dueMillis));
       return;
     }
-    for (long offset = run.from(); offset < run.to(); offset++) {
-      waiting.add(new WaitingRow(offset, dueMillis, run.deliveries(), 0, run.redriven()));
+    for (long offset = range.from(); offset < range.to(); offset++) {
+      waiting.add(new WaitingRow(offset, dueMillis, range.deliveries(), 0, range.redriven()));
     }
   }
 
   /** Puts back records whose delivery has failed, unless it was their last one. */
-  void retry(QueueStep step, UnsettledRange run, long delayMillis) {
-    if (step.rules().isLastDelivery(run.deliveries())) {
-      bury(step, run, DeadLetterReason.DEAD_LETTER_REASON_DELIVERY_LIMIT, "");
+  void retry(QueueStep step, UnsettledRange range, long delayMillis) {
+    if (step.rules().isLastDelivery(range.deliveries())) {
+      deadLetter(step, range, DeadLetterReason.DEAD_LETTER_REASON_DELIVERY_LIMIT, "");
     } else if (delayMillis > 0) {
-      delay(run, step.nowMillis() + Math.min(delayMillis, RecordRules.DELAY_MILLIS_MAX));
+      delay(range, step.nowMillis() + Math.min(delayMillis, RecordRules.DELAY_MILLIS_MAX));
     } else {
-      window.add(run);
+      window.add(range);
     }
   }
 
@@ -238,19 +239,20 @@ final class QueuePartitionState {
     List<UnsettledRange> held =
         window.from(0).stream()
             .filter(
-                run ->
-                    run.state() == UnsettledRange.State.LEASED
-                        && run.leaseId() > afterLeaseId
-                        && run.holder().equals(holder))
+                range ->
+                    range.state() == UnsettledRange.State.LEASED
+                        && range.leaseId() > afterLeaseId
+                        && range.holder().equals(holder))
             .toList();
-    for (UnsettledRange run : held) {
-      for (long from = run.from(); from < run.to(); from += QueueStep.SLICE_RECORDS) {
+    for (UnsettledRange range : held) {
+      for (long from = range.from(); from < range.to(); from += QueueStep.SLICE_RECORDS) {
         if (!step.hasBudget()) {
           return false;
         }
         retry(
             step,
-            ending.apply(window.cutFirst(run.slice(from, run.to()), QueueStep.SLICE_RECORDS)),
+            ending.apply(
+                window.extractFirst(range.slice(from, range.to()), QueueStep.SLICE_RECORDS)),
             0);
       }
     }
@@ -259,12 +261,12 @@ final class QueuePartitionState {
 
   /** Ends the leases and delays whose time has come. */
   void advanceTime(QueueStep step) {
-    UnsettledRange run = window.firstTimed();
+    UnsettledRange range = window.firstTimed();
     for (;
-        run != null && run.millis() <= step.nowMillis() && step.hasBudget();
-        run = window.firstTimed()) {
-      UnsettledRange ended = window.cutFirst(run, QueueStep.SLICE_RECORDS);
-      if (run.state() == UnsettledRange.State.LEASED) {
+        range != null && range.millis() <= step.nowMillis() && step.hasBudget();
+        range = window.firstTimed()) {
+      UnsettledRange ended = window.extractFirst(range, QueueStep.SLICE_RECORDS);
+      if (range.state() == UnsettledRange.State.LEASED) {
         retry(step, ended.expired(), 0);
       } else {
         window.add(ended.released());
@@ -280,37 +282,39 @@ final class QueuePartitionState {
     if (timed != null) {
       step.wakeAt(timed.millis());
     }
-    if (!head().withProgress(stored.next(), stored.dropped()).equals(stored)) {
-      step.storeHeads();
+    if (!progress().withProgress(stored.next(), stored.dropped()).equals(stored)) {
+      step.requireProgressWrite();
     } else if (next != stored.next()) {
-      long leftMillis = storedMillis + LAZY_HEAD_MILLIS - step.elapsedMillis();
+      long leftMillis = storedMillis + LAZY_PROGRESS_MILLIS - step.elapsedMillis();
       if (leftMillis <= 0) {
-        step.storeHeads();
+        step.requireProgressWrite();
       } else {
         step.wakeIn(leftMillis);
       }
     }
   }
 
-  void storeHead(QueueStep step) {
+  void storeProgress(QueueStep step) {
     purged.store();
-    QueueProgress head = head();
-    if (!head.equals(stored)) {
+    QueueProgress progress = progress();
+    if (!progress.equals(stored)) {
       QueueProgress written =
-          step.hasFeature(FeatureLevel.DROP_COUNTS) ? head : head.withProgress(next, Map.of());
-      rows.put(RowKeys.of(partition, RowKeys.HEAD), RowValues.of(written));
-      stored = head;
+          step.hasFeature(FeatureLevel.DROP_COUNTS)
+              ? progress
+              : progress.withProgress(next, Map.of());
+      rows.put(RowKeys.of(partition, RowKeys.PROGRESS), RowValues.of(written));
+      stored = progress;
       storedMillis = step.elapsedMillis();
     }
   }
 
   QueuePartitionFigures figures() {
     UnsettledRange first = window.first(_ -> true);
-    UnsettledRange oldest = window.first(run -> run.state() != UnsettledRange.State.DELAYED);
+    UnsettledRange oldest = window.first(range -> range.state() != UnsettledRange.State.DELAYED);
     long unsettled = Math.min(waiting.lowestOffset(), first == null ? next : first.from());
     return new QueuePartitionFigures(
         partition,
-        head(),
+        progress(),
         readyBehind(),
         window.leased(),
         window.size() + waiting.count() - readyBehind() - window.leased(),
@@ -318,11 +322,11 @@ final class QueuePartitionState {
         Math.min(unsettled, next),
         Math.min(Math.min(unsettled, dead.lowestOffset()), stored.next()),
         purged.tail().remaining(),
-        front.problem(),
+        cursor.problem(),
         dead.forwardingProblem());
   }
 
-  private QueueProgress head() {
+  private QueueProgress progress() {
     return new QueueProgress(
         next,
         leaseId,

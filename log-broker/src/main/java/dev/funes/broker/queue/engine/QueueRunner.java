@@ -25,7 +25,7 @@ final class QueueRunner {
   private static final long RETRY_MILLIS = 1_000;
 
   /** The state after the last applied step. */
-  record Published(List<QueuePartitionFigures> parts, int consumerCount) {}
+  record Published(List<QueuePartitionFigures> partitions, int consumerCount) {}
 
   private final EngineContext context;
   private final QueueLeadership leadership;
@@ -112,11 +112,11 @@ final class QueueRunner {
     if (loaded == null) {
       loaded = new LoadedQueueState(context, leadership.group(), queue, this::wake);
     }
-    LoadedQueueState shard = loaded;
-    takeInbox().forEach(shard.shard()::submit);
-    QueueStateMachine.Result result = shard.step(queue);
+    LoadedQueueState state = loaded;
+    takeInbox().forEach(state.machine()::submit);
+    QueueStateMachine.Result result = state.step(queue);
     if (result.changes().isEmpty()) {
-      endTurn(respond(shard, result.step(), shard.version()));
+      endTurn(respond(state, result.step(), state.version()));
       return;
     }
     var _ =
@@ -124,22 +124,22 @@ final class QueueRunner {
                 leadership.group()::propose,
                 this::isSoleWriter,
                 queueId,
-                shard.version(),
+                state.version(),
                 result.changes())
             .thenAccept(
-                written -> execute(() -> guarded(() -> written(shard, result.step(), written))));
+                written -> execute(() -> guarded(() -> written(state, result.step(), written))));
   }
 
-  private void written(LoadedQueueState shard, QueueStep step, StepWriter.Result result) {
+  private void written(LoadedQueueState state, QueueStep step, StepWriter.Result result) {
     switch (result) {
       case StepWriter.Applied(long version) -> {
-        if (turns.end(respond(shard, step, version))) {
+        if (turns.end(respond(state, step, version))) {
           turn(); // This task is new on its thread, so it has not kept others waiting.
         }
       }
       case StepWriter.Failed(boolean maybeApplied) -> {
         BrokerError error = interruption();
-        shard.shard().answered().forEach(call -> call.fail(error, maybeApplied));
+        state.machine().responding().forEach(call -> call.fail(error, maybeApplied));
         unload(error);
         endTurn(RETRY_MILLIS);
       }
@@ -147,24 +147,26 @@ final class QueueRunner {
   }
 
   /** Publishes an applied step and sends its responses. Returns when the next step is due. */
-  private long respond(LoadedQueueState shard, QueueStep step, long version) {
-    boolean wrote = version != shard.version();
-    shard.applied(version);
-    List<QueuePartitionFigures> parts = shard.shard().figures();
+  private long respond(LoadedQueueState state, QueueStep step, long version) {
+    boolean wrote = version != state.version();
+    state.applied(version);
+    List<QueuePartitionFigures> partitions = state.machine().figures();
     published =
         new Published(
-            parts,
-            shard.shard().part(0) == null ? 0 : shard.shard().holders().subscribers().size());
-    queuedCalls = shard.shard().queuedCalls();
+            partitions,
+            state.machine().partition(0) == null
+                ? 0
+                : state.machine().holders().subscribers().size());
+    queuedCalls = state.machine().queuedCalls();
     failing = false;
-    for (QueueCall<?> call : shard.shard().takeAnswered()) {
+    for (QueueCall<?> call : state.machine().takeResponding()) {
       if (wrote || !call.needsLeadership()) {
         complete(call);
       } else {
         confirmAndComplete(call);
       }
     }
-    notices.report(step, parts, context.deadLetters());
+    notices.report(step, partitions, context.deadLetters());
     return step.wakeMillis() == QueueStep.NO_WAKE
         ? QueueStep.NO_WAKE
         : step.wakeMillis() - (context.elapsedMillis().getAsLong() - step.elapsedMillis());
@@ -219,14 +221,14 @@ final class QueueRunner {
   }
 
   private void unload(BrokerError error) {
-    LoadedQueueState shard = loaded;
+    LoadedQueueState state = loaded;
     loaded = null;
     published = null;
     queuedCalls = 0;
-    if (shard != null) {
-      shard.close();
-      shard.shard().answered().forEach(call -> call.fail(error, true));
-      shard.shard().unanswered().forEach(call -> call.fail(error, false));
+    if (state != null) {
+      state.close();
+      state.machine().responding().forEach(call -> call.fail(error, true));
+      state.machine().pendingCalls().forEach(call -> call.fail(error, false));
     }
   }
 

@@ -23,12 +23,12 @@ final class QueueStateMachine {
   private final RowDraft rows;
   private final LeaseHolders holders;
   private final LeaseWaiters waiters = new LeaseWaiters(this);
-  private final NavigableMap<Integer, QueuePartitionState> parts = new TreeMap<>();
+  private final NavigableMap<Integer, QueuePartitionState> partitions = new TreeMap<>();
 
   /** The calls that have not finished, in the order of their arrival. */
   private List<QueueCall<?>> calls = new ArrayList<>();
 
-  private List<QueueCall<?>> answered = new ArrayList<>();
+  private List<QueueCall<?>> responding = new ArrayList<>();
   private RecordRules rules;
 
   /** The partition that gets the budget first in the next step. */
@@ -53,21 +53,22 @@ final class QueueStateMachine {
     return waiters;
   }
 
-  Collection<QueuePartitionState> parts() {
-    return parts.values();
+  Collection<QueuePartitionState> partitions() {
+    return partitions.values();
   }
 
-  @Nullable QueuePartitionState part(int partition) {
-    return parts.get(partition);
+  @Nullable QueuePartitionState partition(int partition) {
+    return partitions.get(partition);
   }
 
   /** Loads a partition. */
-  void addPart(int partition, QueuePartitionLog log, long elapsedMillis) {
+  void addPartition(int partition, QueuePartitionLog log, long elapsedMillis) {
     Queue queue = rules.queue();
     long start = partition < queue.getStartOffsetsCount() ? queue.getStartOffsets(partition) : 0;
-    QueuePartitionState part = new QueuePartitionState(partition, log, rows, start);
-    parts.put(partition, part);
-    part.window()
+    QueuePartitionState state = new QueuePartitionState(partition, log, rows, start);
+    partitions.put(partition, state);
+    state
+        .window()
         .leasedByHolder()
         .keySet()
         .forEach(holder -> holders.expect(holder, elapsedMillis));
@@ -76,7 +77,7 @@ final class QueueStateMachine {
   void alter(Queue queue) {
     if (!queue.equals(rules.queue())) {
       rules = rules.with(queue);
-      parts().forEach(part -> part.front().reset());
+      partitions().forEach(state -> state.cursor().reset());
     }
   }
 
@@ -85,19 +86,19 @@ final class QueueStateMachine {
   }
 
   /** The calls whose responses wait for the last step. */
-  List<QueueCall<?>> answered() {
-    return answered;
+  List<QueueCall<?>> responding() {
+    return responding;
   }
 
   /** Returns the calls to complete, once the last step is applied. */
-  List<QueueCall<?>> takeAnswered() {
-    List<QueueCall<?>> taken = answered;
-    answered = new ArrayList<>();
+  List<QueueCall<?>> takeResponding() {
+    List<QueueCall<?>> taken = responding;
+    responding = new ArrayList<>();
     return taken;
   }
 
   /** Returns the calls that have no response yet. */
-  List<QueueCall<?>> unanswered() {
+  List<QueueCall<?>> pendingCalls() {
     return Stream.<QueueCall<?>>concat(calls.stream(), waiters.calls().stream()).toList();
   }
 
@@ -107,52 +108,52 @@ final class QueueStateMachine {
   }
 
   List<QueuePartitionFigures> figures() {
-    return parts().stream().map(QueuePartitionState::figures).toList();
+    return partitions().stream().map(QueuePartitionState::figures).toList();
   }
 
   Result step(QueueStep.Inputs inputs) {
-    QueueStep step = new QueueStep(inputs, rules, rows, answered);
-    parts().forEach(part -> part.log().follow(true));
+    QueueStep step = new QueueStep(inputs, rules, rows, responding);
+    partitions().forEach(state -> state.log().follow(true));
     step.beginPhase();
     if (runCalls(step, QueueCall.Phase.ORDERED)) { // Otherwise a renewal may be among the rest.
       holders.expire(
           step,
           holder ->
-              parts().stream()
-                  .allMatch(part -> part.release(step, holder, 0, UnsettledRange::expired)));
+              partitions().stream()
+                  .allMatch(state -> state.release(step, holder, 0, UnsettledRange::expired)));
     }
 
     step.beginPhase();
     List<QueuePartitionState> inTurn = inTurn();
     long credit = waiters.prune(step);
-    for (QueuePartitionState part : inTurn) {
-      if (!part.rewind().isClearing()) {
-        part.advanceTime(step);
-        part.front().tidy(step, credit);
+    for (QueuePartitionState state : inTurn) {
+      if (!state.rewind().isClearing()) {
+        state.advanceTime(step);
+        state.cursor().removeIneligible(step, credit);
       }
     }
 
     step.beginPhase();
     waiters.serve(step);
-    if (!answered.isEmpty() || credit > 0) {
-      inTurn.forEach(part -> part.front().tidy(step, 0));
+    if (!responding.isEmpty() || credit > 0) {
+      inTurn.forEach(state -> state.cursor().removeIneligible(step, 0));
     }
 
     step.beginPhase();
-    parts().forEach(part -> part.rewind().proceed(step));
-    if (parts().stream().noneMatch(part -> part.rewind().isClearing())) {
+    partitions().forEach(state -> state.rewind().proceed(step));
+    if (partitions().stream().noneMatch(state -> state.rewind().isClearing())) {
       var _ = runCalls(step, QueueCall.Phase.SLICED);
     }
     inTurn.forEach(
-        part -> part.countDropped(DropReason.DEAD_LETTER_EXPIRED, part.dead().expire(step)));
+        state -> state.countDropped(DropReason.DEAD_LETTER_EXPIRED, state.dead().expire(step)));
     var _ = runCalls(step, QueueCall.Phase.READ);
 
     holders.flush(step);
-    parts().forEach(part -> part.flush(step));
+    partitions().forEach(state -> state.flush(step));
     // Not earlier, or the waiting calls would miss a record that is appended during the step.
-    parts().forEach(part -> part.log().follow(part.front().awaitsAppend(step)));
-    if (step.storesHeads() || rows.isChanged()) {
-      parts().forEach(part -> part.storeHead(step));
+    partitions().forEach(state -> state.log().follow(state.cursor().awaitsAppend(step)));
+    if (step.requiresProgressWrite() || rows.isChanged()) {
+      partitions().forEach(state -> state.storeProgress(step));
     }
     return new Result(step, rows.take());
   }
@@ -175,8 +176,8 @@ final class QueueStateMachine {
   }
 
   private List<QueuePartitionState> inTurn() {
-    List<QueuePartitionState> inTurn = new ArrayList<>(parts.tailMap(firstPartition).values());
-    inTurn.addAll(parts.headMap(firstPartition).values());
+    List<QueuePartitionState> inTurn = new ArrayList<>(partitions.tailMap(firstPartition).values());
+    inTurn.addAll(partitions.headMap(firstPartition).values());
     firstPartition = inTurn.isEmpty() ? 0 : inTurn.getFirst().partition() + 1;
     return inTurn;
   }

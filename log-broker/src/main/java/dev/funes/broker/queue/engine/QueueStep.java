@@ -26,22 +26,22 @@ final class QueueStep {
    *
    * @param nowMillis the wall clock, for times that are stored
    * @param elapsedMillis a monotonic clock, for timeouts
-   * @param stopwatch limits the time of each phase
-   * @param windowRoom how many records the windows of the node may still take
-   * @param deliveryRoom how many bytes of records the node may still hold for responses
+   * @param phaseTimer limits the time of each phase
+   * @param windowCapacity how many records the windows of the node may still take
+   * @param deliveryCapacity how many bytes of records the node may still hold for responses
    */
   record Inputs(
       long nowMillis,
       long elapsedMillis,
-      PhaseTimer stopwatch,
-      long windowRoom,
-      long deliveryRoom,
+      PhaseTimer phaseTimer,
+      long windowCapacity,
+      long deliveryCapacity,
       int featureLevel) {}
 
   private final Inputs inputs;
   private final RecordRules rules;
   private final RowDraft rows;
-  private final List<QueueCall<?>> answered;
+  private final List<QueueCall<?>> responding;
   private long phaseRowBytes;
   private long phaseReadBytes;
   private long phaseDeliveryBytes;
@@ -49,10 +49,10 @@ final class QueueStep {
   private long deliveryBytes;
   private long wakeMillis = NO_WAKE;
   private boolean unfinished;
-  private boolean urgentHeads;
+  private boolean progressWriteRequired;
 
-  QueueStep(Inputs inputs, RecordRules rules, RowDraft rows, List<QueueCall<?>> answered) {
-    this.answered = answered;
+  QueueStep(Inputs inputs, RecordRules rules, RowDraft rows, List<QueueCall<?>> responding) {
+    this.responding = responding;
     this.inputs = inputs;
     this.rules = rules;
     this.rows = rows;
@@ -78,7 +78,7 @@ final class QueueStep {
     phaseRowBytes = rows.bytes();
     phaseReadBytes = 0;
     phaseDeliveryBytes = deliveryBytes;
-    inputs.stopwatch().restart();
+    inputs.phaseTimer().restart();
   }
 
   /** Call it only if there is work: a false result causes another step at once. */
@@ -86,7 +86,7 @@ final class QueueStep {
     boolean spent =
         rows.bytes() - phaseRowBytes >= PHASE_ROW_BYTES
             || phaseReadBytes >= PHASE_READ_BYTES
-            || inputs.stopwatch().isOver();
+            || inputs.phaseTimer().isOver();
     if (spent) {
       postpone(0);
     }
@@ -96,25 +96,25 @@ final class QueueStep {
   /** Counts a record or row that was examined. */
   void countRead(int bytes) {
     phaseReadBytes += READ_OVERHEAD_BYTES + bytes;
-    inputs.stopwatch().countRead();
+    inputs.phaseTimer().countRead();
   }
 
   /** Returns how many more records the node allows in this state machine's windows. */
-  long windowRoom() {
-    long room = inputs.windowRoom() - windowRecords;
-    if (room <= 0) {
+  long windowCapacity() {
+    long capacity = inputs.windowCapacity() - windowRecords;
+    if (capacity <= 0) {
       wakeIn(SHORTAGE_RETRY_MILLIS);
     }
-    return room;
+    return capacity;
   }
 
   void countWindowRecord() {
     windowRecords++;
   }
 
-  boolean hasDeliveryRoom() {
+  boolean hasDeliveryCapacity() {
     if (deliveryBytes - phaseDeliveryBytes < PHASE_DELIVERY_BYTES
-        && deliveryBytes < inputs.deliveryRoom()) {
+        && deliveryBytes < inputs.deliveryCapacity()) {
       return true;
     }
     postpone(deliveryBytes > 0 ? 0 : SHORTAGE_RETRY_MILLIS);
@@ -137,12 +137,12 @@ final class QueueStep {
   /**
    * Makes the step store the progress of every partition, even if only its next offset has changed.
    */
-  void storeHeads() {
-    urgentHeads = true;
+  void requireProgressWrite() {
+    progressWriteRequired = true;
   }
 
-  boolean storesHeads() {
-    return urgentHeads;
+  boolean requiresProgressWrite() {
+    return progressWriteRequired;
   }
 
   /** Asks for a step at a time of the wall clock. */
@@ -162,9 +162,9 @@ final class QueueStep {
   }
 
   /** Sets the response that the caller gets once this step is applied. */
-  <T> void answer(QueueCall<T> call, T response) {
+  <T> void respond(QueueCall<T> call, T response) {
     call.prepare(response);
-    answered.add(call);
+    responding.add(call);
   }
 
   /** Leaves work for a later step. */

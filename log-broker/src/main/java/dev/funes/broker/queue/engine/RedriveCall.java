@@ -26,54 +26,54 @@ final class RedriveCall extends QueueCall<RedriveResponse> {
   }
 
   @Override
-  boolean run(QueueStateMachine shard, QueueStep step) {
+  boolean run(QueueStateMachine machine, QueueStep step) {
     if (deadlineMillis < 0) {
       deadlineMillis = step.elapsedMillis() + RUN_MILLIS_MAX;
     }
     boolean all = request.getPositionsCount() == 0;
     boolean done =
         all
-            ? shard.parts().stream().allMatch(part -> redriveAll(step, part))
-            : redriveListed(shard, step);
+            ? machine.partitions().stream().allMatch(state -> redriveAll(step, state))
+            : redriveListed(machine, step);
     if (!done && (!all || step.elapsedMillis() < deadlineMillis)) {
       return false;
     }
-    step.answer(this, RedriveResponse.newBuilder().setCount(count).setMore(!done).build());
+    step.respond(this, RedriveResponse.newBuilder().setCount(count).setMore(!done).build());
     return true;
   }
 
-  private boolean redriveListed(QueueStateMachine shard, QueueStep step) {
+  private boolean redriveListed(QueueStateMachine machine, QueueStep step) {
     while (positionsDone < request.getPositionsCount()) {
       if (!step.hasBudget()) {
         return false;
       }
       QueuePosition position = request.getPositions(positionsDone++);
-      QueuePartitionState part = shard.part(position.getPartition());
-      DeadLetterRow dead = part == null ? null : part.dead().get(position.getOffset());
-      if (part != null && dead != null) {
-        redrive(step, part, dead);
+      QueuePartitionState state = machine.partition(position.getPartition());
+      DeadLetterRow dead = state == null ? null : state.dead().get(position.getOffset());
+      if (state != null && dead != null) {
+        redrive(step, state, dead);
       }
     }
     return true;
   }
 
-  private boolean redriveAll(QueueStep step, QueuePartitionState part) {
-    long from = cursors.getOrDefault(part.partition(), 0L);
+  private boolean redriveAll(QueueStep step, QueuePartitionState state) {
+    long from = cursors.getOrDefault(state.partition(), 0L);
     while (from != Long.MAX_VALUE && step.hasBudget()) {
-      List<DeadLetterRow> slice = part.dead().scan(from, Long.MAX_VALUE, QueueStep.SLICE_RECORDS);
-      slice.forEach(dead -> redrive(step, part, dead));
+      List<DeadLetterRow> slice = state.dead().scan(from, Long.MAX_VALUE, QueueStep.SLICE_RECORDS);
+      slice.forEach(dead -> redrive(step, state, dead));
       from = slice.isEmpty() ? Long.MAX_VALUE : slice.getLast().offset() + 1;
     }
-    cursors.put(part.partition(), from);
+    cursors.put(state.partition(), from);
     return from == Long.MAX_VALUE;
   }
 
-  private void redrive(QueueStep step, QueuePartitionState part, DeadLetterRow dead) {
-    part.dead().remove(dead);
+  private void redrive(QueueStep step, QueuePartitionState state, DeadLetterRow dead) {
+    state.dead().remove(dead);
     if (request.getDiscard()) {
-      DropReason.of(request.getDiscardReason()).ifPresent(reason -> part.countDropped(reason, 1));
+      DropReason.of(request.getDiscardReason()).ifPresent(reason -> state.countDropped(reason, 1));
     } else {
-      part.waiting().add(new WaitingRow(dead.offset(), 0, 0, dead.key(), true));
+      state.waiting().add(new WaitingRow(dead.offset(), 0, 0, dead.key(), true));
       step.wakeIn(0);
     }
     count++;

@@ -20,17 +20,17 @@ final class RenewCall extends QueueCall<List<RenewHoldersResponse.Result>> {
   }
 
   @Override
-  boolean run(QueueStateMachine shard, QueueStep step) {
+  boolean run(QueueStateMachine machine, QueueStep step) {
     while (releasing != null || results.size() < renewals.size()) {
       if (releasing == null) {
-        results.add(renew(shard.holders(), step, renewals.get(results.size())));
-      } else if (release(shard, step, releasing)) {
+        results.add(renew(machine.holders(), step, renewals.get(results.size())));
+      } else if (release(machine, step, releasing)) {
         releasing = null;
       } else {
         return false;
       }
     }
-    step.answer(this, results);
+    step.respond(this, results);
     return true;
   }
 
@@ -63,17 +63,17 @@ final class RenewCall extends QueueCall<List<RenewHoldersResponse.Result>> {
         : RenewHoldersResponse.Result.IN_USE;
   }
 
-  private static boolean release(QueueStateMachine shard, QueueStep step, HolderRenewal renewal) {
+  private static boolean release(QueueStateMachine machine, QueueStep step, HolderRenewal renewal) {
     String holder = renewal.getHolder();
-    return shard.parts().stream()
+    return machine.partitions().stream()
         .allMatch(
-            part ->
+            state ->
                 renewal.getKind() == HolderRenewal.Kind.LEAVE
-                    ? part.release(step, holder, 0, UnsettledRange::released)
-                    : part.release(
+                    ? state.release(step, holder, 0, UnsettledRange::released)
+                    : state.release(
                         step,
                         holder,
-                        renewal.getReceivedOrDefault(part.partition(), 0),
+                        renewal.getReceivedOrDefault(state.partition(), 0),
                         UnsettledRange::returned));
   }
 }

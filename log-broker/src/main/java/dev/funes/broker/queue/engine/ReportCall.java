@@ -17,18 +17,18 @@ final class ReportCall extends QueueCall<ReportForwardingResponse> {
   }
 
   @Override
-  boolean run(QueueStateMachine shard, QueueStep step) {
-    QueuePartitionState part = shard.part(report.getPartition());
-    if (part != null) {
+  boolean run(QueueStateMachine machine, QueueStep step) {
+    QueuePartitionState state = machine.partition(report.getPartition());
+    if (state != null) {
       for (DropReason reason : DropReason.values()) {
-        part.countDropped(reason, report.getDroppedOrDefault(reason.label(), 0));
+        state.countDropped(reason, report.getDroppedOrDefault(reason.label(), 0));
       }
-      step.storeHeads();
+      step.requireProgressWrite();
       if (report.hasProblem()) {
-        part.dead().setForwardingProblem(report.getProblem());
+        state.dead().setForwardingProblem(report.getProblem());
       }
     }
-    step.answer(this, ReportForwardingResponse.getDefaultInstance());
+    step.respond(this, ReportForwardingResponse.getDefaultInstance());
     return true;
   }
 }

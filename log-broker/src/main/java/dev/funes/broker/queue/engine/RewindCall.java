@@ -16,20 +16,20 @@ final class RewindCall extends QueueCall<RewindQueueResponse> {
   }
 
   @Override
-  boolean run(QueueStateMachine shard, QueueStep step) {
+  boolean run(QueueStateMachine machine, QueueStep step) {
     while (started < request.getPositionsCount()) {
       QueuePosition position = request.getPositions(started++);
-      QueuePartitionState part = shard.part(position.getPartition());
-      if (part != null) {
-        part.rewind().begin(step, position.getOffset(), request.getSkip());
-        response.addPositions(position.toBuilder().setOffset(part.next()));
-        part.rewind().proceed(step);
-        if (part.rewind().isClearing()) {
+      QueuePartitionState state = machine.partition(position.getPartition());
+      if (state != null) {
+        state.rewind().begin(step, position.getOffset(), request.getSkip());
+        response.addPositions(position.toBuilder().setOffset(state.next()));
+        state.rewind().proceed(step);
+        if (state.rewind().isClearing()) {
           return false;
         }
       }
     }
-    step.answer(this, response.build());
+    step.respond(this, response.build());
     return true;
   }
 }

@@ -9,10 +9,10 @@ import java.util.Arrays;
  */
 final class RowKeys {
   /** One row for the partition. */
-  static final byte HEAD = 'h';
+  static final byte PROGRESS = 'h';
 
   /** By the offset after the range, which stays the same while records are settled in order. */
-  static final byte RUN = 'r';
+  static final byte RANGE = 'r';
 
   /** By offset. */
   static final byte WAITING = 'w';

@@ -19,26 +19,26 @@ final class RowValues {
   private RowValues() {}
 
   /** The drop counts run to the end of the value, each as a reason and a number. */
-  static byte[] of(QueueProgress head) {
-    ByteBuffer dropped = ByteBuffer.allocate(head.dropped().size() * (1 + Long.BYTES));
-    new TreeMap<>(head.dropped())
+  static byte[] of(QueueProgress progress) {
+    ByteBuffer dropped = ByteBuffer.allocate(progress.dropped().size() * (1 + Long.BYTES));
+    new TreeMap<>(progress.dropped())
         .forEach((reason, count) -> dropped.put(code(reason)).putLong(count));
     return writer(9 * Long.BYTES + 1 + dropped.capacity())
-        .putLong(head.next())
-        .putLong(head.leaseId())
-        .putLong(head.waiting())
-        .putLong(head.dead())
-        .putLong(head.deadSinceMillis())
-        .putLong(head.deliveredTotal())
-        .putLong(head.ackedTotal())
-        .putLong(head.deadTotal())
-        .putLong(head.lostTotal())
-        .put(code(head.clearing()))
+        .putLong(progress.next())
+        .putLong(progress.leaseId())
+        .putLong(progress.waiting())
+        .putLong(progress.dead())
+        .putLong(progress.deadSinceMillis())
+        .putLong(progress.deliveredTotal())
+        .putLong(progress.ackedTotal())
+        .putLong(progress.deadTotal())
+        .putLong(progress.lostTotal())
+        .put(code(progress.clearing()))
         .put(dropped.flip())
         .array();
   }
 
-  static QueueProgress head(byte[] value) {
+  static QueueProgress progress(byte[] value) {
     ByteBuffer in = reader(value);
     return new QueueProgress(
         in.getLong(),
@@ -84,21 +84,21 @@ final class RowValues {
     return new PurgedTail(to, remaining, Map.copyOf(open));
   }
 
-  static byte[] of(UnsettledRange run) {
-    byte[] holder = run.holder().getBytes(UTF_8);
+  static byte[] of(UnsettledRange range) {
+    byte[] holder = range.holder().getBytes(UTF_8);
     return writer(2 * Integer.BYTES + 3 * Long.BYTES + 2 + holder.length)
-        .putInt(run.size())
-        .put(code(run.state()))
-        .putInt(run.deliveries())
-        .putLong(run.millis())
-        .putLong(run.leaseId())
-        .putLong(run.key())
-        .put(flag(run.redriven()))
+        .putInt(range.size())
+        .put(code(range.state()))
+        .putInt(range.deliveries())
+        .putLong(range.millis())
+        .putLong(range.leaseId())
+        .putLong(range.key())
+        .put(flag(range.redriven()))
         .put(holder)
         .array();
   }
 
-  static UnsettledRange run(StoredRows.Entry row) {
+  static UnsettledRange range(StoredRows.Entry row) {
     long to = RowKeys.offset(row.key());
     ByteBuffer in = reader(row.value());
     long from = to - in.getInt();

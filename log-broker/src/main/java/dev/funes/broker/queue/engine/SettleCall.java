@@ -17,88 +17,89 @@ final class SettleCall extends QueueCall<SettleResponse> {
   }
 
   @Override
-  boolean run(QueueStateMachine shard, QueueStep step) {
+  boolean run(QueueStateMachine machine, QueueStep step) {
     while (response.getResultsCount() < settlements.size()) {
       if (!step.hasBudget()) {
         return false;
       }
-      settleNext(shard, step);
+      settleNext(machine, step);
     }
-    step.answer(this, response.build());
+    step.respond(this, response.build());
     return true;
   }
 
-  private void settleNext(QueueStateMachine shard, QueueStep step) {
+  private void settleNext(QueueStateMachine machine, QueueStep step) {
     int index = response.getResultsCount();
     Settlement settlement = settlements.get(index);
     Receipt receipt = settlement.getReceipt();
     long offset = receipt.getOffset();
-    QueuePartitionState part = shard.part(receipt.getPartition());
-    if (part == null
+    QueuePartitionState state = machine.partition(receipt.getPartition());
+    if (state == null
         || receipt.getQueueId() != step.rules().queue().getQueueId()
         || offset < 0
-        || offset >= part.rewind().clearsFrom()) {
+        || offset >= state.rewind().clearsFrom()) {
       addResults(false, 1);
       return;
     }
-    UnsettledRange run = part.window().at(offset);
-    if (run == null) {
+    UnsettledRange range = state.window().at(offset);
+    if (range == null) {
       step.countRead(0);
       addResults(
-          offset < part.log().start()
-              || (settlement.getAction() == Settlement.Action.ACK && isDone(part, offset)),
+          offset < state.log().start()
+              || (settlement.getAction() == Settlement.Action.ACK && isDone(state, offset)),
           1);
-    } else if (run.leaseId() == 0
-        || run.leaseId() != receipt.getLeaseId()
-        || isBlockedExtension(part, run, settlement)) {
+    } else if (range.leaseId() == 0
+        || range.leaseId() != receipt.getLeaseId()
+        || isBlockedExtension(state, range, settlement)) {
       addResults(false, 1);
     } else {
       int count = 1;
       long countMax =
           Math.min(
-              Math.min(run.to(), part.rewind().clearsFrom()) - offset, sliceRecords(settlement));
+              Math.min(range.to(), state.rewind().clearsFrom()) - offset, sliceRecords(settlement));
       while (count < countMax
           && index + count < settlements.size()
           && continues(settlement, count, settlements.get(index + count))) {
         count++;
       }
-      apply(step, part, part.window().cut(run, offset, offset + count), settlement);
+      apply(step, state, state.window().extract(range, offset, offset + count), settlement);
       addResults(true, count);
     }
   }
 
   private static void apply(
-      QueueStep step, QueuePartitionState part, UnsettledRange run, Settlement settlement) {
+      QueueStep step, QueuePartitionState state, UnsettledRange range, Settlement settlement) {
     switch (settlement.getAction()) {
-      case ACK -> part.countAcked(run.size());
-      case NACK -> part.retry(step, run.released(), settlement.getMillis());
+      case ACK -> state.countAcked(range.size());
+      case NACK -> state.retry(step, range.released(), settlement.getMillis());
       case REJECT ->
-          part.bury(
-              step, run, DeadLetterReason.DEAD_LETTER_REASON_REJECTED, settlement.getReason());
+          state.deadLetter(
+              step, range, DeadLetterReason.DEAD_LETTER_REASON_REJECTED, settlement.getReason());
       case EXTEND ->
-          part.window()
+          state
+              .window()
               .add(
-                  run.extended(
+                  range.extended(
                       step.nowMillis() + step.rules().leaseMillis(settlement.getMillis())));
-      case EXPIRE -> part.retry(step, run.expired(), 0);
-      case RETURN -> part.window().add(run.returned());
-      case ACTION_UNSPECIFIED, UNRECOGNIZED -> part.window().add(run);
+      case EXPIRE -> state.retry(step, range.expired(), 0);
+      case RETURN -> state.window().add(range.returned());
+      case ACTION_UNSPECIFIED, UNRECOGNIZED -> state.window().add(range);
     }
   }
 
-  private static boolean isDone(QueuePartitionState part, long offset) {
-    return offset < part.next()
-        && !part.waiting().contains(offset)
-        && !part.dead().contains(offset);
+  private static boolean isDone(QueuePartitionState state, long offset) {
+    return offset < state.next()
+        && !state.waiting().contains(offset)
+        && !state.dead().contains(offset);
   }
 
   /** An expired lease cannot be revived once its key belongs to another record. */
   private static boolean isBlockedExtension(
-      QueuePartitionState part, UnsettledRange run, Settlement settlement) {
+      QueuePartitionState state, UnsettledRange range, Settlement settlement) {
     return settlement.getAction() == Settlement.Action.EXTEND
-        && run.state() != UnsettledRange.State.LEASED
-        && run.key() != 0
-        && !run.equals(part.window().keys().eligible(run.key()));
+        && range.state() != UnsettledRange.State.LEASED
+        && range.key() != 0
+        && !range.equals(state.window().keys().eligible(range.key()));
   }
 
   private static int sliceRecords(Settlement settlement) {

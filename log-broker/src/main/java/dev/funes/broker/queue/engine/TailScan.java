@@ -21,11 +21,11 @@ final class TailScan {
   private long offset;
   private long committed;
 
-  TailScan(QueueStep step, QueuePartitionState part) {
-    this.log = part.log();
+  TailScan(QueueStep step, QueuePartitionState state) {
+    this.log = state.log();
     // Read first, so that an append meanwhile is not taken for an open transaction.
     this.to = step.hasFeature(FeatureLevel.DROP_COUNTS) ? log.uncommittedEnd() : 0;
-    this.from = Math.max(part.next(), log.end());
+    this.from = Math.max(state.next(), log.end());
     this.offset = from;
   }
 

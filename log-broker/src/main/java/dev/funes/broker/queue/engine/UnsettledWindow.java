@@ -25,7 +25,7 @@ final class UnsettledWindow {
   private final int partition;
 
   /** By {@link UnsettledRange#to}, like {@link #eligible}. */
-  private final NavigableMap<Long, UnsettledRange> runs = new TreeMap<>();
+  private final NavigableMap<Long, UnsettledRange> ranges = new TreeMap<>();
 
   /** The ready ranges that no other record of their key blocks. */
   private final NavigableMap<Long, UnsettledRange> eligible = new TreeMap<>();
@@ -48,10 +48,10 @@ final class UnsettledWindow {
     this.rows = rows;
     this.partition = partition;
     rows.scan(
-            RowKeys.of(partition, RowKeys.RUN),
-            RowKeys.end(partition, RowKeys.RUN),
+            RowKeys.of(partition, RowKeys.RANGE),
+            RowKeys.end(partition, RowKeys.RANGE),
             Integer.MAX_VALUE)
-        .forEach(row -> index(RowValues.run(row), 1));
+        .forEach(row -> index(RowValues.range(row), 1));
   }
 
   int size() {
@@ -78,11 +78,11 @@ final class UnsettledWindow {
    * The ranges that end after the offset, in order. The window must not change during iteration.
    */
   Collection<UnsettledRange> from(long offset) {
-    return runs.tailMap(offset, false).values();
+    return ranges.tailMap(offset, false).values();
   }
 
   @Nullable UnsettledRange at(long offset) {
-    Map.Entry<Long, UnsettledRange> found = runs.higherEntry(offset);
+    Map.Entry<Long, UnsettledRange> found = ranges.higherEntry(offset);
     return found == null || found.getValue().from() > offset ? null : found.getValue();
   }
 
@@ -96,17 +96,17 @@ final class UnsettledWindow {
   }
 
   @Nullable UnsettledRange first(Predicate<UnsettledRange> test) {
-    for (UnsettledRange run : runs.values()) {
-      if (test.test(run)) {
-        return run;
+    for (UnsettledRange range : ranges.values()) {
+      if (test.test(range)) {
+        return range;
       }
     }
     return null;
   }
 
-  void add(UnsettledRange run) {
-    note(run, false);
-    index(run, 1);
+  void add(UnsettledRange range) {
+    note(range, false);
+    index(range, 1);
   }
 
   /**
@@ -116,78 +116,78 @@ final class UnsettledWindow {
     size += records;
   }
 
-  void remove(UnsettledRange run) {
-    note(run, true);
-    index(run, -1);
+  void remove(UnsettledRange range) {
+    note(range, true);
+    index(range, -1);
   }
 
   /** Removes some offsets of a range, and returns them as a range. */
-  UnsettledRange cut(UnsettledRange run, long from, long to) {
-    remove(run);
-    if (run.from() < from) {
-      add(run.slice(run.from(), from));
+  UnsettledRange extract(UnsettledRange range, long from, long to) {
+    remove(range);
+    if (range.from() < from) {
+      add(range.slice(range.from(), from));
     }
-    if (to < run.to()) {
-      add(run.slice(to, run.to()));
+    if (to < range.to()) {
+      add(range.slice(to, range.to()));
     }
-    return run.slice(from, to);
+    return range.slice(from, to);
   }
 
   /** Removes the first records of a range, and returns them as a range. */
-  UnsettledRange cutFirst(UnsettledRange run, int recordsMax) {
-    return cut(run, run.from(), Math.min(run.to(), run.from() + recordsMax));
+  UnsettledRange extractFirst(UnsettledRange range, int recordsMax) {
+    return extract(range, range.from(), Math.min(range.to(), range.from() + recordsMax));
   }
 
   /** Writes the rows of the ranges that have changed. */
   void flush() {
     changed.forEach(
         (to, existed) -> {
-          UnsettledRange run = runs.get(to);
-          if (run != null) {
-            rows.put(RowKeys.of(partition, RowKeys.RUN, to), RowValues.of(run));
+          UnsettledRange range = ranges.get(to);
+          if (range != null) {
+            rows.put(RowKeys.of(partition, RowKeys.RANGE, to), RowValues.of(range));
           } else if (existed) {
-            rows.delete(RowKeys.of(partition, RowKeys.RUN, to));
+            rows.delete(RowKeys.of(partition, RowKeys.RANGE, to));
           }
         });
     changed.clear();
   }
 
-  private void note(UnsettledRange run, boolean existed) {
-    boolean first = changed.putIfAbsent(run.to(), existed) == null;
-    rows.reserve((first ? ROW_BYTES : 0) + (existed ? 0 : run.holder().length()));
+  private void note(UnsettledRange range, boolean existed) {
+    boolean first = changed.putIfAbsent(range.to(), existed) == null;
+    rows.reserve((first ? ROW_BYTES : 0) + (existed ? 0 : range.holder().length()));
   }
 
   /** Adds the range to every index if the sign is 1, and removes it if the sign is -1. */
-  private void index(UnsettledRange run, int sign) {
-    int records = sign * run.size();
+  private void index(UnsettledRange range, int sign) {
+    int records = sign * range.size();
     size += records;
-    update(runs, run, sign);
-    if (run.state() == UnsettledRange.State.READY) {
+    update(ranges, range, sign);
+    if (range.state() == UnsettledRange.State.READY) {
       ready += records;
     } else {
-      var _ = sign > 0 ? timed.add(run) : timed.remove(run);
+      var _ = sign > 0 ? timed.add(range) : timed.remove(range);
     }
-    if (run.state() == UnsettledRange.State.LEASED) {
+    if (range.state() == UnsettledRange.State.LEASED) {
       leased += records;
-      leasedByHolder.merge(run.holder(), records, (a, b) -> a + b == 0 ? null : a + b);
+      leasedByHolder.merge(range.holder(), records, (a, b) -> a + b == 0 ? null : a + b);
     }
-    if (run.key() != 0) {
-      update(eligible, keys.eligible(run.key()), -1);
+    if (range.key() != 0) {
+      update(eligible, keys.eligible(range.key()), -1);
       if (sign > 0) {
-        keys.add(run);
+        keys.add(range);
       } else {
-        keys.remove(run);
+        keys.remove(range);
       }
-      update(eligible, keys.eligible(run.key()), 1);
-    } else if (run.state() == UnsettledRange.State.READY) {
-      update(eligible, run, sign);
+      update(eligible, keys.eligible(range.key()), 1);
+    } else if (range.state() == UnsettledRange.State.READY) {
+      update(eligible, range, sign);
     }
   }
 
   private static void update(
-      Map<Long, UnsettledRange> index, @Nullable UnsettledRange run, int sign) {
-    if (run != null) {
-      var _ = sign > 0 ? index.put(run.to(), run) : index.remove(run.to());
+      Map<Long, UnsettledRange> index, @Nullable UnsettledRange range, int sign) {
+    if (range != null) {
+      var _ = sign > 0 ? index.put(range.to(), range) : index.remove(range.to());
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.funes.broker.group.coordinator;
 
-import static dev.funes.broker.group.coordinator.SpreadGroup.moved;
+import static dev.funes.broker.group.coordinator.AssignmentFixture.moved;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cluster.PartitionId;
@@ -19,9 +19,10 @@ class AssignmentTest {
   private final Random random = Seed.random("AssignmentTest");
 
   @Test
-  void everyPartitionGoesToOneWhoReadsItAndItIsAsEvenAsCanBe() {
+  void everyPartitionGoesToASubscriberAndTheResultIsBalanced() {
     for (int round = 0; round < ROUNDS; round++) {
-      SpreadGroup group = SpreadGroup.byChance(random, random.nextInt(1, 9), random.nextInt(1, 6));
+      AssignmentFixture group =
+          AssignmentFixture.byChance(random, random.nextInt(1, 9), random.nextInt(1, 6));
       for (int change = 0; change < 6; change++) {
         for (Assignor assignor : Assignor.values()) {
           Map<PartitionId, String> target = group.spread(assignor);
@@ -39,9 +40,10 @@ class AssignmentTest {
   }
 
   @Test
-  void whoJoinsTakesItsShareAndNothingElseMoves() {
+  void aNewMemberTakesItsShareAndNothingElseMoves() {
     for (int round = 0; round < ROUNDS; round++) {
-      SpreadGroup group = SpreadGroup.alike(random.nextInt(1, 12), random.nextInt(1, 60));
+      AssignmentFixture group =
+          AssignmentFixture.alike(random.nextInt(1, 12), random.nextInt(1, 60));
       group.held = group.spread(Assignor.BALANCED);
       group.add("new", "", group.topicIds());
       Map<PartitionId, String> target = group.spread(Assignor.BALANCED);
@@ -53,9 +55,10 @@ class AssignmentTest {
   }
 
   @Test
-  void whenOneLeavesOnlyWhatItHadMoves() {
+  void onlyTheDepartingMembersPartitionsMove() {
     for (int round = 0; round < ROUNDS; round++) {
-      SpreadGroup group = SpreadGroup.alike(random.nextInt(2, 12), random.nextInt(1, 60));
+      AssignmentFixture group =
+          AssignmentFixture.alike(random.nextInt(2, 12), random.nextInt(1, 60));
       group.held = group.spread(Assignor.BALANCED);
       String leaver = group.members.remove(random.nextInt(group.members.size())).memberId();
       Map<PartitionId, String> target = group.spread(Assignor.BALANCED);
@@ -66,9 +69,10 @@ class AssignmentTest {
   }
 
   @Test
-  void asLittleMovesAsTheSharesAllow() {
+  void aRebalanceMovesTheFewestPartitions() {
     for (int round = 0; round < ROUNDS; round++) {
-      SpreadGroup group = SpreadGroup.alike(random.nextInt(1, 8), random.nextInt(1, 40));
+      AssignmentFixture group =
+          AssignmentFixture.alike(random.nextInt(1, 8), random.nextInt(1, 40));
       // The assignment is unbalanced, and some partitions have no owner.
       for (PartitionId partition : group.partitions()) {
         int owner = (int) (Math.pow(random.nextDouble(), 3) * (group.members.size() + 1));
@@ -83,8 +87,8 @@ class AssignmentTest {
   }
 
   @Test
-  void rangeGivesNeighboursOfEachTopic() {
-    SpreadGroup group = new SpreadGroup();
+  void rangeAssignsContiguousPartitionsOfEachTopic() {
+    AssignmentFixture group = new AssignmentFixture();
     Topic ten = group.topic(10);
     Topic two = group.topic(2);
     for (int i = 0; i < 3; i++) {
@@ -99,7 +103,7 @@ class AssignmentTest {
 
   @Test
   void rackPrefersTheZoneOfAReplica() {
-    SpreadGroup group = zoned();
+    AssignmentFixture group = zoned();
     for (int i = 0; i < 3; i++) {
       group.add("z" + i, "zone-" + i, group.topicIds());
     }
@@ -118,8 +122,8 @@ class AssignmentTest {
   }
 
   @Test
-  void withRackWhoComesTakesWhatIsNear() {
-    SpreadGroup group = zoned();
+  void rackGivesANewMemberPartitionsInItsZone() {
+    AssignmentFixture group = zoned();
     group.add("z0", "zone-0", group.topicIds());
     group.held = group.spread(Assignor.RACK);
     group.add("z1", "zone-1", group.topicIds());
@@ -131,8 +135,8 @@ class AssignmentTest {
   }
 
   /** Twelve partitions, each with a replica in one of three zones. */
-  private static SpreadGroup zoned() {
-    SpreadGroup group = new SpreadGroup();
+  private static AssignmentFixture zoned() {
+    AssignmentFixture group = new AssignmentFixture();
     group.topic(12);
     group
         .partitions()

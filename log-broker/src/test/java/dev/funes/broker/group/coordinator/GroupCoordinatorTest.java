@@ -50,7 +50,7 @@ class GroupCoordinatorTest {
   }
 
   @Test
-  void whatComesMeanwhileGoesIntoTheNextChangeTogether() throws InterruptedException {
+  void eventsDuringAnUpdateAreBatchedIntoTheNext() throws InterruptedException {
     List<Sink> sinks = new ArrayList<>();
     for (int i = 0; i < MANY; i++) {
       sinks.add(join(""));
@@ -71,7 +71,7 @@ class GroupCoordinatorTest {
   }
 
   @Test
-  void nobodyIsToldBeforeItIsStored() throws InterruptedException {
+  void membersAreNotifiedOnlyAfterTheCommit() throws InterruptedException {
     Sink sink = join("");
     FakeGroupStore.Update update = store.next();
     assertThat(sink.told).isEmpty();
@@ -109,7 +109,7 @@ class GroupCoordinatorTest {
   }
 
   @Test
-  void whatWasSurelyNotWrittenIsTriedAgain() throws InterruptedException {
+  void anUpdateThatWasDefinitelyNotWrittenIsRetried() throws InterruptedException {
     Sink sink = join("");
     store.next().outcome().complete(new Outcome.Busy(1));
     FakeGroupStore.Update again = store.next();
@@ -119,7 +119,7 @@ class GroupCoordinatorTest {
   }
 
   @Test
-  void anOlderRecordChangesNothingAndIsForgotten() throws InterruptedException {
+  void aStaleRecordChangesNothingAndIsEvicted() throws InterruptedException {
     Sink member = join("");
     store.apply(store.next());
     assertThat(member.next()).isEqualTo("joined");
@@ -133,7 +133,7 @@ class GroupCoordinatorTest {
   }
 
   @Test
-  void whoeverLeadsNoMoreSaysWhoDoes() throws InterruptedException {
+  void aFormerCoordinatorNamesItsSuccessor() throws InterruptedException {
     Sink member = join("");
     store.apply(store.next());
     assertThat(member.next()).isEqualTo("joined");
@@ -155,7 +155,7 @@ class GroupCoordinatorTest {
   }
 
   @Test
-  void aResetUnderWayOutlivesTheOneWhoAsked() throws InterruptedException {
+  void aResetInProgressOutlivesItsRequest() throws InterruptedException {
     Sink member = join("");
     store.apply(store.next());
     assertThat(member.next()).isEqualTo("joined");
@@ -181,7 +181,7 @@ class GroupCoordinatorTest {
   }
 
   @Test
-  void aKickReachesAMemberThatIsNotConnectedWhenItComesBack() throws Exception {
+  void aDisconnectedMemberLearnsOfItsKickWhenItReconnects() throws Exception {
     Sink member = join("");
     store.apply(store.next());
     assertThat(member.next()).isEqualTo("joined");

@@ -26,7 +26,7 @@ class GroupStepTest {
   private final StepGroup group = new StepGroup();
 
   @Test
-  void aPartitionGoesOverInTwoSteps() {
+  void aPartitionMovesInTwoSteps() {
     Topic topic = group.topic("t", 4);
     group.take(join("a", "t"));
     assertThat(group.granted("a")).hasSize(4);
@@ -51,10 +51,10 @@ class GroupStepTest {
   }
 
   @Test
-  void whoGoesLetsGoOfEverythingAtOnce() {
+  void aDepartingMemberReleasesAllPartitionsAtOnce() {
     group.topic("t", 4);
     group.take(join("a", "t"), join("b", "t"));
-    group.take(new GroupEvent.Leave("a", GroupEvent.Why.SESSION_ENDED));
+    group.take(new GroupEvent.Leave("a", GroupEvent.LeaveReason.SESSION_ENDED));
     assertThat(group.granted("b")).hasSize(4);
     group.nowMillis = 2_000;
     group.take(leave("b"));
@@ -64,7 +64,7 @@ class GroupStepTest {
   }
 
   @Test
-  void nothingNewIsNoStep() {
+  void aStepWithoutChangesKeepsTheRecord() {
     group.topic("t", 4);
     group.take(join("a", "t"));
     GroupRecord before = group.record;
@@ -75,7 +75,7 @@ class GroupStepTest {
   }
 
   @Test
-  void whoComesBackKeepsItsPlaceAndWhoIsUnknownDoesNot() {
+  void aKnownMemberCanRejoinAndAnUnknownOneCannot() {
     group.topic("t", 4);
     group.topic("u", 2);
     group.take(join("a", "t"), join("b", "t"));
@@ -90,7 +90,7 @@ class GroupStepTest {
   }
 
   @Test
-  void anInstanceTakesOverWhatTheLastOneHeld() {
+  void aStaticMemberInheritsItsPredecessorsPartitions() {
     group.topic("t", 4);
     group.take(new GroupEvent.Join(member("a", "one", "", "t"), false), join("b", "t"));
     Set<PartitionId> had = group.granted("a");
@@ -107,7 +107,7 @@ class GroupStepTest {
   }
 
   @Test
-  void whatIsUnsubscribedIsReleasedFirst() {
+  void unsubscribedPartitionsAreReleasedFirst() {
     Topic topic = group.topic("t", 2);
     group.take(join("a", "t"));
     group.take(new GroupEvent.Join(member("a", "", "", "u"), true));
@@ -134,7 +134,7 @@ class GroupStepTest {
   }
 
   @Test
-  void aTopicThatThisViewIsTooOldForStaysWithItsReaders() {
+  void aTopicNewerThanTheViewStaysAssigned() {
     group.topic("t", 2);
     var old = group.view;
     Topic young = group.topic("u", 2);
@@ -146,7 +146,7 @@ class GroupStepTest {
   }
 
   @Test
-  void aResetWaitsForThoseWhoRead() {
+  void aResetWaitsForOwnersToRelease() {
     Topic topic = group.topic("t", 4);
     group.take(join("a", "t"), join("b", "t"));
     Set<PartitionId> ofA = group.granted("a");
@@ -205,7 +205,7 @@ class GroupStepTest {
   }
 
   @Test
-  void aGroupThatIsFullTakesNobodyButThoseWhoReplaceSomebody() {
+  void aFullGroupAcceptsOnlyReplacements() {
     group.topic("t", 1);
     group.take(new GroupEvent.Join(member("a", "one", "", "t"), false));
     for (int i = 1; i < StepGroup.MEMBERS_MAX; i++) {
@@ -218,7 +218,7 @@ class GroupStepTest {
   }
 
   @Test
-  void whoIsKickedIsNamedByEitherId() {
+  void aKickAcceptsAMemberIdOrAnInstanceId() {
     group.topic("t", 4);
     group.take(new GroupEvent.Join(member("a", "one", "", "t"), false), join("b", "t"));
     assertThat(group.take(new GroupEvent.Kick("one")).results())

@@ -62,7 +62,7 @@ final class StepGroup {
   }
 
   static GroupEvent leave(String id) {
-    return new GroupEvent.Leave(id, GroupEvent.Why.ITSELF);
+    return new GroupEvent.Leave(id, GroupEvent.LeaveReason.ITSELF);
   }
 
   /** Resets these partitions to their start. */

@@ -14,7 +14,7 @@ class TopicPatternTest {
   }
 
   @Test
-  void whatIsNoPatternSaysWhy() {
+  void anInvalidPatternIsExplained() {
     assertThat(TopicPattern.problem("(")).contains("not an RE2 expression");
     assertThat(TopicPattern.problem("a*+")).contains("not an RE2 expression");
     assertThat(TopicPattern.problem("(?!a).*")).contains("lookaround").doesNotContain("Perl");

@@ -25,7 +25,7 @@ final class DecodedChunkTest {
   }
 
   @Test
-  void aLargeCompressedBatchIsDecodedInPieces() {
+  void aLargeCompressedBatchIsDecodedInChunks() {
     RecordBatchBuilder builder = new RecordBatchBuilder(Compression.GZIP, 8 << 20);
     for (int i = 0; i < 30; i++) {
       assertThat(builder.append(0, null, new byte[100_000], List.of())).isTrue();

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 /** The invariants of every delivery and every step. */
-record ModelRules(TestShard test, List<ModelRecord> records) {
+record ModelRules(QueueFixture test, List<ModelRecord> records) {
   void checkDelivery(ModelRecord model, Delivery delivery) {
     assertThat(model.selected).as("%s matches the filter", model).isTrue();
     assertThat(model.ackConfirmed && model.rewinds == 0).as("%s was acked", model).isFalse();
@@ -41,11 +41,11 @@ record ModelRules(TestShard test, List<ModelRecord> records) {
   /** A new leader loads what this one has in memory, and each record is in one place. */
   void checkRows() {
     QueueStateMachine loaded = test.load();
-    for (QueuePartitionState part : test.shard.parts()) {
-      QueuePartitionState copy = loaded.part(part.partition());
-      assertThat(List.copyOf(copy.window().from(0))).isEqualTo(List.copyOf(part.window().from(0)));
-      QueueProgress live = part.figures().head();
-      QueueProgress stored = copy.figures().head();
+    for (QueuePartitionState state : test.machine.partitions()) {
+      QueuePartitionState copy = loaded.partition(state.partition());
+      assertThat(List.copyOf(copy.window().from(0))).isEqualTo(List.copyOf(state.window().from(0)));
+      QueueProgress live = state.figures().progress();
+      QueueProgress stored = copy.figures().progress();
       // The next offset is stored lazily, together with the counts of the records that it has
       // passed.
       assertThat(
@@ -53,30 +53,31 @@ record ModelRules(TestShard test, List<ModelRecord> records) {
                   ? stored
                   : stored.withProgress(live.next(), live.dropped()))
           .isEqualTo(live);
-      assertThat(copy.figures().heldOffset()).isEqualTo(part.figures().heldOffset());
+      assertThat(copy.figures().heldOffset()).isEqualTo(state.figures().heldOffset());
       List<Long> offsets = new ArrayList<>();
-      part.window()
+      state
+          .window()
           .from(0)
-          .forEach(run -> LongStream.range(run.from(), run.to()).forEach(offsets::add));
-      assertThat(offsets).hasSize(part.window().size());
-      assertThat(test.windowRoom > 0 || offsets.size() <= 16).isTrue();
-      stored(part, RowKeys.WAITING).forEach(offsets::add);
-      stored(part, RowKeys.DEAD).forEach(offsets::add);
-      assertThat(stored(part, RowKeys.DUE).count()).isEqualTo(part.waiting().count());
+          .forEach(range -> LongStream.range(range.from(), range.to()).forEach(offsets::add));
+      assertThat(offsets).hasSize(state.window().size());
+      assertThat(test.windowCapacity > 0 || offsets.size() <= 16).isTrue();
+      stored(state, RowKeys.WAITING).forEach(offsets::add);
+      stored(state, RowKeys.DEAD).forEach(offsets::add);
+      assertThat(stored(state, RowKeys.DUE).count()).isEqualTo(state.waiting().count());
       assertThat((long) Set.copyOf(offsets).size())
           .isEqualTo(offsets.size())
-          .isEqualTo(part.window().size() + part.waiting().count() + part.dead().count());
+          .isEqualTo(state.window().size() + state.waiting().count() + state.dead().count());
       assertThat(
-              part.rewind().isClearing()
+              state.rewind().isClearing()
                   || offsets.stream().allMatch(offset -> offset < copy.next()))
           .isTrue();
     }
   }
 
-  LongStream stored(QueuePartitionState part, byte kind) {
+  LongStream stored(QueuePartitionState state, byte kind) {
     return test
         .rows
-        .subMap(RowKeys.of(part.partition(), kind), RowKeys.end(part.partition(), kind))
+        .subMap(RowKeys.of(state.partition(), kind), RowKeys.end(state.partition(), kind))
         .keySet()
         .stream()
         .mapToLong(RowKeys::offset);

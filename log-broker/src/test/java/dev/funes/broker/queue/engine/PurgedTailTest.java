@@ -1,6 +1,6 @@
 package dev.funes.broker.queue.engine;
 
-import static dev.funes.broker.queue.engine.TestShard.offsets;
+import static dev.funes.broker.queue.engine.QueueFixture.offsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Offset 0 belongs to an open transaction, and 100 committed records follow it. */
 final class PurgedTailTest {
-  private final TestShard test = new TestShard(1, settings -> settings);
+  private final QueueFixture test = new QueueFixture(1, settings -> settings);
 
   @BeforeEach
   void append() {
@@ -44,7 +44,7 @@ final class PurgedTailTest {
   void aRewindIntoTheTailRestoresItsRest() {
     test.call(new PurgeCall(false));
     test.log().committed = true;
-    test.call(TestShard.rewindCall(0, 99, false));
+    test.call(QueueFixture.rewindCall(0, 99, false));
 
     assertThat(offsets(test.lease("", 10))).containsExactly(0L, 99L, 100L);
   }

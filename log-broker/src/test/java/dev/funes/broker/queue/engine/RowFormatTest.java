@@ -15,8 +15,8 @@ final class RowFormatTest {
 
   @Test
   void keysHaveTheirStoredBytes() {
-    assertBytes(RowKeys.of(258, RowKeys.HEAD), "00000102 68");
-    assertBytes(RowKeys.of(1, RowKeys.RUN, 2), "00000001 72 0000000000000002");
+    assertBytes(RowKeys.of(258, RowKeys.PROGRESS), "00000102 68");
+    assertBytes(RowKeys.of(1, RowKeys.RANGE, 2), "00000001 72 0000000000000002");
     assertBytes(RowKeys.of(1, RowKeys.WAITING, 2), "00000001 77 0000000000000002");
     assertBytes(RowKeys.of(1, RowKeys.DEAD, 2), "00000001 64 0000000000000002");
     assertBytes(RowKeys.due(1, 2, 3), "00000001 74 0000000000000002 0000000000000003");
@@ -25,20 +25,20 @@ final class RowFormatTest {
 
   @Test
   void valuesHaveTheirStoredBytesAndAreReadBack() {
-    QueueProgress head =
+    QueueProgress progress =
         new QueueProgress(1, 2, 3, 4, 5, 6, 7, 8, 9, QueueProgress.Clearing.FROM_NEXT, Map.of());
     assertBytes(
-        RowValues.of(head),
+        RowValues.of(progress),
         "01 0000000000000001 0000000000000002 0000000000000003 0000000000000004 0000000000000005"
             + " 0000000000000006 0000000000000007 0000000000000008 0000000000000009 01");
-    assertThat(RowValues.head(RowValues.of(head))).isEqualTo(head);
+    assertThat(RowValues.progress(RowValues.of(progress))).isEqualTo(progress);
 
-    UnsettledRange run =
+    UnsettledRange range =
         new UnsettledRange(7, 10, UnsettledRange.State.LEASED, 2, 4, 5, "é", 6, true);
     assertBytes(
-        RowValues.of(run),
+        RowValues.of(range),
         "01 00000003 01 00000002 0000000000000004 0000000000000005 0000000000000006 01 c3a9");
-    assertThat(RowValues.run(row(10, RowValues.of(run)))).isEqualTo(run);
+    assertThat(RowValues.range(row(10, RowValues.of(range)))).isEqualTo(range);
 
     WaitingRow waiting = new WaitingRow(10, 1, 2, 3, true);
     assertBytes(RowValues.of(waiting), "01 0000000000000001 00000002 0000000000000003 01");
@@ -75,12 +75,12 @@ final class RowFormatTest {
 
   @Test
   void anUnknownLayoutIsNotMisread() {
-    assertThatThrownBy(() -> RowValues.head(new byte[] {2}))
+    assertThatThrownBy(() -> RowValues.progress(new byte[] {2}))
         .hasMessage("a row of a queue has the unknown layout 2");
   }
 
   private static StoredRows.Entry row(long offset, byte[] value) {
-    return new StoredRows.Entry(RowKeys.of(0, RowKeys.RUN, offset), value);
+    return new StoredRows.Entry(RowKeys.of(0, RowKeys.RANGE, offset), value);
   }
 
   private static void assertBytes(byte[] actual, String hex) {
@@ -88,14 +88,14 @@ final class RowFormatTest {
   }
 
   @Test
-  void dropCountsFollowTheHead() {
-    QueueProgress head =
+  void dropCountsEndTheProgressRow() {
+    QueueProgress progress =
         QueueProgress.startingAt(0)
             .withProgress(1, Map.of(DropReason.PURGED, 2L, DropReason.FILTERED, 3L));
 
-    assertThat(HexFormat.of().formatHex(RowValues.of(head)))
+    assertThat(HexFormat.of().formatHex(RowValues.of(progress)))
         .endsWith("000000000000000003060000000000000002");
-    assertThat(RowValues.head(RowValues.of(head))).isEqualTo(head);
+    assertThat(RowValues.progress(RowValues.of(progress))).isEqualTo(progress);
     assertThat(DropReason.values())
         .extracting(DropReason::label)
         .startsWith(

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Checks the state transitions of a queue's records. */
-final class ShardRecordsTest {
+final class QueueRecordStatesTest {
   private static final Settlement.Action ACK = Settlement.Action.ACK;
   private static final Settlement.Action NACK = Settlement.Action.NACK;
   private static final Settlement.Action REJECT = Settlement.Action.REJECT;
@@ -28,7 +28,7 @@ final class ShardRecordsTest {
   private static final SettleResponse.Result LOST = SettleResponse.Result.LEASE_LOST;
   private static final int STEP_BYTES_MAX = 300 << 10;
 
-  private TestShard test = new TestShard(1, settings -> settings);
+  private QueueFixture test = new QueueFixture(1, settings -> settings);
 
   @Test
   void consecutiveRecordsShareOneRowAndAnAckCanBeRepeated() {
@@ -41,30 +41,30 @@ final class ShardRecordsTest {
     assertThat(test.settle(leased, NACK, 0)).containsOnly(LOST);
     assertThat(test.rows).hasSize(1);
     assertThat(test.writes).isEqualTo(2);
-    assertThat(test.figures().head().ackedTotal()).isEqualTo(500);
+    assertThat(test.figures().progress().ackedTotal()).isEqualTo(500);
   }
 
   @Test
   void aLateSettlementCountsUntilTheRecordIsLeasedAgain() {
     test.append(3, null);
     List<Delivery> leased = test.lease("", 3);
-    assertThat(test.last.wakeMillis()).isEqualTo(TestShard.LEASE_MILLIS);
-    test.pass(TestShard.LEASE_MILLIS);
+    assertThat(test.last.wakeMillis()).isEqualTo(QueueFixture.LEASE_MILLIS);
+    test.pass(QueueFixture.LEASE_MILLIS);
     assertThat(test.settle(leased.subList(0, 1), ACK, 0)).containsOnly(SETTLED);
     assertThat(test.settle(leased.subList(1, 2), Settlement.Action.EXTEND, 0))
         .containsOnly(SETTLED);
-    assertThat(TestShard.offsets(test.lease("", 3))).containsExactly(2L);
+    assertThat(QueueFixture.offsets(test.lease("", 3))).containsExactly(2L);
     assertThat(test.settle(leased, ACK, 0)).containsExactly(SETTLED, SETTLED, LOST);
   }
 
   @Test
   void theLastFailedDeliveryMakesADeadLetterButAReturnDoesNotCount() {
-    test = new TestShard(1, settings -> settings.setDeliveriesMax(2));
+    test = new QueueFixture(1, settings -> settings.setDeliveriesMax(2));
     test.append(1, null);
     test.settle(test.lease("", 1), NACK, 0);
     test.settle(test.lease("", 1), Settlement.Action.RETURN, 0);
     List<Delivery> last = test.lease("", 1);
-    test.pass(TestShard.LEASE_MILLIS);
+    test.pass(QueueFixture.LEASE_MILLIS);
     assertThat(reasons()).containsExactly(DeadLetterReason.DEAD_LETTER_REASON_DELIVERY_LIMIT);
     assertThat(test.deadLetters().getFirst().getDeliveryCount()).isEqualTo(2);
     assertThat(test.settle(last, ACK, 0)).containsOnly(LOST);
@@ -76,15 +76,16 @@ final class ShardRecordsTest {
     test.append(1, null, MessageHeaders.DELIVER_AT, Long.MAX_VALUE);
     test.append(1, null, MessageHeaders.DELIVER_AT, "soon");
     test.settle(test.lease("", 10), ACK, 0);
-    assertThat(test.figures().head().ackedTotal()).isOne();
+    assertThat(test.figures().progress().ackedTotal()).isOne();
     assertThat(test.figures().delayed()).isEqualTo(20_001);
-    assertThat(test.shard.part(0).window().size()).isZero();
+    assertThat(test.machine.partition(0).window().size()).isZero();
     assertThat(test.last.wakeMillis()).isEqualTo(1_000);
 
     test.reload();
     test.pass(1_000);
     assertThat(test.figures().readyBehind()).isEqualTo(20_000);
-    assertThat(test.shard.part(0).window().size()).isLessThanOrEqualTo(QueueStep.SLICE_RECORDS);
+    assertThat(test.machine.partition(0).window().size())
+        .isLessThanOrEqualTo(QueueStep.SLICE_RECORDS);
     test.pass(RecordRules.DELAY_MILLIS_MAX - 1_000);
     assertThat(test.figures().delayed()).isZero();
     assertThat(test.call(new PurgeCall(false)).getCount()).isEqualTo(20_001);
@@ -94,7 +95,7 @@ final class ShardRecordsTest {
 
   @Test
   void recordsExpireWithoutConsumersAndNotAgainAfterARedrive() {
-    test = new TestShard(1, settings -> settings.setTtlMillis(1_000));
+    test = new QueueFixture(1, settings -> settings.setTtlMillis(1_000));
     test.append(1, null, MessageHeaders.EXPIRES_AT, test.now + 300);
     test.append(1, null);
     test.append(1, null, MessageHeaders.DELIVER_AT, test.now + 900);
@@ -104,27 +105,27 @@ final class ShardRecordsTest {
     assertThat(reasons()).hasSize(2).containsOnly(DeadLetterReason.DEAD_LETTER_REASON_EXPIRED);
     assertThat(test.call(new RedriveCall(RedrivePartsRequest.getDefaultInstance())).getCount())
         .isEqualTo(2);
-    assertThat(TestShard.offsets(test.lease("", 10))).containsExactly(0L, 1L, 2L);
+    assertThat(QueueFixture.offsets(test.lease("", 10))).containsExactly(0L, 1L, 2L);
   }
 
   @Test
   void theLengthLimitDropsTheOldestAndCountsOnlyReadyRecords() {
-    test = new TestShard(1, settings -> settings.setLengthMax(2).setFilter("key == 'yes'"));
+    test = new QueueFixture(1, settings -> settings.setLengthMax(2).setFilter("key == 'yes'"));
     test.append(2, "yes");
     test.append(5, "no");
     test.append(5, "yes", MessageHeaders.DELIVER_AT, test.now + 60_000);
     test.run();
     assertThat(reasons()).isEmpty();
     test.append(1, "yes");
-    assertThat(TestShard.offsets(test.lease("", 10))).containsExactly(1L, 12L);
+    assertThat(QueueFixture.offsets(test.lease("", 10))).containsExactly(1L, 12L);
     assertThat(reasons()).containsExactly(DeadLetterReason.DEAD_LETTER_REASON_LENGTH_LIMIT);
   }
 
   @Test
   void aWaitingConsumerGetsRecordsBeforeTheLengthLimitApplies() {
-    test = new TestShard(1, settings -> settings.setLengthMax(0));
+    test = new QueueFixture(1, settings -> settings.setLengthMax(0));
     CompletableFuture<LeaseRecordsResponse> waiting =
-        test.submit(TestShard.leaseCall("a", 1, 2, 1_000));
+        test.submit(QueueFixture.leaseCall("a", 1, 2, 1_000));
     test.run();
     test.append(3, null);
     test.run();
@@ -134,30 +135,30 @@ final class ShardRecordsTest {
 
   @Test
   void aKeyBlocksItsLaterRecordsThroughDelaysAndFailovers() {
-    test = new TestShard(1, settings -> settings.setOrderedByKey(true));
+    test = new QueueFixture(1, settings -> settings.setOrderedByKey(true));
     test.append(2, "x");
     test.append(1, "y");
     test.append(2, null);
     List<Delivery> leased = test.lease("", 10);
-    assertThat(TestShard.offsets(leased)).containsExactly(0L, 2L, 3L, 4L);
+    assertThat(QueueFixture.offsets(leased)).containsExactly(0L, 2L, 3L, 4L);
     test.settle(leased.subList(0, 1), NACK, 100);
     test.reload();
-    assertThat(test.call(TestShard.leaseCall("", 0, 0, 0)).getAvailable()).isFalse();
+    assertThat(test.call(QueueFixture.leaseCall("", 0, 0, 0)).getAvailable()).isFalse();
     test.pass(100);
     leased = test.lease("", 10);
-    assertThat(TestShard.offsets(leased)).containsExactly(0L);
+    assertThat(QueueFixture.offsets(leased)).containsExactly(0L);
     test.settle(leased, ACK, 0);
-    assertThat(TestShard.offsets(test.lease("", 10))).containsExactly(1L);
+    assertThat(QueueFixture.offsets(test.lease("", 10))).containsExactly(1L);
   }
 
   @Test
   void aKeyThatFillsTheWindowIsNamed() {
-    test = new TestShard(1, settings -> settings.setOrderedByKey(true));
+    test = new QueueFixture(1, settings -> settings.setOrderedByKey(true));
     test.append(UnsettledWindow.RECORDS_MAX + 5, "hot");
     test.append(1, "cold");
     assertThat(test.lease("", 10)).hasSize(1);
     assertThat(test.lease("", 10)).isEmpty();
-    assertThat(test.shard.part(0).window().size()).isEqualTo(UnsettledWindow.RECORDS_MAX);
+    assertThat(test.machine.partition(0).window().size()).isEqualTo(UnsettledWindow.RECORDS_MAX);
     assertThat(test.call(new DescribeCall()).blockingKeys())
         .containsEntry(0, ByteString.copyFromUtf8("hot"));
   }
@@ -172,7 +173,7 @@ final class ShardRecordsTest {
     SettleCall rejects =
         new SettleCall(
             leased.stream()
-                .map(each -> TestShard.settlement(each, REJECT).setReason(reason).build())
+                .map(each -> QueueFixture.settlement(each, REJECT).setReason(reason).build())
                 .toList());
     assertThat(test.call(rejects).getResultsList()).containsOnly(SETTLED);
     assertThat(test.stepBytesMax).isLessThan(STEP_BYTES_MAX);
@@ -185,7 +186,7 @@ final class ShardRecordsTest {
     List<Delivery> leased = test.lease("", 9_000);
     test.settle(leased.subList(0, 8_000), NACK, 60_000);
     test.settle(leased.subList(8_000, 8_500), REJECT, 0);
-    CompletableFuture<?> rewind = test.submit(TestShard.rewindCall(0, 10, false));
+    CompletableFuture<?> rewind = test.submit(QueueFixture.rewindCall(0, 10, false));
     test.step();
     assertThat(rewind).isNotDone();
     test.reload();
@@ -199,13 +200,13 @@ final class ShardRecordsTest {
   void skippingDropsEveryUnsettledRecordBeforeThePosition() {
     test.append(10, null);
     test.settle(test.lease("", 3).subList(0, 1), NACK, 100);
-    assertThat(test.call(TestShard.rewindCall(0, 8, false)).getPositions(0).getOffset())
+    assertThat(test.call(QueueFixture.rewindCall(0, 8, false)).getPositions(0).getOffset())
         .isEqualTo(3);
-    assertThat(test.call(TestShard.rewindCall(0, 8, true)).getPositions(0).getOffset())
+    assertThat(test.call(QueueFixture.rewindCall(0, 8, true)).getPositions(0).getOffset())
         .isEqualTo(8);
     assertThat(test.figures().startOffset()).isEqualTo(8);
     test.pass(60_000);
-    assertThat(TestShard.offsets(test.lease("", 10))).containsExactly(8L, 9L);
+    assertThat(QueueFixture.offsets(test.lease("", 10))).containsExactly(8L, 9L);
   }
 
   @Test
@@ -220,7 +221,7 @@ final class ShardRecordsTest {
     assertThat(test.figures().heldOffset()).isOne();
 
     test =
-        new TestShard(
+        new QueueFixture(
             1,
             settings ->
                 settings.setDeadLetters(
@@ -228,7 +229,7 @@ final class ShardRecordsTest {
     test.append(1, null);
     test.settle(test.lease("", 1), REJECT, 0);
     assertThat(test.figures().heldOffset()).isOne();
-    assertThat(test.figures().head().deadTotal()).isOne();
+    assertThat(test.figures().progress().deadTotal()).isOne();
   }
 
   @Test
@@ -238,9 +239,9 @@ final class ShardRecordsTest {
     test.settle(leased.subList(0, 2), NACK, 100);
     test.log().trim(6);
     test.pass(100);
-    assertThat(test.figures().head().lostTotal()).isEqualTo(2 + 3);
+    assertThat(test.figures().progress().lostTotal()).isEqualTo(2 + 3);
     assertThat(test.settle(leased, ACK, 0)).containsOnly(SETTLED);
-    assertThat(TestShard.offsets(test.lease("", 1))).containsExactly(6L);
+    assertThat(QueueFixture.offsets(test.lease("", 1))).containsExactly(6L);
   }
 
   @Test
@@ -248,18 +249,18 @@ final class ShardRecordsTest {
     test.append(3, null);
     test.log().corruptOffset = 1;
     List<Delivery> leased = test.lease("", 3);
-    assertThat(TestShard.offsets(leased)).containsExactly(0L);
+    assertThat(QueueFixture.offsets(leased)).containsExactly(0L);
     assertThat(test.figures().problem()).isEqualTo("corrupt at 1");
     assertThat(test.settle(leased, ACK, 0)).containsOnly(SETTLED);
     test.log().corruptOffset = -1;
     test.pass(test.last.wakeMillis());
-    assertThat(TestShard.offsets(test.lease("", 3))).containsExactly(1L, 2L);
+    assertThat(QueueFixture.offsets(test.lease("", 3))).containsExactly(1L, 2L);
     assertThat(test.figures().problem()).isNull();
   }
 
   @Test
   void aFilterThatSkipsEverythingWritesOnceASecond() {
-    test = new TestShard(1, settings -> settings.setFilter("key == 'yes'"));
+    test = new QueueFixture(1, settings -> settings.setFilter("key == 'yes'"));
     for (int i = 0; i <= 20; i++) {
       test.append(1, "no");
       test.pass(100);
@@ -281,8 +282,8 @@ final class ShardRecordsTest {
 
   @Test
   void anAppendDuringAStepCausesAnotherStep() {
-    var first = test.submit(TestShard.leaseCall("a", 1, 1, 20_000));
-    var second = test.submit(TestShard.leaseCall("b", 1, 1, 20_000));
+    var first = test.submit(QueueFixture.leaseCall("a", 1, 1, 20_000));
+    var second = test.submit(QueueFixture.leaseCall("b", 1, 1, 20_000));
     test.run();
     test.append(1, null);
 
@@ -295,7 +296,7 @@ final class ShardRecordsTest {
 
   @Test
   void aRecordThatIsTooCostlyForTheFilterBecomesADeadLetter() {
-    test = new TestShard(1, settings -> settings.setFilter("json.all(a, json.all(b, a == b))"));
+    test = new QueueFixture(1, settings -> settings.setFilter("json.all(a, json.all(b, a == b))"));
     byte[] list = ("[" + "1,".repeat(199) + "1]").getBytes(UTF_8);
     test.log().records.put(test.log().end++, new LogRecord(0, 0, null, list, List.of()));
     assertThat(test.deadLetters().getFirst().getDetail()).contains("10000 loop iterations");
@@ -304,7 +305,7 @@ final class ShardRecordsTest {
   @Test
   void deadLettersForATargetAreReportedAtOnceAndThenEverySecond() {
     test =
-        new TestShard(
+        new QueueFixture(
             1,
             settings ->
                 settings.setDeadLetters(
@@ -318,7 +319,7 @@ final class ShardRecordsTest {
       if (i == 4) {
         test.call(new RedriveCall(RedrivePartsRequest.newBuilder().setDiscard(true).build()));
       }
-      notices.report(test.last, test.shard.figures(), (_, _) -> times.add(test.now - start));
+      notices.report(test.last, test.machine.figures(), (_, _) -> times.add(test.now - start));
       test.pass(500);
     }
     assertThat(times).containsExactly(0L, 1_000L);

@@ -27,12 +27,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-final class ShardDropsTest {
-  private TestShard test = new TestShard(1, settings -> settings);
+final class QueueDropCountsTest {
+  private QueueFixture test = new QueueFixture(1, settings -> settings);
 
   @Test
   void aFilterCountsEachRecordOnceAcrossLeaders() {
-    test = new TestShard(1, settings -> settings.setFilter("headers['kind'] == 'a'"));
+    test = new QueueFixture(1, settings -> settings.setFilter("headers['kind'] == 'a'"));
     test.append(1, null, "kind", "b");
     test.run();
     test.append(2, null, "kind", "b");
@@ -45,7 +45,7 @@ final class ShardDropsTest {
 
   @Test
   void aSchemaValueThatTheFilterCannotDecodeBecomesADeadLetter() {
-    test = new TestShard(1, settings -> settings.setFilter("key != 'other' && json.id > 5"));
+    test = new QueueFixture(1, settings -> settings.setFilter("key != 'other' && json.id > 5"));
     byte[] framed = {0, 0, 0, 0, 1, 12};
     append("a", framed);
     append("other", framed);
@@ -62,7 +62,7 @@ final class ShardDropsTest {
   @Test
   void discardedDeadLettersAreCountedByTheirReason() {
     test =
-        new TestShard(
+        new QueueFixture(
             1,
             settings ->
                 settings
@@ -115,7 +115,7 @@ final class ShardDropsTest {
     test.append(12, null);
     test.lease("", 1);
     test.settle(test.lease("", 1), Action.NACK, 60_000);
-    test.call(TestShard.rewindCall(0, 5, true));
+    test.call(QueueFixture.rewindCall(0, 5, true));
     test.lease("", 1);
     test.settle(test.lease("", 1), Action.NACK, 60_000);
     test.log().compact(10);
@@ -129,7 +129,7 @@ final class ShardDropsTest {
     test.append(3, null);
     test.lease("", 1);
     test.settle(test.lease("", 1), Action.NACK, 60_000);
-    test.call(TestShard.rewindCall(0, 0, true));
+    test.call(QueueFixture.rewindCall(0, 0, true));
 
     assertDropped(Map.of());
   }
@@ -165,14 +165,14 @@ final class ShardDropsTest {
     test.append(2, null);
     test.call(new PurgeCall(false));
 
-    assertThat(test.figures().head().dropped()).isEqualTo(Map.of(PURGED, 2L));
+    assertThat(test.figures().progress().dropped()).isEqualTo(Map.of(PURGED, 2L));
     assertDropped(Map.of());
   }
 
   /** Checks what the next leader would report. */
   private void assertDropped(Map<DropReason, Long> expected) {
     test.pass(1_000);
-    assertThat(test.load().figures().getFirst().head().dropped()).isEqualTo(expected);
+    assertThat(test.load().figures().getFirst().progress().dropped()).isEqualTo(expected);
   }
 
   private void append(String key, byte[] value) {

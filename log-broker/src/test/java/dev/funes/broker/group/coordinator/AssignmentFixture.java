@@ -15,15 +15,15 @@ import java.util.Random;
 import java.util.Set;
 
 /** The members, topics and current assignment for a test of an assignor. */
-final class SpreadGroup {
+final class AssignmentFixture {
   final List<AssignorMember> members = new ArrayList<>();
   final List<Topic> topics = new ArrayList<>();
   final Map<PartitionId, Set<String>> zones = new HashMap<>();
   Map<PartitionId, String> held = new HashMap<>();
 
   /** Members who all read one topic. */
-  static SpreadGroup alike(int memberCount, int partitionCount) {
-    SpreadGroup group = new SpreadGroup();
+  static AssignmentFixture alike(int memberCount, int partitionCount) {
+    AssignmentFixture group = new AssignmentFixture();
     group.topic(partitionCount);
     for (int i = 0; i < memberCount; i++) {
       group.add("m" + i, "", group.topicIds());
@@ -32,8 +32,8 @@ final class SpreadGroup {
   }
 
   /** Members in zones who read some of the topics. */
-  static SpreadGroup byChance(Random random, int memberCount, int topicCount) {
-    SpreadGroup group = new SpreadGroup();
+  static AssignmentFixture byChance(Random random, int memberCount, int topicCount) {
+    AssignmentFixture group = new AssignmentFixture();
     for (int i = 0; i < topicCount; i++) {
       group.topic(random.nextInt(1, 13));
     }
@@ -101,7 +101,7 @@ final class SpreadGroup {
 
   Map<PartitionId, String> spread(Assignor assignor) {
     return new AssignorInput(members, topics, held, each -> zones.getOrDefault(each, Set.of()))
-        .over(assignor);
+        .assign(assignor);
   }
 
   /** Returns the partitions whose owner differs in the second assignment, with their new owners. */

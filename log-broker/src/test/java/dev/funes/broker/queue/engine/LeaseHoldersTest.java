@@ -14,12 +14,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Which consumer gets records, and when it loses them. */
-final class ShardHoldersTest {
+final class LeaseHoldersTest {
   private static final HolderRenewal.Kind KEEP = HolderRenewal.Kind.KEEP;
   private static final HolderRenewal.Kind ATTACH = HolderRenewal.Kind.ATTACH;
   private static final HolderRenewal.Kind LEAVE = HolderRenewal.Kind.LEAVE;
 
-  private TestShard test = new TestShard(1, settings -> settings.setLeaseMillis(3_600_000));
+  private QueueFixture test = new QueueFixture(1, settings -> settings.setLeaseMillis(3_600_000));
 
   @Test
   void waitingCallsShareTheRecordsInTheirOrder() {
@@ -28,13 +28,13 @@ final class ShardHoldersTest {
     test.append(7, null);
     test.run();
     assertThat(calls)
-        .map(each -> TestShard.offsets(each.getNow(null).getDeliveriesList()))
+        .map(each -> QueueFixture.offsets(each.getNow(null).getDeliveriesList()))
         .containsExactly(List.of(0L), List.of(1L, 2L, 3L), List.of(4L, 5L, 6L));
   }
 
   @Test
   void partitionsTakeTurns() {
-    test = new TestShard(3, settings -> settings);
+    test = new QueueFixture(3, settings -> settings);
     test.logs.forEach(log -> IntStream.range(0, 5).forEach(_ -> log.append(0, null)));
     assertThat(
             IntStream.range(0, 6)
@@ -58,8 +58,8 @@ final class ShardHoldersTest {
   @Test
   void aCallThatIsCancelledDuringItsStepReturnsItsRecords() {
     test.append(1, null);
-    LeaseCall call = TestShard.leaseCall("a", 1, 1, 0);
-    test.shard.submit(call);
+    LeaseCall call = QueueFixture.leaseCall("a", 1, 1, 0);
+    test.machine.submit(call);
     RowDraft.Changes changes = test.propose();
     changes.puts().forEach(row -> test.rows.put(row.key(), row.value()));
     call.result().cancel(false);
@@ -72,7 +72,7 @@ final class ShardHoldersTest {
     test.append(1, null);
     test.lease("a", 1);
     test.pass(9_000);
-    test.renew(TestShard.renewal("a", 1, KEEP));
+    test.renew(QueueFixture.renewal("a", 1, KEEP));
     test.pass(9_000);
     test.reload();
     test.pass(LeaseHolders.TIMEOUT_MILLIS - 1);
@@ -88,19 +88,19 @@ final class ShardHoldersTest {
     long received = test.lease("a", 1).getFirst().getReceipt().getLeaseId();
     test.lease("a", 1);
     CompletableFuture<LeaseRecordsResponse> old = await("a", 1);
-    test.renew(TestShard.renewal("a", 2, ATTACH).setKeepsLeases(true));
+    test.renew(QueueFixture.renewal("a", 2, ATTACH).setKeepsLeases(true));
     assertThat(old.handle((_, failure) -> BrokerErrors.from(failure).code()))
         .isCompletedWithValue(ErrorCode.MEMBER_REPLACED);
     assertThat(test.figures().leased()).isEqualTo(2);
 
-    HolderRenewal.Builder attach = TestShard.renewal("a", 3, ATTACH).putReceived(0, received);
+    HolderRenewal.Builder attach = QueueFixture.renewal("a", 3, ATTACH).putReceived(0, received);
     test.renew(attach);
-    assertThat(test.call(TestShard.leaseCall("a", 3, 5, 0)).getDeliveriesList())
+    assertThat(test.call(QueueFixture.leaseCall("a", 3, 5, 0)).getDeliveriesList())
         .singleElement()
         .matches(each -> each.getReceipt().getOffset() == 1 && each.getDeliveryCount() == 1);
     test.renew(attach);
     assertThat(test.figures().leased()).isEqualTo(2);
-    assertThat(test.renew(TestShard.renewal("a", 2, LEAVE)))
+    assertThat(test.renew(QueueFixture.renewal("a", 2, LEAVE)))
         .isEqualTo(RenewHoldersResponse.Result.FENCED);
   }
 
@@ -109,7 +109,7 @@ final class ShardHoldersTest {
     test.append(1, null);
     test.renew(subscription("a", 1));
     test.lease("a", 1);
-    test.renew(TestShard.renewal("a", 1, LEAVE));
+    test.renew(QueueFixture.renewal("a", 1, LEAVE));
     assertThat(test.renew(subscription("a", 1))).isEqualTo(RenewHoldersResponse.Result.FENCED);
     assertThat(test.figures().leased()).isZero();
     test.pass(700);
@@ -124,7 +124,7 @@ final class ShardHoldersTest {
     test.renew(subscription("b", 1));
     assertThat(test.renew(subscription("a", 2).setExclusive(true)))
         .isEqualTo(RenewHoldersResponse.Result.IN_USE);
-    test.renew(TestShard.renewal("b", 1, KEEP));
+    test.renew(QueueFixture.renewal("b", 1, KEEP));
     assertThat(test.renew(subscription("a", 2).setExclusive(true)))
         .isEqualTo(RenewHoldersResponse.Result.RENEWED);
     test.reload();
@@ -135,18 +135,18 @@ final class ShardHoldersTest {
 
   @Test
   void theSingleActiveConsumerKeepsItsPlaceUntilItLeaves() {
-    test = new TestShard(1, settings -> settings.setSingleActiveConsumer(true));
+    test = new QueueFixture(1, settings -> settings.setSingleActiveConsumer(true));
     test.append(2, null);
     test.renew(subscription("z", 1));
     test.reload();
     test.renew(subscription("b", 2));
-    assertThat(test.call(TestShard.leaseCall("b", 1, 0, 0)).getAvailable()).isFalse();
+    assertThat(test.call(QueueFixture.leaseCall("b", 1, 0, 0)).getAvailable()).isFalse();
     CompletableFuture<LeaseRecordsResponse> standby = await("b", 5);
     assertThat(test.lease("z", 1)).hasSize(1);
     assertThat(test.call(new DescribeCall()).consumers().getConsumersList())
         .map(each -> each.getHolder() + each.getLeased() + each.getActive())
         .containsExactly("z1true", "b0false");
-    test.renew(TestShard.renewal("z", 1, LEAVE));
+    test.renew(QueueFixture.renewal("z", 1, LEAVE));
     assertThat(standby.getNow(null).getDeliveriesCount()).isEqualTo(2);
   }
 
@@ -162,12 +162,14 @@ final class ShardHoldersTest {
   }
 
   private static HolderRenewal.Builder subscription(String holder, long sinceMillis) {
-    return TestShard.renewal(holder, 1, KEEP).setSubscribed(true).setSubscribedMillis(sinceMillis);
+    return QueueFixture.renewal(holder, 1, KEEP)
+        .setSubscribed(true)
+        .setSubscribedMillis(sinceMillis);
   }
 
   private CompletableFuture<LeaseRecordsResponse> await(String holder, int records) {
     CompletableFuture<LeaseRecordsResponse> result =
-        test.submit(TestShard.leaseCall(holder, 1, records, 2_000));
+        test.submit(QueueFixture.leaseCall(holder, 1, records, 2_000));
     test.run();
     return result;
   }

@@ -30,23 +30,23 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** A state machine with rows and logs in memory, and a clock that the test moves. */
-final class TestShard implements StoredRows {
+final class QueueFixture implements StoredRows {
   static final long QUEUE_ID = 7;
   static final long LEASE_MILLIS = 5_000;
 
   final NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
   final List<MemoryLog> logs = new ArrayList<>();
   Queue queue;
-  QueueStateMachine shard;
+  QueueStateMachine machine;
   long now = 1_000_000;
   LongSupplier nanos = () -> 0;
-  long windowRoom = Long.MAX_VALUE / 2;
+  long windowCapacity = Long.MAX_VALUE / 2;
   int featureLevel = FeatureLevel.DROP_COUNTS;
   int writes;
   long stepBytesMax;
   QueueStep last;
 
-  TestShard(int partitions, UnaryOperator<QueueSettings.Builder> settings) {
+  QueueFixture(int partitions, UnaryOperator<QueueSettings.Builder> settings) {
     QueueSettings.Builder defaults =
         QueueSettings.newBuilder()
             .setLeaseMillis(LEASE_MILLIS)
@@ -82,21 +82,21 @@ final class TestShard implements StoredRows {
   QueueStateMachine load() {
     QueueStateMachine loaded = new QueueStateMachine(queue, ValueDecoder.NONE, this, now, now);
     for (int partition = 0; partition < logs.size(); partition++) {
-      loaded.addPart(partition, logs.get(partition), now);
+      loaded.addPartition(partition, logs.get(partition), now);
     }
     return loaded;
   }
 
   void reload() {
-    shard = load();
+    machine = load();
   }
 
   /** Runs a step, but does not apply it. */
   RowDraft.Changes propose() {
     QueueStateMachine.Result result =
-        shard.step(
+        machine.step(
             new QueueStep.Inputs(
-                now, now, new PhaseTimer(nanos, 0), windowRoom, Long.MAX_VALUE, featureLevel));
+                now, now, new PhaseTimer(nanos, 0), windowCapacity, Long.MAX_VALUE, featureLevel));
     last = result.step();
     return result.changes();
   }
@@ -113,10 +113,10 @@ final class TestShard implements StoredRows {
                 + changes.puts().stream()
                     .mapToLong(row -> row.key().length + row.value().length)
                     .sum());
-    shard.takeAnswered().stream()
+    machine.takeResponding().stream()
         .map(QueueCall::complete)
         .filter(Objects::nonNull)
-        .forEach(shard::submit);
+        .forEach(machine::submit);
   }
 
   /** Runs steps until the state machine has nothing to do at this time. */
@@ -125,7 +125,7 @@ final class TestShard implements StoredRows {
     do {
       assertThat(steps++).as("steps without rest").isLessThan(100_000);
       step();
-    } while (last.wakeMillis() == 0 || shard.queuedCalls() > 0);
+    } while (last.wakeMillis() == 0 || machine.queuedCalls() > 0);
   }
 
   void pass(long millis) {
@@ -134,7 +134,7 @@ final class TestShard implements StoredRows {
   }
 
   <T> CompletableFuture<T> submit(QueueCall<T> call) {
-    shard.submit(call);
+    machine.submit(call);
     return call.result();
   }
 
@@ -206,7 +206,7 @@ final class TestShard implements StoredRows {
   }
 
   QueuePartitionFigures figures() {
-    return shard.figures().getFirst();
+    return machine.figures().getFirst();
   }
 
   static List<Long> offsets(List<Delivery> deliveries) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * Runs random requests, lost steps, failovers and changes to the log against a state machine, and
  * checks every delivery and the stored rows after every step.
  */
-final class ShardModelTest {
+final class QueueStateMachineModelTest {
   private static final int RUNS = Integer.getInteger("funes.runs", 20);
   private static final int OPERATIONS = 400;
   private static final int PARTITIONS = 2;
@@ -49,7 +49,7 @@ final class ShardModelTest {
   private final List<Predicate<ModelRecord>> releasing = new ArrayList<>();
   private final Map<Long, ModelRecord> byPosition = new HashMap<>();
   private Random random;
-  private TestShard test;
+  private QueueFixture test;
   private ModelRules rules;
   private long epoch;
 
@@ -57,11 +57,11 @@ final class ShardModelTest {
   void noRecordIsLostOrLeasedTwiceAndNoConfirmedAckComesBack() {
     long seed = Long.getLong("funes.seed", System.nanoTime());
     System.out.println("ShardModelTest: -Dfunes.seed=" + seed);
-    for (int run = 0; run < RUNS; run++) {
+    for (int range = 0; range < RUNS; range++) {
       try {
-        new ShardModelTest().run(seed + run);
+        new QueueStateMachineModelTest().run(seed + range);
       } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError("-Dfunes.seed=" + (seed + run), e);
+        throw new AssertionError("-Dfunes.seed=" + (seed + range), e);
       }
     }
   }
@@ -69,7 +69,7 @@ final class ShardModelTest {
   private void run(long seed) {
     random = new Random(new Random(seed).nextLong());
     test =
-        new TestShard(
+        new QueueFixture(
             PARTITIONS,
             settings ->
                 settings
@@ -81,7 +81,7 @@ final class ShardModelTest {
     rules = new ModelRules(test, records);
     AtomicLong nanos = new AtomicLong();
     test.nanos = () -> nanos.addAndGet(chance(20) ? 1_000_000_000 : 0); // Ends a budget anywhere.
-    test.windowRoom = chance(3) ? 0 : test.windowRoom;
+    test.windowCapacity = chance(3) ? 0 : test.windowCapacity;
     for (int i = 0; i < OPERATIONS; i++) {
       operate();
       if (chance(2)) {
@@ -110,7 +110,7 @@ final class ShardModelTest {
     } else if (pick < 91 && !holder.isEmpty()) {
       HolderRenewal.Kind kind = chance(2) ? HolderRenewal.Kind.ATTACH : HolderRenewal.Kind.LEAVE;
       whileInFlight(
-          new RenewCall(List.of(TestShard.renewal(holder, ++epoch, kind).build())),
+          new RenewCall(List.of(QueueFixture.renewal(holder, ++epoch, kind).build())),
           each -> each.holder.equals(holder));
       epoch++;
     } else if (pick < 94) {
@@ -141,7 +141,8 @@ final class ShardModelTest {
                 .filter(each -> each.partition == partition && each.offset() >= offset)
                 .toList();
         again.forEach(each -> each.rewinds++);
-        CompletableFuture<?> result = send(TestShard.rewindCall(partition, offset, false), _ -> {});
+        CompletableFuture<?> result =
+            send(QueueFixture.rewindCall(partition, offset, false), _ -> {});
         finishCalls();
         for (ModelRecord each : again) {
           each.rewinds--;
@@ -185,7 +186,7 @@ final class ShardModelTest {
     long sentMillis = test.now;
     var _ =
         send(
-            TestShard.leaseCall(holder, epoch, count, waitMillis),
+            QueueFixture.leaseCall(holder, epoch, count, waitMillis),
             response -> {
               assertThat(response.getDeliveriesCount()).isLessThanOrEqualTo(count);
               response
@@ -213,7 +214,7 @@ final class ShardModelTest {
     long millis = chance(2) ? 0 : 1 + random.nextInt(3_000);
     List<Settlement> settlements =
         deliveries.stream()
-            .map(each -> TestShard.settlement(each, action).setMillis(millis).build())
+            .map(each -> QueueFixture.settlement(each, action).setMillis(millis).build())
             .toList();
     for (Settlement each : settlements) {
       ModelRecord model = model(each.getReceipt());
@@ -284,8 +285,8 @@ final class ShardModelTest {
 
   private void finishCalls() {
     for (int steps = 0;
-        test.shard.queuedCalls() > 0
-            || test.shard.parts().stream().anyMatch(part -> part.rewind().isClearing());
+        test.machine.queuedCalls() > 0
+            || test.machine.partitions().stream().anyMatch(state -> state.rewind().isClearing());
         steps++) {
       assertThat(steps).isLessThan(10_000);
       step();
@@ -293,15 +294,16 @@ final class ShardModelTest {
   }
 
   private void noteDeadLetters() {
-    boolean redriving = test.shard.unanswered().stream().anyMatch(RedriveCall.class::isInstance);
-    for (QueuePartitionState part : test.shard.parts()) {
+    boolean redriving =
+        test.machine.pendingCalls().stream().anyMatch(RedriveCall.class::isInstance);
+    for (QueuePartitionState state : test.machine.partitions()) {
       rules
-          .stored(part, RowKeys.DEAD)
-          .forEach(offset -> byPosition.get(position(part.partition(), offset)).wasDead = true);
+          .stored(state, RowKeys.DEAD)
+          .forEach(offset -> byPosition.get(position(state.partition(), offset)).wasDead = true);
       // A record can die and be redriven in one step.
-      for (WaitingRow each : part.waiting().scan(0, Long.MAX_VALUE, Integer.MAX_VALUE)) {
-        byPosition.get(position(part.partition(), each.offset())).wasDead |= each.redriven();
-        byPosition.get(position(part.partition(), each.offset())).maybeRedriven |= each.redriven();
+      for (WaitingRow each : state.waiting().scan(0, Long.MAX_VALUE, Integer.MAX_VALUE)) {
+        byPosition.get(position(state.partition(), each.offset())).wasDead |= each.redriven();
+        byPosition.get(position(state.partition(), each.offset())).maybeRedriven |= each.redriven();
       }
     }
     records.forEach(each -> each.maybeRedriven |= redriving && each.wasDead);
@@ -313,7 +315,9 @@ final class ShardModelTest {
    */
   private void drain() {
     test.logs.forEach(log -> log.corruptOffset = -1);
-    for (int round = 0; !test.shard.parts().stream().allMatch(ShardModelTest::isEmpty); round++) {
+    for (int round = 0;
+        !test.machine.partitions().stream().allMatch(QueueStateMachineModelTest::isEmpty);
+        round++) {
       assertThat(round).as("rounds to drain the queue").isLessThan(5_000);
       int known = received.size();
       test.now += 500;
@@ -325,21 +329,24 @@ final class ShardModelTest {
     for (ModelRecord each : records) {
       assertThat(
               rules.isExcused(each)
-                  || test.shard.part(each.partition).dead().contains(each.offset()))
+                  || test.machine.partition(each.partition).dead().contains(each.offset()))
           .as("%s is accounted for", each)
           .isTrue();
     }
     assertThat(test.rows.size())
         .isLessThanOrEqualTo(
             PARTITIONS
-                + (int) test.shard.parts().stream().mapToLong(part -> part.dead().count()).sum());
+                + (int)
+                    test.machine.partitions().stream()
+                        .mapToLong(state -> state.dead().count())
+                        .sum());
   }
 
-  private static boolean isEmpty(QueuePartitionState part) {
-    return part.window().size() == 0
-        && part.waiting().count() == 0
-        && part.next() == part.log().end()
-        && !part.rewind().isClearing();
+  private static boolean isEmpty(QueuePartitionState state) {
+    return state.window().size() == 0
+        && state.waiting().count() == 0
+        && state.next() == state.log().end()
+        && !state.rewind().isClearing();
   }
 
   private ModelRecord model(Receipt receipt) {

@@ -11,10 +11,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Batches of one key, the default delay, and discarding expired records. */
-class ShardOptionsTest {
+class QueueDeliveryOptionsTest {
   @Test
   void aBatchTakesConsecutiveRecordsOfItsKeysAndKeepsTheirOrderAfterExpiry() {
-    TestShard test = new TestShard(1, settings -> settings.setOrderedByKey(true));
+    QueueFixture test = new QueueFixture(1, settings -> settings.setOrderedByKey(true));
     List.of("a", "a", "b", "a", "b").forEach(key -> test.append(1, key));
     List<Delivery> first = batch(test, 2);
     assertThat(offsets(first)).containsExactly(0L, 1L);
@@ -23,13 +23,13 @@ class ShardOptionsTest {
     test.reload();
     var _ = test.settle(first.subList(0, 1), Settlement.Action.ACK, 0);
     assertThat(batch(test, 10)).isEmpty();
-    test.pass(TestShard.LEASE_MILLIS);
+    test.pass(QueueFixture.LEASE_MILLIS);
     assertThat(offsets(batch(test, 10))).containsExactly(1L, 3L, 2L, 4L);
   }
 
   @Test
   void aBatchStopsAtADelayedRecordOfItsKey() {
-    TestShard test = new TestShard(1, settings -> settings.setOrderedByKey(true));
+    QueueFixture test = new QueueFixture(1, settings -> settings.setOrderedByKey(true));
     test.append(1, "a");
     test.append(1, "a", MessageHeaders.DELIVER_AT, test.now + 1_000);
     test.append(1, "a");
@@ -42,8 +42,8 @@ class ShardOptionsTest {
         DeadLetterPolicy.newBuilder()
             .setAction(DeadLetterPolicy.Action.KEEP)
             .setDiscardExpired(true);
-    TestShard test =
-        new TestShard(
+    QueueFixture test =
+        new QueueFixture(
             1,
             settings -> settings.setDelayMillis(1_000).setTtlMillis(60_000).setDeadLetters(policy));
     test.append(2, null);
@@ -54,10 +54,10 @@ class ShardOptionsTest {
 
     test.pass(60_000);
     assertThat(batch(test, 1)).isEmpty();
-    assertThat(test.figures().head().dead()).isOne();
+    assertThat(test.figures().progress().dead()).isOne();
   }
 
-  private static List<Delivery> batch(TestShard test, int records) {
+  private static List<Delivery> batch(QueueFixture test, int records) {
     return test.call(
             new LeaseCall(
                 LeaseRecordsRequest.newBuilder().setRecordsMax(records).setBatchKeys(true).build()))
