@@ -34,7 +34,7 @@ final class FreshConnections {
     this.sinceNanos = nanoTime.getAsLong();
   }
 
-  void look(Collection<LocalRaftGroup> groups) {
+  void check(Collection<LocalRaftGroup> groups) {
     Set<RaftPeerId> peers = new HashSet<>();
     for (LocalRaftGroup group : groups) {
       if (group.leader() == null || group.isLeader()) {

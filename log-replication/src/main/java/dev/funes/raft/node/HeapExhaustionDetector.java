@@ -54,7 +54,7 @@ final class HeapExhaustionDetector {
   }
 
   /** Returns true if a window has just ended, and the heap was exhausted during it. */
-  boolean look(Collections now) {
+  boolean check(Collections now) {
     long nanos = nanoTime.getAsLong();
     long millis = TimeUnit.NANOSECONDS.toMillis(nanos - sinceNanos);
     if (millis < WINDOW_MILLIS) {

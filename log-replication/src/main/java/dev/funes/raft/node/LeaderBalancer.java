@@ -70,7 +70,7 @@ final class LeaderBalancer {
   /**
    * Starts the transfers that are due, one at a time: a group accepts no writes during a transfer.
    */
-  void look(Iterable<? extends Movable> groups) {
+  void check(Iterable<? extends Movable> groups) {
     for (Movable group : groups) {
       if (!moving.isDone()) {
         return;

@@ -27,7 +27,7 @@ import org.apache.ratis.util.LifeCycle;
  */
 final class RaftWatch implements AutoCloseable {
 
-  private static final long LOOK_MILLIS = 250;
+  private static final long CHECK_MILLIS = 250;
   private static final long STOPPED_NANOS_MAX = SECONDS.toNanos(10);
 
   private final RaftServer server;
@@ -39,9 +39,9 @@ final class RaftWatch implements AutoCloseable {
       new HeapExhaustionDetector(
           System::nanoTime, HeapExhaustionDetector.Collections.ofThisProcess());
   // Set on close and after the first failure, to suppress further reports.
-  private final AtomicBoolean over = new AtomicBoolean();
+  private final AtomicBoolean stopped = new AtomicBoolean();
   private final Map<LocalRaftGroup, Long> stoppedAtNanos = new HashMap<>(); // watch thread only
-  private final Runnable endWatchOfFiles;
+  private final Runnable unwatchFiles;
 
   private RaftWatch(
       RaftServer server,
@@ -54,11 +54,11 @@ final class RaftWatch implements AutoCloseable {
     this.fatal = fatal;
     this.thread = new Scheduler("raft-watch-" + self);
     // Ratis continues after it fails to persist the term, vote or configuration.
-    this.endWatchOfFiles =
+    this.unwatchFiles =
         AtomicFileOutputStream.watchFailures(
             directory,
             e -> {
-              if (!over.get()) {
+              if (!stopped.get()) {
                 fatal.fatal(
                     "cannot write a file in " + directory + ": " + SubmissionOutcomes.text(e), e);
               }
@@ -74,10 +74,10 @@ final class RaftWatch implements AutoCloseable {
       NodeLinks links,
       FatalHandler fatal) {
     RaftWatch watch = new RaftWatch(server, groups, settings.directory(), self, fatal);
-    watch.thread.every("check Raft health", LOOK_MILLIS, watch::look);
+    watch.thread.every("check Raft health", CHECK_MILLIS, watch::check);
     FreshConnections connections = new FreshConnections(server, System::nanoTime);
     watch.thread.every(
-        "renew Raft connections", LOOK_MILLIS, () -> connections.look(groups.values()));
+        "renew Raft connections", CHECK_MILLIS, () -> connections.check(groups.values()));
     watch.thread.every(
         "trigger checkpoints",
         settings.checkpointMillis(),
@@ -96,20 +96,20 @@ final class RaftWatch implements AutoCloseable {
             settings.electionMillisMin() * 2L / 3,
             System::nanoTime);
     watch.thread.every(
-        "detect unreachable nodes", LOOK_MILLIS, () -> monitor.check(watch.silentMillis()));
+        "detect unreachable nodes", CHECK_MILLIS, () -> monitor.check(watch.silentMillis()));
     if (settings.balanceMillis() > 0) {
       PartitionedLeader partitioned =
           new PartitionedLeader(links.unreachable(), links.remote(), System::nanoTime);
       watch.thread.every(
-          "detect partitioned leaders", LOOK_MILLIS, () -> partitioned.check(groups.values()));
+          "detect partitioned leaders", CHECK_MILLIS, () -> partitioned.check(groups.values()));
       LinkProbe probe = links.probe(LinkProbe.ROUND_TRIP_MILLIS_MAX);
       CongestedLeader congestion = new CongestedLeader(probe, System::nanoTime);
       watch.thread.every(
-          "detect congested leaders", LOOK_MILLIS, () -> congestion.check(groups.values()));
+          "detect congested leaders", CHECK_MILLIS, () -> congestion.check(groups.values()));
       LeaderBalancer balancer =
           new LeaderBalancer(
               self, placements, settings.balanceMillis(), probe, links.remote(), System::nanoTime);
-      watch.thread.every("balance leaders", LOOK_MILLIS, () -> balancer.look(groups.values()));
+      watch.thread.every("balance leaders", CHECK_MILLIS, () -> balancer.check(groups.values()));
     }
     return watch;
   }
@@ -124,16 +124,17 @@ final class RaftWatch implements AutoCloseable {
     return shortest;
   }
 
-  private void look() {
-    long stoodStillMillis = pauses.tooLongMillis();
-    if (stoodStillMillis > 0) {
-      end("this process was paused for " + stoodStillMillis + " ms");
+  private void check() {
+    long pausedMillis = pauses.tooLongMillis();
+    if (pausedMillis > 0) {
+      stopNode("this process was paused for " + pausedMillis + " ms");
     }
-    if (heap.look(HeapExhaustionDetector.Collections.ofThisProcess())) {
-      end("out of heap memory: this process spends its time in garbage collection; increase -Xmx");
+    if (heap.check(HeapExhaustionDetector.Collections.ofThisProcess())) {
+      stopNode(
+          "out of heap memory: this process spends its time in garbage collection; increase -Xmx");
     }
     if (hasStopped(server.getLifeCycleState())) {
-      end("the Raft server on this node stopped unexpectedly");
+      stopNode("the Raft server on this node stopped unexpectedly");
     }
     stoppedAtNanos.keySet().retainAll(groups.values());
     for (LocalRaftGroup group : groups.values()) {
@@ -144,13 +145,13 @@ final class RaftWatch implements AutoCloseable {
       }
       long since = stoppedAtNanos.computeIfAbsent(group, _ -> System.nanoTime());
       if (System.nanoTime() - since > STOPPED_NANOS_MAX) {
-        end("raft group " + group.id() + " on this node stopped unexpectedly");
+        stopNode("raft group " + group.id() + " on this node stopped unexpectedly");
       }
     }
   }
 
-  private void end(String message) {
-    if (over.compareAndSet(false, true)) {
+  private void stopNode(String message) {
+    if (stopped.compareAndSet(false, true)) {
       fatal.fatal(message, null);
     }
   }
@@ -164,8 +165,8 @@ final class RaftWatch implements AutoCloseable {
 
   @Override
   public void close() {
-    over.set(true);
-    endWatchOfFiles.run();
+    stopped.set(true);
+    unwatchFiles.run();
     thread.shutdownNow();
   }
 }

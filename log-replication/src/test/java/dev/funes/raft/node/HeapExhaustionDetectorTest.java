@@ -32,9 +32,9 @@ class HeapExhaustionDetectorTest {
   @Test
   void reportsNothingBeforeAWindowEnds() {
     nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(HeapExhaustionDetector.WINDOW_MILLIS - 1));
-    assertThat(heap.look(new Collections(1_000, MUCH))).isFalse();
+    assertThat(heap.check(new Collections(1_000, MUCH))).isFalse();
     nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(1));
-    assertThat(heap.look(new Collections(1_000, MUCH))).isTrue();
+    assertThat(heap.check(new Collections(1_000, MUCH))).isTrue();
   }
 
   @Test
@@ -48,6 +48,6 @@ class HeapExhaustionDetectorTest {
     nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(HeapExhaustionDetector.WINDOW_MILLIS));
     fullCount += more;
     millis += moreMillis;
-    return heap.look(new Collections(fullCount, millis));
+    return heap.check(new Collections(fullCount, millis));
   }
 }

@@ -41,62 +41,62 @@ class LeaderBalancerTest {
 
   @Test
   void waitsUntilThePreferredLeaderHasKeptUpForAWhile() {
-    assertThat(lookAt(0, leading(1_000, 1_000, 0))).isFalse();
-    assertThat(lookAt(999, leading(2_000, 1_990, 0))).isFalse();
-    assertThat(lookAt(1_000, leading(2_000, 1_990, 0))).isTrue();
+    assertThat(checkAt(0, leading(1_000, 1_000, 0))).isFalse();
+    assertThat(checkAt(999, leading(2_000, 1_990, 0))).isFalse();
+    assertThat(checkAt(1_000, leading(2_000, 1_990, 0))).isTrue();
   }
 
   @Test
-  void beginsAnewWhenItFellBehindOrFellSilent() {
-    assertThat(lookAt(0, leading(1_000, 1_000, 0))).isFalse();
-    assertThat(lookAt(900, leading(5_000, 1_000, 0))).as("behind").isFalse();
-    assertThat(lookAt(1_000, leading(5_000, 5_000, 0))).isFalse();
-    assertThat(lookAt(1_900, leading(5_000, 5_000, 1_500))).as("silent").isFalse();
-    assertThat(lookAt(2_000, leading(5_000, 5_000, 0))).isFalse();
-    assertThat(lookAt(3_000, leading(5_000, 5_000, 0))).isTrue();
+  void restartsTheWaitAfterLagOrSilence() {
+    assertThat(checkAt(0, leading(1_000, 1_000, 0))).isFalse();
+    assertThat(checkAt(900, leading(5_000, 1_000, 0))).as("behind").isFalse();
+    assertThat(checkAt(1_000, leading(5_000, 5_000, 0))).isFalse();
+    assertThat(checkAt(1_900, leading(5_000, 5_000, 1_500))).as("silent").isFalse();
+    assertThat(checkAt(2_000, leading(5_000, 5_000, 0))).isFalse();
+    assertThat(checkAt(3_000, leading(5_000, 5_000, 0))).isTrue();
   }
 
   @Test
   void waitsTwiceAsLongAfterEachAttempt() {
-    lookAt(0, leading(1, 1, 0));
-    assertThat(lookAt(1_000, leading(1, 1, 0))).isTrue();
-    assertThat(lookAt(2_999, leading(1, 1, 0))).isFalse();
-    assertThat(lookAt(3_000, leading(1, 1, 0))).isTrue();
-    assertThat(lookAt(6_999, leading(1, 1, 0))).isFalse();
-    assertThat(lookAt(7_000, leading(1, 1, 0))).isTrue();
+    checkAt(0, leading(1, 1, 0));
+    assertThat(checkAt(1_000, leading(1, 1, 0))).isTrue();
+    assertThat(checkAt(2_999, leading(1, 1, 0))).isFalse();
+    assertThat(checkAt(3_000, leading(1, 1, 0))).isTrue();
+    assertThat(checkAt(6_999, leading(1, 1, 0))).isFalse();
+    assertThat(checkAt(7_000, leading(1, 1, 0))).isTrue();
   }
 
   @Test
-  void waitsNoLongerThanAtFirstOnceAnAttemptHasLasted() {
-    lookAt(0, leading(1, 1, 0));
-    assertThat(lookAt(1_000, leading(1, 1, 0))).isTrue();
-    assertThat(lookAt(3_000, leading(1, 1, 0))).isTrue();
-    assertThat(lookAt(10_999, following())).isFalse();
-    assertThat(lookAt(11_000, following())).isFalse();
+  void resetsTheBackoffAfterStableLeadership() {
+    checkAt(0, leading(1, 1, 0));
+    assertThat(checkAt(1_000, leading(1, 1, 0))).isTrue();
+    assertThat(checkAt(3_000, leading(1, 1, 0))).isTrue();
+    assertThat(checkAt(10_999, following())).isFalse();
+    assertThat(checkAt(11_000, following())).isFalse();
 
-    assertThat(lookAt(12_000, leading(1, 1, 0))).isFalse();
-    assertThat(lookAt(13_000, leading(1, 1, 0))).isTrue();
+    assertThat(checkAt(12_000, leading(1, 1, 0))).isFalse();
+    assertThat(checkAt(13_000, leading(1, 1, 0))).isTrue();
   }
 
   @Test
-  void staysPatientWhenTheAttemptsDoNotLast() {
-    lookAt(0, leading(1, 1, 0));
-    assertThat(lookAt(1_000, leading(1, 1, 0))).isTrue();
-    assertThat(lookAt(4_999, following())).isFalse();
+  void keepsTheBackoffAfterBriefLeadership() {
+    checkAt(0, leading(1, 1, 0));
+    assertThat(checkAt(1_000, leading(1, 1, 0))).isTrue();
+    assertThat(checkAt(4_999, following())).isFalse();
 
-    assertThat(lookAt(5_000, leading(1, 1, 0))).isFalse();
-    assertThat(lookAt(6_000, leading(1, 1, 0))).isFalse();
-    assertThat(lookAt(7_000, leading(1, 1, 0))).isTrue();
+    assertThat(checkAt(5_000, leading(1, 1, 0))).isFalse();
+    assertThat(checkAt(6_000, leading(1, 1, 0))).isFalse();
+    assertThat(checkAt(7_000, leading(1, 1, 0))).isTrue();
   }
 
   @Test
-  void leavesAloneWhatItDoesNotLead() {
-    assertThat(lookAt(0, following())).isFalse();
-    assertThat(lookAt(100_000, following())).isFalse();
+  void ignoresGroupsThatItDoesNotLead() {
+    assertThat(checkAt(0, following())).isFalse();
+    assertThat(checkAt(100_000, following())).isFalse();
   }
 
   @Test
-  void keepsWhatBelongsHere() {
+  void keepsLeadershipAsThePreferredLeader() {
     RaftGroupStatus own =
         new RaftGroupStatus(
             new RaftGroupId(2),
@@ -108,8 +108,8 @@ class LeaderBalancerTest {
             true,
             List.of(new RaftGroupStatus.Follower(PREFERRED, 1, 0)));
 
-    assertThat(lookAt(0, own)).isFalse();
-    assertThat(lookAt(100_000, own)).isFalse();
+    assertThat(checkAt(0, own)).isFalse();
+    assertThat(checkAt(100_000, own)).isFalse();
   }
 
   @Test
@@ -126,9 +126,9 @@ class LeaderBalancerTest {
     LeaderBalancer onThird =
         new LeaderBalancer(third, () -> PLACEMENT, 1_000, links, remote, nanos::get);
 
-    onThird.look(List.of(metadata));
+    onThird.check(List.of(metadata));
     nanos.set(1_000_000_000L);
-    onThird.look(List.of(metadata));
+    onThird.check(List.of(metadata));
 
     assertThat(metadata.leads).containsExactly(SELF);
   }
@@ -137,14 +137,14 @@ class LeaderBalancerTest {
   void keepsLeadershipWhileTheLinkToThePreferredLeaderIsSlow() {
     Asked group = new Asked(leading(1, 1, 0), new CompletableFuture<>());
     slowLink = true;
-    balancer.look(List.of(group));
+    balancer.check(List.of(group));
     nanos.set(1_000_000_000L);
-    balancer.look(List.of(group));
+    balancer.check(List.of(group));
     assertThat(group.leads).isEmpty();
 
     slowLink = false;
     nanos.set(3_000_000_000L);
-    balancer.look(List.of(group));
+    balancer.check(List.of(group));
     assertThat(group.leads).containsExactly(PREFERRED);
   }
 
@@ -152,32 +152,32 @@ class LeaderBalancerTest {
   void keepsLeadershipOnlyIfThePreferredLeaderReportsABrokenLink() {
     Asked group = new Asked(leading(1, 1, 0), new CompletableFuture<>());
     reachesOthers = CompletableFuture.completedFuture(false);
-    balancer.look(List.of(group));
+    balancer.check(List.of(group));
     nanos.set(1_000_000_000L);
-    balancer.look(List.of(group));
+    balancer.check(List.of(group));
     assertThat(group.leads).isEmpty();
 
     reachesOthers = CompletableFuture.failedFuture(new UnsupportedOperationException());
     nanos.set(3_000_000_000L);
-    balancer.look(List.of(group));
+    balancer.check(List.of(group));
     assertThat(group.leads).containsExactly(PREFERRED);
   }
 
   @Test
-  void movesOneLeadAtATime() {
+  void transfersOneLeadershipAtATime() {
     Asked first = new Asked(leading(GROUP, 1, 1, 0), new CompletableFuture<>());
     Asked second = new Asked(leading(new RaftGroupId(4), 1, 1, 0), new CompletableFuture<>());
     List<Asked> groups = List.of(first, second);
-    balancer.look(groups);
+    balancer.check(groups);
     nanos.set(1_000_000_000L);
 
-    balancer.look(groups);
-    balancer.look(groups);
+    balancer.check(groups);
+    balancer.check(groups);
     assertThat(first.leads).containsExactly(PREFERRED);
     assertThat(second.leads).isEmpty();
 
     first.transfer.completeExceptionally(new RaftUnavailableException("no"));
-    balancer.look(groups);
+    balancer.check(groups);
     assertThat(first.leads).hasSize(1);
     assertThat(second.leads).containsExactly(PREFERRED);
   }
@@ -196,7 +196,7 @@ class LeaderBalancerTest {
     }
   }
 
-  private boolean lookAt(long millis, RaftGroupStatus status) {
+  private boolean checkAt(long millis, RaftGroupStatus status) {
     nanos.set(millis * 1_000_000L);
     return balancer.shouldTransfer(status);
   }
