@@ -63,6 +63,16 @@ class QueueCommandsTest {
   }
 
   @Test
+  void aQueueReadsAnExistingTopicWithAllItsPartitions() {
+    cli.run("topic", "create", "wide", "--partitions", "3").succeeded();
+
+    cli.run("queue", "create", "billing", "--topic", "wide").succeeded();
+    cli.run("queue", "create", "wide").succeeded();
+    assertThat(cli.run("queue", "create", "narrow", "--topic", "wide", "-p", "1").err())
+        .contains("partition count of 3, not 1");
+  }
+
+  @Test
   void aTopicWhoseQueueHasMessagesIsDeletedOnlyByForce() {
     produce("a");
 

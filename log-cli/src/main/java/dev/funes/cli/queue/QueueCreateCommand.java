@@ -50,8 +50,8 @@ final class QueueCreateCommand implements Callable<Integer> {
   @Option(
       names = {"-p", "--partitions"},
       paramLabel = "N",
-      description = "Number of partitions, if the topic is created. Default: 1.")
-  private int partitions = 1;
+      description = "Number of partitions. Default: those of an existing topic, or 1.")
+  private @Nullable Integer partitions;
 
   @Option(
       names = "--ordered-by-key",
@@ -71,9 +71,11 @@ final class QueueCreateCommand implements Callable<Integer> {
     NewQueue queue =
         NewQueue.named(name)
             .withTopic(topic == null ? name : topic)
-            .withPartitions(partitions)
             .withStartAtEnd(startAtEnd)
             .withSettings(settings.settings().withOrderedByKey(orderedByKey));
+    if (partitions != null) {
+      queue = queue.withPartitions(partitions);
+    }
     try (Admin admin = connection.admin()) {
       try {
         print(admin.queues().create(queue), true);
