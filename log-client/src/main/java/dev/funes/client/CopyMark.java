@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
+import dev.funes.record.MessageHeaders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,8 @@ final class CopyMark {
   private static final List<String> COPY_HEADERS =
       List.of(REPLAY, TOPIC, PARTITION, OFFSET, TIMESTAMP, POSITION, TOPIC_IDS);
 
+  private static final String EXCHANGE_TOPIC_PREFIX = "exchange.";
+
   private CopyMark() {}
 
   /** Returns the filter that selects a copy's records with a position header. */
@@ -55,6 +58,10 @@ final class CopyMark {
     LogRecord record = source.record();
     List<Header> headers = new ArrayList<>(record.headers());
     headers.removeIf(header -> COPY_HEADERS.contains(header.name()));
+    if (target.topic().startsWith(EXCHANGE_TOPIC_PREFIX)) {
+      // An exchange skips the records with this header as already routed.
+      headers.removeIf(header -> header.name().equals(MessageHeaders.EXCHANGE));
+    }
     headers.add(header(TOPIC, source.topic()));
     headers.add(header(PARTITION, Integer.toString(source.partition())));
     headers.add(header(OFFSET, Long.toString(record.offset())));

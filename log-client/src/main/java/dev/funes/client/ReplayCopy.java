@@ -25,7 +25,8 @@ import java.util.regex.Pattern;
  * headers, and gains the headers {@code funes-source-topic}, {@code funes-source-partition}, {@code
  * funes-source-offset}, {@code funes-source-timestamp} and {@code funes-replay} (the copy id). The
  * last record of each batch also carries {@code funes-replay-position} and {@code
- * funes-replay-topic-ids}, from which a later run resumes.
+ * funes-replay-topic-ids}, from which a later run resumes. A copy into the topic of an exchange
+ * omits {@code funes-exchange}, so that the exchange routes it.
  *
  * <p>Other producers may write to the target at the same time, but they slow the copy down. Not
  * thread-safe.
@@ -36,6 +37,7 @@ public final class ReplayCopy implements AutoCloseable {
   /** The maximum header bytes per source partition: the topic name twice, plus numbers. */
   private static final int SLACK_BYTES = 640;
 
+  private final String targetTopic;
   private final int recordBytesMax;
   private final Producer producer;
   private final Admin admin;
@@ -48,6 +50,7 @@ public final class ReplayCopy implements AutoCloseable {
       throw new IllegalArgumentException(
           "id: '" + id + "' must be 1 to 100 characters from [a-zA-Z0-9._-]");
     }
+    this.targetTopic = topic;
     this.recordBytesMax = config.recordBytesMax();
     this.producer = Producer.open(config, waits);
     // A conditional append needs the real end offset, and the copy's own records may follow another
@@ -134,8 +137,7 @@ public final class ReplayCopy implements AutoCloseable {
       return;
     }
     ProducerRecord copy =
-        CopyMark.copy(
-            record, new TopicPartition(record.topic(), 0), "", position, topics.sourceIds());
+        CopyMark.copy(record, new TopicPartition(targetTopic, 0), "", position, topics.sourceIds());
     long bytes = RecordSize.bytes(copy.key(), copy.value(), copy.headers());
     if (bytes > recordBytesMax) {
       throw new FunesException(

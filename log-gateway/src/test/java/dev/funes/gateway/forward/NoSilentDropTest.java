@@ -10,8 +10,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.client.Admin;
 import dev.funes.client.CleanupSettings;
 import dev.funes.client.ClientConfig;
+import dev.funes.client.LogPosition;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
+import dev.funes.client.Replay;
+import dev.funes.client.ReplayCopy;
+import dev.funes.client.ReplayRange;
 import dev.funes.client.Schema;
 import dev.funes.client.SchemaType;
 import dev.funes.client.TopicSchema;
@@ -57,6 +61,25 @@ class NoSilentDropTest {
   void close() {
     admin.close();
     client.api.close().join();
+  }
+
+  @Test
+  void anExchangeRoutesMessagesThatAreReplayedIntoItsTopic() {
+    client.fanout("replayed", "replayed.q");
+    client.publish("replayed", "", "again");
+    client.awaitReady("replayed.q", 1);
+    List<String> source = List.of("replayed.q");
+    var range =
+        ReplayRange.between(
+            admin.cut(source, new LogPosition.Start()), admin.cut(source, new LogPosition.End()));
+
+    try (ReplayCopy copy = ReplayCopy.open(config, "exchange.replayed", "copy");
+        Replay replay = Replay.open(config, range)) {
+      copy.add(replay.next());
+      copy.flush();
+    }
+
+    client.awaitReady("replayed.q", 2);
   }
 
   @Test
