@@ -127,6 +127,11 @@ class ErrorsTest {
         .isEqualTo("connection 540 NOT_IMPLEMENTED - prefetch_size!=0 (1)");
     assertThat(errorOf(c -> c.basicRecover(false)))
         .isEqualTo("connection 540 NOT_IMPLEMENTED - requeue=false");
+  }
+
+  @Test
+  void anUnknownExchangeTypeClosesTheConnection() throws Exception {
+    onlyFunes();
     assertThat(errorOf(c -> exchange(c, "round"))).startsWith("connection 503");
   }
 

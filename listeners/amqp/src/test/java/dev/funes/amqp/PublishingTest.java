@@ -159,6 +159,7 @@ class PublishingTest {
     assertThat(properties.getExpiration()).isNull();
     assertThat(properties.getHeaders().get("x-first-death-reason")).hasToString("rejected");
 
+    onlyFunes(); // RabbitMQ 4 restarts the counts of a republished message.
     channel.basicPublish("", work, properties, null);
     channel.basicReject(get(channel, work).getEnvelope().getDeliveryTag(), false);
     assertThat(deaths(get(channel, work).getProps(), "reason", "count"))
