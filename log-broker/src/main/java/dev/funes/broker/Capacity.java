@@ -26,6 +26,10 @@ public enum Capacity {
   EXCHANGES("exchanges", "Delete unused exchanges."),
   BINDINGS("bindings", "Delete unused bindings."),
   SUBSCRIBED_URLS("subscribed URLs", "Delete unused HTTP subscriptions."),
+  EXCHANGE_BINDINGS("bindings of one exchange", "Delete unused bindings, or use more exchanges."),
+  EXCHANGE_POLICIES(
+      "filter policies of one exchange", "Delete unused subscriptions that have a filter policy."),
+  EXCHANGE_URLS("subscribed URLs of one exchange", "Delete unused HTTP subscriptions."),
   SUBJECT_VERSIONS("versions of one schema subject", "Delete old versions permanently."),
   USERS("users", "Delete unused users."),
   ACCESS_RULES("access rules", "Delete unused rules, or combine them with prefixes."),
@@ -41,6 +45,15 @@ public enum Capacity {
   LAG_OFFSETS(
       "offsets for measuring the lag of groups without members",
       "Delete unused groups, or lower offsets-retention-millis. At the limit, the least recently used groups have no lag metrics."),
+  BOOKMARKS(
+      "bookmarks of one group",
+      "Delete old bookmarks with 'funes offsets bookmarks GROUP --delete NAME', or raise bookmarks-max."),
+  GROUP_MEMBERS(
+      "members of one consumer group", "Stop unused consumers, or raise group-members-max."),
+  SHARE_GROUP_MEMBERS("members of one share group", "Stop unused share consumers."),
+  SHARE_SUBSCRIPTIONS(
+      "share group members and their subscribed topics",
+      "Stop unused share consumers, or subscribe them to fewer topics."),
   CLASSIC_GROUPS(
       "classic groups with members in one Raft group",
       "Stop unused consumers, or use group.protocol=consumer."),

@@ -6,8 +6,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of the consumer groups whose record or offsets have changed, so that one observer can
- * follow them without reading the idle groups. Thread-safe.
+ * The names of the consumer groups whose record, offsets or bookmarks have changed, so that one
+ * observer can follow them without reading the idle groups. Thread-safe.
  */
 public final class ChangedGroups {
   static final int NAMES_MAX = 10_000;

@@ -111,6 +111,7 @@ final class GroupChanges {
 
   void deleteBookmark(String group, String name) throws RocksDBException {
     batch.delete(StateKeys.bookmark(group, name));
+    changedGroups.add(group);
   }
 
   void deleteGroup(String group) throws RocksDBException {

@@ -87,6 +87,10 @@ final class CoordinatedGroups {
     }
   }
 
+  Stream<GroupProgress> all() {
+    return groups.values().stream();
+  }
+
   Stream<GroupProgress> withoutMembers() {
     return groups.values().stream().filter(group -> !group.hasMembers());
   }

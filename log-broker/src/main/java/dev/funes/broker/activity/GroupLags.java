@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
 
 /**
  * Measures the lag of the consumer groups that this node coordinates. Only the sampling thread
@@ -28,10 +29,15 @@ final class GroupLags {
   private final Map<RaftGroupId, CoordinatedGroups> led = new HashMap<>();
   private final LagBudget budget = new LagBudget(LagBudget.WEIGHT_MAX);
   private int round;
+  private volatile int mostMembers;
+  private volatile int mostBookmarks;
 
   GroupLags(Routing routing, PeerClient peers, MeterRegistry registry) {
     Capacity.LAG_OFFSETS.register(registry, LagBudget.WEIGHT_MAX, budget::used);
     this.replica = routing.replica();
+    var limits = replica.consumerGroups().limits();
+    Capacity.GROUP_MEMBERS.register(registry, limits.membersMax(), () -> mostMembers);
+    Capacity.BOOKMARKS.register(registry, limits.bookmarksMax(), () -> mostBookmarks);
     this.timestamps =
         new UnreadTimestamps(queries -> routing.offsets().list(queries, false, peers));
   }
@@ -42,6 +48,8 @@ final class GroupLags {
     List<DataGroup> leading = replica.dataGroups().stream().filter(DataGroup::leads).toList();
     led.keySet().retainAll(leading.stream().map(DataGroup::id).toList());
     leading.forEach(group -> read(group, READ_NANOS_MAX / leading.size()));
+    mostMembers = most(GroupProgress::memberCount);
+    mostBookmarks = most(GroupProgress::bookmarkCount);
     budget.enforce(led.values(), round);
     timestamps.lookUp(
         view,
@@ -56,6 +64,10 @@ final class GroupLags {
       }
     }
     return samples;
+  }
+
+  private int most(ToIntFunction<GroupProgress> count) {
+    return led.values().stream().flatMap(CoordinatedGroups::all).mapToInt(count).max().orElse(0);
   }
 
   private void read(DataGroup group, long nanosMax) {

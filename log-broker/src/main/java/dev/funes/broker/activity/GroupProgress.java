@@ -24,6 +24,7 @@ final class GroupProgress {
   private final Map<Long, TopicProgress> topics = new HashMap<>();
   private GroupState state = GroupState.GROUP_STATE_EMPTY;
   private int memberCount;
+  private int bookmarkCount;
   private int recordHash;
   private long emptySinceMillis;
   private long historyId = -1;
@@ -32,6 +33,14 @@ final class GroupProgress {
 
   GroupProgress(String name) {
     this.name = name;
+  }
+
+  int memberCount() {
+    return memberCount;
+  }
+
+  int bookmarkCount() {
+    return bookmarkCount;
   }
 
   boolean hasMembers() {
@@ -57,6 +66,7 @@ final class GroupProgress {
       emptySinceMillis = record == null ? 0 : record.emptySinceMillis();
       recordHash = Arrays.hashCode(stored);
     }
+    bookmarkCount = keyed.bookmarkCount(name);
     long newestId = keyed.historyBounds(name).newestId();
     List<GroupOffset> all = keyed.offsets(name);
     Map<Long, List<GroupOffset>> offsets =

@@ -1,7 +1,6 @@
 package dev.funes.gateway.node;
 
 import dev.funes.broker.Broker;
-import dev.funes.broker.Capacity;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.NodeService;
 import dev.funes.broker.RequestContext;
@@ -92,9 +91,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
         new SubscriberDefinitions(broker, own, node.clock(), routes, definitions, allowed);
     this.webhooks = new Webhooks(background, node.clock(), subscribers, allowed);
     MeterRegistry registry = broker.metrics().registry();
-    Capacity.EXCHANGES.register(registry, GatewayLimits.EXCHANGES_MAX, routes::exchangeCount);
-    Capacity.BINDINGS.register(registry, GatewayLimits.BINDINGS_MAX, routes::bindingCount);
-    Capacity.SUBSCRIBED_URLS.register(registry, GatewayLimits.URLS_MAX, () -> routes.urls().size());
+    RoutingCapacities.register(routes, registry);
     Gauge.builder("gateway.exchanges", routes, RoutingTable::exchangeCount)
         .description("Exchanges in the cluster")
         .register(registry);

@@ -27,6 +27,7 @@ public record ShareApis(List<KafkaApi> apis, ShareAdmin admin) {
     ShareGroups groups = new ShareGroups(broker);
     GroupQueues queues = new GroupQueues(broker, clock, groups);
     ShareGroupMembers members = new ShareGroupMembers();
+    members.registerCapacity(broker.metrics().registry());
     ShareSessions sessions = new ShareSessions();
     SessionAccess access = new SessionAccess(broker, clock, groups, queues);
     OffsetChanges changes = new OffsetChanges(broker, groups, queues, members);

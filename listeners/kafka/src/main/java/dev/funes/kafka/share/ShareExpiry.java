@@ -38,6 +38,9 @@ final class ShareExpiry {
   private static final long PASS_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
   private static final int PASSES_PER_RETENTION = 20;
 
+  /** Configs decide where a returning group starts, so they expire only above this many ids. */
+  private static final int IDS_KEPT = ShareGroups.GROUPS_MAX / 2;
+
   private final ListenerContext node;
   private final Broker broker;
   private final ShareGroups groups;
@@ -69,13 +72,17 @@ final class ShareExpiry {
     }
     RequestContext own = RequestContext.ofClient(PRINCIPAL, broker.connect("kafka", ""));
     CompletableFuture<Void> done = completedFuture(null);
-    for (String id : groups.ids()) {
+    for (ShareGroup group : groups.stored()) {
+      if (!group.exists() && !areConfigsDue(group)) {
+        continue;
+      }
+      String id = group.id();
       done =
           done.thenComposeAsync(_ -> broker.topology().describe(own), node.executor())
               .thenCompose(
                   topology ->
                       topology.self().equals(topology.coordinatorOf(id)) && members.of(id).isEmpty()
-                          ? check(own, id)
+                          ? (group.exists() ? check(own, id) : checkConfigs(id))
                           : completedFuture(null))
               .exceptionally(
                   failure -> {
@@ -84,6 +91,36 @@ final class ShareExpiry {
                   });
     }
     running = done.whenComplete((_, _) -> own.connection().close());
+  }
+
+  /** Returns true if an id that has only configs needs an idle mark, or may expire. */
+  private boolean areConfigsDue(ShareGroup group) {
+    Idle idle = group.idle();
+    return idle == null || node.clock().millis() - idle.sinceMillis() >= retentionMillis;
+  }
+
+  private CompletableFuture<Void> checkConfigs(String id) {
+    Catalog catalog = broker.catalog().current();
+    CatalogEntry entry = catalog.get(CatalogKind.SHARE_GROUP, id);
+    ShareGroup group = ShareGroups.decode(id, entry);
+    if (entry == null || group.exists() || !areConfigsDue(group)) {
+      return completedFuture(null);
+    }
+    if (group.idle() == null) {
+      return mark(catalog, id, new Idle(node.clock().millis(), 0));
+    }
+    if (catalog.scan(CatalogKind.SHARE_GROUP, "").size() <= IDS_KEPT) {
+      return completedFuture(null);
+    }
+    return broker
+        .catalog()
+        .change(CatalogChange.NONE.delete(entry.key(), entry.version()))
+        .thenAccept(
+            result -> {
+              if (result instanceof CatalogResult.Changed) {
+                LOG.info("deleted the unused configs of share group {}: {}", id, group.configs());
+              }
+            });
   }
 
   private CompletableFuture<Void> check(RequestContext own, String id) {

@@ -1,5 +1,7 @@
 package dev.funes.kafka.share;
 
+import dev.funes.broker.Capacity;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +44,19 @@ final class ShareGroupMembers {
 
   private final Map<String, SortedMap<String, Member>> groups = new HashMap<>();
   private int weight;
+
+  void registerCapacity(MeterRegistry registry) {
+    Capacity.SHARE_GROUP_MEMBERS.register(registry, PER_GROUP_MAX, this::mostMembers);
+    Capacity.SHARE_SUBSCRIPTIONS.register(registry, WEIGHT_MAX, this::weight);
+  }
+
+  private synchronized int mostMembers() {
+    return groups.values().stream().mapToInt(Map::size).max().orElse(0);
+  }
+
+  private synchronized int weight() {
+    return weight;
+  }
 
   synchronized @Nullable Member find(String group, String id) {
     return groups.getOrDefault(group, Collections.emptySortedMap()).get(id);

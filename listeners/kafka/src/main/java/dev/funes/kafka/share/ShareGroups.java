@@ -59,9 +59,13 @@ final class ShareGroups {
   }
 
   List<String> ids() {
+    return stored().stream().filter(ShareGroup::exists).map(ShareGroup::id).toList();
+  }
+
+  /** Returns the existing groups and the ids that have only configs. */
+  List<ShareGroup> stored() {
     return broker.catalog().current().scan(CatalogKind.SHARE_GROUP, "").stream()
-        .filter(entry -> decode(entry.name(), entry).exists())
-        .map(CatalogEntry::name)
+        .map(entry -> decode(entry.name(), entry))
         .toList();
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.kafka.share.ShareGroupMembers.Member;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -12,6 +13,21 @@ import org.junit.jupiter.api.Test;
 
 final class ShareGroupMembersTest {
   private final ShareGroupMembers members = new ShareGroupMembers();
+
+  @Test
+  void theLargestGroupAndTheWeightAreMeasured() {
+    var registry = new SimpleMeterRegistry();
+    members.registerCapacity(registry);
+
+    members.put("g", member("a", 0));
+    members.put("g", member("b", 0));
+    members.put("h", member("c", 0));
+
+    assertThat(registry.get("capacity.used").tag("limit", "share-group-members").gauge().value())
+        .isEqualTo(2);
+    assertThat(registry.get("capacity.used").tag("limit", "share-subscriptions").gauge().value())
+        .isEqualTo(6);
+  }
 
   @Test
   void aSilentMemberExpires() {

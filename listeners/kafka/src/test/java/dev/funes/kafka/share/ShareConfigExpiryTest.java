@@ -1,0 +1,64 @@
+package dev.funes.kafka.share;
+
+import static dev.funes.kafka.share.ShareFixture.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.replication.GroupLimits;
+import dev.funes.replication.ReplicaLimits;
+import dev.funes.server.testing.FunesCluster;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Group ids that have only configs, on a node with a retention of one second. */
+final class ShareConfigExpiryTest {
+  @RegisterExtension
+  static final FunesCluster CLUSTER =
+      FunesCluster.ofNodes(1)
+          .withListener("kafka")
+          .with(ReplicaLimits.DEFAULTS.withGroups(new GroupLimits(10, 10, 10, 1_000, 1_000)));
+
+  @Test
+  void oldConfigsExpireOnlyOnceHalfOfTheLimitIsInUse() throws Exception {
+    var metadata = CLUSTER.node(1).replica().metadata();
+    try (ShareFixture first = new ShareFixture(CLUSTER, "first", 1)) {
+      metadata.changeCatalog(withIdle(CatalogChange.NONE, "ancient", 0)).join();
+      ShareFixture.configure(first.admin, "second", "share.auto.offset.reset", "earliest");
+      eventually().until(() -> stored("second").idle() != null);
+      assertThat(stored("ancient").configs()).isNotEmpty();
+
+      CatalogChange recent = CatalogChange.NONE;
+      for (int i = 0; i < ShareGroups.GROUPS_MAX / 2; i++) {
+        recent = withIdle(recent, "filler-" + i, Long.MAX_VALUE);
+      }
+      metadata.changeCatalog(recent).join();
+
+      eventually()
+          .untilAsserted(
+              () ->
+                  assertThat(metadata.catalog().scan(CatalogKind.SHARE_GROUP, "").size())
+                      .isEqualTo(ShareGroups.GROUPS_MAX / 2));
+      assertThat(metadata.catalog().scan(CatalogKind.SHARE_GROUP, ""))
+          .allMatch(entry -> entry.name().startsWith("filler-"));
+    }
+  }
+
+  private static ShareGroup stored(String id) {
+    return ShareGroups.decode(
+        id, CLUSTER.node(1).replica().metadata().catalog().get(CatalogKind.SHARE_GROUP, id));
+  }
+
+  private static CatalogChange withIdle(CatalogChange change, String id, long sinceMillis) {
+    var group =
+        new ShareGroup(
+            id,
+            false,
+            Map.of("share.auto.offset.reset", "earliest"),
+            new ShareGroup.Idle(sinceMillis, 0));
+    return change.put(
+        CatalogKind.SHARE_GROUP.key(id), CatalogChange.ABSENT, group.encode().getBytes(UTF_8));
+  }
+}
