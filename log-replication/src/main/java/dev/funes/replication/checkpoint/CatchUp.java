@@ -4,7 +4,10 @@ import dev.funes.concurrent.Pacer;
 import dev.funes.raft.FatalHandler;
 import dev.funes.replication.disk.DiskReserve;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,7 @@ public final class CatchUp {
   private final Pacer pacer;
   private final FatalHandler fatal;
   private final Supplier<DiskReserve.State> disk;
+  private final CountDownLatch connected = new CountDownLatch(1);
   private volatile @Nullable RemoteCheckpoints remote;
 
   /**
@@ -32,9 +36,10 @@ public final class CatchUp {
     this.pacer = new Pacer(bytesPerSecond, Duration.ofMillis(50));
   }
 
-  /** Sets the source of other nodes' checkpoints. Copies fail until it is set. */
+  /** Sets the source of other nodes' checkpoints. Copies wait until it is set. */
   public void readFrom(RemoteCheckpoints others) {
     remote = others;
+    connected.countDown();
   }
 
   public Totals totals() {
@@ -45,12 +50,15 @@ public final class CatchUp {
     (succeeded ? completed : failed).incrementAndGet();
   }
 
+  /** Waits for {@link #readFrom}: a leader can ask for a copy while this node is still starting. */
   RemoteCheckpoints remote() throws IOException {
-    RemoteCheckpoints others = remote;
-    if (others == null) {
-      throw new IOException("this node is not connected to the other nodes yet");
+    try {
+      connected.await();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("cancelled before the copy started");
     }
-    return others;
+    return Objects.requireNonNull(remote);
   }
 
   Supplier<DiskReserve.State> disk() {

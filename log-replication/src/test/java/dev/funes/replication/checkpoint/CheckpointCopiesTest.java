@@ -26,9 +26,13 @@ class CheckpointCopiesTest {
   private final CatchUp catchUp = catchUp();
   private final CheckpointCopies copies = new CheckpointCopies(new RaftGroupId(1), catchUp);
 
-  private static CatchUp catchUp() {
+  private static CatchUp unconnected() {
     DiskReserve.State roomy = new DiskReserve.State(Long.MAX_VALUE, 1_000, false);
-    CatchUp catchUp = new CatchUp(1 << 30, (_, _) -> {}, () -> roomy);
+    return new CatchUp(1 << 30, (_, _) -> {}, () -> roomy);
+  }
+
+  private static CatchUp catchUp() {
+    CatchUp catchUp = unconnected();
     catchUp.readFrom(new LocalCheckpoints(_ -> null));
     return catchUp;
   }
@@ -40,6 +44,30 @@ class CheckpointCopiesTest {
 
   private @Nullable TermIndexed copy(TermIndexed made) throws Exception {
     return copies.start(LEADER, (_, _) -> made).get(20, TimeUnit.SECONDS);
+  }
+
+  @Test
+  void aCopyWaitsUntilTheStartingNodeIsConnected() throws Exception {
+    CatchUp starting = unconnected();
+    try (var early = new CheckpointCopies(new RaftGroupId(2), starting)) {
+      var copy = early.start(LEADER, (_, _) -> FIRST);
+      assertThatThrownBy(() -> copy.get(300, TimeUnit.MILLISECONDS))
+          .isInstanceOf(TimeoutException.class);
+
+      starting.readFrom(new LocalCheckpoints(_ -> null));
+
+      assertThat(copy.get(20, TimeUnit.SECONDS)).isEqualTo(FIRST);
+    }
+  }
+
+  @Test
+  void closingEndsTheWaitForTheConnection() {
+    var early = new CheckpointCopies(new RaftGroupId(2), unconnected());
+    var copy = early.start(LEADER, (_, _) -> FIRST);
+
+    early.close();
+
+    assertThat(copy).isCompletedExceptionally();
   }
 
   @Test
