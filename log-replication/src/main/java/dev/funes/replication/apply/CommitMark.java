@@ -63,6 +63,11 @@ final class CommitMark {
     return durable;
   }
 
+  /** The highest index known to be committed, fsynced or not; -1 if there is none. */
+  long knownIndex() {
+    return Math.max(known.get(), durable);
+  }
+
   /** Records in memory that this index is committed. Never blocks. */
   void advance(long index) {
     known.accumulateAndGet(index, Math::max);

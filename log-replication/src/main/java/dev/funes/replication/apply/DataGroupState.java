@@ -154,6 +154,14 @@ public final class DataGroupState implements GroupStateMachine {
     return leads;
   }
 
+  /**
+   * Returns true if the partition may have placeholders that this follower will remove as it
+   * catches up. They are not corruption. Thread-safe.
+   */
+  public boolean awaitsCatchUp(PartitionId partition) {
+    return !leads && data.missing().awaitsCatchUp(partition, applied.index());
+  }
+
   /** Sets the listener for leadership changes. It may run on any thread. */
   public void onLeadershipChanged(Runnable listener) {
     onLeadershipChanged = listener;

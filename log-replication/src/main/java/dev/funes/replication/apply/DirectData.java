@@ -41,7 +41,7 @@ public final class DirectData implements EntryData {
   private final Function<PartitionId, @Nullable PartitionLog> logs;
   private final BooleanSupplier leads;
   private final DirectWriter writer = new DirectWriter();
-  private final MissingBatches missing = new MissingBatches();
+  private final MissingBatches missing;
 
   /** This process wrote all batches from this Raft index on, and their checksums were valid. */
   private volatile long intactFrom = Long.MAX_VALUE;
@@ -62,6 +62,7 @@ public final class DirectData implements EntryData {
       BooleanSupplier leads) {
     this.files = new PartitionFiles(partitions);
     this.committed = committed;
+    this.missing = new MissingBatches(committed.index());
     this.logs = logs;
     this.leads = leads;
   }
@@ -89,6 +90,9 @@ public final class DirectData implements EntryData {
       throws IOException {
     RecordBatch header = append.batch();
     boolean whole = index >= intactFrom || read(List.of(append)).whole();
+    if (!whole) {
+      missing.expect(append.partition(), committed.knownIndex());
+    }
     if (!log.appendWritten(append.place(), header, timeMillis, whole && index >= cachedFrom)) {
       Found found = read(List.of(append));
       discard(index);

@@ -67,7 +67,7 @@ public final class Replica implements AutoCloseable {
     this.scrubber =
         new Scrubber(
             config.self().toString(),
-            parts::dataGroups,
+            () -> parts.dataGroups().stream().map(DataGroup::groupState).toList(),
             config.limits().scrub(),
             config.data().resolve("repair"),
             fatal);

@@ -7,8 +7,8 @@ import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
 import dev.funes.raft.FatalHandler;
 import dev.funes.replication.ScrubLimits;
+import dev.funes.replication.apply.DataGroupState;
 import dev.funes.replication.apply.SegmentId;
-import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.disk.LocalPartitions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -57,7 +58,7 @@ public final class Scrubber implements AutoCloseable {
     }
   }
 
-  private final Supplier<Collection<DataGroup>> groups;
+  private final Supplier<Collection<DataGroupState>> groups;
   private final ScrubLimits limits;
   private final Pacer pace;
   private final SegmentRepairer repairer;
@@ -65,6 +66,7 @@ public final class Scrubber implements AutoCloseable {
   private final Thread thread;
   private final Queue<Task> suspects = new ConcurrentLinkedQueue<>();
   private final Set<SegmentId> suspected = ConcurrentHashMap.newKeySet();
+  private final Set<Task> postponed = new HashSet<>(); // scrubber thread only
   private final AtomicBoolean passRequested = new AtomicBoolean();
   private volatile boolean running;
   private volatile long passDoneBytes;
@@ -80,7 +82,7 @@ public final class Scrubber implements AutoCloseable {
    */
   public Scrubber(
       String name,
-      Supplier<Collection<DataGroup>> groups,
+      Supplier<Collection<DataGroupState>> groups,
       ScrubLimits limits,
       Path directory,
       FatalHandler fatal) {
@@ -178,8 +180,8 @@ public final class Scrubber implements AutoCloseable {
   /** Shuffles the segments, so that a node that never completes a pass eventually checks all. */
   private List<Task> tasks(boolean everything) {
     List<Task> tasks = new ArrayList<>();
-    for (DataGroup group : groups.get()) {
-      for (LocalPartitions.Partition partition : group.groupState().partitions().all()) {
+    for (DataGroupState group : groups.get()) {
+      for (LocalPartitions.Partition partition : group.partitions().all()) {
         LogScrub scrub = new LogScrub(partition.log());
         for (long base : everything ? scrub.segments() : scrub.foundSegments()) {
           tasks.add(new Task(partition.id(), partition.log(), base));
@@ -195,18 +197,17 @@ public final class Scrubber implements AutoCloseable {
       return;
     }
     missingPolledNanos = System.nanoTime();
-    for (DataGroup group : groups.get()) {
+    for (DataGroupState group : groups.get()) {
       group
-          .groupState()
           .data()
           .missing()
-          .takeSettled()
+          .takeSettled(partition -> !group.awaitsCatchUp(partition))
           .forEach((first, lastOffset) -> suspectRange(group, first, lastOffset));
     }
   }
 
-  private void suspectRange(DataGroup group, SegmentId first, long lastOffset) {
-    PartitionLog log = group.groupState().partitions().log(first.partition());
+  private void suspectRange(DataGroupState group, SegmentId first, long lastOffset) {
+    PartitionLog log = group.partitions().log(first.partition());
     if (log == null) {
       return;
     }
@@ -219,6 +220,7 @@ public final class Scrubber implements AutoCloseable {
 
   private void checkSuspects() throws InterruptedException {
     suspectMissing();
+    resumePostponed();
     repairer.retainPartitions(this::exists);
     for (SegmentRepairer.Target due : repairer.due()) {
       checkAndRepair(new Task(due.partition(), due.log(), due.baseOffset()), false);
@@ -229,15 +231,40 @@ public final class Scrubber implements AutoCloseable {
     }
   }
 
-  private boolean exists(PartitionId partition) {
+  private void resumePostponed() {
+    for (Task task : List.copyOf(postponed)) {
+      if (!awaitsCatchUp(task.partition)) {
+        postponed.remove(task);
+        if (exists(task.partition) && suspected.add(task.segmentId())) {
+          suspects.add(task);
+        }
+      }
+    }
+  }
+
+  /** Returns true, and keeps the task for later, if catching up may still heal its segment. */
+  private boolean postpone(Task task) {
+    boolean waits = awaitsCatchUp(task.partition);
+    if (waits) {
+      postponed.add(task);
+    }
+    return waits;
+  }
+
+  private boolean awaitsCatchUp(PartitionId partition) {
     return groups.get().stream()
-        .anyMatch(group -> group.groupState().partitions().log(partition) != null);
+        .anyMatch(
+            group -> group.partitions().log(partition) != null && group.awaitsCatchUp(partition));
+  }
+
+  private boolean exists(PartitionId partition) {
+    return groups.get().stream().anyMatch(group -> group.partitions().log(partition) != null);
   }
 
   private void checkAndRepair(Task task, boolean fromDisk) throws InterruptedException {
     var target = new SegmentRepairer.Target(task.partition, task.log, task.baseOffset);
     try {
-      repairer.checkAndRepair(target, fromDisk);
+      repairer.checkAndRepair(target, fromDisk, () -> postpone(task));
     } catch (IOException e) {
       repairer.unreadable(target, e);
     } catch (IllegalStateException e) {

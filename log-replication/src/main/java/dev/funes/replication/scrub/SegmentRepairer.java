@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -130,7 +131,17 @@ final class SegmentRepairer {
         .toList();
   }
 
-  void checkAndRepair(Target target, boolean fromDisk) throws IOException, InterruptedException {
+  /**
+   * Checks a segment, and repairs it if it is corrupt.
+   *
+   * @param postpone returns true if the segment must be left for later. It is called again before a
+   *     report, because a placeholder can be appended during the check
+   */
+  void checkAndRepair(Target target, boolean fromDisk, BooleanSupplier postpone)
+      throws IOException, InterruptedException {
+    if (postpone.getAsBoolean()) {
+      return;
+    }
     long generation = new LogScrub(target.log).generation(target.baseOffset);
     switch (check(target, fromDisk)) {
       case SegmentFinding.Gone _ -> resolved(target, 0, 0);
@@ -144,8 +155,10 @@ final class SegmentRepairer {
         resolved(target, bytes, indexRebuilt ? 1 : 0);
       }
       case SegmentFinding.Corrupt corrupt -> {
-        report(target, generation, corrupt);
-        repair(target);
+        if (!postpone.getAsBoolean()) {
+          report(target, generation, corrupt);
+          repair(target);
+        }
       }
     }
   }

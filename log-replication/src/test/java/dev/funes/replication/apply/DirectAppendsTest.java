@@ -232,9 +232,9 @@ class DirectAppendsTest {
     assertThat(follower.log(id(0)).fetch(1, 1 << 20))
         .isInstanceOf(PartitionLog.Fetch.Corrupt.class);
     MissingBatches missing = follower.state.data().missing();
-    assertThat(missing.takeSettled()).as("more may follow").isEmpty();
-    assertThat(missing.takeSettled()).containsOnlyKeys(new SegmentId(id(0), 0));
-    assertThat(missing.takeSettled()).isEmpty();
+    assertThat(missing.takeSettled(_ -> true)).as("more may follow").isEmpty();
+    assertThat(missing.takeSettled(_ -> true)).containsOnlyKeys(new SegmentId(id(0), 0));
+    assertThat(missing.takeSettled(_ -> true)).isEmpty();
   }
 
   @Test

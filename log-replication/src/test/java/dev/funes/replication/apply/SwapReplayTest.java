@@ -1,6 +1,7 @@
 package dev.funes.replication.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.io.Pace;
@@ -10,13 +11,16 @@ import dev.funes.log.PartitionLog.Fetch;
 import dev.funes.log.SegmentFinding;
 import dev.funes.log.SegmentInfo;
 import dev.funes.record.RecordBatch;
+import dev.funes.replication.ScrubLimits;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.TestCommands;
 import dev.funes.replication.command.TestSwaps;
+import dev.funes.replication.scrub.Scrubber;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -105,8 +109,74 @@ class SwapReplayTest {
     assertThat(follower.log(ID).segments()).map(SegmentInfo::baseOffset).containsExactly(0L, 2L);
     assertThat(follower.log(ID).fetch(2, 1)).isInstanceOf(Fetch.Corrupt.class);
     MissingBatches missing = follower.state.data().missing();
-    assertThat(missing.takeSettled()).isEmpty();
-    assertThat(missing.takeSettled()).containsValue(2L);
+    assertThat(missing.takeSettled(_ -> true)).isEmpty();
+    assertThat(missing.takeSettled(_ -> true)).containsValue(2L);
+  }
+
+  @Test
+  void placeholdersAreNotReportedWhileTheFollowerCatchesUp() throws IOException {
+    commitDirect("d", 3, 3);
+    commitSwap(3);
+    follower.state.data().leaderCommitted(raftLog.size() - 1);
+    catchUp(0, 4);
+
+    try (Scrubber scrubber = scrubber()) {
+      scrubber.suspect(ID, follower.log(ID), 0);
+      assertScrubFindsNothing(scrubber);
+      catchUp(4, raftLog.size());
+      assertScrubFindsNothing(scrubber);
+      assertThat(scrubber.status().scrubbedBytes()).isPositive();
+    }
+  }
+
+  @Test
+  void aRestartedFollowerStillAwaitsTheSwap() throws IOException {
+    commitDirect("d", 3, 3);
+    commitSwap(3);
+    follower.state.data().leaderCommitted(raftLog.size() - 1);
+    catchUp(0, 5);
+
+    follower.closeAndReopen();
+
+    assertThat(follower.state.awaitsCatchUp(ID)).isTrue();
+    catchUp(5, raftLog.size());
+    assertThat(follower.state.awaitsCatchUp(ID)).isFalse();
+  }
+
+  @Test
+  void aPlaceholderThatOutlastsTheCatchUpIsReportedAndRepaired() throws IOException {
+    commitSwap(2);
+    follower.state.data().leaderCommitted(raftLog.size() - 1);
+    catchUp(0, 4);
+
+    try (Scrubber scrubber = scrubber()) {
+      assertScrubFindsNothing(scrubber);
+      catchUp(4, raftLog.size());
+
+      await().atMost(Duration.ofSeconds(60)).until(() -> scrubber.status().repairedBatches() == 1);
+      assertThat(scrubber.status().corruptBatches()).isEqualTo(1);
+      assertThat(StateHarness.values(follower.log(ID))).containsExactly("c");
+    }
+  }
+
+  private Scrubber scrubber() {
+    Scrubber scrubber =
+        new Scrubber(
+            "follower",
+            () -> List.of(follower.state),
+            ScrubLimits.DEFAULTS,
+            directory.resolve("repair"),
+            (message, _) -> follower.fatal.add(message));
+    scrubber.begin(
+        id -> (offset, _) -> ((Fetch.Batches) leader.log(id).stored(offset, 1 << 20)).bytes());
+    return scrubber;
+  }
+
+  private static void assertScrubFindsNothing(Scrubber scrubber) {
+    long passes = scrubber.status().passes();
+    scrubber.startNow();
+    await().atMost(Duration.ofSeconds(60)).until(() -> scrubber.status().passes() > passes);
+    assertThat(scrubber.status().corruptBatches()).isZero();
   }
 
   /** Sends entries with the batches that the leader can still read back. */
