@@ -110,24 +110,24 @@ class GatewayTest {
     api.declareExchange(exchange("left", EXCHANGE_TYPE_TOPIC)).join();
     api.declareExchange(exchange("right", EXCHANGE_TYPE_FANOUT)).join();
     client.queues("once");
-    String tap = api.declareQueue(exclusive("")).join().name();
+    String transientQueue = api.declareQueue(exclusive("")).join().name();
     Stream.of(
             toExchange("left", "right", "a.#"),
             toExchange("right", "left", ""),
             toExchange("right", "right", ""),
             toQueue("left", "once", "a.*"),
             toQueue("right", "once", ""),
-            toQueue("left", tap, "#.b"),
-            toQueue("right", tap, ""))
+            toQueue("left", transientQueue, "#.b"),
+            toQueue("right", transientQueue, ""))
         .forEach(binding -> api.bind(binding).join());
 
     assertThat(client.publish("left", "a.b", "x").join()).isTrue();
     assertThat(client.publish("left", "c", "y").join()).isFalse();
 
     assertThat(client.ready("once")).isEqualTo(1);
-    assertThat(client.ready(tap)).isEqualTo(1);
+    assertThat(client.ready(transientQueue)).isEqualTo(1);
     assertThat(client.endOffset("exchange.left")).isEqualTo(2);
-    Message message = client.get(tap).takeMessage();
+    Message message = client.get(transientQueue).takeMessage();
     assertThat(List.of(message.exchange(), message.routingKey())).containsExactly("left", "a.b");
     assertThat(message.headers()).isEmpty();
 
@@ -220,7 +220,8 @@ class GatewayTest {
         .join();
     List<QueueSpec> specs =
         List.of(
-            exclusive("tap"), new QueueSpec("stored", false, true, false, arguments(60_000, null)));
+            exclusive("transient"),
+            new QueueSpec("stored", false, true, false, arguments(60_000, null)));
     for (QueueSpec spec : specs) {
       owner.api.declareQueue(spec).join();
       owner.api.bind(toQueue("brief", spec.name(), "")).join();

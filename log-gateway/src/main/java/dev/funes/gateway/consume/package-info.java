@@ -1,4 +1,4 @@
-/** Delivers the messages of stored queues and taps to clients, and settles them. */
+/** Delivers the messages of stored queues and transient queues to clients, and settles them. */
 @NullMarked
 package dev.funes.gateway.consume;
 

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 /**
  * One client's operations on bindings. They need READ on the source exchange, and WRITE on the
- * topic of the destination unless that is one of the client's taps. Thread-safe.
+ * topic of the destination unless that is one of the client's transient queues. Thread-safe.
  */
 public final class ClientBindings {
   private final GatewayCaller caller;
@@ -90,7 +90,7 @@ public final class ClientBindings {
         .thenCompose(
             handle ->
                 switch (handle) {
-                  case TapQueue _ ->
+                  case TransientQueueHandle _ ->
                       completedFuture(
                           new Destination(
                               DestinationType.EXCLUSIVE_QUEUE, caller.queueResource(name), 0));

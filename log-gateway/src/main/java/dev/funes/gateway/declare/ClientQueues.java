@@ -30,7 +30,10 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** One client's operations on queues. Stored queues and taps share their names. Thread-safe. */
+/**
+ * One client's operations on queues. Stored queues and transient queues share their names.
+ * Thread-safe.
+ */
 public final class ClientQueues {
   private static final String GENERATED_PREFIX = "amq.gen-";
   private static final int GENERATED_BYTES = 16;
@@ -119,9 +122,9 @@ public final class ClientQueues {
 
   private @Nullable QueueHandle lookUp(String name) {
     String resource = caller.queueResource(name);
-    StoredTap tap = routes.tap(resource);
-    if (tap != null) {
-      return Optional.ofNullable(exclusive.get(tap)).orElseThrow(() -> locked(name));
+    StoredTap transientQueue = routes.transientQueue(resource);
+    if (transientQueue != null) {
+      return Optional.ofNullable(exclusive.get(transientQueue)).orElseThrow(() -> locked(name));
     }
     Queue queue = caller.broker().queueLookup().byName(resource);
     if (queue == null) {
@@ -151,7 +154,7 @@ public final class ClientQueues {
         received,
         switch (queue) {
           case StoredQueue stored -> stored.declared().expectedOf(received);
-          case TapQueue tap -> DeclaredQueue.settings(tap.spec());
+          case TransientQueueHandle transientQueue -> DeclaredQueue.settings(transientQueue.spec());
         });
     return use(queue)
         .exceptionallyCompose(
@@ -166,7 +169,7 @@ public final class ClientQueues {
     QueueStatus empty = new QueueStatus(spec.name(), 0, 0);
     if (spec.exclusive() && spec.arguments().equals(QueueArguments.NONE)) {
       return exclusive
-          .createTap(spec)
+          .createTransientQueue(spec)
           .thenCompose(created -> created ? completedFuture(empty) : definitions.conflict());
     }
     CreateQueueRequest request =
@@ -185,8 +188,9 @@ public final class ClientQueues {
   }
 
   private CompletableFuture<QueueStatus> created(Queue queue, QueueStatus empty) {
-    // A tap is created only while no queue has its name, so one that exists now came first.
-    if (routes.tap(queue.getName()) != null) {
+    // A transient queue is created only while no queue has its name, so one that exists now came
+    // first.
+    if (routes.transientQueue(queue.getName()) != null) {
       return removals.deleteQueue(queue).thenCompose(_ -> definitions.conflict());
     }
     return queue.getOwnsTopic()

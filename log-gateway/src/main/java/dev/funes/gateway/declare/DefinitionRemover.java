@@ -52,13 +52,13 @@ public final class DefinitionRemover {
     return deleteQueue(node, queue);
   }
 
-  /** Leaves a later tap with the same name alone. */
-  public CompletableFuture<Void> deleteTap(StoredTap tap) {
-    CatalogKey key = ExchangeEntries.key(tap);
+  /** Leaves a later transient queue with the same name alone. */
+  public CompletableFuture<Void> deleteTransientQueue(StoredTap transientQueue) {
+    CatalogKey key = ExchangeEntries.key(transientQueue);
     return BrokerCalls.retryIdempotent(
         () -> {
           CatalogEntry entry = routes.catalog().get(key);
-          return entry == null || !ExchangeEntries.tap(entry).equals(tap)
+          return entry == null || !ExchangeEntries.tap(entry).equals(transientQueue)
               ? completedFuture(null)
               : delete(entry);
         });
@@ -97,7 +97,9 @@ public final class DefinitionRemover {
         .thenCompose(_ -> deleteAbandoned(sources));
   }
 
-  /** Deletes an exchange, tap or binding. Fails as {@link DefinitionWriter#change} does. */
+  /**
+   * Deletes an exchange, transient queue or binding. Fails as {@link DefinitionWriter#change} does.
+   */
   CompletableFuture<Void> delete(CatalogEntry entry) {
     Set<String> sources = sourcesOf(entry);
     CatalogChange change = CatalogChange.NONE.delete(entry.key(), entry.version());

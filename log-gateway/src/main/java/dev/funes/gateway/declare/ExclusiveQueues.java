@@ -36,13 +36,13 @@ import org.jspecify.annotations.Nullable;
 public final class ExclusiveQueues {
   private final GatewayCaller caller;
   private final DeclaredQueue.Owner owner;
-  private final TransientQueues taps;
+  private final TransientQueues transientQueues;
   private final RoutingTable routes;
   private final DefinitionWriter definitions;
   private final DefinitionRemover removals;
 
-  /** By tap id. */
-  private final Map<String, TapQueue> open = new ConcurrentHashMap<>();
+  /** By transient queue id. */
+  private final Map<String, TransientQueueHandle> open = new ConcurrentHashMap<>();
 
   /** The resource names of the stored queues that the client has tried to create. */
   private final Set<String> stored = ConcurrentHashMap.newKeySet();
@@ -50,34 +50,36 @@ public final class ExclusiveQueues {
   public ExclusiveQueues(
       GatewayCaller caller,
       DeclaredQueue.Owner owner,
-      TransientQueues taps,
+      TransientQueues transientQueues,
       RoutingTable routes,
       DefinitionWriter definitions,
       DefinitionRemover removals) {
     this.caller = caller;
     this.owner = owner;
-    this.taps = taps;
+    this.transientQueues = transientQueues;
     this.routes = routes;
     this.definitions = definitions;
     this.removals = removals;
   }
 
-  /** Opens a tap without a catalog entry, which ends with its consumer. */
+  /** Opens a transient queue without a catalog entry, which ends with its consumer. */
   public CompletableFuture<QueueHandle> openReplies() {
     requireRoom();
-    return taps.open("of direct replies", _ -> {})
+    return transientQueues
+        .open("of direct replies", _ -> {})
         .thenApply(
-            tap -> {
+            transientQueue -> {
               var spec =
-                  new QueueSpec(tap.address().replyName(), false, true, true, QueueArguments.NONE);
-              return add(tap, spec, () -> completedFuture(null));
+                  new QueueSpec(
+                      transientQueue.address().replyName(), false, true, true, QueueArguments.NONE);
+              return add(transientQueue, spec, () -> completedFuture(null));
             });
   }
 
   /** Never fails: the sweeper deletes what is left. */
   public CompletableFuture<Void> deleteAll() {
     List<CompletableFuture<Void>> deletions = new ArrayList<>();
-    open.values().forEach(tap -> deletions.add(tap.delete()));
+    open.values().forEach(transientQueue -> deletions.add(transientQueue.delete()));
     for (String resource : stored) {
       Queue queue = caller.broker().queueLookup().byName(resource);
       if (queue != null && DeclaredQueue.of(queue).owner().equals(Optional.of(owner))) {
@@ -91,9 +93,9 @@ public final class ExclusiveQueues {
     return owner;
   }
 
-  /** Returns null if the tap is another client's. */
-  @Nullable TapQueue get(StoredTap tap) {
-    return open.get(tap.getTapId());
+  /** Returns null if the transient queue is another client's. */
+  @Nullable TransientQueueHandle get(StoredTap transientQueue) {
+    return open.get(transientQueue.getTapId());
   }
 
   /** Call it before an exclusive stored queue is created. */
@@ -106,18 +108,19 @@ public final class ExclusiveQueues {
   }
 
   /** Returns false if the name has been taken meanwhile. */
-  CompletableFuture<Boolean> createTap(QueueSpec spec) {
+  CompletableFuture<Boolean> createTransientQueue(QueueSpec spec) {
     requireRoom();
     String resource = caller.queueResource(spec.name());
-    // As for a stored queue, because the tap receives what is published to this name.
+    // As for a stored queue, because the transient queue receives what is published to this name.
     return caller
         .require(Operation.READ, Resource.group(resource))
         .thenCompose(_ -> caller.require(Operation.READ, Resource.topic(resource)))
-        .thenCompose(_ -> taps.open(spec.name(), _ -> forgetLost()))
-        .thenCompose(tap -> register(tap, spec, resource));
+        .thenCompose(_ -> transientQueues.open(spec.name(), _ -> forgetLost()))
+        .thenCompose(transientQueue -> register(transientQueue, spec, resource));
   }
 
-  private CompletableFuture<Boolean> register(TransientQueue tap, QueueSpec spec, String resource) {
+  private CompletableFuture<Boolean> register(
+      TransientQueue transientQueue, QueueSpec spec, String resource) {
     StoredTap entry =
         StoredTap.newBuilder()
             .setVirtualHost(caller.virtualHost())
@@ -125,9 +128,10 @@ public final class ExclusiveQueues {
             .setResource(resource)
             .setNodeId(owner.node())
             .setIncarnation(owner.incarnation())
-            .setTapId(tap.address().id())
+            .setTapId(transientQueue.address().id())
             .build();
-    TapQueue queue = add(tap, spec, () -> removals.deleteTap(entry));
+    TransientQueueHandle queue =
+        add(transientQueue, spec, () -> removals.deleteTransientQueue(entry));
     return BrokerCalls.retryIdempotent(() -> put(entry))
         .whenComplete(
             (created, _) -> {
@@ -137,28 +141,29 @@ public final class ExclusiveQueues {
             });
   }
 
-  private CompletableFuture<Boolean> put(StoredTap tap) {
+  private CompletableFuture<Boolean> put(StoredTap transientQueue) {
     Catalog catalog = routes.catalog();
-    CatalogKey key = ExchangeEntries.key(tap);
-    CatalogKey queue = CatalogKind.QUEUE.key(tap.getResource());
+    CatalogKey key = ExchangeEntries.key(transientQueue);
+    CatalogKey queue = CatalogKind.QUEUE.key(transientQueue.getResource());
     CatalogEntry current = catalog.get(key);
     if (current != null || catalog.get(queue) != null) {
-      return completedFuture(current != null && ExchangeEntries.tap(current).equals(tap));
+      return completedFuture(
+          current != null && ExchangeEntries.tap(current).equals(transientQueue));
     }
     return definitions
         .change(
             CatalogChange.NONE
                 .require(queue, CatalogChange.ABSENT)
-                .put(key, CatalogChange.ABSENT, tap.toByteArray()))
+                .put(key, CatalogChange.ABSENT, transientQueue.toByteArray()))
         .thenApply(_ -> true);
   }
 
-  private TapQueue add(
-      TransientQueue tap, QueueSpec spec, Supplier<CompletableFuture<Void>> unregister) {
-    String id = tap.address().id();
-    TapQueue queue =
-        new TapQueue(
-            tap,
+  private TransientQueueHandle add(
+      TransientQueue transientQueue, QueueSpec spec, Supplier<CompletableFuture<Void>> unregister) {
+    String id = transientQueue.address().id();
+    TransientQueueHandle queue =
+        new TransientQueueHandle(
+            transientQueue,
             spec,
             () -> {
               open.remove(id);
@@ -171,7 +176,7 @@ public final class ExclusiveQueues {
   private void forgetLost() {
     open.forEach(
         (id, queue) -> {
-          if (!taps.isOpen(id)) {
+          if (!transientQueues.isOpen(id)) {
             var _ = queue.delete();
           }
         });

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A stored queue or a tap, as one client uses it. Two handles are equal if they stand for the same
- * queue. Thread-safe.
+ * A stored queue or a transient queue, as one client uses it. Two handles are equal if they stand
+ * for the same queue. Thread-safe.
  */
-public sealed interface QueueHandle permits StoredQueue, TapQueue {
+public sealed interface QueueHandle permits StoredQueue, TransientQueueHandle {
   /** The name that the client uses. */
   String name();
 

@@ -31,10 +31,12 @@ final class AbandonedQueues {
     this.meters = meters;
   }
 
-  /** Returns the nodes that have taps or any of these queues. */
+  /** Returns the nodes that have transient queues or any of these queues. */
   Set<Integer> owners(List<DeclaredQueue> stored) {
     Set<Integer> owners = new HashSet<>();
-    node.routes().taps().forEach(tap -> owners.add(tap.getNodeId()));
+    node.routes()
+        .transientQueues()
+        .forEach(transientQueue -> owners.add(transientQueue.getNodeId()));
     stored.forEach(queue -> queue.owner().ifPresent(owner -> owners.add(owner.node())));
     return owners;
   }
@@ -42,12 +44,15 @@ final class AbandonedQueues {
   /** Deletes the queues of this node's former connections, and all of the nodes that are gone. */
   void sweep(List<DeclaredQueue> stored, IntPredicate isGone) throws InterruptedException {
     List<CompletableFuture<Void>> deletions = new ArrayList<>();
-    for (StoredTap tap : node.routes().taps()) {
-      // A tap is opened before its entry is written, so one that is not open has ended.
-      if (tap.getNodeId() == node.self()
-          ? !node.taps().isOpen(tap.getTapId())
-          : isGone.test(tap.getNodeId())) {
-        add(node.removals().deleteTap(tap), tap.getIncarnation(), deletions);
+    for (StoredTap transientQueue : node.routes().transientQueues()) {
+      // A transient queue is opened before its entry is written, so one that is not open has ended.
+      if (transientQueue.getNodeId() == node.self()
+          ? !node.transientQueues().isOpen(transientQueue.getTapId())
+          : isGone.test(transientQueue.getNodeId())) {
+        add(
+            node.removals().deleteTransientQueue(transientQueue),
+            transientQueue.getIncarnation(),
+            deletions);
       }
     }
     for (DeclaredQueue queue : stored) {
@@ -63,17 +68,17 @@ final class AbandonedQueues {
   }
 
   /**
-   * Ends the taps that another node has deleted while this one was cut off. A client that deletes
-   * its tap closes it first.
+   * Ends the transient queues that another node has deleted while this one was cut off. A client
+   * that deletes its transient queue closes it first.
    */
-  void endSweptTaps(CatalogUpdate update) {
+  void endSweptTransientQueues(CatalogUpdate update) {
     for (CatalogKey key : update.keys()) {
       CatalogEntry before = key.kind() == CatalogKind.TAP ? update.before().get(key) : null;
       if (before != null && update.after().get(before.id()) == null) {
         String id = ExchangeEntries.tap(before).getTapId();
-        if (node.taps().isOpen(id)) {
+        if (node.transientQueues().isOpen(id)) {
           String cause = "the cluster deleted it while node " + node.self() + " did not respond";
-          node.taps().lose(id, BrokerErrors.unavailable(cause));
+          node.transientQueues().lose(id, BrokerErrors.unavailable(cause));
         }
       }
     }
@@ -83,7 +88,7 @@ final class AbandonedQueues {
       CompletableFuture<Void> deletion, String incarnation, List<CompletableFuture<Void>> inFlight)
       throws InterruptedException {
     // A connection of this process is usually deleting its queue at this moment.
-    boolean counts = !incarnation.equals(node.taps().incarnation());
+    boolean counts = !incarnation.equals(node.transientQueues().incarnation());
     inFlight.add(counts ? deletion.thenRun(() -> meters.count(SweepReason.ABANDONED)) : deletion);
     if (inFlight.size() == DELETIONS_IN_FLIGHT_MAX) {
       await(Futures.all(inFlight));

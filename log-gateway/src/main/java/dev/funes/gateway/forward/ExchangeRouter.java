@@ -47,7 +47,7 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
   private static final Logger LOG = LoggerFactory.getLogger(ExchangeRouter.class);
   private static final String UNROUTED = "!('" + MessageHeaders.EXCHANGE + "' in headers)";
   private static final int RECORDS_MAX = 1_000;
-  private static final int ONLY_FOR_TAPS_MAX = 10_000;
+  private static final int TRANSIENT_ONLY_MAX = 10_000;
   private static final int BYTES_MAX = 256 << 10;
   private static final long WAIT_MILLIS = 20_000;
 
@@ -69,10 +69,10 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
   private volatile boolean hasWarned;
 
   /**
-   * The delayed records that only taps still wait for. One that is missing here, as after a leader
-   * change, reaches the stored queues again.
+   * The delayed records that only transient queues still wait for. One that is missing here, as
+   * after a leader change, reaches the stored queues again.
    */
-  private final Set<QueuePosition> onlyForTaps = ConcurrentHashMap.newKeySet();
+  private final Set<QueuePosition> transientOnly = ConcurrentHashMap.newKeySet();
 
   ExchangeRouter(
       ForwardContext node, ForwardMeters meters, InstantSource clock, CatalogEntry entry) {
@@ -188,33 +188,33 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
 
   private CompletableFuture<Settlement.Builder> publish(
       Delivery delivery, Message message, RouteTargets targets) {
-    // Stored queues delay their copies themselves, but taps cannot.
-    long delayMillis = targets.taps().isEmpty() ? 0 : delayMillis(delivery, message);
+    // Stored queues delay their copies themselves, but transient queues cannot.
+    long delayMillis = targets.transientQueues().isEmpty() ? 0 : delayMillis(delivery, message);
     var receipt = delivery.getReceipt();
     var position =
         QueuePosition.newBuilder()
             .setPartition(receipt.getPartition())
             .setOffset(receipt.getOffset())
             .build();
-    boolean isCopied = onlyForTaps.contains(position);
+    boolean isCopied = transientOnly.contains(position);
     if (delayMillis > 0) {
       Settlement.Builder later =
           settlement(delivery, Settlement.Action.NACK).setMillis(delayMillis);
-      if (isCopied || targets.storedCount() == 0 || onlyForTaps.size() >= ONLY_FOR_TAPS_MAX) {
+      if (isCopied || targets.storedCount() == 0 || transientOnly.size() >= TRANSIENT_ONLY_MAX) {
         return completedFuture(later);
       }
-      targets.taps().clear();
+      targets.transientQueues().clear();
       return node.dispatcher()
           .forwardRecord(message, targets)
           .thenApply(
               _ -> {
-                onlyForTaps.add(position);
+                transientOnly.add(position);
                 return later;
               });
     }
     if (isCopied) {
-      onlyForTaps.remove(position);
-      if (targets.taps().isEmpty()) {
+      transientOnly.remove(position);
+      if (targets.transientQueues().isEmpty()) {
         meters.count(RecordResult.ROUTED);
         return completedFuture(settlement(delivery, Settlement.Action.ACK));
       }

@@ -24,5 +24,5 @@ public record ForwardContext(
     DefinitionWriter definitions,
     MessageDispatcher dispatcher,
     DefinitionRemover removals,
-    TransientQueues taps,
+    TransientQueues transientQueues,
     Predicate<DeclaredQueue.Owner> isConnected) {}

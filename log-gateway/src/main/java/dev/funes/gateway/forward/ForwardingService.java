@@ -34,7 +34,7 @@ public final class ForwardingService implements AutoCloseable {
         .catalog()
         .addListener(
             update -> {
-              abandoned.endSweptTaps(update);
+              abandoned.endSweptTransientQueues(update);
               if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.MOVE_TASKS)) {
                 move.run();
               }

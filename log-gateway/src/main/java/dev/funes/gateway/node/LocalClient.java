@@ -173,7 +173,10 @@ final class LocalClient implements GatewayClient {
   @Override
   public CompletableFuture<ConsumerSubscription> subscribeToReplies(MessageSink sink) {
     return run(
-        () -> exclusive.openReplies().thenCompose(tap -> consumers.subscribe(tap, true, sink)));
+        () ->
+            exclusive
+                .openReplies()
+                .thenCompose(transientQueue -> consumers.subscribe(transientQueue, true, sink)));
   }
 
   @Override

@@ -55,7 +55,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
   private final DefinitionWriter definitions;
   private final DefinitionRemover removals;
   private final MessageDispatcher dispatcher;
-  private final TransientQueues taps;
+  private final TransientQueues transientQueues;
   private final ForwardingService forwarding;
   private final NodeTopicSessions sessions;
   private final SubscriberDefinitions subscribers;
@@ -72,7 +72,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
     this.definitions = new DefinitionWriter(broker, routes);
     this.removals = new DefinitionRemover(broker, own, routes, definitions);
     this.dispatcher = new MessageDispatcher(node, this::ownContext, routes, definitions);
-    this.taps = new TransientQueues(broker, own, this.self, node.clock());
+    this.transientQueues = new TransientQueues(broker, own, this.self, node.clock());
     var background =
         new ForwardContext(
             broker,
@@ -82,7 +82,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
             definitions,
             dispatcher,
             removals,
-            taps,
+            transientQueues,
             clients::contains);
     this.forwarding = new ForwardingService(background, node.clock());
     this.sessions = new NodeTopicSessions(background, node.clock());
@@ -119,15 +119,16 @@ final class NodeGateway implements Gateway, NodeService.Running {
     webhooks.close();
     sessions.close();
     forwarding.close();
-    taps.close();
+    transientQueues.close();
     dispatcher.close();
     own.connection().close();
   }
 
   private GatewayClient client(GatewayCaller caller) {
     int number = (int) (connected.getAndIncrement() % CLIENT_NUMBERS);
-    var owner = new DeclaredQueue.Owner(self, taps.incarnation(), number);
-    var exclusive = new ExclusiveQueues(caller, owner, taps, routes, definitions, removals);
+    var owner = new DeclaredQueue.Owner(self, transientQueues.incarnation(), number);
+    var exclusive =
+        new ExclusiveQueues(caller, owner, transientQueues, routes, definitions, removals);
     var queues = new ClientQueues(caller, routes, definitions, removals, exclusive);
     var exchanges = new ClientExchanges(caller, routes, definitions, removals);
     var notifications = new ClientNotifications(caller, routes, definitions, exchanges);

@@ -224,7 +224,7 @@ public final class ClientPublisher {
 
   private MessageDispatcher.Dispatched dispatch(
       Message message, PublishRecord record, RouteTargets targets, AcceptanceRule acceptance) {
-    if (!targets.taps().isEmpty()) {
+    if (!targets.transientQueues().isEmpty()) {
       requireNoDelay(message);
     }
     String topic = message.exchange().isEmpty() ? null : caller.exchangeTopic(message.exchange());

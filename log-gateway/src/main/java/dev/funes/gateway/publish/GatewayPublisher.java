@@ -55,7 +55,7 @@ final class GatewayPublisher implements AutoCloseable {
   private final AtomicBoolean sending = new AtomicBoolean();
 
   // Guarded by this.
-  private final Map<NamedPartition, PartitionPublisher> lanes = new HashMap<>();
+  private final Map<NamedPartition, PartitionPublisher> publishers = new HashMap<>();
   private final Set<PartitionPublisher> toVisit = new LinkedHashSet<>();
   private List<Runnable> completions = new ArrayList<>();
   private long sentBytes;
@@ -106,12 +106,13 @@ final class GatewayPublisher implements AutoCloseable {
         var failure = new BrokerException(BrokerErrors.unavailable("this node is shutting down"));
         return new QueuedPublish(record, partition, failedFuture(failure), 0);
       }
-      PartitionPublisher lane =
-          lanes.computeIfAbsent(new NamedPartition(topic.name(), partition), this::newLane);
-      lane.useTopic(topic.topicId());
-      queued = lane.add(record, bytes, batchBytesMax(topic), System.nanoTime());
-      room = lane.room();
-      toVisit.add(lane);
+      PartitionPublisher publisher =
+          publishers.computeIfAbsent(
+              new NamedPartition(topic.name(), partition), this::newPublisher);
+      publisher.useTopic(topic.topicId());
+      queued = publisher.add(record, bytes, batchBytesMax(topic), System.nanoTime());
+      room = publisher.room();
+      toVisit.add(publisher);
     }
     if (room != null) {
       sender.pauseUntil(room);
@@ -126,7 +127,7 @@ final class GatewayPublisher implements AutoCloseable {
 
   /** The size of the records that are not confirmed yet. */
   synchronized long bytes() {
-    return lanes.values().stream().mapToLong(PartitionPublisher::bytes).sum();
+    return publishers.values().stream().mapToLong(PartitionPublisher::bytes).sum();
   }
 
   @Override
@@ -135,7 +136,7 @@ final class GatewayPublisher implements AutoCloseable {
     synchronized (this) {
       closed = true;
       BrokerError error = BrokerErrors.unknownOutcome("this node is shutting down");
-      lanes.values().forEach(lane -> lane.failAll(error));
+      publishers.values().forEach(publisher -> publisher.failAll(error));
     }
     complete();
     writer.close();
@@ -153,7 +154,7 @@ final class GatewayPublisher implements AutoCloseable {
         : Murmur2.partition(key, topic.partitionCount());
   }
 
-  private PartitionPublisher newLane(NamedPartition partition) {
+  private PartitionPublisher newPublisher(NamedPartition partition) {
     return new PartitionPublisher(partition, completion -> completions.add(completion));
   }
 
@@ -169,7 +170,7 @@ final class GatewayPublisher implements AutoCloseable {
 
   private void send() {
     while (true) {
-      PartitionPublisher lane;
+      PartitionPublisher publisher;
       PartitionPublisher.Attempt attempt;
       synchronized (this) {
         if (toVisit.isEmpty() || sentBytes >= sentBytesMax) {
@@ -177,22 +178,23 @@ final class GatewayPublisher implements AutoCloseable {
           return;
         }
         Iterator<PartitionPublisher> first = toVisit.iterator();
-        lane = first.next();
+        publisher = first.next();
         first.remove();
-        attempt = lane.next(identities::next, System.nanoTime());
+        attempt = publisher.next(identities::next, System.nanoTime());
         if (attempt == null) {
           continue;
         }
-        toVisit.add(lane);
+        toVisit.add(publisher);
         sentBytes += attempt.batch().bytes;
       }
       CompletableFuture<Void> queued = new CompletableFuture<>();
       var _ =
-          Futures.call(() -> writer.write(lane.partition, attempt, () -> queued.complete(null)))
+          Futures.call(
+                  () -> writer.write(publisher.partition, attempt, () -> queued.complete(null)))
               .whenComplete(
                   (receipt, failure) -> {
                     queued.complete(null);
-                    execute(() -> onResult(lane, attempt, receipt, failure));
+                    execute(() -> onResult(publisher, attempt, receipt, failure));
                   });
       if (!queued.isDone()) {
         var _ = queued.thenRun(() -> execute(this::send));
@@ -202,7 +204,7 @@ final class GatewayPublisher implements AutoCloseable {
   }
 
   private void onResult(
-      PartitionPublisher lane,
+      PartitionPublisher publisher,
       PartitionPublisher.Attempt attempt,
       BatchReceipt receipt,
       @Nullable Throwable failure) {
@@ -210,25 +212,25 @@ final class GatewayPublisher implements AutoCloseable {
     synchronized (this) {
       sentBytes -= attempt.batch().bytes;
       if (failure == null) {
-        lane.onCommitted(attempt, receipt, System.nanoTime());
+        publisher.onCommitted(attempt, receipt, System.nanoTime());
       } else {
-        delayMillis = lane.onFailed(attempt, BrokerErrors.from(failure), System.nanoTime());
+        delayMillis = publisher.onFailed(attempt, BrokerErrors.from(failure), System.nanoTime());
       }
     }
     if (delayMillis > 0) {
       CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS, this::execute)
-          .execute(() -> visit(lane));
+          .execute(() -> visit(publisher));
       wake();
     } else {
-      visit(lane);
+      visit(publisher);
     }
     complete();
   }
 
-  private void visit(PartitionPublisher lane) {
+  private void visit(PartitionPublisher publisher) {
     synchronized (this) {
-      failIfDeleted(lane);
-      toVisit.add(lane);
+      failIfDeleted(publisher);
+      toVisit.add(publisher);
     }
     wake();
     complete();
@@ -237,12 +239,12 @@ final class GatewayPublisher implements AutoCloseable {
   private void tick() {
     long now = System.nanoTime();
     synchronized (this) {
-      lanes.values().removeIf(lane -> lane.isIdle(now));
-      for (PartitionPublisher lane : lanes.values()) {
-        if (lane.bytes() > 0) {
-          failIfDeleted(lane);
-          lane.expire(now);
-          toVisit.add(lane);
+      publishers.values().removeIf(publisher -> publisher.isIdle(now));
+      for (PartitionPublisher publisher : publishers.values()) {
+        if (publisher.bytes() > 0) {
+          failIfDeleted(publisher);
+          publisher.expire(now);
+          toVisit.add(publisher);
         }
       }
     }
@@ -250,10 +252,10 @@ final class GatewayPublisher implements AutoCloseable {
     complete();
   }
 
-  private void failIfDeleted(PartitionPublisher lane) {
-    Topic topic = broker.view().topic(lane.partition.topic());
-    if (topic == null || !topic.hasPartition(lane.partition.partition())) {
-      lane.failAll(BrokerErrors.unknownTopic(lane.partition.topic()));
+  private void failIfDeleted(PartitionPublisher publisher) {
+    Topic topic = broker.view().topic(publisher.partition.topic());
+    if (topic == null || !topic.hasPartition(publisher.partition.partition())) {
+      publisher.failAll(BrokerErrors.unknownTopic(publisher.partition.topic()));
     }
   }
 

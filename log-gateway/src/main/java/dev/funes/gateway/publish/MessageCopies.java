@@ -56,29 +56,39 @@ final class MessageCopies {
     copies.add(copy);
   }
 
-  void addForTaps(PublishRecord record, Set<TransientQueueAddress> taps, ClusterView view) {
+  void addForTransientQueues(
+      PublishRecord record, Set<TransientQueueAddress> transientQueues, ClusterView view) {
     Map<Integer, List<String>> byNode = new HashMap<>();
-    taps.forEach(tap -> byNode.computeIfAbsent(tap.node(), _ -> new ArrayList<>()).add(tap.id()));
+    transientQueues.forEach(
+        transientQueue ->
+            byNode
+                .computeIfAbsent(transientQueue.node(), _ -> new ArrayList<>())
+                .add(transientQueue.id()));
     byNode.forEach(
-        (id, tapIds) -> {
-          tapIds.sort(null);
+        (id, queueIds) -> {
+          queueIds.sort(null);
           Topic inbox = view.topic(InboxFormat.topic(id));
-          for (int from = 0; inbox != null && from < tapIds.size(); from += InboxFormat.TAPS_MAX) {
-            int to = Math.min(tapIds.size(), from + InboxFormat.TAPS_MAX);
+          for (int from = 0;
+              inbox != null && from < queueIds.size();
+              from += InboxFormat.QUEUES_MAX) {
+            int to = Math.min(queueIds.size(), from + InboxFormat.QUEUES_MAX);
             PublishRecord addressed =
-                forInbox(record, from).with(InboxFormat.header(tapIds.subList(from, to)));
+                forInbox(record, from).with(InboxFormat.header(queueIds.subList(from, to)));
             copies.add(new MessageCopy(inbox, addressed, addressed.bytes()));
           }
         });
   }
 
   /** The copies for one inbox share a partition, where they must not count as duplicates. */
-  private static PublishRecord forInbox(PublishRecord record, int firstTap) {
+  private static PublishRecord forInbox(PublishRecord record, int firstTransientQueue) {
     byte[] id = record.deduplicationId();
-    return id == null || firstTap == 0
+    return id == null || firstTransientQueue == 0
         ? record
         : record.withDeduplicationId(
-            ByteBuffer.allocate(id.length + Integer.BYTES).put(id).putInt(firstTap).array());
+            ByteBuffer.allocate(id.length + Integer.BYTES)
+                .put(id)
+                .putInt(firstTransientQueue)
+                .array());
   }
 
   List<MessageCopy> remaining() {

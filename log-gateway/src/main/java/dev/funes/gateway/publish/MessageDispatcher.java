@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Appends a message to the topic of its exchange, to the topic of each stored queue that it is
- * routed to, and to the inbox of each node that has such a tap. Its callers and the router check
- * permissions. Thread-safe.
+ * routed to, and to the inbox of each node that has such a transient queue. Its callers and the
+ * router check permissions. Thread-safe.
  */
 public final class MessageDispatcher implements AutoCloseable {
   /** The listener under which the gateway's own traffic counts. */
@@ -219,8 +219,8 @@ public final class MessageDispatcher implements AutoCloseable {
       PublishRecord copy = record(each.message()).withDeduplicationId(record.deduplicationId());
       copies.addForQueue(each.queue(), each.topic(), copy, copy.bytes());
     }
-    if (!targets.taps().isEmpty()) {
-      copies.addForTaps(record, targets.taps(), node.broker().view());
+    if (!targets.transientQueues().isEmpty()) {
+      copies.addForTransientQueues(record, targets.transientQueues(), node.broker().view());
     }
     Topic kept = exchangeTopic == null ? null : node.broker().view().topic(exchangeTopic);
     if (kept != null) {

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The unconfirmed batches of one partition, in order.
  *
- * <p>After a failure the lane waits for the attempts in flight, and then sends the same batches
- * with the same sequences, so the partition drops what it already has. When it gives up on a batch,
- * it continues under a new identity.
+ * <p>After a failure the publisher waits for the attempts in flight, and then sends the same
+ * batches with the same sequences, so the partition drops what it already has. When it gives up on
+ * a batch, it continues under a new identity.
  *
  * <p>A batch with deduplication ids is in flight alone, because only its result tells how many
  * sequences it has used. Not thread-safe.
@@ -84,7 +84,9 @@ final class PartitionPublisher {
         record, partition.partition(), last.committed, last.records.size() - 1);
   }
 
-  /** Returns null unless the lane is full, and then a future that completes when it has room. */
+  /**
+   * Returns null unless the publisher is full, and then a future that completes when it has room.
+   */
   @Nullable CompletableFuture<Void> room() {
     if (room == null && bytes >= BYTES_MAX) {
       room = new CompletableFuture<>();
@@ -185,7 +187,7 @@ final class PartitionPublisher {
     }
   }
 
-  /** True if the lane can be dropped. */
+  /** True if the publisher can be dropped. */
   boolean isIdle(long now) {
     return batches.isEmpty() && now - usedNanos > TIMEOUT_NANOS;
   }
@@ -274,7 +276,7 @@ final class PartitionPublisher {
     }
   }
 
-  /** Returns false if the lane has given up on the attempt. */
+  /** Returns false if the publisher has given up on the attempt. */
   private boolean endAttempt(Attempt attempt) {
     if (!attempt.batch().inFlight || !attempt.identity().equals(identity)) {
       return false;

@@ -19,7 +19,10 @@ final class PublishBatch {
   /** True once it has been sent. Its records do not change after that. */
   boolean sealed;
 
-  /** The sequence of its first record under the lane's identity; -1 if it has none yet. */
+  /**
+   * The sequence of its first record under the partition publisher's identity; -1 if it has none
+   * yet.
+   */
   int sequence = -1;
 
   boolean inFlight;
@@ -27,13 +30,16 @@ final class PublishBatch {
   /** True if no earlier batch was unconfirmed when the last attempt started. */
   boolean sentFirst;
 
-  /** True if an attempt under the lane's identity may have written it. */
+  /** True if an attempt under the partition publisher's identity may have written it. */
   boolean uncertain;
 
   /** True if a record has a deduplication id. */
   boolean deduplicates;
 
-  /** Set once it is committed. It stays in the lane until the earlier batches have results. */
+  /**
+   * Set once it is committed. It stays in the partition publisher until the earlier batches have
+   * results.
+   */
   @Nullable BatchReceipt receipt;
 
   /** Why the last attempt failed. */

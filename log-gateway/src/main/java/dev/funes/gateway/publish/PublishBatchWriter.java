@@ -16,7 +16,10 @@ import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
-/** Encodes the attempts of lanes and passes them to the broker. One thread at a time writes. */
+/**
+ * Encodes the attempts of partition publishers and passes them to the broker. One thread at a time
+ * writes.
+ */
 final class PublishBatchWriter implements AutoCloseable {
   private final RequestContext context;
   private final Appender appender;
@@ -37,7 +40,7 @@ final class PublishBatchWriter implements AutoCloseable {
       NamedPartition to, PartitionPublisher.Attempt attempt, Runnable queued) {
     ByteBuffer batch = encode(attempt);
     if (attempt.batch().deduplicates) {
-      queued.run(); // Its lane has no other batch in flight.
+      queued.run(); // Its partition publisher has no other batch in flight.
       var request =
           AppendOnceRequest.newBuilder()
               .setTopic(to.topic())

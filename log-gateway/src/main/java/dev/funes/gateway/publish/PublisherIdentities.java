@@ -8,8 +8,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands out identities that no lane has used. They are epochs of one producer id, so a new identity
- * fences the attempts that a lane made under its last one. Thread-safe.
+ * Hands out identities that no partition publisher has used. They are epochs of one producer id, so
+ * a new identity fences the attempts that a partition publisher made under its last one.
+ * Thread-safe.
  */
 final class PublisherIdentities {
   private static final long RETRY_MILLIS = 50;

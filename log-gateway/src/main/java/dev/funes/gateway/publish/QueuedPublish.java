@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
 /**
- * A record in a lane.
+ * A record in a partition publisher.
  *
  * @param committed the result of its batch, which other records share
  * @param index its place in that batch

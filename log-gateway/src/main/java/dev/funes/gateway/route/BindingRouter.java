@@ -130,7 +130,7 @@ public final class BindingRouter {
         routeByName(host, key, author, targets);
       } catch (GatewayException denial) {
         String queue = ResourceNames.queue(host, key);
-        deny(routes.tap(queue) == null ? queue : targets.router(), denial, targets);
+        deny(routes.transientQueue(queue) == null ? queue : targets.router(), denial, targets);
       }
     }
   }
@@ -193,7 +193,7 @@ public final class BindingRouter {
     }
     switch (binding.getDestinationType()) {
       case EXCHANGE -> topics.add(resource);
-      case EXCLUSIVE_QUEUE -> addTap(resource, targets);
+      case EXCLUSIVE_QUEUE -> addTransientQueue(resource, targets);
       case QUEUE -> {
         if (topic != null) {
           targets.queues().put(resource, topic);
@@ -221,24 +221,27 @@ public final class BindingRouter {
   /** Throws ACCESS_DENIED if the author may not write to the queue. */
   private void routeByName(String virtualHost, String key, Author author, RouteTargets targets) {
     if (key.startsWith(TransientQueueAddress.REPLY_PREFIX)) {
-      Optional.ofNullable(TransientQueueAddress.ofReplyName(key)).ifPresent(targets.taps()::add);
+      Optional.ofNullable(TransientQueueAddress.ofReplyName(key))
+          .ifPresent(targets.transientQueues()::add);
       return;
     }
     String resource = ResourceNames.queue(virtualHost, key);
     Topic topic = authors.topicOf(resource);
-    if (routes.tap(resource) != null) {
+    if (routes.transientQueue(resource) != null) {
       authors.requireWrite(author, resource);
-      addTap(resource, targets);
+      addTransientQueue(resource, targets);
     } else if (topic != null) {
       authors.requireWrite(author, topic.name());
       targets.queues().put(resource, topic);
     }
   }
 
-  private void addTap(String resource, RouteTargets targets) {
-    StoredTap tap = routes.tap(resource);
-    if (tap != null) {
-      targets.taps().add(new TransientQueueAddress(tap.getNodeId(), tap.getTapId()));
+  private void addTransientQueue(String resource, RouteTargets targets) {
+    StoredTap transientQueue = routes.transientQueue(resource);
+    if (transientQueue != null) {
+      targets
+          .transientQueues()
+          .add(new TransientQueueAddress(transientQueue.getNodeId(), transientQueue.getTapId()));
     }
   }
 }

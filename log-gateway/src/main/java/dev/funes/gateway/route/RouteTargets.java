@@ -26,7 +26,7 @@ public final class RouteTargets {
 
   private final List<Refusal> refusals = new ArrayList<>(0);
   private final Map<String, Topic> queues = LinkedHashMap.newLinkedHashMap(1);
-  private final Set<TransientQueueAddress> taps = new HashSet<>();
+  private final Set<TransientQueueAddress> transientQueues = new HashSet<>();
   private final List<Notified> notified = new ArrayList<>(0);
   private boolean reachesUrl;
   private boolean isOrdered;
@@ -67,8 +67,8 @@ public final class RouteTargets {
     return queues;
   }
 
-  public Set<TransientQueueAddress> taps() {
-    return taps;
+  public Set<TransientQueueAddress> transientQueues() {
+    return transientQueues;
   }
 
   public List<Notified> notified() {
@@ -86,7 +86,7 @@ public final class RouteTargets {
   }
 
   public boolean isEmpty() {
-    return queues.isEmpty() && taps.isEmpty() && notified.isEmpty() && !reachesUrl;
+    return queues.isEmpty() && transientQueues.isEmpty() && notified.isEmpty() && !reachesUrl;
   }
 
   /** True if sessions read the exchange's topic, so that a message needs no binding. */

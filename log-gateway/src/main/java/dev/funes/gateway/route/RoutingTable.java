@@ -28,8 +28,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The exchanges, bindings and taps of the catalog, decoded and indexed. The thread that applies the
- * catalog updates it with each change. Any thread reads it, without a lock.
+ * The exchanges, bindings and transient queues of the catalog, decoded and indexed. The thread that
+ * applies the catalog updates it with each change. Any thread reads it, without a lock.
  */
 public final class RoutingTable {
   /** A message that matches nothing causes a read barrier at most this often. */
@@ -47,7 +47,7 @@ public final class RoutingTable {
   private final Supplier<NotificationFormat> format = NotificationFormat.installed();
   private final Map<Long, SubscriberBinding> urls = new ConcurrentHashMap<>();
   private final Map<String, Source> sources = new ConcurrentHashMap<>();
-  private final Map<String, StoredTap> taps = new ConcurrentHashMap<>();
+  private final Map<String, StoredTap> transientQueues = new ConcurrentHashMap<>();
   private final AtomicInteger bindingCount = new AtomicInteger();
   private final AtomicLong indexedVersion = new AtomicLong();
   private volatile boolean hasSynced;
@@ -110,12 +110,12 @@ public final class RoutingTable {
     return sources.values().stream().map(Source::exchange).toList();
   }
 
-  public @Nullable StoredTap tap(String resource) {
-    return taps.get(resource);
+  public @Nullable StoredTap transientQueue(String resource) {
+    return transientQueues.get(resource);
   }
 
-  public List<StoredTap> taps() {
-    return List.copyOf(taps.values());
+  public List<StoredTap> transientQueues() {
+    return List.copyOf(transientQueues.values());
   }
 
   /** Returns the subscribers of the exchange with this topic, by id. */
@@ -165,7 +165,8 @@ public final class RoutingTable {
       if (key.kind() == CatalogKind.EXCHANGE) {
         sources.compute(key.name(), (_, known) -> after == null ? null : source(after, known));
       } else if (key.kind() == CatalogKind.TAP) {
-        taps.compute(key.name(), (_, _) -> after == null ? null : ExchangeEntries.tap(after));
+        transientQueues.compute(
+            key.name(), (_, _) -> after == null ? null : ExchangeEntries.tap(after));
       }
     }
     for (CatalogKey key : update.keys()) {

@@ -7,14 +7,14 @@ import dev.funes.record.Header;
 import java.util.Collection;
 
 /**
- * The format of an inbox: the topic through which messages reach the taps of one node. It has one
- * partition, and the last header of each record lists the taps that the record is for.
+ * The format of an inbox: the topic through which messages reach the transient queues of one node.
+ * It has one partition, and the last header of each record lists the queues that the record is for.
  */
 public final class InboxFormat {
-  /** The most taps that one record should name. */
-  public static final int TAPS_MAX = 1_000;
+  /** The most queues that one record should name. */
+  public static final int QUEUES_MAX = 1_000;
 
-  static final String TAPS_HEADER = "funes-taps";
+  static final String QUEUES_HEADER = "funes-taps";
 
   private InboxFormat() {}
 
@@ -23,7 +23,7 @@ public final class InboxFormat {
   }
 
   /** Returns the header that must be the last of the record. */
-  public static Header header(Collection<String> tapIds) {
-    return new Header(TAPS_HEADER, String.join(",", tapIds).getBytes(UTF_8));
+  public static Header header(Collection<String> queueIds) {
+    return new Header(QUEUES_HEADER, String.join(",", queueIds).getBytes(UTF_8));
   }
 }

@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the inbox of this node from its end, and creates it when the first tap needs it. Confined
- * to the thread of the taps, on which its futures also complete.
+ * Follows the inbox of this node from its end, and creates it when the first transient queue needs
+ * it. Confined to the thread of {@link TransientQueues}, on which its futures also complete.
  */
 final class InboxReader implements PartitionFollower.Reader {
   private static final long RETENTION_MILLIS = TimeUnit.HOURS.toMillis(1);
@@ -37,7 +37,7 @@ final class InboxReader implements PartitionFollower.Reader {
   private final RequestContext context;
   private final ScheduledExecutorService thread;
   private final String topic;
-  private final PartitionFollower.Reader taps;
+  private final PartitionFollower.Reader queues;
   private final List<Waiter> waiters = new ArrayList<>();
   private @Nullable CompletableFuture<Void> started;
   private @Nullable PartitionFollower follower;
@@ -48,12 +48,12 @@ final class InboxReader implements PartitionFollower.Reader {
       RequestContext context,
       ScheduledExecutorService thread,
       String topic,
-      PartitionFollower.Reader taps) {
+      PartitionFollower.Reader queues) {
     this.broker = broker;
     this.context = context;
     this.thread = thread;
     this.topic = topic;
-    this.taps = taps;
+    this.queues = queues;
   }
 
   /** Completes once every record that is appended later will be read. */
@@ -72,7 +72,7 @@ final class InboxReader implements PartitionFollower.Reader {
     return BrokerCalls.retryIdempotent(this::endOffset).thenComposeAsync(this::whenRead, thread);
   }
 
-  /** The first offset that has not been passed to the taps. */
+  /** The first offset that has not been passed to the queues. */
   long position() {
     return follower == null ? 0 : follower.position();
   }
@@ -85,7 +85,7 @@ final class InboxReader implements PartitionFollower.Reader {
 
   @Override
   public void read(List<LogRecord> records, long nextOffset) {
-    taps.read(records, nextOffset);
+    queues.read(records, nextOffset);
     List<Waiter> reached = waiters.stream().filter(each -> each.offset <= nextOffset).toList();
     waiters.removeIf(each -> each.offset <= nextOffset);
     reached.forEach(each -> each.reached.complete(null));
@@ -98,7 +98,7 @@ final class InboxReader implements PartitionFollower.Reader {
     }
     follower = null;
     started = null;
-    taps.lost(error);
+    queues.lost(error);
     List<Waiter> waiting = List.copyOf(waiters);
     waiters.clear();
     waiting.forEach(each -> each.reached.completeExceptionally(new BrokerException(error)));

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.SequencedSet;
 
 /**
- * Reads the inbox again for taps whose next message is not in memory. The taps take turns, one
- * chunk each, and few read at once. Confined to the thread of the taps.
+ * Reads the inbox again for transient queues whose next message is not in memory. The queues take
+ * turns, one chunk each, and few read at once. Confined to the thread of {@link TransientQueues}.
  */
 final class InboxRereads {
   private static final int READS_MAX = 4;
@@ -29,16 +29,16 @@ final class InboxRereads {
     this.meters = meters;
   }
 
-  void request(LiveTransientQueue tap) {
-    if (!reading.containsKey(tap)) {
-      waiting.add(tap);
+  void request(LiveTransientQueue queue) {
+    if (!reading.containsKey(queue)) {
+      waiting.add(queue);
       startReads();
     }
   }
 
-  void cancel(LiveTransientQueue tap) {
-    waiting.remove(tap);
-    PartitionFollower follower = reading.remove(tap);
+  void cancel(LiveTransientQueue queue) {
+    waiting.remove(queue);
+    PartitionFollower follower = reading.remove(queue);
     if (follower != null) {
       follower.close();
       startReads();
@@ -47,12 +47,12 @@ final class InboxRereads {
 
   private void startReads() {
     while (reading.size() < READS_MAX && !waiting.isEmpty()) {
-      LiveTransientQueue tap = waiting.removeFirst();
-      long offset = tap.missingOffset();
+      LiveTransientQueue queue = waiting.removeFirst();
+      long offset = queue.missingOffset();
       if (offset != TransientQueueMessages.NONE) {
         int bytes = Math.clamp(memory.allowanceBytes() / 2, CHUNK_BYTES_MIN, CHUNK_BYTES_MAX);
-        PartitionFollower follower = inbox.reread(offset, bytes, new Chunk(tap, offset));
-        reading.put(tap, follower);
+        PartitionFollower follower = inbox.reread(offset, bytes, new Chunk(queue, offset));
+        reading.put(queue, follower);
         meters.rereads.increment();
         follower.start();
       }
@@ -60,32 +60,32 @@ final class InboxRereads {
   }
 
   private final class Chunk implements PartitionFollower.Reader {
-    private final LiveTransientQueue tap;
+    private final LiveTransientQueue queue;
     private final long offset;
 
-    Chunk(LiveTransientQueue tap, long offset) {
-      this.tap = tap;
+    Chunk(LiveTransientQueue queue, long offset) {
+      this.queue = queue;
       this.offset = offset;
     }
 
     @Override
     public void read(List<LogRecord> records, long nextOffset) {
-      cancel(tap);
+      cancel(queue);
       List<TransientQueueRecord> own =
           records.stream()
-              .filter(record -> TransientQueueRecord.addressees(record).contains(tap.id()))
+              .filter(record -> TransientQueueRecord.addressees(record).contains(queue.id()))
               .map(TransientQueueRecord::of)
               .toList();
-      tap.reread(offset, own, nextOffset);
+      queue.reread(offset, own, nextOffset);
     }
 
     @Override
     public void lost(BrokerError error) {
-      cancel(tap);
-      if (tap.missingOffset() == offset) {
-        tap.lose(error);
+      cancel(queue);
+      if (queue.missingOffset() == offset) {
+        queue.lose(error);
       } else {
-        tap.dispatch(); // It was purged meanwhile.
+        queue.dispatch(); // It was purged meanwhile.
       }
     }
   }

@@ -18,7 +18,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Passes the messages of one tap to its consumers. Confined to the thread of the taps. */
+/**
+ * Passes the messages of one transient queue to its consumers. Confined to the thread of {@link
+ * TransientQueues}.
+ */
 final class LiveTransientQueue {
   /** A request for messages that is waiting for them to be read from the inbox. */
   private record Get(
@@ -145,7 +148,7 @@ final class LiveTransientQueue {
     return count;
   }
 
-  /** Delivers what is wanted, and frees the memory that the tap may not keep. */
+  /** Delivers what is wanted, and frees the memory that the queue may not keep. */
   void dispatch() {
     expire();
     serveGets();
@@ -158,7 +161,7 @@ final class LiveTransientQueue {
     }
   }
 
-  /** Ends the tap because it cannot deliver all of its messages. */
+  /** Ends the queue because it cannot deliver all of its messages. */
   void lose(BrokerError cause) {
     if (ended == null) {
       String message =
@@ -176,7 +179,7 @@ final class LiveTransientQueue {
       return;
     }
     ended = error;
-    node.taps().remove(id);
+    node.queues().remove(id);
     node.rereads().cancel(this);
     node.meters().countDropped(Drop.DELETED, messages.clear());
     consumers.clear();

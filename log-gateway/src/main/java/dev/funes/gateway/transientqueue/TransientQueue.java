@@ -14,13 +14,15 @@ import java.util.function.Supplier;
 /**
  * A queue in the memory of this node. It has the sessions and settlements of a stored queue, but no
  * delays, lease deadlines or dead letters. Thread-safe; the operations of one thread take effect in
- * order. Sinks and dependent actions run on the thread of the taps, and must not block.
+ * order. Sinks and dependent actions run on the thread of {@link TransientQueues}, and must not
+ * block.
  *
- * <p>Once the tap has ended, its sinks and operations fail with UNKNOWN_QUEUE and the reason.
+ * <p>Once the transient queue has ended, its sinks and operations fail with UNKNOWN_QUEUE and the
+ * reason.
  */
 public final class TransientQueue {
   /**
-   * The state of a tap.
+   * The state of a queue.
    *
    * @param ready includes expired messages that have not reached the head in memory
    */
@@ -61,7 +63,7 @@ public final class TransientQueue {
         });
   }
 
-  /** Never fails: the leases of a tap that has ended are lost. */
+  /** Never fails: the leases of a queue that has ended are lost. */
   public CompletableFuture<SettleResponse> settle(List<Settlement> settlements) {
     return call(
         () -> {
@@ -87,7 +89,7 @@ public final class TransientQueue {
     return node.inbox().catchUp().thenApplyAsync(_ -> live.purge(), node.thread());
   }
 
-  /** Ends the tap and drops its messages. */
+  /** Ends the queue and drops its messages. */
   public void close() {
     String name = live.queue().getName();
     BrokerError deleted =

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the messages of a tap are sent.
+ * Where the messages of a transient queue are sent.
  *
  * @param id 128 random bits, so it cannot be guessed and no earlier message names it
  */
@@ -19,7 +19,7 @@ public record TransientQueueAddress(int node, String id) {
       Pattern.compile(Pattern.quote(REPLY_PREFIX) + "([0-9]{1,10})\\.([A-Za-z0-9_-]{22})");
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /** Returns null if no tap can have this reply address. */
+  /** Returns null if no queue can have this reply address. */
   public static @Nullable TransientQueueAddress ofReplyName(String name) {
     Matcher parts = REPLY_NAME.matcher(name);
     return parts.matches() && Long.parseLong(parts.group(1)) <= Integer.MAX_VALUE
@@ -27,7 +27,7 @@ public record TransientQueueAddress(int node, String id) {
         : null;
   }
 
-  /** The routing key that reaches the tap from any node, without a catalog entry. */
+  /** The routing key that reaches the queue from any node, without a catalog entry. */
   public String replyName() {
     return REPLY_PREFIX + node + "." + id;
   }

@@ -5,15 +5,15 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 
 /**
- * What the taps of a node share.
+ * What the transient queues of a node share.
  *
- * @param thread the one thread that may use the taps
- * @param taps the open taps by id
+ * @param thread the one thread that may use the queues
+ * @param queues the open queues by id
  */
 record TransientQueueContext(
     Executor thread,
     InstantSource clock,
-    Map<String, LiveTransientQueue> taps,
+    Map<String, LiveTransientQueue> queues,
     InboxReader inbox,
     InboxRereads rereads,
     TransientQueueMemory memory,

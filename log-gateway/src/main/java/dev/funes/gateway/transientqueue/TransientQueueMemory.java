@@ -1,35 +1,37 @@
 package dev.funes.gateway.transientqueue;
 
 /**
- * The memory that the messages of a node's taps occupy. A message that does not fit is read from
- * the inbox again when it is needed. One thread changes it; any may read the total.
+ * The memory that the messages of a node's transient queues occupy. A message that does not fit is
+ * read from the inbox again when it is needed. One thread changes it; any may read the total.
  */
 final class TransientQueueMemory {
   static final long NODE_BYTES_MAX = 64 << 20;
-  static final long TAP_BYTES_MAX = 4 << 20;
+  static final long QUEUE_BYTES_MAX = 4 << 20;
 
-  /** The second half of the node's memory is given in small shares, so that many taps get some. */
+  /**
+   * The second half of the node's memory is given in small shares, so that many queues get some.
+   */
   private static final int SMALL_SHARE_DIVISOR = 64;
 
   private final long nodeBytesMax;
-  private final long tapBytesMax;
+  private final long queueBytesMax;
   private volatile long usedBytes;
 
-  TransientQueueMemory(long nodeBytesMax, long tapBytesMax) {
+  TransientQueueMemory(long nodeBytesMax, long queueBytesMax) {
     this.nodeBytesMax = nodeBytesMax;
-    this.tapBytesMax = tapBytesMax;
+    this.queueBytesMax = queueBytesMax;
   }
 
   long usedBytes() {
     return usedBytes;
   }
 
-  /** What one tap may keep now for ready messages, and again for unsettled ones. */
+  /** What one queue may keep now for ready messages, and again for unsettled ones. */
   long allowanceBytes() {
     if (usedBytes > nodeBytesMax) {
       return 0;
     }
-    return usedBytes > nodeBytesMax / 2 ? tapBytesMax / SMALL_SHARE_DIVISOR : tapBytesMax;
+    return usedBytes > nodeBytesMax / 2 ? queueBytesMax / SMALL_SHARE_DIVISOR : queueBytesMax;
   }
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // one writer

@@ -7,10 +7,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of one tap, in the order of their offsets in the inbox. Not thread-safe.
+ * The messages of one transient queue, in the order of their offsets in the inbox. Not thread-safe.
  *
  * <p>The ready messages are a prefix that has entries, and a <b>backlog</b> that is only counted:
- * all of the tap's records from one offset on. A message that has been delivered keeps its entry
+ * all of the queue's records from one offset on. A message that has been delivered keeps its entry
  * until it is settled, but may lose its record.
  */
 final class TransientQueueMessages {
@@ -78,7 +78,7 @@ final class TransientQueueMessages {
     return head.record == null ? head.offset : NONE;
   }
 
-  /** Takes all of the tap's records in a range of offsets, each of which was added before. */
+  /** Takes all of the queue's records in a range of offsets, each of which was added before. */
   void reread(long fromOffset, List<TransientQueueRecord> records, long nextOffset) {
     boolean reachesBacklog = fromOffset <= backlogOffset && backlogOffset < nextOffset;
     for (TransientQueueRecord record : records) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
-/** The metrics of a node's taps. Thread-safe. */
+/** The metrics of a node's transient queues. Thread-safe. */
 final class TransientQueueMeters {
   final Counter delivered;
   final Counter expired;
@@ -17,7 +17,7 @@ final class TransientQueueMeters {
   final Counter lost;
   private final Map<Drop, Counter> dropped = new EnumMap<>(Drop.class);
 
-  /** Why a message left a tap without an acknowledgement. */
+  /** Why a message left a queue without an acknowledgement. */
   enum Drop {
     EXPIRED,
     REJECTED,
@@ -27,8 +27,8 @@ final class TransientQueueMeters {
   }
 
   TransientQueueMeters(
-      MeterRegistry registry, Supplier<Number> tapCount, TransientQueueMemory memory) {
-    Gauge.builder("taps.open", tapCount)
+      MeterRegistry registry, Supplier<Number> queueCount, TransientQueueMemory memory) {
+    Gauge.builder("taps.open", queueCount)
         .description("Exclusive queues and direct reply-to addresses in the memory of this node")
         .register(registry);
     Gauge.builder("taps.memory", memory::usedBytes)

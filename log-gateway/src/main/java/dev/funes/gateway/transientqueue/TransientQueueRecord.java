@@ -13,7 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record of an inbox, without the header that addresses it. The taps that it names share it.
+ * A record of an inbox, without the header that addresses it. The transient queues that it names
+ * share it.
  *
  * @param sizeBytes approximately what it occupies on the heap
  * @param expiresAtMillis {@code Long.MAX_VALUE} if it does not expire
@@ -22,11 +23,11 @@ public record TransientQueueRecord(Record record, int sizeBytes, long expiresAtM
   private static final int RECORD_OVERHEAD_BYTES = 200;
   private static final int HEADER_OVERHEAD_BYTES = 80;
 
-  /** Returns the ids of the taps that a record of an inbox is for. */
+  /** Returns the ids of the queues that a record of an inbox is for. */
   static Set<String> addressees(LogRecord stored) {
     List<Header> headers = stored.headers();
     byte[] ids =
-        !headers.isEmpty() && headers.getLast().name().equals(InboxFormat.TAPS_HEADER)
+        !headers.isEmpty() && headers.getLast().name().equals(InboxFormat.QUEUES_HEADER)
             ? headers.getLast().value()
             : null;
     return ids == null ? Set.of() : Set.copyOf(Arrays.asList(new String(ids, UTF_8).split(",")));

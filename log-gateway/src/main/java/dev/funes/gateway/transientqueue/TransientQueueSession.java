@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A holder of a tap's messages. The public methods are thread-safe; the others belong to the thread
- * of the taps.
+ * A holder of a transient queue's messages. The public methods are thread-safe; the others belong
+ * to the thread of {@link TransientQueues}.
  */
 final class TransientQueueSession implements QueueSession {
   private static final int BATCH_BYTES_MAX = 256 << 10;
 
   private final TransientQueueContext node;
-  private final LiveTransientQueue tap;
+  private final LiveTransientQueue queue;
   private final QueueSink sink;
   private final boolean exclusive;
   private List<Delivery> batch = new ArrayList<>();
@@ -26,16 +26,16 @@ final class TransientQueueSession implements QueueSession {
   private boolean unsubscribed;
 
   TransientQueueSession(
-      TransientQueueContext node, LiveTransientQueue tap, QueueSink sink, boolean exclusive) {
+      TransientQueueContext node, LiveTransientQueue queue, QueueSink sink, boolean exclusive) {
     this.node = node;
-    this.tap = tap;
+    this.queue = queue;
     this.sink = sink;
     this.exclusive = exclusive;
   }
 
   @Override
   public Queue queue() {
-    return tap.queue();
+    return queue.queue();
   }
 
   @Override
@@ -44,7 +44,7 @@ final class TransientQueueSession implements QueueSession {
         .execute(
             () -> {
               credit = Math.clamp((long) credit + records, 0, Integer.MAX_VALUE);
-              tap.dispatch();
+              queue.dispatch();
             });
   }
 
@@ -61,13 +61,13 @@ final class TransientQueueSession implements QueueSession {
 
   @Override
   public void onReady() {
-    node.thread().execute(tap::dispatch);
+    node.thread().execute(queue::dispatch);
   }
 
   /** Sees every message that was confirmed before the call. */
   @Override
   public CompletableFuture<List<Delivery>> receive(int recordsMax) {
-    return node.inbox().catchUp().thenComposeAsync(_ -> tap.get(this, recordsMax), node.thread());
+    return node.inbox().catchUp().thenComposeAsync(_ -> queue.get(this, recordsMax), node.thread());
   }
 
   @Override
@@ -75,17 +75,17 @@ final class TransientQueueSession implements QueueSession {
     return CompletableFuture.runAsync(
         () -> {
           unsubscribed = true;
-          tap.unsubscribe(this);
+          queue.unsubscribe(this);
         },
         node.thread());
   }
 
   @Override
   public CompletableFuture<Void> leave() {
-    return CompletableFuture.runAsync(() -> tap.leave(this), node.thread());
+    return CompletableFuture.runAsync(() -> queue.leave(this), node.thread());
   }
 
-  /** A tap ends with its connection, so no holder can resume. */
+  /** A queue ends with its connection, so no holder can resume. */
   @Override
   public void detach() {
     var _ = leave();

@@ -18,13 +18,13 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Consumer;
 
 /**
- * The taps of one node. One thread, which starts with the first tap, reads the node's inbox and
- * distributes its records. Thread-safe.
+ * The transient queues of one node. One thread, which starts with the first queue, reads the node's
+ * inbox and distributes its records. Thread-safe.
  */
 public final class TransientQueues implements AutoCloseable {
   private final int self;
   private final String incarnation = TransientQueueAddress.randomId();
-  private final Map<String, LiveTransientQueue> taps = new ConcurrentHashMap<>();
+  private final Map<String, LiveTransientQueue> queues = new ConcurrentHashMap<>();
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(
           1,
@@ -42,7 +42,7 @@ public final class TransientQueues implements AutoCloseable {
         self,
         clock,
         new TransientQueueMemory(
-            TransientQueueMemory.NODE_BYTES_MAX, TransientQueueMemory.TAP_BYTES_MAX));
+            TransientQueueMemory.NODE_BYTES_MAX, TransientQueueMemory.QUEUE_BYTES_MAX));
   }
 
   TransientQueues(
@@ -54,12 +54,12 @@ public final class TransientQueues implements AutoCloseable {
     this.self = self;
     thread.setRemoveOnCancelPolicy(true);
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    var meters = new TransientQueueMeters(broker.metrics().registry(), taps::size, memory);
+    var meters = new TransientQueueMeters(broker.metrics().registry(), queues::size, memory);
     var inbox =
         new InboxReader(broker, context, thread, InboxFormat.topic(self), new Distribution());
     node =
         new TransientQueueContext(
-            thread, clock, taps, inbox, new InboxRereads(inbox, memory, meters), memory, meters);
+            thread, clock, queues, inbox, new InboxRereads(inbox, memory, meters), memory, meters);
   }
 
   /** Differs after each restart of the node. */
@@ -68,19 +68,19 @@ public final class TransientQueues implements AutoCloseable {
   }
 
   /**
-   * Opens a tap, which receives every record that names its address from then on.
+   * Opens a queue, which receives every record that names its address from then on.
    *
    * @param name for error messages
-   * @param onLost told when the tap ends for another reason than {@link TransientQueue#close}; must
-   *     not block
+   * @param onLost told when the queue ends for another reason than {@link TransientQueue#close};
+   *     must not block
    */
   public CompletableFuture<TransientQueue> open(String name, Consumer<BrokerError> onLost) {
     var address = new TransientQueueAddress(self, TransientQueueAddress.randomId());
     var live =
         new LiveTransientQueue(
             node, address.id(), Queue.newBuilder().setName(name).build(), onLost);
-    // The tap is registered first, so that it ends if the inbox is lost while it is opened.
-    return CompletableFuture.runAsync(() -> taps.put(address.id(), live), thread)
+    // The queue is registered first, so that it ends if the inbox is lost while it is opened.
+    return CompletableFuture.runAsync(() -> queues.put(address.id(), live), thread)
         .thenComposeAsync(_ -> node.inbox().start(), thread)
         .thenApply(_ -> new TransientQueue(node, address, live))
         .whenCompleteAsync(
@@ -93,16 +93,16 @@ public final class TransientQueues implements AutoCloseable {
   }
 
   public boolean isOpen(String id) {
-    return taps.containsKey(id);
+    return queues.containsKey(id);
   }
 
-  /** Ends a tap, if it is open, and fails its consumers with this cause. */
+  /** Ends a queue, if it is open, and fails its consumers with this cause. */
   public void lose(String id, BrokerError cause) {
     thread.execute(
         () -> {
-          LiveTransientQueue tap = taps.get(id);
-          if (tap != null) {
-            tap.lose(cause);
+          LiveTransientQueue queue = queues.get(id);
+          if (queue != null) {
+            queue.lose(cause);
           }
         });
   }
@@ -113,14 +113,14 @@ public final class TransientQueues implements AutoCloseable {
       BrokerError stopping = BrokerErrors.unavailable("this node is shutting down");
       thread.execute(
           () -> {
-            List.copyOf(taps.values()).forEach(tap -> tap.end(stopping));
+            List.copyOf(queues.values()).forEach(queue -> queue.end(stopping));
             node.inbox().lost(stopping);
           });
     }
     thread.shutdown();
   }
 
-  /** Passes each record of the inbox to the taps that it names. */
+  /** Passes each record of the inbox to the queues that it names. */
   private final class Distribution implements PartitionFollower.Reader {
     @Override
     public void read(List<LogRecord> records, long nextOffset) {
@@ -128,11 +128,11 @@ public final class TransientQueues implements AutoCloseable {
       for (LogRecord stored : records) {
         TransientQueueRecord record = null;
         for (String id : TransientQueueRecord.addressees(stored)) {
-          LiveTransientQueue tap = taps.get(id);
-          if (tap != null) {
+          LiveTransientQueue queue = queues.get(id);
+          if (queue != null) {
             record = record == null ? TransientQueueRecord.of(stored) : record;
-            tap.add(record);
-            changed.add(tap);
+            queue.add(record);
+            changed.add(queue);
           } else {
             node.meters().countDropped(TransientQueueMeters.Drop.DELETED, 1);
           }
@@ -143,7 +143,7 @@ public final class TransientQueues implements AutoCloseable {
 
     @Override
     public void lost(BrokerError error) {
-      List.copyOf(taps.values()).forEach(tap -> tap.lose(error));
+      List.copyOf(queues.values()).forEach(queue -> queue.lose(error));
     }
   }
 }

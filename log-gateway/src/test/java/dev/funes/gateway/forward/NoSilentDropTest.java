@@ -85,8 +85,8 @@ class NoSilentDropTest {
   @Test
   void theQueuesApplyTheDelayAndTheExpiryOfARecord() {
     client.fanout("timed", "timed.q");
-    client.exclusiveQueue("timed.tap", QueueArguments.NONE);
-    client.bind("timed", "timed.tap", "");
+    client.exclusiveQueue("timed.transient", QueueArguments.NONE);
+    client.bind("timed", "timed.transient", "");
 
     produce("exchange.timed", in(3_600_000));
     produce("exchange.timed", header(MessageHeaders.EXPIRES_AT, "1"));
@@ -98,14 +98,14 @@ class NoSilentDropTest {
   @Test
   void retentionKeepsARecordUntilItIsRouted() throws Exception {
     client.fanout("brief", "brief.q");
-    client.exclusiveQueue("brief.tap", QueueArguments.NONE);
-    client.bind("brief", "brief.tap", "");
+    client.exclusiveQueue("brief.transient", QueueArguments.NONE);
+    client.bind("brief", "brief.transient", "");
     admin.alterTopicConfigs("exchange.brief", Map.of("retention.ms", "1000"), Set.of());
     Header due = in(3_000);
 
     produce("exchange.brief", due);
 
-    assertThat(text(client.consume("brief.tap").next())).isEqualTo(BODY);
+    assertThat(text(client.consume("brief.transient").next())).isEqualTo(BODY);
     assertThat(System.currentTimeMillis())
         .as("not before it is due")
         .isGreaterThanOrEqualTo(Long.parseLong(new String(due.value(), UTF_8)));

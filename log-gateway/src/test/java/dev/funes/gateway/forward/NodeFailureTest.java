@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Taps and the background work on three nodes. */
+/** Transient queues and the background work on three nodes. */
 @Timeout(240)
 class NodeFailureTest {
   @RegisterExtension
@@ -78,14 +78,14 @@ class NodeFailureTest {
   }
 
   @Test
-  void aNodeWhoseTapWasSweptFailsItsConsumer() {
+  void aNodeWhoseTransientQueueWasSweptFailsItsConsumer() {
     TestClient owner = new TestClient(CLUSTER, 2);
     owner.exclusiveQueue("swept", QueueArguments.NONE);
     var consumer = owner.consume("swept");
 
     ForwardContext other = new TestClient(CLUSTER, 1).parts();
     other.routes().sync().join();
-    other.removals().deleteTap(other.routes().tap("swept")).join();
+    other.removals().deleteTransientQueue(other.routes().transientQueue("swept")).join();
 
     GatewayException failure = consumer.failure.join();
     assertThat(failure.kind()).isEqualTo(GatewayException.Kind.NOT_FOUND);
@@ -102,15 +102,15 @@ class NodeFailureTest {
     first.exchange("fan", EXCHANGE_TYPE_FANOUT, false);
     survivor.exclusiveQueue("survives", QueueArguments.NONE);
     survivor.bind("fan", "survives", "");
-    victim.exclusiveQueue("tap", QueueArguments.NONE);
+    victim.exclusiveQueue("transient", QueueArguments.NONE);
     victim.exclusiveQueue("stored", ForwardingTest.expiring(3_600_000));
-    victim.bind("fan", "tap", "");
+    victim.bind("fan", "transient", "");
     victim.bind("fan", "stored", "");
     var consumer = survivor.consume("survives");
     first.publish("fan", "", "before");
     RoutingTable routes = first.parts().routes();
     routes.sync().join();
-    StoredTap tap = routes.tap("tap");
+    StoredTap transientQueue = routes.transientQueue("transient");
     moveLeadership(InboxFormat.topic(2), 3, first);
     moveLeadership("exchange.fan", 3, first);
 
@@ -131,18 +131,19 @@ class NodeFailureTest {
             ForwardingWorkers.attempt("sweep", sweeper);
             assertThat(routes.bindingCount("exchange.fan")).isEqualTo(1);
           });
-      assertThat(routes.taps()).map(StoredTap::getName).containsExactly("survives");
+      assertThat(routes.transientQueues()).map(StoredTap::getName).containsExactly("survives");
       assertThat(first.broker.queueLookup().byName("stored")).isNull();
       assertThat(first.count("gateway.swept.queues", "reason", "abandoned")).isPositive();
 
       // The entry returns, as if the node had restarted before any other had swept.
       var change =
-          CatalogChange.NONE.put(ExchangeEntries.key(tap), CatalogChange.ANY, tap.toByteArray());
+          CatalogChange.NONE.put(
+              ExchangeEntries.key(transientQueue), CatalogChange.ANY, transientQueue.toByteArray());
       BrokerCalls.retryIdempotent(() -> first.broker.catalog().change(change)).join();
     } finally {
       CLUSTER.restart(3);
     }
-    await(() -> assertThat(routes.tap("tap")).isNull());
+    await(() -> assertThat(routes.transientQueue("transient")).isNull());
     survivor.api.close().join();
   }
 

@@ -20,11 +20,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Runs a lane against the sequence checks of a partition, over a network that fails. */
+/**
+ * Runs a partition publisher against the sequence checks of a partition, over a network that fails.
+ */
 class PartitionPublisherTest {
   private static final int BATCH_BYTES = 100;
 
-  private final PartitionPublisher lane =
+  private final PartitionPublisher publisher =
       new PartitionPublisher(new NamedPartition("t", 0), Runnable::run);
   private final List<Long> log = new ArrayList<>();
   private final List<CompletableFuture<BatchReceipt>> results = new ArrayList<>();
@@ -36,7 +38,7 @@ class PartitionPublisherTest {
   @Test
   void recordsAreStoredInOrderAtMostOnceAndResultsAreTrue() {
     long seed = Long.getLong("funes.seed", System.nanoTime());
-    System.out.println("LaneTest: -Dfunes.seed=" + seed);
+    System.out.println("PartitionPublisherTest: -Dfunes.seed=" + seed);
     Random random = new Random(seed);
     for (int run = 0; run < 200; run++) {
       new PartitionPublisherTest().simulate(random, run % 2 == 0);
@@ -44,16 +46,16 @@ class PartitionPublisherTest {
   }
 
   @Test
-  void aFullLanePausesItsSendersUntilItHasRoom() {
-    var _ = lane.add(record(), PartitionPublisher.BYTES_MAX, Integer.MAX_VALUE, now);
-    CompletableFuture<Void> room = lane.room();
+  void aFullPublisherPausesItsSendersUntilItHasCapacity() {
+    var _ = publisher.add(record(), PartitionPublisher.BYTES_MAX, Integer.MAX_VALUE, now);
+    CompletableFuture<Void> room = publisher.room();
     assertThat(room).isNotDone();
 
     PartitionPublisher.Attempt attempt = next();
     onResult(attempt, apply(attempt));
 
     assertThat(room).isCompleted();
-    assertThat(lane.room()).isNull();
+    assertThat(publisher.room()).isNull();
   }
 
   @Test
@@ -83,7 +85,7 @@ class PartitionPublisherTest {
     add();
     assertThat(next()).isNull();
 
-    lane.onCommitted(withIds, deduplicated(true, false), now);
+    publisher.onCommitted(withIds, deduplicated(true, false), now);
 
     PartitionPublisher.Attempt after = next();
     assertThat(List.of(after.identity(), after.sequence())).containsExactly(plain.identity(), 2);
@@ -95,7 +97,7 @@ class PartitionPublisherTest {
     add();
     BrokerError tooLong =
         BrokerErrors.overLimit(ErrorCode.LIMIT_EXCEEDED, SchemaCheck.BATCH_FIELD, "injected", 10);
-    lane.onFailed(next(), tooLong, now);
+    publisher.onFailed(next(), tooLong, now);
     now += TimeUnit.SECONDS.toNanos(1);
     add();
     add();
@@ -111,7 +113,7 @@ class PartitionPublisherTest {
     PartitionPublisher.Attempt lost = next();
     onResult(lost, failed(ErrorCode.UNKNOWN_OUTCOME));
     now += TimeUnit.SECONDS.toNanos(1);
-    lane.onCommitted(next(), deduplicated(true), now);
+    publisher.onCommitted(next(), deduplicated(true), now);
     add();
 
     assertThat(next().identity().epoch()).isGreaterThan(lost.identity().epoch());
@@ -151,12 +153,12 @@ class PartitionPublisherTest {
         delayed.remove(random.nextInt(delayed.size())).run();
       } else if (choice == 99 && mayGiveUp) {
         now += PartitionPublisher.TIMEOUT_NANOS;
-        lane.expire(now);
+        publisher.expire(now);
       }
     }
     delayed.forEach(Runnable::run);
     sent.forEach(attempt -> onResult(attempt, apply(attempt)));
-    for (int i = 0; i < 1_000 && lane.bytes() > 0; i++) {
+    for (int i = 0; i < 1_000 && publisher.bytes() > 0; i++) {
       now += TimeUnit.SECONDS.toNanos(1);
       Optional.ofNullable(next()).ifPresent(attempt -> onResult(attempt, apply(attempt)));
     }
@@ -182,9 +184,9 @@ class PartitionPublisherTest {
 
   private void onResult(PartitionPublisher.Attempt attempt, AppendResult result) {
     switch (result) {
-      case AppendResult.Failed failed -> lane.onFailed(attempt, failed.error(), now);
+      case AppendResult.Failed failed -> publisher.onFailed(attempt, failed.error(), now);
       case AppendResult.Appended appended ->
-          lane.onCommitted(
+          publisher.onCommitted(
               attempt,
               new BatchReceipt.Whole(appended.baseOffset(), attempt.batch().records.size()),
               now);
@@ -192,7 +194,7 @@ class PartitionPublisherTest {
   }
 
   private void addWithId() {
-    lane.add(record().withDeduplicationId(new byte[] {1}), 15, BATCH_BYTES, now);
+    publisher.add(record().withDeduplicationId(new byte[] {1}), 15, BATCH_BYTES, now);
   }
 
   private static BatchReceipt deduplicated(boolean... duplicates) {
@@ -204,7 +206,7 @@ class PartitionPublisherTest {
   }
 
   private void add() {
-    queued.add(lane.add(record(), 15, BATCH_BYTES, now));
+    queued.add(publisher.add(record(), 15, BATCH_BYTES, now));
     results.add(queued.getLast().committed());
   }
 
@@ -214,7 +216,7 @@ class PartitionPublisherTest {
   }
 
   private PartitionPublisher.Attempt next() {
-    return lane.next(() -> new PublisherIdentity(1, epochs++), now);
+    return publisher.next(() -> new PublisherIdentity(1, epochs++), now);
   }
 
   private AppendResult apply(PartitionPublisher.Attempt attempt) {

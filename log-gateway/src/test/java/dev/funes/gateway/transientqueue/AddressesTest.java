@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class AddressesTest {
   @Test
-  void aDirectReplyAddressNamesTheNodeAndTheTap() {
+  void aDirectReplyAddressNamesTheNodeAndTheQueue() {
     TransientQueueAddress address = new TransientQueueAddress(7, TransientQueueAddress.randomId());
     assertThat(TransientQueueAddress.ofReplyName(address.replyName())).isEqualTo(address);
 

@@ -13,34 +13,34 @@ import org.junit.jupiter.api.Test;
 
 class TransientQueueMessagesTest {
   private static final long NODE_BYTES_MAX = 3_000;
-  private static final long TAP_BYTES_MAX = 1_000;
+  private static final long QUEUE_BYTES_MAX = 1_000;
 
   @Test
-  void tapsThatShareLittleMemoryBehaveLikeUnboundedQueues() {
+  void queuesThatShareLittleMemoryBehaveLikeUnboundedQueues() {
     long seed = Long.getLong("funes.seed", System.nanoTime());
-    System.out.println("TapMessagesTest: -Dfunes.seed=" + seed);
+    System.out.println("TransientQueueMessagesTest: -Dfunes.seed=" + seed);
     Random random = new Random(seed);
-    TransientQueueMemory memory = new TransientQueueMemory(NODE_BYTES_MAX, TAP_BYTES_MAX);
-    List<Model> taps = new ArrayList<>();
+    TransientQueueMemory memory = new TransientQueueMemory(NODE_BYTES_MAX, QUEUE_BYTES_MAX);
+    List<Model> queues = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
-      taps.add(new Model(new TransientQueueMessages(memory), random));
+      queues.add(new Model(new TransientQueueMessages(memory), random));
     }
     for (int step = 0; step < 30_000; step++) {
-      Model tap = taps.get(random.nextInt(taps.size()));
-      tap.step(step);
-      tap.actual.trim();
-      assertThat(tap.actual.readyCount()).isEqualTo(tap.ready.size());
+      Model queue = queues.get(random.nextInt(queues.size()));
+      queue.step(step);
+      queue.actual.trim();
+      assertThat(queue.actual.readyCount()).isEqualTo(queue.ready.size());
       assertThat(memory.usedBytes()).isBetween(0L, NODE_BYTES_MAX);
     }
-    assertThat(taps).allMatch(tap -> tap.rereadCount > 0 && tap.leaseCount > 0);
-    taps.forEach(tap -> tap.actual.clear());
+    assertThat(queues).allMatch(queue -> queue.rereadCount > 0 && queue.leaseCount > 0);
+    queues.forEach(queue -> queue.actual.clear());
     assertThat(memory.usedBytes()).isZero();
   }
 
   @Test
   void leasesAreLimited() {
     TransientQueueMessages messages =
-        new TransientQueueMessages(new TransientQueueMemory(NODE_BYTES_MAX, TAP_BYTES_MAX));
+        new TransientQueueMessages(new TransientQueueMemory(NODE_BYTES_MAX, QUEUE_BYTES_MAX));
     for (int offset = 0; offset <= TransientQueueMessages.LEASES_MAX; offset++) {
       messages.add(record(offset, 10));
       assertThat(messages.lease(this) != null)
@@ -55,7 +55,10 @@ class TransientQueueMessagesTest {
         Record.newBuilder().setOffset(offset).build(), sizeBytes, Long.MAX_VALUE);
   }
 
-  /** A tap beside a queue that keeps everything. Other steps happen while a read is in flight. */
+  /**
+   * A transient queue and a model that keeps everything. Other steps happen while a read is in
+   * flight.
+   */
   private static final class Model {
     final TransientQueueMessages actual;
     final Random random;

@@ -41,20 +41,20 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(120)
 class TransientQueuesTest {
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(1);
-  private static final long TAP_BYTES_MAX = 8 << 10;
+  private static final long QUEUE_BYTES_MAX = 8 << 10;
   private static int lastNode = 100;
 
   private final int node = ++lastNode;
-  private final TransientQueueMemory memory = new TransientQueueMemory(1 << 20, TAP_BYTES_MAX);
+  private final TransientQueueMemory memory = new TransientQueueMemory(1 << 20, QUEUE_BYTES_MAX);
   private final List<BrokerError> losses = new CopyOnWriteArrayList<>();
   private final Sink sink = new Sink();
-  private TransientQueues taps;
+  private TransientQueues queues;
   private Producer producer;
 
   @BeforeEach
   void open() {
     Broker broker = NodeContexts.of(CLUSTER, 1).broker();
-    taps =
+    queues =
         new TransientQueues(
             broker, NodeContexts.anonymous(broker), node, InstantSource.system(), memory);
     producer = Producer.open(config());
@@ -63,16 +63,16 @@ class TransientQueuesTest {
   @AfterEach
   void close() {
     producer.close();
-    taps.close();
+    queues.close();
     // Their messages count as dropped, which must not happen during the next test.
     await(() -> assertThat(memory.usedBytes()).isZero());
   }
 
   @Test
-  void aTapGetsOnlyTheMessagesThatNameIt() {
-    TransientQueue first = tap();
+  void aQueueGetsOnlyTheMessagesThatNameIt() {
+    TransientQueue first = queue();
     publish(List.of("old"), first);
-    TransientQueue second = tap();
+    TransientQueue second = queue();
     publish(List.of("both"), first, second);
     publish(List.of("own"), second);
 
@@ -86,88 +86,88 @@ class TransientQueuesTest {
 
   @Test
   void consumersTakeTurnsWithinTheirCredit() {
-    TransientQueue tap = tap();
+    TransientQueue queue = queue();
     Sink other = new Sink();
-    tap.consume(sink, false).join().grant(2);
-    QueueSession session = tap.consume(other, false).join();
+    queue.consume(sink, false).join().grant(2);
+    QueueSession session = queue.consume(other, false).join();
     session.grant(5);
-    publish(numbers(6), tap);
+    publish(numbers(6), queue);
 
-    assertThat(tap.counts().join()).isEqualTo(new TransientQueue.Counts(0, 2));
+    assertThat(queue.counts().join()).isEqualTo(new TransientQueue.Counts(0, 2));
     assertThat(values(sink.received)).containsExactly("0", "2");
     assertThat(values(other.received)).containsExactly("1", "3", "4", "5");
     assertThat(session.withdraw().join()).isEqualTo(1);
-    assertThatThrownBy(tap.consume(new Sink(), true)::join).hasMessageContaining("exclusive use");
+    assertThatThrownBy(queue.consume(new Sink(), true)::join).hasMessageContaining("exclusive use");
   }
 
   @Test
   void aRequeuedMessageReturnsToItsPlaceAndCountsAsDelivered() {
-    TransientQueue tap = tap();
-    publish(numbers(5), tap);
-    QueueSession holder = tap.hold(sink).join();
+    TransientQueue queue = queue();
+    publish(numbers(5), queue);
+    QueueSession holder = queue.hold(sink).join();
     List<Delivery> held = holder.receive(4).join();
 
-    assertThat(settle(tap, held.get(2), Action.NACK)).isEqualTo(Result.SETTLED);
-    assertThat(settle(tap, held.get(2), Action.ACK)).isEqualTo(Result.LEASE_LOST);
-    assertThat(settle(tap, held.get(1), Action.ACK)).isEqualTo(Result.SETTLED);
-    assertThat(settle(tap, held.get(3), Action.RETURN)).isEqualTo(Result.SETTLED);
+    assertThat(settle(queue, held.get(2), Action.NACK)).isEqualTo(Result.SETTLED);
+    assertThat(settle(queue, held.get(2), Action.ACK)).isEqualTo(Result.LEASE_LOST);
+    assertThat(settle(queue, held.get(1), Action.ACK)).isEqualTo(Result.SETTLED);
+    assertThat(settle(queue, held.get(3), Action.RETURN)).isEqualTo(Result.SETTLED);
     holder.leave().join();
 
-    List<Delivery> again = get(tap);
+    List<Delivery> again = get(queue);
     assertThat(values(again)).containsExactly("0", "2", "3", "4");
     assertThat(again).map(Delivery::getDeliveryCount).containsExactly(2, 2, 1, 1);
   }
 
   @Test
   void anExpiredMessageIsNotDelivered() {
-    TransientQueue tap = tap();
-    send("expired", List.of(expiresAt(1)), tap).join();
-    send("valid", List.of(expiresAt(Long.MAX_VALUE - 1)), tap).join();
-    send("expired", List.of(expiresAt(1)), tap).join();
+    TransientQueue queue = queue();
+    send("expired", List.of(expiresAt(1)), queue).join();
+    send("valid", List.of(expiresAt(Long.MAX_VALUE - 1)), queue).join();
+    send("expired", List.of(expiresAt(1)), queue).join();
 
-    assertThat(values(get(tap))).containsExactly("valid");
-    assertThat(tap.counts().join().ready()).isZero();
+    assertThat(values(get(queue))).containsExactly("valid");
+    assertThat(queue.counts().join().ready()).isZero();
   }
 
   @Test
-  void aSlowTapHoldsLittleMemoryAndCatchesUpInOrder() {
-    TransientQueue tap = tap();
+  void aSlowQueueHoldsLittleMemoryAndCatchesUpInOrder() {
+    TransientQueue queue = queue();
     sink.ready = false;
-    QueueSession session = tap.consume(sink, false).join();
+    QueueSession session = queue.consume(sink, false).join();
     session.grant(10_000);
-    publish(numbers(2_000), tap);
-    assertThat(tap.counts().join().ready()).isEqualTo(2_000);
+    publish(numbers(2_000), queue);
+    assertThat(queue.counts().join().ready()).isEqualTo(2_000);
     assertThat(sink.received).isEmpty();
-    assertThat(memory.usedBytes()).isBetween(1L, TAP_BYTES_MAX);
+    assertThat(memory.usedBytes()).isBetween(1L, QUEUE_BYTES_MAX);
 
     sink.ready = true;
     session.onReady();
     await(() -> assertThat(values(sink.received)).isEqualTo(numbers(2_000)));
-    assertThat(tap.counts().join().ready()).isZero();
-    assertThat(memory.usedBytes()).isBetween(1L, TAP_BYTES_MAX);
+    assertThat(queue.counts().join().ready()).isZero();
+    assertThat(memory.usedBytes()).isBetween(1L, QUEUE_BYTES_MAX);
 
     // Most of the unsettled messages are no longer in memory.
     session.leave().join();
     Sink next = new Sink();
-    tap.consume(next, false).join().grant(10_000);
+    queue.consume(next, false).join().grant(10_000);
     await(() -> assertThat(values(next.received)).isEqualTo(numbers(2_000)));
     assertThat(next.received).allMatch(delivery -> delivery.getDeliveryCount() == 2);
   }
 
   @Test
   void aPurgeRemovesWhatIsNotInMemoryToo() {
-    TransientQueue tap = tap();
-    publish(numbers(500), tap);
-    assertThat(tap.purge().join()).isEqualTo(500);
+    TransientQueue queue = queue();
+    publish(numbers(500), queue);
+    assertThat(queue.purge().join()).isEqualTo(500);
     assertThat(memory.usedBytes()).isZero();
-    publish(List.of("later"), tap);
-    assertThat(values(get(tap))).containsExactly("later");
+    publish(List.of("later"), queue);
+    assertThat(values(get(queue))).containsExactly("later");
   }
 
   @Test
-  void aTapThatRetentionHasPassedEndsWithAnError() {
-    TransientQueue slow = tap();
-    TransientQueue other = tap();
+  void aQueueThatRetentionHasPassedEndsWithAnError() {
+    TransientQueue slow = queue();
+    TransientQueue other = queue();
     publish(numbers(500), slow);
     assertThat(slow.counts().join().ready()).isEqualTo(500);
     try (Admin admin = Admin.open(config())) {
@@ -186,29 +186,29 @@ class TransientQueuesTest {
   }
 
   @Test
-  void deletingTheInboxEndsItsTapsAndTheNextTapCreatesItAgain() {
-    tap().consume(sink, false).join();
+  void deletingTheInboxEndsItsQueuesAndTheNextQueueCreatesItAgain() {
+    queue().consume(sink, false).join();
     try (Admin admin = Admin.open(config())) {
       admin.deleteTopic(InboxFormat.topic(node));
     }
     assertThat(sink.failure.join().message()).contains(InboxFormat.topic(node) + " does not exist");
 
-    TransientQueue next = tap();
+    TransientQueue next = queue();
     publish(List.of("new"), next);
     assertThat(values(get(next))).containsExactly("new");
   }
 
   @Test
-  void aClosedTapFailsItsConsumersAndFreesItsMemory() {
-    TransientQueue tap = tap();
-    publish(numbers(3), tap);
-    tap.consume(sink, false).join().grant(1);
-    assertThat(tap.counts().join().ready()).isEqualTo(2);
-    tap.close();
+  void aClosedQueueFailsItsConsumersAndFreesItsMemory() {
+    TransientQueue queue = queue();
+    publish(numbers(3), queue);
+    queue.consume(sink, false).join().grant(1);
+    assertThat(queue.counts().join().ready()).isEqualTo(2);
+    queue.close();
 
     assertThat(sink.failure.join().message()).isEqualTo("queue q was deleted");
     assertThat(memory.usedBytes()).isZero();
-    assertThat(taps.isOpen(tap.address().id())).isFalse();
+    assertThat(queues.isOpen(queue.address().id())).isFalse();
     assertThat(losses).isEmpty();
   }
 
@@ -216,17 +216,17 @@ class TransientQueuesTest {
   void droppedMessagesAreCountedByReason() {
     List<String> reasons = List.of("expired", "rejected", "purged", "deleted", "lost");
     List<Long> before = reasons.stream().map(TransientQueuesTest::dropped).toList();
-    TransientQueue tap = tap();
-    TransientQueue cutOff = tap();
-    send("expired", List.of(expiresAt(1)), tap).join();
-    publish(numbers(3), tap);
-    get(tap).subList(0, 2).forEach(each -> settle(tap, each, Action.REJECT));
-    publish(numbers(3), tap, cutOff);
-    tap.purge().join();
-    tap.close();
-    publish(numbers(3), tap, cutOff);
+    TransientQueue queue = queue();
+    TransientQueue cutOff = queue();
+    send("expired", List.of(expiresAt(1)), queue).join();
+    publish(numbers(3), queue);
+    get(queue).subList(0, 2).forEach(each -> settle(queue, each, Action.REJECT));
+    publish(numbers(3), queue, cutOff);
+    queue.purge().join();
+    queue.close();
+    publish(numbers(3), queue, cutOff);
     cutOff.counts().join();
-    taps.lose(cutOff.address().id(), BrokerErrors.unavailable("cut off"));
+    queues.lose(cutOff.address().id(), BrokerErrors.unavailable("cut off"));
 
     await(
         () ->
@@ -245,8 +245,8 @@ class TransientQueuesTest {
             .count();
   }
 
-  private TransientQueue tap() {
-    return taps.open("q", losses::add).join();
+  private TransientQueue queue() {
+    return queues.open("q", losses::add).join();
   }
 
   private void publish(List<String> values, TransientQueue... to) {
@@ -255,19 +255,19 @@ class TransientQueuesTest {
 
   private CompletableFuture<?> send(String value, List<Header> headers, TransientQueue... to) {
     List<Header> all = new ArrayList<>(headers);
-    all.add(InboxFormat.header(Stream.of(to).map(tap -> tap.address().id()).toList()));
+    all.add(InboxFormat.header(Stream.of(to).map(queue -> queue.address().id()).toList()));
     return producer.send(
         new ProducerRecord(
             InboxFormat.topic(node), 0, null, value.getBytes(UTF_8), all, ProducerRecord.NOW));
   }
 
-  private static List<Delivery> get(TransientQueue tap) {
-    return tap.hold(new Sink()).join().receive(100).join();
+  private static List<Delivery> get(TransientQueue queue) {
+    return queue.hold(new Sink()).join().receive(100).join();
   }
 
-  private static Result settle(TransientQueue tap, Delivery delivery, Action action) {
+  private static Result settle(TransientQueue queue, Delivery delivery, Action action) {
     var settlement = Settlement.newBuilder().setReceipt(delivery.getReceipt()).setAction(action);
-    return tap.settle(List.of(settlement.build())).join().getResults(0);
+    return queue.settle(List.of(settlement.build())).join().getResults(0);
   }
 
   private static Header expiresAt(long millis) {

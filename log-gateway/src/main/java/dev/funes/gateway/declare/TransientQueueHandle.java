@@ -18,7 +18,8 @@ import java.util.function.Supplier;
  *
  * @param onDelete removes its catalog entry
  */
-record TapQueue(TransientQueue tap, QueueSpec spec, Supplier<CompletableFuture<Void>> onDelete)
+record TransientQueueHandle(
+    TransientQueue queue, QueueSpec spec, Supplier<CompletableFuture<Void>> onDelete)
     implements QueueHandle {
   @Override
   public String name() {
@@ -27,38 +28,39 @@ record TapQueue(TransientQueue tap, QueueSpec spec, Supplier<CompletableFuture<V
 
   @Override
   public CompletableFuture<QueueSession> consume(QueueSink sink, boolean exclusive) {
-    return tap.consume(sink, exclusive);
+    return queue.consume(sink, exclusive);
   }
 
   @Override
   public CompletableFuture<QueueSession> hold(QueueSink sink) {
-    return tap.hold(sink);
+    return queue.hold(sink);
   }
 
   @Override
   public CompletableFuture<SettleResponse> settle(List<Settlement> settlements) {
-    return tap.settle(settlements);
+    return queue.settle(settlements);
   }
 
   @Override
   public CompletableFuture<QueueStatus> status() {
-    return tap.counts()
+    return queue
+        .counts()
         .thenApply(counts -> new QueueStatus(name(), counts.ready(), counts.consumers()));
   }
 
   @Override
   public CompletableFuture<Long> remaining() {
-    return tap.recentCounts().thenApply(TransientQueue.Counts::ready);
+    return queue.recentCounts().thenApply(TransientQueue.Counts::ready);
   }
 
   @Override
   public CompletableFuture<Long> purge() {
-    return tap.purge();
+    return queue.purge();
   }
 
   @Override
   public CompletableFuture<Void> delete() {
-    tap.close();
+    queue.close();
     return onDelete.get();
   }
 
@@ -67,7 +69,8 @@ record TapQueue(TransientQueue tap, QueueSpec spec, Supplier<CompletableFuture<V
     if (!spec.autoDelete()) {
       return completedFuture(null);
     }
-    return tap.recentCounts()
+    return queue
+        .recentCounts()
         .thenCompose(counts -> counts.consumers() > 0 ? completedFuture(null) : delete());
   }
 }
