@@ -5,13 +5,13 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import dev.funes.raft.FatalHandler;
 import java.util.concurrent.CountDownLatch;
 
-/** Says so when something is not closed in time: a stop that hangs would hang for ever. */
+/** Reports a fatal error if shutdown takes too long, so that a node cannot hang forever. */
 final class CloseDeadline implements AutoCloseable {
   private final CountDownLatch met = new CountDownLatch(1);
 
   private CloseDeadline() {}
 
-  /** From now on there are this many seconds until {@link #close}, or the handler is told. */
+  /** Starts the timer. The handler is called unless {@link #close} follows in time. */
   static CloseDeadline begin(int secondsMax, FatalHandler fatal) {
     CloseDeadline deadline = new CloseDeadline();
     Thread.ofPlatform()
@@ -27,7 +27,7 @@ final class CloseDeadline implements AutoCloseable {
         fatal.fatal("shutdown did not complete within " + secondsMax + " s", null);
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // nobody does
+      Thread.currentThread().interrupt();
     }
   }
 

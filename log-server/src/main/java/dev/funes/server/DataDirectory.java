@@ -21,13 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The directories of a node, held by this process alone. They are tried before anything depends on
- * them: created, locked and written to.
+ * Exclusive locks on the directories of a node. Each directory is created, locked and tested with a
+ * write before anything depends on it.
  */
 final class DataDirectory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
-  /** Enough to tell a full disk from one with a little room for Raft metadata. */
+  /** Large enough to distinguish a full disk from one with space for Raft metadata. */
   private static final int PROBE_BYTES = 4 << 20;
 
   private final List<FileChannel> locks = new ArrayList<>();
@@ -41,7 +41,7 @@ final class DataDirectory implements AutoCloseable {
     return opened;
   }
 
-  /** Holds one more directory; throws {@link StartException} when it cannot be used. */
+  /** Locks another directory. Throws {@link StartException} if it cannot be used. */
   void add(Path directory) {
     locks.add(hold(directory));
   }
@@ -84,7 +84,7 @@ final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** The locks go with the channels, and with the process. */
+  /** Releases the locks. The end of the process also releases them. */
   @Override
   public void close() throws IOException {
     for (FileChannel lock : locks) {
@@ -103,11 +103,13 @@ final class DataDirectory implements AutoCloseable {
     try {
       return channel.tryLock();
     } catch (OverlappingFileLockException e) {
-      return null; // held by this very process
+      return null; // This process already holds the lock.
     }
   }
 
-  /** Really writes: a full or read-only disk shows here and not in the middle of a record. */
+  /**
+   * Writes and fsyncs a file, so that a full or read-only disk fails startup instead of an append.
+   */
   private static void probe(Path directory) throws IOException {
     Path file = directory.resolve("probe.tmp");
     try (FileChannel channel =

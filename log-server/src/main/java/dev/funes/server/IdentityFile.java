@@ -40,9 +40,9 @@ record IdentityFile(Path path, int format, JsonNode json) {
   }
 
   /**
-   * The file, or its copy when the file cannot be used; null when there is neither.
+   * Reads the file, or its copy if the file is unusable. Returns null if neither exists.
    *
-   * @throws StartException when neither can be used, or one is of another version
+   * @throws StartException if both are unusable, or one has an unsupported format version
    */
   static @Nullable IdentityFile find(Path directory) throws IOException {
     if (!exists(directory)) {
@@ -118,7 +118,7 @@ record IdentityFile(Path path, int format, JsonNode json) {
     return new StartException(file + ": is corrupt; it is not a valid node identity file", cause);
   }
 
-  /** The copy first: when there are two, the file is never the newer one of them. */
+  /** Writes the copy first, so that it is never older than the main file. */
   static void write(Path directory, ObjectNode json) throws IOException {
     ObjectNode checked = json.deepCopy();
     checked.put(CHECKSUM, checksum(json));
@@ -127,10 +127,7 @@ record IdentityFile(Path path, int format, JsonNode json) {
     replace(directory.resolve(NAME), bytes);
   }
 
-  /**
-   * A crash leaves the former file or the new one, whole: temporary file, fsync, rename, fsync of
-   * the parent.
-   */
+  /** Replaces a file atomically and durably: a crash leaves either the old or the new content. */
   private static void replace(Path file, byte[] bytes) throws IOException {
     Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
     try (FileChannel channel =

@@ -245,7 +245,7 @@ public record NodeConfig(
       throw top.problem("nodes", "must list at least one existing node besides the joining node");
     }
     if (joins) {
-      replicationFactor = Math.min(replicationFactor, nodes.size()); // the cluster has its own
+      replicationFactor = Math.min(replicationFactor, nodes.size()); // The cluster's value applies.
     }
     if (replicationFactor > nodes.size()) {
       throw top.problem(

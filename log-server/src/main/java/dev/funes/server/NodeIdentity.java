@@ -13,17 +13,17 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose data a directory holds: {@code node.json}. Written before anything else; a node does not
- * touch the data of another node or of another cluster. Which nodes there are is not its business:
- * the metadata raft group knows, and what the file says of it is only how the cluster began.
+ * The content of {@code node.json}, which identifies the owner of a data directory. It is written
+ * before any data, so that a node never uses the data of another node or cluster. It records only
+ * the initial membership; the metadata Raft group has the current one.
  *
- * @param nodes of the configuration when the directory was new
- * @param replicationFactor of the configuration when the directory was new
- * @param raftGroups the number with which the cluster was founded
- * @param dataId names this directory: the cluster knows each node with one, so that an empty
- *     directory is never taken for the one that was lost
- * @param joined whether the node came to a cluster that was there already
- * @param started whether its raft groups have been made
+ * @param nodes the configured node ids when the directory was created
+ * @param replicationFactor the configured value when the directory was created
+ * @param raftGroups the initial number of data Raft groups
+ * @param dataId identifies this directory. The cluster stores it for each node, so that an empty
+ *     directory is never mistaken for a lost one.
+ * @param joined whether the node joined an existing cluster
+ * @param started whether the node has created its Raft groups
  * @param initialFeatureLevel the level that the cluster reaches without an operator: that of the
  *     build that created it
  * @param featureLevel the highest feature level that this node has applied
@@ -46,7 +46,7 @@ record NodeIdentity(
   /** Has a checksum and a copy. */
   private static final int FORMAT_AT_BASE_LEVEL = 3;
 
-  /** Had no data id; the nodes of its cluster were those of the configuration. */
+  /** Has no data id. In this format, the configuration defines the cluster's membership. */
   static final int FORMAT_MIN = 1;
 
   private static final JsonMapper JSON = new JsonMapper();
@@ -55,7 +55,7 @@ record NodeIdentity(
     nodes = List.copyOf(nodes);
   }
 
-  /** Of a directory that is new. */
+  /** Creates the identity of a new directory. */
   static NodeIdentity create(NodeConfig config, int raftGroups, int initialFeatureLevel) {
     return new NodeIdentity(
         config.placement().clusterId(),
@@ -112,16 +112,16 @@ record NodeIdentity(
         level);
   }
 
-  /** Whether the raft groups may be made with the voters of the configuration. */
+  /** Returns whether the node may bootstrap its Raft groups with the configured voters. */
   boolean isFounding() {
     return !joined && !started;
   }
 
   /**
-   * What the file says; null when there is none.
+   * Reads the identity of a directory. Returns null if it has none.
    *
-   * @throws StartException when the configuration says something else, and in place of reading a
-   *     file of another version
+   * @throws StartException if the file is corrupt, contradicts the configuration or has an
+   *     unsupported version
    */
   static @Nullable NodeIdentity read(Path directory, NodeConfig config) throws IOException {
     IdentityFile file = IdentityFile.find(directory);
@@ -176,7 +176,7 @@ record NodeIdentity(
               .formatted(file, raftGroups, configured));
     }
     if (format == FORMAT_MIN) {
-      // It is about to tell the metadata raft group how the cluster began.
+      // The node is about to store these values in the metadata as the initial membership.
       require(file, "nodes", nodes, nodeIds(config));
       require(
           file, "replication-factor", replicationFactor, config.placement().replicationFactor());
@@ -204,7 +204,7 @@ record NodeIdentity(
     }
   }
 
-  /** A crash leaves what was there before, or this. */
+  /** Replaces the stored identity atomically. */
   void write(Path directory) throws IOException {
     ObjectNode json = JSON.createObjectNode();
     boolean isRaised = featureLevel > FeatureLevel.BASE;

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fills the directories of one node of a new cluster from a backup. Methods throw {@link
- * StartException} if the node must not be restored. One thread.
+ * StartException} if the node must not be restored. Not thread-safe.
  */
 public final class NodeRestore {
-  /** How far the directory is. */
+  /** The progress of the restore in a data directory. */
   public enum Stage {
     EMPTY,
     INTERRUPTED,
@@ -33,7 +33,7 @@ public final class NodeRestore {
     this.plan = plan;
   }
 
-  /** Returns the backup that a data directory is being filled from, or was; otherwise null. */
+  /** Returns the backup id of a finished or unfinished restore, or null if there is none. */
   public static @Nullable String backupOf(NodeConfig config) throws IOException {
     RestoreMark mark = RestoreMark.read(config.data());
     return mark == null ? null : mark.backupId();
@@ -78,7 +78,10 @@ public final class NodeRestore {
     return mark == null ? Stage.EMPTY : Stage.INTERRUPTED;
   }
 
-  /** Restores the node, or continues to. The progress receives parts of {@link #sizeBytes}. */
+  /**
+   * Starts or resumes the restore. Progress is reported in increments that count towards {@link
+   * #sizeBytes}.
+   */
   public void run(LongConsumer progress) throws IOException {
     try (DataDirectory directory = DataDirectory.open(config.data());
         ObjectStore tier = openTier()) {

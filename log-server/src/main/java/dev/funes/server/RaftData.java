@@ -7,10 +7,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The directory of a node's Raft logs, which may be on a disk of its own. It goes with one data
- * directory for ever: a node that starts without its logs has forgotten its votes, and one that
- * starts with those of a time before, or of another node, breaks what was promised. So it has the
- * same {@link NodeIdentity} in it.
+ * Checks the directory of a node's Raft logs, which may be on a separate disk. It belongs to one
+ * data directory permanently, and stores the same {@link NodeIdentity}. A node that started without
+ * its logs would lose its votes, and one with stale logs or another node's would violate Raft's
+ * guarantees.
  */
 final class RaftData {
   private static final Pattern RAFT_GROUP =
@@ -18,16 +18,20 @@ final class RaftData {
 
   private RaftData() {}
 
-  /** Marks the directory as the node's, which holds it, if it {@linkplain #requireOwn may}. */
+  /**
+   * {@linkplain #requireOwn Checks} the directory and stores the identity in it. The caller must
+   * hold its lock.
+   */
   static void claim(NodeConfig config, NodeIdentity identity) throws IOException {
     requireOwn(config, identity);
     identity.write(config.raftData());
   }
 
   /**
-   * Writes nothing, and makes no directory: somebody may want to move the logs there.
+   * Checks that the directory belongs to the node. It creates nothing, because an operator may
+   * still want to move the logs to that path.
    *
-   * @throws StartException when the directory is not the node's, or its logs are missing
+   * @throws StartException if the directory has another owner, or the logs are missing
    */
   static void requireOwn(NodeConfig config, NodeIdentity identity) throws IOException {
     Path directory = config.raftData();
@@ -50,7 +54,7 @@ final class RaftData {
     }
   }
 
-  /** Whether some node has used it. */
+  /** Returns whether any node has used the directory. */
   static boolean hasLogs(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return false;

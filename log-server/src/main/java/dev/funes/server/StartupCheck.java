@@ -99,7 +99,7 @@ final class StartupCheck {
    */
   static Placement placement(NodeConfig config, NodeIdentity identity) {
     Placement configured = config.placement();
-    // A node that joined has no raft group before it is told so.
+    // A joining node has no replicas until the cluster assigns some.
     List<NodeEndpoint> founders =
         configured.nodes().stream()
             .filter(node -> !identity.joined() || !node.id().equals(config.self()))

@@ -4,7 +4,7 @@ package dev.funes.client;
 public final class Killed {
   private Killed() {}
 
-  /** From any thread: its connections break, nothing is stored, and nobody is told. */
+  /** Closes the connections without committing or leaving the group. Thread-safe. */
   public static void kill(Consumer consumer) {
     consumer.abort();
   }

@@ -1,4 +1,4 @@
-/** What tests of a cluster need of the inside of clients. */
+/** Gives cluster tests access to client internals. */
 @NullMarked
 package dev.funes.client;
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Rivals append where they saw a partition end, while its leader is taken away. */
+/** Producers compete to append at the expected end offset while the leader is killed. */
 @Tag("slow")
 class ConditionalAppendTest {
   private static final TopicPartition LEDGER = new TopicPartition("ledger", 0);
@@ -38,7 +38,7 @@ class ConditionalAppendTest {
 
   private volatile boolean stopped;
 
-  /** What a rival wrote, in order: each value says at which offset it expected to be. */
+  /** The successfully appended values. Each contains its expected offset. */
   private final Queue<String> won = new ConcurrentLinkedQueue<>();
 
   private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
@@ -95,12 +95,12 @@ class ConditionalAppendTest {
         }
         end = append(producer, end, records);
       }
-    } catch (Throwable e) { // Of a thread that nobody would hear of otherwise.
+    } catch (Throwable e) { // The test thread would not see it otherwise.
       failures.add(e);
     }
   }
 
-  /** Returns where the partition ends then. */
+  /** Returns the end offset after the attempt. */
   private long append(Producer producer, long end, List<ProducerRecord> records) {
     try {
       long offset = producer.appendAt(LEDGER, end, records).join().offset();

@@ -8,7 +8,7 @@ import dev.funes.client.ReplayCopy;
 import dev.funes.client.ReplayRange;
 import java.util.List;
 
-/** The main class of a copy that a test runs as a process of its own, to kill it. */
+/** Runs a replay copy in a separate process, so that a test can kill it. */
 final class CopyProcess {
   static final String ID = "copied";
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
 
-/** A node that has lost every vote comes back by itself, from checkpoints of the others. */
+/** A node that has lost its Raft votes recovers automatically from the other nodes' checkpoints. */
 @Timeout(240)
 @Tag("slow")
 class DamagedNodeTest {
@@ -83,7 +83,7 @@ class DamagedNodeTest {
     List<TopicPartition> all =
         IntStream.range(0, PARTITIONS).mapToObj(i -> new TopicPartition("orders", i)).toList();
     assertThat(TestClients.consume(cluster.address(DAMAGED), all)).hasSize(3 * PARTITIONS * 40);
-    // It can lead as well as any other.
+    // The recovered node must be able to lead.
     cluster.kill(1);
     write(4);
   }
@@ -115,7 +115,7 @@ class DamagedNodeTest {
     return log == null ? "none" : log.endOffset() + " " + log.digest();
   }
 
-  /** What is set aside has to stay on its disk: it is renamed, not copied. */
+  /** Quarantined files must stay on their disk, because they are renamed, not copied. */
   private void moveToOtherDisk(Path raft) throws Exception {
     Path there = otherDisk.resolve("raft");
     Process move = new ProcessBuilder("mv", raft.toString(), there.toString()).start();
@@ -123,7 +123,7 @@ class DamagedNodeTest {
     Files.createSymbolicLink(raft, there);
   }
 
-  /** Another file system, where there is one that everybody may write to. */
+  /** Uses a second file system if a writable one exists. */
   static final class OtherDisk implements TempDirFactory {
     @Override
     public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)

@@ -42,7 +42,7 @@ class DiskReserveRefusalTest {
     ClientConfig config =
         ClientConfig.builder()
             .servers(CLUSTER.addresses())
-            .requestTimeout(Duration.ofSeconds(8)) // its first request, on nodes that are cold
+            .requestTimeout(Duration.ofSeconds(8)) // The first request to cold nodes is slow.
             .build();
     try (Admin admin = Admin.open(config)) {
       FunesException refused =
@@ -116,7 +116,7 @@ class DiskReserveRefusalTest {
     return Objects.requireNonNull(topic).partition(0);
   }
 
-  /** Stands in for a batch that was written before the disk filled up. */
+  /** Simulates a batch that was written before the disk filled up. */
   private static boolean appendDespiteTheReserve(
       PartitionId partition, ProducerEpoch producer, String value) {
     Append append =

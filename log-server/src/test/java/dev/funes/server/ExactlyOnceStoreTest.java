@@ -34,13 +34,13 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The example of docs/guide/groups.md: every record counts once in a store, whoever is killed. */
+/** The example of docs/guide/groups.md counts every record once, even if consumers are killed. */
 class ExactlyOnceStoreTest {
   private static final int PARTITIONS = 6;
 
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(1);
 
-  /** Stands for a database: what happens in one method happens in one transaction. */
+  /** A fake database in which each method is one transaction. */
   private static final class Store {
     private final Map<String, Integer> counts = new HashMap<>();
     private final Map<TopicPartition, Long> offsets = new HashMap<>();

@@ -20,10 +20,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What the members of a consumer group have done, and whether that was right: no partition with two
- * owners in a generation, and nothing read again that its reader knew to be committed.
+ * Records the actions of a group's members and checks two invariants: a partition has one owner per
+ * generation, and no member starts before an acknowledged commit.
  *
- * <p>Thread-safe. What is wrong is kept, and thrown by {@link #check}.
+ * <p>Thread-safe. Violations are collected, and {@link #check} throws them.
  */
 final class GroupBook {
   private record Turn(long generation, TopicPartition partition) {}
@@ -34,7 +34,7 @@ final class GroupBook {
   private final Queue<String> wrongs = new ConcurrentLinkedQueue<>();
   final AtomicLong deliveries = new AtomicLong();
 
-  /** A member was given a partition, and will begin at this offset. */
+  /** Records that a member was assigned a partition and starts at this offset. */
   void begins(String member, long generation, TopicPartition partition, long offset) {
     owns(member, generation, partition);
     long committed = acknowledged.getOrDefault(partition, 0L);
@@ -54,14 +54,13 @@ final class GroupBook {
     }
   }
 
-  /** A member works on a record. */
   void processed(String member, long generation, ConsumedRecord record) {
     owns(member, generation, record.topicPartition());
     deliveries.incrementAndGet();
     processed.add(TestClients.value(record));
   }
 
-  /** A member has heard that its commit is stored. */
+  /** Records an acknowledged commit. */
   void committed(TopicPartition partition, long offset) {
     acknowledged.merge(partition, offset, Math::max);
   }
@@ -78,7 +77,7 @@ final class GroupBook {
     return processed.contains(value);
   }
 
-  /** Waits until so many more records than now have been delivered. */
+  /** Waits for this many further deliveries. */
   void awaitMore(int count) {
     long enough = deliveries.get() + count;
     await()
@@ -91,7 +90,7 @@ final class GroupBook {
     assertThat(wrongs).isEmpty();
   }
 
-  /** By its history, the stored offsets of the group have never gone back. */
+  /** Checks the group's offset history, and returns the number of commits. */
   static long assertNoCommittedOffsetWentBack(Admin admin, String group) {
     long before = 0;
     long commits = 0;
@@ -115,7 +114,7 @@ final class GroupBook {
     }
   }
 
-  /** The values that nobody has processed. */
+  /** Returns the values that no member has processed. */
   List<String> missing(Set<String> expected) {
     return expected.stream().filter(value -> !processed.contains(value)).toList();
   }

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Members of one consumer group join, leave, are killed and stop, and its coordinator is killed, in
- * an order by chance and under load. {@code -Dfunes.rebalances=200} for the long form, {@code
- * -Dfunes.seed=} to run one again.
+ * Members of a group join, leave, stall and are killed, as is the coordinator, in random order and
+ * under load. Use {@code -Dfunes.rebalances=200} for a long run and {@code -Dfunes.seed=} to
+ * reproduce one.
  */
 @Tag("slow")
 class GroupChaosTest {
@@ -131,7 +131,7 @@ class GroupChaosTest {
     return workers.remove(random.nextInt(workers.size()));
   }
 
-  /** One is stuck, and the one that was stuck before goes on. */
+  /** Resumes the stalled member, and stalls a random one. */
   private void stop() {
     stalled.forEach(GroupWorker::go);
     workers.addAll(stalled);

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Real members of real consumer groups that come and go while records are written. */
+/** Consumers join and leave groups while records are written. */
 @Tag("slow")
 class GroupRebalanceTest {
   private static final int PARTITIONS = 6;
@@ -86,7 +86,7 @@ class GroupRebalanceTest {
     return worker;
   }
 
-  /** Waits until every partition is held, and as evenly as can be. */
+  /** Waits until all partitions are assigned evenly. */
   private void awaitShared(GroupWorker... sharers) {
     await()
         .atMost(LONG)

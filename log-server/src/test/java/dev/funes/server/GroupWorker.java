@@ -24,8 +24,8 @@ import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of a consumer group on a thread of its own, that writes down what it does. With manual
- * delivery it commits now and then, and before it gives a partition away.
+ * A group member that runs on its own thread and reports to a {@link GroupBook}. With manual
+ * delivery, it commits periodically and before it releases a partition.
  */
 final class GroupWorker implements RebalanceListener, AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(50);
@@ -43,7 +43,7 @@ final class GroupWorker implements RebalanceListener, AutoCloseable {
   private volatile @Nullable Throwable failure;
   private volatile String memberId = "";
 
-  /** The partitions that it holds. */
+  /** The assigned partitions. */
   final Set<TopicPartition> held = ConcurrentHashMap.newKeySet();
 
   private GroupWorker(
@@ -99,7 +99,7 @@ final class GroupWorker implements RebalanceListener, AutoCloseable {
     }
   }
 
-  /** True when somebody kicked or replaced it. */
+  /** Returns whether the member was kicked or replaced. */
   boolean isSentAway() {
     return failure instanceof FunesException e
         && (e.code() == ErrorCode.MEMBER_KICKED || e.code() == ErrorCode.MEMBER_REPLACED);
@@ -121,7 +121,7 @@ final class GroupWorker implements RebalanceListener, AutoCloseable {
       consumer.commit(offsets);
       offsets.forEach(book::committed);
     } catch (CommitFencedException e) {
-      // Somebody else has them: they are read again there.
+      // Another member owns the partitions now, and reads the records again.
     } catch (FunesException e) {
       if (e.code() != ErrorCode.TIMEOUT && !killed) {
         throw e;
@@ -163,14 +163,14 @@ final class GroupWorker implements RebalanceListener, AutoCloseable {
     return thread.isAlive();
   }
 
-  /** Ends without a word. */
+  /** Stops without committing or leaving the group. */
   void kill() {
     killed = true;
     Killed.kill(consumer);
     go();
   }
 
-  /** Polls no more until {@link #go()}. */
+  /** Suspends polling until {@link #go()}. */
   void stall() {
     stall = new CountDownLatch(1);
   }
@@ -183,7 +183,7 @@ final class GroupWorker implements RebalanceListener, AutoCloseable {
     }
   }
 
-  /** Leaves in order and waits for it. */
+  /** Leaves the group gracefully, and waits for the thread to end. */
   @Override
   public void close() {
     closing = true;

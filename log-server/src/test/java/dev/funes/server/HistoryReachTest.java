@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What is too old for the history is not made up. */
+/** A query for a point before the retained offset history fails. */
 class HistoryReachTest {
   private static final int COMMITS_KEPT = 5;
   private static final long DAY_MILLIS = 86_400_000;
@@ -48,7 +48,7 @@ class HistoryReachTest {
           group,
           List.of(ResetTopic.all("t")),
           new ResetTo.Offset(30),
-          false); // entry 1 stays longer than commits
+          false); // A reset is retained longer than commits.
       for (int offset = 2; offset <= 20; offset++) {
         admin.commitOffsets(group, List.of(CommittedOffset.of(partition, offset)));
       }

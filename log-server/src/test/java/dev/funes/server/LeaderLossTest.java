@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Nodes go and come back while records are written. */
+/** Nodes fail and restart while records are written. */
 @Tag("slow")
 class LeaderLossTest {
   private static final int PARTITIONS = 6;
@@ -35,7 +35,7 @@ class LeaderLossTest {
     }
     try (Load load = Load.start(cluster.addresses(), "events", PARTITIONS)) {
       for (int node = 1; node <= 3; node++) {
-        // Every node leads something, so each of these takes leaders away under load.
+        // Every node leads a Raft group, so each failure causes an election under load.
         cluster.awaitPreferredLeaders();
         load.awaitMore(ENOUGH);
         if (node == 2) {

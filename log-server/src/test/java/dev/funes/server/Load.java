@@ -20,8 +20,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * Writes numbered events to the partitions of a topic until it is told to stop, and knows what
- * became of each. That takes memory for each of them, so it writes no faster than it has to.
+ * Writes numbered events to a topic until it is stopped. It keeps the result of each in memory, so
+ * its rate is limited.
  */
 final class Load implements AutoCloseable {
   private static final int IN_FLIGHT_MAX = 300;
@@ -66,7 +66,7 @@ final class Load implements AutoCloseable {
     await().atMost(Duration.ofSeconds(90)).until(() -> acknowledged.size() >= enough);
   }
 
-  /** Waits for what is under way. Nothing may have failed: the producer tries again. */
+  /** Waits for the sends in flight. None may have failed, because the producer retries. */
   void stop() throws InterruptedException {
     stopped = true;
     writer.join();
@@ -76,7 +76,7 @@ final class Load implements AutoCloseable {
     assertThat(acknowledged).hasSize(sent);
   }
 
-  /** Everything that was acknowledged is there once, where it was said to be, and in order. */
+  /** Asserts that each acknowledged event exists once, at its acknowledged offset and in order. */
   void assertAllIsThereOnce() {
     List<TopicPartition> all =
         IntStream.range(0, partitions).mapToObj(i -> new TopicPartition(topic, i)).toList();

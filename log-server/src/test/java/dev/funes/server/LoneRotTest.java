@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The only replica there is rots. */
+/** The only replica of a partition becomes corrupt. */
 class LoneRotTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -71,7 +71,7 @@ class LoneRotTest {
             .anySatisfy(each -> assertThat(each).contains("replication factor 1"));
       }
 
-      Files.write(file, right); // As if the disk had thought better of it.
+      Files.write(file, right); // Undoes the corruption.
       admin.startScrub(1);
 
       await()

@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A node that has no replica of a partition finds who leads it after its leader is gone. */
+/** A node without a replica of a partition finds the new leader after the old one fails. */
 class LostLeaderFromAfarTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -61,9 +61,9 @@ class LostLeaderFromAfarTest {
       await().atMost(PATIENCE).until(() -> produce(channel).hasAppended());
       await().atMost(PATIENCE).untilAsserted(() -> assertThat(described(channel)).isPositive());
 
-      CLUSTER.kill(replicas.getFirst()); // The one that should lead.
+      CLUSTER.kill(replicas.getFirst()); // The preferred leader.
 
-      // First, while nothing else has told this node who leads now.
+      // Fetch first, before another request reveals the new leader to this node.
       await().atMost(PATIENCE).until(() -> fetch(channel).hasRecords());
       await().atMost(PATIENCE).until(() -> produce(channel).hasAppended());
       await()
@@ -74,7 +74,7 @@ class LostLeaderFromAfarTest {
     }
   }
 
-  /** How far the partition goes, of which that node has no replica. */
+  /** Returns the end offset that the node without a replica reports. */
   private static long described(ManagedChannel channel) {
     return TopicServiceGrpc.newBlockingStub(channel)
         .withDeadlineAfter(PATIENCE)

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A node leads a raft group, and has lost what it knew of the topics. */
+/** A node leads a data Raft group after it has lost its metadata. */
 @Timeout(240)
 @Tag("slow")
 class LostMetadataTest {
@@ -44,7 +44,7 @@ class LostMetadataTest {
       admin.createTopic("orders", 1, TopicSettings.DEFAULTS);
       TestClients.produce(cluster.addresses(), "orders", 0, List.of("a", "b", "c"));
       admin.commitOffsets(GROUP, List.of(CommittedOffset.of(partition, 1)));
-      cluster.kill(2); // Node 1 is ahead of it now, so of these two only node 1 can lead.
+      cluster.kill(2); // Node 2 falls behind, so of nodes 1 and 2 only node 1 can be elected.
       admin.commitOffsets(GROUP, List.of(CommittedOffset.of(partition, 2)));
     }
     RaftGroupId raftGroup = cluster.node(1).replica().placement().raftGroupOfConsumerGroup(GROUP);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A node that takes less than the batches of a busy producer would grow to. */
+/** The node's batch limit is lower than the batch size that a busy producer would reach. */
 class LowBatchLimitTest {
 
   @RegisterExtension
@@ -30,7 +30,8 @@ class LowBatchLimitTest {
     try (Admin admin = Admin.open(TestClients.config(CLUSTER.addresses()))) {
       admin.createTopic("low", 1, TopicSettings.DEFAULTS);
     }
-    List<String> values = Stream.generate(this::noise).limit(6_000).toList(); // Above its buffer.
+    // More than the producer's buffer holds.
+    List<String> values = Stream.generate(this::noise).limit(6_000).toList();
 
     TestClients.produce(CLUSTER.addresses(), "low", 0, values);
 

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A replica goes to another node while somebody reads it. */
+/** A replica moves to another node during a fetch. */
 class MovedReplicaTest {
   private static final int RECORDS = 40;
 
@@ -39,7 +39,7 @@ class MovedReplicaTest {
       String large = "x".repeat(450_000);
       List<String> values = IntStream.range(0, RECORDS).mapToObj(i -> i + large).toList();
       TestClients.produce(CLUSTER.addresses(), "moves", 0, values);
-      // One each: what is not read holds up the connection.
+      // Separate channels, because an unread stream blocks its connection.
       ManagedChannel slow = channel(home);
       ManagedChannel quick = channel(home);
       try {
@@ -84,7 +84,7 @@ class MovedReplicaTest {
                 .build());
   }
 
-  /** Reads until an offset, and demands every one on the way; returns the next. */
+  /** Reads up to an offset, asserts that there are no gaps, and returns the next offset. */
   private static long read(Iterator<FetchResponse> responses, long from, long until) {
     long next = from;
     while (next < until) {

@@ -167,7 +167,7 @@ class NodeIdentityTest {
     assertRefused(config, "node.json.copy: is corrupt");
   }
 
-  /** Each start would vote again until somebody says that it must not. */
+  /** Otherwise the node could vote after each restart, until the cluster rejects it again. */
   @Test
   void aDirectoryThatTheClusterHasRefusedIsNotStartedAgain() throws IOException {
     StartupCheck.identity(config("demo", 1, 3, 6, false), 0, PeerDialer.PLAINTEXT);
@@ -184,7 +184,7 @@ class NodeIdentityTest {
     assertRefused(config("demo", 1, 3, 6, false), "contains Raft logs, but node.json is missing");
   }
 
-  /** A node without them has forgotten how it voted. */
+  /** A node without its Raft logs has lost its votes. */
   @Test
   void aNodeThatRanBeforeNeedsItsRaftLogs() throws IOException {
     NodeConfig usual = config("demo", 1, 3, 6, false);
@@ -197,7 +197,7 @@ class NodeIdentityTest {
     raftData = other.resolve("1");
     NodeConfig apart = config("demo", 1, 3, 6, false);
     assertRefused(apart, logs + ": contains Raft logs, but 'raft-data' is " + raftData);
-    assertThat(raftData).doesNotExist(); // or what is moved there would go into it
+    assertThat(raftData).doesNotExist(); // Otherwise mv would put the logs inside it.
     Files.move(logs, raftData);
     assertThat(StartupCheck.identity(apart, 0, PeerDialer.PLAINTEXT)).isEqualTo(identity);
     assertRefused(usual, logs + ": contains no Raft logs, but node 1 has run before");

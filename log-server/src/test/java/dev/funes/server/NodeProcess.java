@@ -4,7 +4,7 @@ import dev.funes.concurrent.FatalErrors;
 import dev.funes.raft.FatalHandler;
 import java.nio.file.Path;
 
-/** The main class of a node that a test runs as a process of its own. */
+/** Runs a node in a separate process. */
 final class NodeProcess {
   private NodeProcess() {}
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What was stored can be seen, and brought back, exactly. */
+/** Past committed offsets can be inspected and restored exactly. */
 class OffsetMemoryTest {
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
 
@@ -213,7 +213,7 @@ class OffsetMemoryTest {
     admin.putBookmark(group, "all", false);
     admin.deleteTopic("gone");
 
-    await() // the node that coordinates the group hears of it a moment later
+    await() // The coordinator learns of the deletion slightly later.
         .untilAsserted(
             () ->
                 assertThat(history(group).getLast().changes().getFirst().topic())
@@ -222,7 +222,7 @@ class OffsetMemoryTest {
     assertFails(ErrorCode.NOTHING_TO_UNDO, () -> admin.undoReset(group, false));
   }
 
-  /** Whatever is done, every moment of the history is what a map of the offsets was then. */
+  /** After random operations, every history entry matches a model of the offsets. */
   @Test
   @Tag("slow")
   void everyMomentEqualsAModel() {
@@ -263,7 +263,7 @@ class OffsetMemoryTest {
     }
   }
 
-  /** Offsets of a consumer group as maps: one for each moment, by the ids of the history. */
+  /** A model of a group's offsets: one map for each history entry, indexed by its id. */
   private static final class ModelGroup {
     final List<SortedMap<TopicPartition, Long>> moments = new ArrayList<>();
     // Offsets before each reset that has not been undone; null where there were none.
@@ -287,7 +287,7 @@ class OffsetMemoryTest {
           commits.forEach(each -> next.put(each.partition(), each.offset()));
           admin.commitOffsets(group, commits);
           if (next.equals(now())) {
-            return; // changes nothing, and is no entry
+            return; // A commit that changes nothing creates no entry.
           }
         }
         case 1 -> {

@@ -13,7 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Writes so many numbered records a second, to all partitions of a topic in turn. */
+/** Writes numbered records at a fixed rate, round-robin to the partitions of a topic. */
 final class PacedLoad implements AutoCloseable {
   private static final int TICK_MILLIS = 10;
   private static final int IN_FLIGHT_MAX = 2_000;
@@ -61,7 +61,7 @@ final class PacedLoad implements AutoCloseable {
     }
   }
 
-  /** Everything that was written, when nothing more will be. */
+  /** Stops writing, and returns all written values. */
   Set<String> stop() throws InterruptedException {
     timer.shutdown();
     var _ = timer.awaitTermination(1, TimeUnit.MINUTES);

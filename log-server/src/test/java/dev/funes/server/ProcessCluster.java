@@ -42,7 +42,7 @@ final class ProcessCluster {
     return cluster;
   }
 
-  /** As a client is given them. */
+  /** Returns the addresses in the form that clients accept. */
   String servers() {
     return "127.0.0.1:%d,127.0.0.1:%d,127.0.0.1:%d".formatted(ports.toArray());
   }
@@ -79,12 +79,12 @@ final class ProcessCluster {
             .start());
   }
 
-  /** With SIGKILL. */
+  /** Sends SIGKILL. */
   void kill(int node) throws InterruptedException {
     process(node).destroyForcibly().waitFor();
   }
 
-  /** Until it {@linkplain #goOn goes on}. */
+  /** Suspends the process until {@link #goOn}. */
   void standStill(int node) {
     signal(node, "-STOP");
   }

@@ -44,8 +44,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three processes with their Raft logs apart, killed with SIGKILL while records are written: one of
- * them, then all.
+ * Three node processes with separate Raft directories are killed with SIGKILL under load: first
+ * one, then all.
  */
 @Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -104,7 +104,7 @@ class ProcessClusterIT {
             });
   }
 
-  /** Not only when the connection to the old leader is given up, after 15 s and more. */
+  /** The response must not wait for the connection to time out, which takes at least 15 s. */
   @Test
   @Order(2)
   void whatWasPassedOnToALeaderThatIsCutOffIsAnsweredWhenAnotherLeads() throws Exception {
@@ -141,7 +141,7 @@ class ProcessClusterIT {
     }
   }
 
-  /** Also when the leader of the old topic's partition hears late that it is gone. */
+  /** This must hold even if the old partition's leader learns of the deletion late. */
   @Test
   @Order(1)
   void recordsForATopicThatWasCreatedAgainAreInTheNewOne() throws Exception {
@@ -162,7 +162,7 @@ class ProcessClusterIT {
     assertThat(taken).isPositive();
   }
 
-  /** Whether the record sent after it was taken. */
+  /** Returns whether the record sent after the recreation was accepted. */
   private boolean recreateWhileItStandsStill(int leader, int other) throws Exception {
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", cluster.port(leader)).usePlaintext().build();
@@ -253,7 +253,7 @@ class ProcessClusterIT {
     public void onCompleted() {}
   }
 
-  /** Of every partition of a node, as it lies on its disk. */
+  /** Returns the digest of every partition on a node's disk. */
   private Map<String, ContentDigest> digests(int node) throws IOException {
     Map<String, ContentDigest> digests = new HashMap<>();
     Path groups = cluster.data(node).resolve("groups");

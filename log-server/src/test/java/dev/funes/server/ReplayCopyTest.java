@@ -143,7 +143,7 @@ class ReplayCopyTest {
   @Test
   @Tag("slow")
   void aProcessThatIsKilledAgainAndAgainLeavesNoGapAndNoDouble() throws Exception {
-    int count = 20_000; // so many that a copy is still at it when it is looked at
+    int count = 20_000; // Enough that the copy is still running when it is checked.
     fill("killed", count);
     create("killed-copy", PARTITIONS);
     create("killed-model", PARTITIONS);
@@ -205,7 +205,7 @@ class ReplayCopyTest {
         .sum();
   }
 
-  /** Every record of the source once, those of a key or a partition in their order. */
+  /** Asserts that each source record was copied once, in order per key or partition. */
   private void assertWhole(String source, String target) {
     Map<String, List<String>> expected = byOrigin(read(source));
     Map<String, List<String>> found = byOrigin(read(target));
@@ -220,7 +220,7 @@ class ReplayCopyTest {
       String name = key == null ? "none" : new String(key, UTF_8);
       byOrigin.computeIfAbsent(name, _ -> new ArrayList<>()).add(value(record));
     }
-    // Those without a key are ordered within their partition only.
+    // Records without a key are ordered only within their partition.
     byOrigin.computeIfPresent("none", (_, values) -> values.stream().sorted().toList());
     return byOrigin;
   }
@@ -236,7 +236,7 @@ class ReplayCopyTest {
         + (value == null ? "" : new String(value, UTF_8));
   }
 
-  /** Partition after partition. */
+  /** Reads the partitions one after another. */
   private List<ConsumedRecord> read(String topic) {
     List<ConsumedRecord> records = new ArrayList<>();
     for (int partition = 0; partition < partitions(topic); partition++) {

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A range of several partitions comes in one order, the same every time. */
+/** A replay merges several partitions in a deterministic order. */
 class ReplayTest {
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
 
@@ -120,7 +120,7 @@ class ReplayTest {
         position = replay.position();
       }
     }
-    // What is left of a partition may be older than what was read of others: still the same order.
+    // The order holds even if one partition's remaining records are older than those already read.
     assertThat(parts).isEqualTo(read(all));
   }
 
@@ -229,7 +229,7 @@ class ReplayTest {
     var _ = admin.createTopic(topic, partitions, TopicSettings.DEFAULTS);
     try (Producer producer = Producer.open(config())) {
       for (int i = 0; i < count; i++) {
-        // Equal timestamps, and some that go back.
+        // Includes equal and decreasing timestamps.
         long timestamp = START + i / 3 - (random.nextInt(10) == 0 ? random.nextInt(50) : 0);
         send(producer, topic, random.nextInt(partitions), timestamp, i);
       }
@@ -258,7 +258,7 @@ class ReplayTest {
     return records;
   }
 
-  /** The rule, written down once more in the simplest way. */
+  /** A simple reference implementation of the merge order. */
   private static List<ConsumedRecord> merged(List<ConsumedRecord> records) {
     Map<TopicPartition, Deque<ConsumedRecord>> partitions = new TreeMap<>();
     records.stream()

@@ -46,14 +46,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Questions and answers over topics, with three real nodes. */
+/** Request-reply over topics on three nodes. */
 class RequestReplyTest {
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
 
   private static final int PARTITIONS = 4;
   private static final Duration LONG = Duration.ofSeconds(60);
 
-  /** So that who is gone is soon replaced. */
+  /** A short session, so that a failed replier is replaced quickly. */
   private static final GroupOptions BRIEF_SESSION =
       GroupOptions.builder().sessionTimeout(Duration.ofSeconds(2)).build();
 
@@ -85,7 +85,7 @@ class RequestReplyTest {
     return bytes == null ? "null" : new String(bytes, UTF_8);
   }
 
-  /** Answers on a thread of its own. */
+  /** A replier on its own thread. */
   private static final class RunningReplier implements ReplierListener {
     final Replier replier;
     final Thread thread;
@@ -170,7 +170,7 @@ class RequestReplyTest {
       assertThat(requesters)
           .extracting(Requester::id)
           .contains(RequestHeaders.text(one.headers(), RequestHeaders.REPLY_TO));
-      // Sooner or later each of the repliers has its share.
+      // Every replier eventually gets requests.
       Requester any = requesters.getFirst();
       AtomicInteger more = new AtomicInteger();
       await()
@@ -220,7 +220,8 @@ class RequestReplyTest {
       replier(
           request -> {
             begun.countDown();
-            return never.await(200, TimeUnit.MILLISECONDS) ? null : request.value(); // Much work.
+            // Simulates a slow handler.
+            return never.await(200, TimeUnit.MILLISECONDS) ? null : request.value();
           });
       assertThat(begun.await(60, TimeUnit.SECONDS)).isTrue();
 
@@ -304,7 +305,7 @@ class RequestReplyTest {
       CompletableFuture<Reply> reply =
           requester.request(topic, null, bytes("hello"), headers, LONG);
       String replies = RequestHeaders.defaultReplyTopic(topic);
-      // What is no reply, or to another request, is passed over.
+      // Records that are not replies to this request are skipped.
       producer.send(ProducerRecord.of(replies, bytes(id), bytes("no header"))).get();
       producer.send(reply(replies, "other", "to another")).get();
       producer.send(reply(replies, id, "first")).get();

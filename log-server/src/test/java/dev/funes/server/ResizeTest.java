@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Nodes are added, emptied, replaced and removed while records are written. */
+/** Nodes are added, drained, replaced and removed while records are written. */
 @Tag("slow")
 class ResizeTest {
   private static final Duration PATIENCE = Duration.ofMinutes(3);

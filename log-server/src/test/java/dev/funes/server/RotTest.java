@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Files of running nodes rot, one node at a time, while everybody reads. */
+/** Corrupts the files of running nodes, one node at a time, and reads through every node. */
 @Tag("slow")
 class RotTest {
   private static final int PARTITIONS = 2;
@@ -53,7 +53,7 @@ class RotTest {
   private static final int ROUNDS = Integer.getInteger("funes.rots", 3);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /** Everything is checked whenever it is read, for what is written by a test is not old. */
+  /** Verifies checksums on every read; by default, recently written data is exempt. */
   @RegisterExtension
   static final FunesCluster CLUSTER =
       FunesCluster.ofNodes(3)
@@ -104,7 +104,7 @@ class RotTest {
     assertReadersGetWhatWasWritten("seed " + seed + " at the end");
     for (int node = 1; node <= 3; node++) {
       CLUSTER.kill(node);
-      CLUSTER.restart(node); // What it goes back to is checked against its checkpoint.
+      CLUSTER.restart(node); // Recovery verifies the data against the checkpoint.
       CLUSTER.awaitLeaders();
     }
     Path unread =
@@ -113,7 +113,7 @@ class RotTest {
             .findFirst()
             .orElseThrow();
     try (RandomAccessFile access = new RandomAccessFile(unread.toFile(), "rw")) {
-      access.setLength(access.length() / 2); // Nobody has it in memory yet.
+      access.setLength(access.length() / 2); // The segment is not mapped yet.
     }
     assertReadersGetWhatWasWritten("seed " + seed + " " + unread + " cut after a restart");
     await()
@@ -140,14 +140,14 @@ class RotTest {
     }
   }
 
-  /** Of little use to a compressor. */
+  /** Returns text that compresses poorly. */
   private static String noise(int i) {
     StringBuilder text = new StringBuilder();
     new SplittableRandom(i).ints(150).forEach(each -> text.append(Integer.toHexString(each)));
     return text.toString();
   }
 
-  /** Behind the last batch may lie what was not committed, and nobody asks for it. */
+  /** Excludes uncommitted bytes after the last batch, which are never read. */
   private static long usedBytes(FunesNode node, Path file) throws IOException {
     for (SegmentPosition each : logOf(node, file).checkpoint().segments()) {
       if (file.toString().endsWith("%020d.log".formatted(each.baseOffset()))) {
@@ -182,12 +182,12 @@ class RotTest {
       access.seek(page);
       access.write(zeros);
       access.seek(at);
-      access.write(0xa5); // Else it may have been zeros already.
+      access.write(0xa5); // The page may have been all zeros already.
       return name + " zeroed at " + page;
     }
   }
 
-  /** Every form of a fetch, through every node. */
+  /** Checks every form of fetch through every node. */
   private void assertReadersGetWhatWasWritten(String what) {
     for (int id = 1; id <= 3; id++) {
       String address = CLUSTER.address(id);
@@ -211,7 +211,7 @@ class RotTest {
     }
   }
 
-  /** Raw calls, tried again when the node says that it may help. */
+  /** Fetches with raw gRPC calls, and retries after retriable errors. */
   private Map<TopicPartition, List<String>> plain(int id, String filter) {
     Map<TopicPartition, List<String>> read =
         new TreeMap<>((a, b) -> Integer.compare(a.partition(), b.partition()));
@@ -229,7 +229,7 @@ class RotTest {
     return read;
   }
 
-  /** False when it was told to come again. */
+  /** Returns false after a retriable error. */
   private static boolean readPlain(
       ManagedChannel channel, TopicPartition partition, String filter, List<String> values) {
     FetchRequest request =

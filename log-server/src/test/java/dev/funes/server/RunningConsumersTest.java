@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Consumers that run are moved back and forth, and nobody has to stop. */
+/** Offsets are reset in both directions without stopping the consumers. */
 class RunningConsumersTest {
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
 
@@ -100,7 +100,7 @@ class RunningConsumersTest {
         .add(consumed.offset());
   }
 
-  /** To every partition exactly these, in this order, whichever member read them. */
+  /** Asserts that each partition delivered exactly these offsets, in order, to any member. */
   private void assertDelivered(List<Long> expected) {
     assertThat(delivered).hasSize(PARTITIONS);
     delivered.forEach(

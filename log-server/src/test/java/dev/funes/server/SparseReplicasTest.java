@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** More nodes than replicas: a node answers for partitions that it does not have. */
+/** With more nodes than replicas, a node also serves partitions that it does not store. */
 class SparseReplicasTest {
   private static final int PARTITIONS = 4;
 

@@ -18,7 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What tests do with real clients. */
+/** Common client operations for tests. */
 final class TestClients {
   private TestClients() {}
 
@@ -41,7 +41,7 @@ final class TestClients {
     }
   }
 
-  /** Everything in the partitions, up to where they end now. */
+  /** Reads the partitions up to their current end offsets. */
   static List<ConsumedRecord> consume(String servers, Collection<TopicPartition> partitions) {
     return consume(config(servers), partitions);
   }

@@ -92,7 +92,10 @@ public final class ConfigFile {
     return text;
   }
 
-  /** By the byte order mark, or else by the zero bytes around a first ASCII character. */
+  /**
+   * Detects the encoding by the byte order mark, or else by the zero bytes around a first ASCII
+   * character.
+   */
   public static Charset charset(byte[] bytes) {
     String start = HexFormat.of().formatHex(bytes, 0, Math.min(4, bytes.length));
     if (start.matches("0000feff|000000..")) {

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What the answers of three nodes say together. */
+/** Merges the status responses of three nodes. */
 class ClusterStatusTest {
   private static final int RAFT_GROUP = 1;
 
@@ -49,7 +49,7 @@ class ClusterStatusTest {
         replica, "test", List.of(), () -> 0, new SecurityStatus(replica.self(), null, null));
   }
 
-  /** What each node says of itself, but for one that does not know of the raft group. */
+  /** Returns the status of each node, omitting the Raft group from that of one node. */
   private static Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> answers(
       int without) {
     Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> answers = new TreeMap<>();

@@ -55,7 +55,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Each mistake gets one clear error, writes nothing, and leaves stream, connection and node. */
+/**
+ * Each invalid request gets one clear error and writes nothing. The stream, connection and node
+ * remain usable.
+ */
 class BadInputTest {
   @RegisterExtension static final FunesCluster NODE = FunesCluster.ofNodes(1);
 
@@ -419,13 +422,13 @@ class BadInputTest {
     return batch(TOPIC, changedBytes(position, mask));
   }
 
-  /** One byte of a good batch, flipped. */
+  /** Returns a valid batch with one byte changed. */
   private static ByteBuffer changedBytes(int position, int mask) {
     ByteBuffer bytes = batchOf(10, 3);
     return bytes.put(position, (byte) (bytes.get(position) ^ mask));
   }
 
-  /** The checksum made right again, so that only the field is wrong. */
+  /** Recomputes the checksum, so that only the changed field is invalid. */
   private static ProduceRequest.Builder withCrc(ByteBuffer bytes) {
     CRC32C crc = new CRC32C();
     crc.update(bytes.slice(21, bytes.limit() - 21));

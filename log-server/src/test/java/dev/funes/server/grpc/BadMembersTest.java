@@ -38,7 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Each mistake gets one clear error, stores nothing, and leaves the others alone. */
+/** Each invalid request gets one clear error, stores nothing, and does not affect other members. */
 class BadMembersTest {
   private static final GroupLimits ABSENT = GroupLimits.DEFAULTS;
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Each node takes one connection; there are three of them. */
+/** Three nodes that each accept one client connection. */
 class ConnectionLimitTest {
   @RegisterExtension
   static final FunesCluster CLUSTER =
@@ -93,7 +93,7 @@ class ConnectionLimitTest {
     return channel;
   }
 
-  /** Places of connections that were closed a moment ago come back a moment later. */
+  /** Retries, because the slot of a closed connection is released asynchronously. */
   private static void awaitServed(ManagedChannel channel) {
     await()
         .atMost(Duration.ofSeconds(20))

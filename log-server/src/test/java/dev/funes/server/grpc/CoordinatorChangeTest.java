@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What members and operators see of which node coordinates. */
+/** A change of coordinator, as members and operators see it. */
 @Tag("slow")
 class CoordinatorChangeTest {
   private static final String TOPIC = "t";
@@ -50,7 +50,7 @@ class CoordinatorChangeTest {
     for (int id = 1; id <= 3; id++) {
       channels.put(id, NettyChannelBuilder.forTarget(cluster.address(id)).usePlaintext().build());
     }
-    // Just after the start leaders move to where they should be, and coordinators with them.
+    // Leadership, and with it the coordinator, moves to the preferred node soon after startup.
     cluster.awaitPreferredLeaders();
     TestTopics.create(channel(1), TOPIC, 6);
   }
@@ -166,7 +166,7 @@ class CoordinatorChangeTest {
         .isEqualTo(held.getGeneration());
   }
 
-  /** As a client does: it asks whoever coordinates until it is taken. */
+  /** Retries on the current coordinator until the join succeeds, as a client does. */
   private RawMember rejoin(JoinGroup.Builder join) {
     AtomicReference<@Nullable RawMember> joined = new AtomicReference<>();
     Awaitility.await()
@@ -197,7 +197,7 @@ class CoordinatorChangeTest {
     return cluster.nodes().getFirst().config().placement().raftGroupOfConsumerGroup(GROUP);
   }
 
-  /** The node that leads the raft group of the consumer group; 0 when none does. */
+  /** Returns the id of the group's coordinator, or 0 if there is none. */
   private int coordinator() {
     for (FunesNode node : cluster.nodes()) {
       if (node.replica().status(raftGroup()).leaderReady()) {

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What does not match is not sent, and everybody knows how far was looked. */
+/** A filtered fetch sends only matching records, and reports how far it has scanned. */
 @Tag("slow")
 class FilteredFetchTest {
   private static final int MIB = 1 << 20;
@@ -109,7 +109,7 @@ class FilteredFetchTest {
 
     assertThat(read.offsets).isEmpty();
     assertThat(read.next).isEqualTo(800);
-    // 8 MB in pieces of at most one.
+    // 8 MB, scanned in chunks of at most 1 MiB.
     assertThat(read.progress).hasSizeGreaterThanOrEqualTo(7).isSorted();
   }
 
@@ -212,7 +212,7 @@ class FilteredFetchTest {
         .singleElement()
         .satisfies(
             error -> {
-              // No replica has it whole; it may be repaired, so that asking again can help.
+              // No replica has an intact copy. The error is retriable, because a repair may follow.
               assertThat(error.getCode()).isEqualTo(ErrorCode.UNAVAILABLE);
               assertThat(error.getMessage()).contains("corrupt at offset 10");
             });
@@ -278,10 +278,10 @@ class FilteredFetchTest {
     }
 
     assertThat(bytes).isGreaterThan(9_000_000);
-    assertThat(slow).hasSize(20); // still at it, or waiting for their turn
+    assertThat(slow).hasSize(20); // Still running or queued.
   }
 
-  /** What a fetch brought. */
+  /** The results of one fetch. */
   private static final class Read {
     final List<Long> offsets = new ArrayList<>();
     final List<Long> progress = new ArrayList<>();
@@ -350,7 +350,7 @@ class FilteredFetchTest {
     ProduceRequest.Builder request =
         ProduceCalls.batch(topic, builder.build()).setPartition(partition);
     try (ProduceCalls calls = new ProduceCalls(channel)) {
-      // A leader may be new, and the topic not known to it yet.
+      // A new leader may not know the topic yet.
       await().untilAsserted(() -> assertThat(calls.ask(request).hasAppended()).isTrue());
     }
   }

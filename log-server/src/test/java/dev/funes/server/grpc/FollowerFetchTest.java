@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Any replica can be read, and says whether another one has new records first. */
+/** Every replica serves fetches, and reports whether it is a follower. */
 class FollowerFetchTest {
   @RegisterExtension final FunesCluster cluster = FunesCluster.ofNodes(3);
 

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What operators and members do to a consumer group, each as the other sees it. */
+/** Group operations, as both operators and members see them. */
 @Tag("slow")
 class GroupServiceTest {
   @RegisterExtension static final FunesCluster NODE = FunesCluster.ofNodes(1);

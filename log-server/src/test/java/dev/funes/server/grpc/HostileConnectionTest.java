@@ -45,7 +45,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What is not our protocol, or not a polite client, does not hurt those who are. */
+/** Foreign protocols and misbehaving clients do not affect other clients. */
 class HostileConnectionTest {
   @RegisterExtension static final FunesCluster NODE = FunesCluster.ofNodes(1);
 
@@ -154,7 +154,7 @@ class HostileConnectionTest {
     assertThat(bytes).isGreaterThan(40_000_000);
   }
 
-  /** The same method, with messages that are just bytes. */
+  /** Returns the same method with raw bytes as messages. */
   private static MethodDescriptor<byte[], byte[]> raw(MethodDescriptor<?, ?> method) {
     MethodDescriptor.Marshaller<byte[]> bytes =
         new MethodDescriptor.Marshaller<>() {
@@ -187,12 +187,12 @@ class HostileConnectionTest {
         socket.getOutputStream().write(bytes);
         socket.getOutputStream().flush();
         while (socket.getInputStream().read() >= 0) {
-          // whatever it says before it closes
+          // Discard any output before the close.
         }
       } catch (SocketTimeoutException e) {
         throw e;
       } catch (IOException e) {
-        assertThat(e).isInstanceOf(SocketException.class); // reset: closed as well
+        assertThat(e).isInstanceOf(SocketException.class); // A reset also counts as closed.
       }
     }
   }

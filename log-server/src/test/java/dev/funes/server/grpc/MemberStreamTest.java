@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Membership as a client sees it that speaks the bare API. */
+/** Group membership through the raw gRPC API. */
 class MemberStreamTest {
   @RegisterExtension static final FunesCluster NODE = FunesCluster.ofNodes(1);
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Wrong requests about the memory of stored offsets get one clear error and change nothing. */
+/** Invalid reset, history and bookmark requests get one clear error and change nothing. */
 class OffsetBadInputTest {
   @RegisterExtension final FunesCluster node = FunesCluster.ofNodes(1);
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** More than a node can take or give is slowed down: it is not refused, and not kept in memory. */
+/** An overloaded node applies back-pressure instead of rejecting or buffering requests. */
 @Tag("slow")
 class OverloadTest {
   private static final int MIB = 1 << 20;
@@ -68,7 +68,7 @@ class OverloadTest {
           LogServiceGrpc.newBlockingStub(channels.getLast()).fetch(all);
       assertThat(unread.hasNext()).isTrue();
     }
-    // 2 GB could be sent, and 90 pieces of 1 MiB and more would wait if each stream had its own.
+    // 2 GB could be sent. Without a shared limit, each of 90 streams would buffer at least 1 MiB.
     assertThat(PlatformDependent.usedDirectMemory() - before).isLessThan(64L * MIB);
 
     Iterator<FetchResponse> read = LogServiceGrpc.newBlockingStub(connect()).fetch(all);
@@ -109,7 +109,7 @@ class OverloadTest {
                     @Override
                     public void onCompleted() {}
                   });
-      // Nobody looks whether the stream is ready: 120 MB for a node that takes 4 at a time.
+      // Ignores flow control: sends 120 MB to a node that allows 4 MiB in flight.
       for (int j = 0; j < requests; j++) {
         stream.onNext(ProduceCalls.batch("flood", batch.duplicate()).setCorrelationId(j).build());
       }
@@ -157,7 +157,7 @@ class OverloadTest {
   }
 
   private ManagedChannel connect() {
-    // A small window: what a client does not read waits in the node, not in the client.
+    // A small window keeps unread data in the node instead of the client.
     ManagedChannel channel =
         NettyChannelBuilder.forTarget(NODE.address(1))
             .usePlaintext()

@@ -18,7 +18,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** One open Produce stream, asked one request at a time. */
+/** One Produce stream, used for one request at a time. */
 final class ProduceCalls implements StreamObserver<ProduceResponse>, AutoCloseable {
   private final StreamObserver<ProduceRequest> requests;
   private final BlockingQueue<ProduceResponse> responses = new ArrayBlockingQueue<>(1_000);
@@ -42,7 +42,7 @@ final class ProduceCalls implements StreamObserver<ProduceResponse>, AutoCloseab
     requests.onNext(request.setCorrelationId(++lastId).build());
   }
 
-  /** Done when the node has ended the stream; failed with its status. */
+  /** Completes when the node ends the stream, exceptionally if the status is an error. */
   CompletableFuture<Void> ended() {
     return ended;
   }

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Members come, go, die, come back and are kicked, offsets are reset and the coordinator moves, all
- * at random: no partition is ever read by two, and in the end all are read, evenly.
+ * Members join, leave, fail, reconnect and are kicked, offsets are reset and the coordinator moves,
+ * all at random. No partition ever has two readers, and the final assignment is complete and even.
  */
 @Tag("slow")
 class RandomRebalancesTest {
@@ -107,7 +107,7 @@ class RandomRebalancesTest {
                 .setSessionTimeoutMillis(SESSION_MILLIS)));
   }
 
-  /** What it holds goes to others before it can know; so it stops first. */
+  /** Stops the member first, because a kick reassigns its partitions before it is notified. */
   private void kick(WatchedMember member) {
     member.die();
     var _ =
@@ -122,7 +122,7 @@ class RandomRebalancesTest {
                         answer));
   }
 
-  /** Is not waited for: it is done when everyone has let go. */
+  /** Does not wait, because the reset completes only after all members release their partitions. */
   private void reset() {
     var _ =
         FutureObserver.<ResetOffsetsResponse>call(
@@ -137,7 +137,7 @@ class RandomRebalancesTest {
                         answer));
   }
 
-  /** Is not waited for either: members must show that they live. */
+  /** Does not wait, because this thread must keep sending heartbeats. */
   private void moveCoordinator() {
     int coordinator = coordinator();
     if (coordinator != 0) {
@@ -150,7 +150,7 @@ class RandomRebalancesTest {
     }
   }
 
-  /** Whose stream has ended opens another one, and everyone shows that he lives. */
+  /** Reconnects closed streams, releases revoked partitions and sends heartbeats. */
   private void tend() {
     members.removeIf(WatchedMember::isGone);
     int coordinator = coordinator();
@@ -188,7 +188,7 @@ class RandomRebalancesTest {
     return cluster.nodes().getFirst().config().placement().raftGroupOfConsumerGroup(GROUP);
   }
 
-  /** The node that leads the raft group of the consumer group; 0 when none does. */
+  /** Returns the id of the group's coordinator, or 0 if there is none. */
   private int coordinator() {
     for (FunesNode node : cluster.nodes()) {
       if (node.replica().status(raftGroup()).leaderReady()) {

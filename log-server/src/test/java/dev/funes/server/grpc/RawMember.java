@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
-/** A member of a consumer group by the bare API, which does what it is told and nothing else. */
+/** A group member on the raw gRPC API. It sends nothing unless the test calls it. */
 final class RawMember implements AutoCloseable {
   private static final int ANSWER_SECONDS_MAX = 20;
 
@@ -48,14 +48,14 @@ final class RawMember implements AutoCloseable {
     return new RawMember(channel);
   }
 
-  /** Joins and waits to be one. */
+  /** Joins and waits for the confirmation. */
   static RawMember join(Channel channel, JoinGroup.Builder join) throws InterruptedException {
     RawMember member = open(channel);
     member.send(join);
     return member.joined();
   }
 
-  /** Joins where a coordinator may have just begun, or not yet; null when it does not take it. */
+  /** Tries to join on a coordinator that may not be ready. Returns null if it is rejected. */
   static @Nullable RawMember tryJoin(Channel channel, JoinGroup.Builder join)
       throws InterruptedException {
     RawMember member = open(channel);
@@ -82,7 +82,7 @@ final class RawMember implements AutoCloseable {
     return memberId;
   }
 
-  /** Asks to join, and does not wait. */
+  /** Sends a join request without waiting. */
   void send(JoinGroup.Builder join) {
     send(MemberRequest.newBuilder().setJoin(join));
   }
@@ -99,7 +99,7 @@ final class RawMember implements AutoCloseable {
     send(MemberRequest.newBuilder().setLeave(LeaveGroup.getDefaultInstance()));
   }
 
-  /** Releases all that is to be released. */
+  /** Releases all revoked partitions. */
   void release(Assignment assignment) {
     send(
         MemberRequest.newBuilder()
@@ -127,12 +127,12 @@ final class RawMember implements AutoCloseable {
     return committed;
   }
 
-  /** The next assignment; those of other kinds before it are dropped. */
+  /** Returns the next assignment, and discards other responses before it. */
   Assignment assignment() throws InterruptedException {
     return next(MemberResponse.ResponseCase.ASSIGNMENT).getAssignment();
   }
 
-  /** Waits until it holds just so many partitions and has nothing to release; releases at once. */
+  /** Releases revoked partitions until the member has exactly this many, and none to release. */
   Assignment settle(int count) throws InterruptedException {
     Assignment newest = last;
     while (newest == null || newest.getPartitionsCount() != count || newest.getRevokedCount() > 0) {
@@ -144,7 +144,7 @@ final class RawMember implements AutoCloseable {
     return newest;
   }
 
-  /** Drops what came until then. */
+  /** Returns the next response of a kind, and discards those before it. */
   MemberResponse next(MemberResponse.ResponseCase kind) throws InterruptedException {
     while (true) {
       MemberResponse response = responses.poll(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
@@ -158,7 +158,7 @@ final class RawMember implements AutoCloseable {
     }
   }
 
-  /** Why the stream ended; null when it ended well. */
+  /** Waits for the stream to end. Returns its error, or null if it completed normally. */
   @Nullable Error end() throws InterruptedException {
     Throwable end = ends.poll(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
     assertThat(end).as("end of the stream of %s", memberId).isNotNull();
@@ -173,7 +173,7 @@ final class RawMember implements AutoCloseable {
     return names;
   }
 
-  /** Breaks the stream, as the death of the process would. */
+  /** Cancels the stream, as a crash would. */
   @Override
   public void close() {
     requests.cancel("the member is gone", null);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Offsets are moved under members that run, and only once they have let go. */
+/** A reset of a running group takes effect only after its members release the partitions. */
 class RunningGroupResetTest {
   @RegisterExtension static final FunesCluster NODE = FunesCluster.ofNodes(1);
 

@@ -31,7 +31,7 @@ final class TestTopics {
                     .isInitialized();
               } catch (StatusRuntimeException e) {
                 if (Statuses.error(e).getCode() == ErrorCode.TOPIC_EXISTS) {
-                  return true; // by a try whose answer was lost
+                  return true; // Created by an attempt whose response was lost.
                 }
                 throw e;
               }

@@ -24,11 +24,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member that does what it should, and tells a ledger what it reads: the ledger notes when two
- * read the same. Its stream can be broken and opened again.
+ * A well-behaved member that reports its partitions to a ledger, which detects two readers of one
+ * partition. Its stream can be cancelled and reopened.
  */
 final class WatchedMember {
-  /** Who reads what, over all members. Every member calls it. */
+  /** Tracks the reader of each partition. All members share it. */
   static final class Ledger {
     private final Map<TopicPartition, WatchedMember> readers = new HashMap<>();
     private final List<String> violations = new ArrayList<>();
@@ -59,10 +59,10 @@ final class WatchedMember {
 
   private final Set<TopicPartition> toRelease = new HashSet<>();
 
-  /** When what the coordinator has not answered yet was sent, in order. */
+  /** The send times of the requests in flight, in order. */
   private final ArrayDeque<Long> unansweredNanos = new ArrayDeque<>();
 
-  /** The coordinator has heard of the member then, or later. */
+  /** A lower bound on when the coordinator last received a request from this member. */
   private long heardNanos;
 
   private String id = "";
@@ -78,7 +78,7 @@ final class WatchedMember {
     this.join = join;
   }
 
-  /** Opens a stream, as the member that it is if it has been one. */
+  /** Opens a stream, and reuses the member id if there is one. */
   synchronized void connect(Channel channel) {
     breakStream();
     int number = ++stream;
@@ -92,7 +92,7 @@ final class WatchedMember {
     send(MemberRequest.newBuilder().setJoin(join.clone().setMemberId(id)));
   }
 
-  /** As every reader must that may have been given up meanwhile. It comes back on a new stream. */
+  /** Stops reading if the session may have expired. The member rejoins on a new stream. */
   synchronized void stopWhenUnheard(long millis) {
     if (joined && System.nanoTime() - heardNanos > TimeUnit.MILLISECONDS.toNanos(millis)) {
       stopReading();
@@ -122,7 +122,7 @@ final class WatchedMember {
     send(MemberRequest.newBuilder().setLeave(LeaveGroup.getDefaultInstance()));
   }
 
-  /** As if the process had been killed. */
+  /** Simulates a crash. */
   synchronized void die() {
     stopReading();
     gone = true;
@@ -179,7 +179,7 @@ final class WatchedMember {
     }
   }
 
-  /** Lets go of what was revoked; until then it is read. */
+  /** Releases the revoked partitions, which count as being read until then. */
   synchronized void release() {
     if (open && joined && !toRelease.isEmpty()) {
       toRelease.forEach(this::stopReading);

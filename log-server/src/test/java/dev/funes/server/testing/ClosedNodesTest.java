@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ClosedNodesTest {
   private static final int NODES = 3;
-  // Each message of a leader to a follower keeps a timer in Ratis for 10 s, and that its server.
+  // Ratis keeps a 10 s timer for each message to a follower, and the timer references its server.
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   @TempDir Path directory;
@@ -47,7 +47,7 @@ class ClosedNodesTest {
             });
   }
 
-  // A frame of its own: what it had in its variables is gone when it returns.
+  // A separate method, so that its local variables are unreachable after it returns.
   private List<WeakReference<Replica>> startAndClose() throws IOException {
     List<Integer> ports = FreePorts.pick(2 * NODES);
     List<NodeEndpoint> endpoints = new ArrayList<>();

@@ -23,15 +23,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
-/** Asks nodes that may run what they know of the cluster, before this one runs. */
+/** Queries the other nodes about the cluster before this node starts. */
 public final class FirstContact {
 
   /**
-   * What a node knows.
+   * One node's view of the cluster.
    *
-   * @param founded false when it knows no more than its configuration
-   * @param dataIds of all nodes of the cluster; empty of one that has not registered
-   * @param retired ids of removed nodes
+   * @param founded false if the node knows only its configuration
+   * @param dataIds the data id of every member; empty for one that has not registered
+   * @param retired the ids of removed nodes
    */
   public record Known(
       int respondedBy,
@@ -45,8 +45,9 @@ public final class FirstContact {
   private FirstContact() {}
 
   /**
-   * The answers that come in time. Ends as soon as a node that knows the cluster has answered, or
-   * all have; one that does not run is asked until the time is over, because it may be starting.
+   * Returns the responses that arrive in time. It returns early once a node of a bootstrapped
+   * cluster has responded, or all nodes have. It keeps connecting to an unreachable node until the
+   * timeout, because that node may be starting.
    */
   public static List<Known> ask(PeerDialer dialer, List<NodeEndpoint> nodes, long millisMax)
       throws InterruptedException {
@@ -77,7 +78,7 @@ public final class FirstContact {
               .thenRun(() -> enough.complete(null));
       enough.get(millisMax, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      return List.copyOf(responses); // what has come is what there is
+      return List.copyOf(responses);
     } catch (ExecutionException e) {
       throw new IllegalStateException("expected zero or more responses", e);
     } finally {

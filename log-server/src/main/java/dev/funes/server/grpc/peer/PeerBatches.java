@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** Gets batches that are damaged here from the nodes with other replicas, whichever has them. */
+/** Fetches intact copies of locally corrupt batches from any other replica. */
 final class PeerBatches implements ReplicaBatches {
   private static final int BYTES_MAX = 1 << 20;
 

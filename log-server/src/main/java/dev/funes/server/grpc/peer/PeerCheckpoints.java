@@ -21,9 +21,9 @@ import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The checkpoints of other nodes, over their API. Calls block; any thread but gRPC's. */
+/** Reads the checkpoints of other nodes. Calls block, so they must not run on gRPC threads. */
 final class PeerCheckpoints implements RemoteCheckpoints {
-  /** The other node reads all files of the keyed state for it. */
+  /** Long, because the other node reads every file of the keyed state to respond. */
   private static final int DESCRIBE_MILLIS_MAX = 300_000;
 
   private final PeerChannels peers;
@@ -82,7 +82,7 @@ final class PeerCheckpoints implements RemoteCheckpoints {
       throw failure(node, e);
     } finally {
       call.detach(former);
-      call.cancel(null); // whoever has no use for the rest does not get it
+      call.cancel(null); // Stops the transfer if the sink failed before the end.
     }
   }
 

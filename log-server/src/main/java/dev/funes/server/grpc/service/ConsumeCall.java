@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class ConsumeCall implements StreamObserver<ConsumeRequest>, QueueSink {
   private static final int CREDIT_MAX = 10_000;
 
-  /** Room for the next response while the client reads one. */
+  /** Allows the next response to be buffered while the client reads one. */
   private static final int UNSENT_BYTES_MAX = 1 << 20;
 
   private final QueueApi queues;

@@ -51,7 +51,7 @@ public final class GrpcListener implements Listener {
    */
   private static final int FLOW_CONTROL_BYTES = 512 << 10;
 
-  /** What a request may carry besides its batch: names, ids and framing. */
+  /** The allowance for names, ids and framing in a request, in addition to its batch. */
   private static final int MESSAGE_SLACK_BYTES = 64 << 10;
 
   private static final int CLOSE_MILLIS_MAX = 2_000;

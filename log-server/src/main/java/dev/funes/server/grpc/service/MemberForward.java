@@ -76,7 +76,7 @@ final class MemberForward implements MemberRouter.Handler {
     }
   }
 
-  /** Without {@code forward_to_node_id}, so that no stream travels more than one hop. */
+  /** Clears {@code forward_to_node_id}, so that no stream travels more than one hop. */
   private MemberRequest forwarded(MemberRequest request) {
     return MemberRequest.newBuilder()
         .setJoin(request.getJoin().toBuilder().clearForwardToNodeId().setForwardedHost(clientHost))

@@ -27,7 +27,7 @@ public final class PendingConnections {
     return transport.toBuilder().set(ATTRIBUTE, login).build();
   }
 
-  /** Closes the socket past gRPC's handler, which would wait for open streams to end. */
+  /** Closes the socket, bypassing gRPC's handler, which would wait for open streams to end. */
   private static void abort(Channel channel) {
     ChannelHandlerContext first = channel.pipeline().firstContext();
     if (first != null) {

@@ -15,7 +15,7 @@ final class DeferredListener<Q> extends ServerCall.Listener<Q> {
   private final List<Consumer<ServerCall.Listener<Q>>> early = new ArrayList<>();
   private volatile ServerCall.@Nullable Listener<Q> handler;
 
-  /** Any thread may call, once. Events that arrive meanwhile wait until it returns. */
+  /** Starts the handler. Call it once, from any thread. Concurrent events wait until it returns. */
   synchronized void start(Supplier<ServerCall.Listener<Q>> starter) {
     ServerCall.Listener<Q> started = starter.get();
     try {

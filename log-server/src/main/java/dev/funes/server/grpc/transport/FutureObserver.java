@@ -6,7 +6,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Turns the single answer of a call to another node into a future. */
+/** Adapts the response of a unary call to a future. */
 public final class FutureObserver<T> implements StreamObserver<T> {
   private final CompletableFuture<T> response = new CompletableFuture<>();
 

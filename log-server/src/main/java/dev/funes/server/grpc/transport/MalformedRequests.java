@@ -16,20 +16,20 @@ import io.grpc.StatusRuntimeException;
 import java.io.InputStream;
 
 /**
- * Answers bytes that are not the message they should be with an error that says so. gRPC alone
- * would answer that the application failed, and log a stack trace for each.
+ * Rejects a malformed protobuf request with a descriptive error. By default, gRPC would report an
+ * application failure and log a stack trace.
  */
 public final class MalformedRequests implements ServerInterceptor {
   private MalformedRequests() {}
 
-  /** The service, taking raw bytes, so that parsing happens where it can be caught. */
+  /** Wraps a service to receive raw bytes, so that this interceptor can catch parse errors. */
   public static ServerServiceDefinition rejecting(BindableService service) {
     return ServerInterceptors.intercept(
         ServerInterceptors.useMarshalledMessages(service.bindService(), new AsTheyAre()),
         new MalformedRequests());
   }
 
-  /** gRPC's own for streams copies each answer once more. */
+  /** Passes streams through. gRPC's stream marshaller would make an extra copy of each response. */
   private static final class AsTheyAre implements MethodDescriptor.Marshaller<InputStream> {
     @Override
     public InputStream stream(InputStream message) {

@@ -8,9 +8,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Sends the answers of one stream one at a time, whichever threads they come from. On those it does
- * no more than its executor: where answers are large, and come from apply threads, it should be one
- * with threads of its own.
+ * Sends the responses of one stream one at a time, on an executor. Thread-safe. If responses are
+ * large and come from apply threads, use an executor with its own threads instead of a direct one.
  */
 public final class SerialResponder<T> {
   private final StreamObserver<T> responses;
@@ -27,12 +26,12 @@ public final class SerialResponder<T> {
     enqueue(() -> responses.onNext(response));
   }
 
-  /** Ends the stream behind all that was sent before. */
+  /** Completes the stream after all earlier responses. */
   public void complete() {
     enqueue(responses::onCompleted);
   }
 
-  /** Ends the stream with an error, behind all that was sent before. */
+  /** Fails the stream after all earlier responses. */
   public void fail(Throwable failure) {
     enqueue(() -> responses.onError(failure));
   }
@@ -43,7 +42,7 @@ public final class SerialResponder<T> {
       try {
         executor.execute(this::drain);
       } catch (RejectedExecutionException e) {
-        queue.clear(); // the server closes; so do its streams
+        queue.clear(); // The server is shutting down, which closes its streams.
       }
     }
   }
@@ -65,7 +64,7 @@ public final class SerialResponder<T> {
     try {
       action.run();
     } catch (IllegalStateException closed) {
-      // Bytes that were no message have ended the call: nobody waits for its answers any more.
+      // A malformed request has already closed the call, so the response is dropped.
     }
   }
 }

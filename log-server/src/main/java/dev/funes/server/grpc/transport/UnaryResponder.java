@@ -36,7 +36,8 @@ public final class UnaryResponder {
   /** An exception or a failed future becomes the status of the call. */
   public <T> void respond(StreamObserver<T> responses, Supplier<CompletableFuture<T>> call) {
     if (responses instanceof ServerCallStreamObserver<T> server) {
-      server.setOnCancelHandler(() -> {}); // else an answer to a client that left would throw
+      // Without a handler, responding to a cancelled call throws.
+      server.setOnCancelHandler(() -> {});
     }
     finish(responses, start(call));
   }

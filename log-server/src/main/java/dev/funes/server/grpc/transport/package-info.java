@@ -1,6 +1,6 @@
 /**
- * What the gRPC services and the calls to other nodes share: connections, channels, and the
- * conversion between protobuf messages and the types of the broker.
+ * Code shared by the gRPC services and the calls to other nodes: connections, channels, and
+ * conversions between protobuf messages and broker types.
  */
 @NullMarked
 package dev.funes.server.grpc.transport;

@@ -30,7 +30,7 @@ class ForgetReplicaTest {
     try (RaftGroupPeers peers = new RaftGroupPeers(PeerDialer.PLAINTEXT)) {
       for (int node = 1; node <= 3; node++) {
         NodeEndpoint asked = CLUSTER.node(node).config().endpoint();
-        await("node " + node) // Its lead may just move; who joins asks again, too.
+        await("node " + node) // Leadership may be moving. A joining node also retries.
             .atMost(Duration.ofSeconds(60))
             .until(
                 () ->

@@ -133,12 +133,12 @@ class RaftGroupServiceTest {
     return cluster.node(1).replica();
   }
 
-  /** The metadata is whole a moment after the cluster takes its first records. */
+  /** The metadata is complete shortly after the cluster accepts its first records. */
   private static void awaitFounding() {
     await().atMost(PATIENCE).until(() -> replica().view().members().founded());
   }
 
-  /** The raft group that it goes to. */
+  /** Returns the Raft group that was written to. */
   private static RaftGroupId write() {
     ClientConfig config = ClientConfig.builder().servers(cluster.addresses()).build();
     try (Admin admin = Admin.open(config);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class OutboxTest {
   private final List<String> sent = new ArrayList<>();
 
-  /** Who sends has more to do: the bytes of a request count as under way until it is answered. */
+  /** The sender must go on to release the request's bytes in flight, so sending must not throw. */
   @Test
   void aCallThatHasEndedIsNoTroubleForWhoAnswersIt() {
     SerialResponder<String> outbox =
