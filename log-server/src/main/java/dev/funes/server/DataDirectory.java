@@ -43,7 +43,7 @@ final class DataDirectory implements AutoCloseable {
 
   /** Locks another directory. Throws {@link StartException} if it cannot be used. */
   void add(Path directory) {
-    locks.add(hold(directory));
+    locks.add(acquire(directory));
   }
 
   /**
@@ -64,7 +64,7 @@ final class DataDirectory implements AutoCloseable {
     }
   }
 
-  private static FileChannel hold(Path directory) {
+  private static FileChannel acquire(Path directory) {
     try {
       DirectoryOperations.createDirectories(directory);
       FileChannel channel =

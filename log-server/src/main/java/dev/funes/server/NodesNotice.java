@@ -35,13 +35,13 @@ final class NodesNotice implements Consumer<ClusterView> {
     if (!view.members().founded() || !checked.compareAndSet(false, true)) {
       return;
     }
-    List<String> has = addresses(view.placement());
-    List<String> named = addresses(configured);
-    if (!has.equals(named)) {
+    List<String> actual = addresses(view.placement());
+    List<String> listed = addresses(configured);
+    if (!actual.equals(listed)) {
       LOG.info(
           "the configuration lists nodes {}, but the cluster has nodes {}; using the nodes of the cluster",
-          named,
-          has);
+          listed,
+          actual);
     }
   }
 

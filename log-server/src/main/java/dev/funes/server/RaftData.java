@@ -35,11 +35,11 @@ final class RaftData {
    */
   static void requireOwn(NodeConfig config, NodeIdentity identity) throws IOException {
     Path directory = config.raftData();
-    Path usual = config.data().resolve(NodeConfig.RAFT_DATA_DEFAULT);
-    if (!usual.equals(directory) && hasLogs(usual)) {
+    Path defaultDirectory = config.data().resolve(NodeConfig.RAFT_DATA_DEFAULT);
+    if (!defaultDirectory.equals(directory) && hasLogs(defaultDirectory)) {
       throw new StartException(
           "%s: contains Raft logs, but 'raft-data' is %s; move the entire directory to that path"
-              .formatted(usual, directory));
+              .formatted(defaultDirectory, directory));
     }
     NodeIdentity owner = NodeIdentity.read(directory, config);
     if (owner != null && !owner.dataId().equals(identity.dataId())) {

@@ -2,7 +2,7 @@ package dev.funes.server;
 
 import dev.funes.cluster.ClusterMembers;
 import dev.funes.replication.disk.DirectoryOperations;
-import dev.funes.server.grpc.peer.FirstContact.Known;
+import dev.funes.server.grpc.peer.FirstContact.PeerView;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -66,16 +66,16 @@ record RestoreMark(String backupId, UUID dataId, boolean finished) {
   }
 
   /** Rejects the first start if another node's cluster does not come from the same restore. */
-  void requireSameRestore(NodeConfig config, Known known) {
+  void requireSameRestore(NodeConfig config, PeerView view) {
     int self = config.self().value();
-    String expected = known.dataIds().getOrDefault(self, "");
-    if (!known.founded() || expected.equals(ClusterMembers.reservation(fingerprint()))) {
+    String expected = view.dataIds().getOrDefault(self, "");
+    if (!view.founded() || expected.equals(ClusterMembers.reservation(fingerprint()))) {
       return;
     }
     throw new StartException(
         expected.isEmpty() || ClusterMembers.isReservation(expected)
             ? "node %d was restored from backup %s, but node %d was not restored from that backup with the same configuration and --label"
-                .formatted(self, backupId, known.respondedBy())
+                .formatted(self, backupId, view.respondedBy())
             : "node %d was restored from a backup, but the running cluster already knows it with other data; a backup cannot repair one node, so use 'funes cluster replace-node %d ...'"
                 .formatted(self, self));
   }

@@ -5,7 +5,7 @@ import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.Placement;
 import dev.funes.server.grpc.peer.FirstContact;
-import dev.funes.server.grpc.peer.FirstContact.Known;
+import dev.funes.server.grpc.peer.FirstContact.PeerView;
 import dev.funes.server.grpc.transport.PeerDialer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -78,7 +78,7 @@ final class StartupCheck {
       RestoreMark restored = found.started() ? null : RestoreMark.read(config.data());
       if (restored != null && contactMillis > 0 && !others(config).isEmpty()) {
         ask(dialer, others(config), contactMillis)
-            .forEach(known -> restored.requireSameRestore(config, known));
+            .forEach(view -> restored.requireSameRestore(config, view));
       }
       return found;
     }
@@ -115,9 +115,9 @@ final class StartupCheck {
   private static NodeIdentity checkBootstrap(
       NodeConfig config, int contactMillis, PeerDialer dialer) {
     List<NodeEndpoint> others = others(config);
-    List<Known> responses =
+    List<PeerView> responses =
         contactMillis > 0 && !others.isEmpty() ? ask(dialer, others, contactMillis) : List.of();
-    responses.forEach(known -> requireUnknown(config, known));
+    responses.forEach(view -> requireUnknown(config, view));
     return NodeIdentity.create(config, foundingCount(config, responses), FeatureLevel.SUPPORTED);
   }
 
@@ -125,34 +125,34 @@ final class StartupCheck {
    * Follows the founders that are already running, even before they have stored their placement,
    * because an older version has another default.
    */
-  static int foundingCount(NodeConfig config, List<Known> responses) {
+  static int foundingCount(NodeConfig config, List<PeerView> responses) {
     return responses.stream()
         .min(
-            Comparator.<Known, Boolean>comparing(known -> !known.founded())
-                .thenComparingInt(Known::foundingRaftGroupCount))
-        .map(known -> foundingCount(config, known))
+            Comparator.<PeerView, Boolean>comparing(view -> !view.founded())
+                .thenComparingInt(PeerView::foundingRaftGroupCount))
+        .map(view -> foundingCount(config, view))
         .orElse(config.placement().dataRaftGroupCount());
   }
 
-  private static int foundingCount(NodeConfig config, Known known) {
+  private static int foundingCount(NodeConfig config, PeerView view) {
     int configured = config.placement().dataRaftGroupCount();
-    if (config.raftGroupsGiven() && known.foundingRaftGroupCount() != configured) {
+    if (config.raftGroupsGiven() && view.foundingRaftGroupCount() != configured) {
       throw new StartException(
           "the cluster was founded with %d data raft groups, but 'raft-groups' is %d in the configuration; remove the setting"
-              .formatted(known.foundingRaftGroupCount(), configured));
+              .formatted(view.foundingRaftGroupCount(), configured));
     }
-    return known.foundingRaftGroupCount();
+    return view.foundingRaftGroupCount();
   }
 
   private static NodeIdentity checkJoin(NodeConfig config, PeerDialer dialer) {
     List<NodeEndpoint> others = others(config);
-    for (Known known : ask(dialer, others, JOIN_CONTACT_MILLIS)) {
-      if (known.founded()) {
-        requireUnknown(config, known);
+    for (PeerView view : ask(dialer, others, JOIN_CONTACT_MILLIS)) {
+      if (view.founded()) {
+        requireUnknown(config, view);
         return NodeIdentity.create(
             config,
-            foundingCount(config, known),
-            Math.min(known.initialFeatureLevel(), FeatureLevel.SUPPORTED));
+            foundingCount(config, view),
+            Math.min(view.initialFeatureLevel(), FeatureLevel.SUPPORTED));
       }
     }
     throw new StartException(
@@ -165,20 +165,20 @@ final class StartupCheck {
   /**
    * Rejects the start unless the node is new to the cluster or has not registered a directory yet.
    */
-  private static void requireUnknown(NodeConfig config, Known known) {
+  private static void requireUnknown(NodeConfig config, PeerView view) {
     int self = config.self().value();
     String cluster = config.placement().clusterId();
-    if (!known.clusterId().equals(cluster)) {
+    if (!view.clusterId().equals(cluster)) {
       throw new StartException(
           "node %d belongs to cluster %s, but 'cluster' is %s in the configuration"
-              .formatted(known.respondedBy(), known.clusterId(), cluster));
+              .formatted(view.respondedBy(), view.clusterId(), cluster));
     }
-    if (known.retired().contains(self)) {
+    if (view.retired().contains(self)) {
       throw new StartException(
           "node %d was removed from the cluster; node ids cannot be reused, so choose a new id"
               .formatted(self));
     }
-    String dataId = known.dataIds().getOrDefault(self, "");
+    String dataId = view.dataIds().getOrDefault(self, "");
     if (ClusterMembers.isReservation(dataId)) {
       throw new StartException(
           "the cluster was restored from a backup, but the data directory %s is empty; run 'funes restore' for node %d too"
@@ -189,10 +189,10 @@ final class StartupCheck {
           "node %d had data before, but its data directory %s is empty; use 'funes cluster replace-node %d ...' to replace it under a new id"
               .formatted(self, config.data(), self));
     }
-    if (!config.join() && known.founded() && !known.dataIds().containsKey(self)) {
+    if (!config.join() && view.founded() && !view.dataIds().containsKey(self)) {
       throw new StartException(
           "the cluster has nodes %s but no node %d; start it with --join, then add it with 'funes cluster add-node'"
-              .formatted(new TreeSet<>(known.dataIds().keySet()), self));
+              .formatted(new TreeSet<>(view.dataIds().keySet()), self));
     }
   }
 
@@ -202,9 +202,9 @@ final class StartupCheck {
         .toList();
   }
 
-  private static List<Known> ask(PeerDialer dialer, List<NodeEndpoint> nodes, int millisMax) {
+  private static List<PeerView> ask(PeerDialer dialer, List<NodeEndpoint> nodes, int millisMax) {
     try {
-      List<Known> responses = FirstContact.ask(dialer, nodes, millisMax);
+      List<PeerView> responses = FirstContact.ask(dialer, nodes, millisMax);
       LOG.debug("responses from the other nodes: {}", responses);
       return responses;
     } catch (InterruptedException e) {

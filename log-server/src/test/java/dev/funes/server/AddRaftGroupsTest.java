@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A cluster gets a node and a Raft group while records are written. */
 @Tag("slow")
 class AddRaftGroupsTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration WAIT_MAX = Duration.ofMinutes(3);
 
   @RegisterExtension final FunesCluster cluster = FunesCluster.ofNodes(3);
 
@@ -36,7 +36,7 @@ class AddRaftGroupsTest {
     try (Admin admin = Admin.open(config);
         TransactionalProducer producer = TransactionalProducer.open(config, "before-growth")) {
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_MAX)
           .until(
               () ->
                   cluster.nodes().stream()
@@ -56,7 +56,7 @@ class AddRaftGroupsTest {
         admin.balance(false);
         ClusterDescription grown =
             await()
-                .atMost(PATIENCE)
+                .atMost(WAIT_MAX)
                 .ignoreExceptions()
                 .until(admin::describeCluster, AddRaftGroupsTest::isSettled);
 
@@ -88,7 +88,7 @@ class AddRaftGroupsTest {
         transaction.commit();
       }
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_MAX)
           .ignoreExceptions()
           .untilAsserted(() -> assertThat(TestClients.consume(config, written)).hasSize(4));
     }

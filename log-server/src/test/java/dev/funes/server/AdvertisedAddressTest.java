@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs all of 127.0.0.0/8")
 class AdvertisedAddressTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration WAIT_MAX = Duration.ofMinutes(2);
 
   @TempDir Path directory;
 
@@ -78,14 +78,14 @@ class AdvertisedAddressTest {
       start(id, entries(3), false);
     }
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .until(() -> nodes.values().stream().allMatch(AdvertisedAddressTest::isRegistered));
     assertThat(outside).allSatisfy(relay -> assertThat(relay.connections()).isZero());
 
     String bootstrap = advertised(1).server().toString();
     try (Admin admin = Admin.open(TestClients.config(bootstrap))) {
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_MAX)
           .ignoreExceptions()
           .until(admin::describeCluster, ClusterDescription::healthy);
       admin.createTopic("events", 1, TopicSettings.DEFAULTS);
@@ -101,7 +101,7 @@ class AdvertisedAddressTest {
           .extracting(member -> member.node().host())
           .containsExactly("127.0.1.1", "127.0.1.2", "127.0.1.3");
     }
-    await().atMost(PATIENCE).untilAsserted(this::assertNotLeaderErrorNamesAnAdvertisedAddress);
+    await().atMost(WAIT_MAX).untilAsserted(this::assertNotLeaderErrorNamesAnAdvertisedAddress);
   }
 
   @Test
@@ -109,13 +109,13 @@ class AdvertisedAddressTest {
     route(1);
     route(2);
     start(1, entries(1), false);
-    await().atMost(PATIENCE).until(() -> isRegistered(node(1)));
+    await().atMost(WAIT_MAX).until(() -> isRegistered(node(1)));
     start(2, entries(2), true);
 
     try (Admin admin = Admin.open(TestClients.config(advertised(1).server().toString()))) {
       admin.addNode(new ClusterNode(2, "127.0.1.2", port, raftPort));
       awaitNode2(admin, advertised(2));
-      await().atMost(PATIENCE).until(() -> isRegistered(node(2)));
+      await().atMost(WAIT_MAX).until(() -> isRegistered(node(2)));
 
       relays.add(new TcpRelay("127.0.4.2", publicPort, "127.0.2.2", port));
       node(2).closeAtOnce();
@@ -146,7 +146,7 @@ class AdvertisedAddressTest {
   /** Asks node 1 only: a response from node 2 would have its own address anyway. */
   private static void awaitNode2(Admin admin, NodeAddress expected) {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .ignoreExceptions()
         .untilAsserted(
             () -> {

@@ -10,7 +10,7 @@ class CloseDeadlineTest {
   private final LinkedBlockingQueue<String> told = new LinkedBlockingQueue<>();
 
   @Test
-  void tellsWhatWasNotClosedInTime() throws InterruptedException {
+  void reportsAMissedDeadline() throws InterruptedException {
     CloseDeadline deadline = CloseDeadline.begin(0, (message, _) -> told.add(message));
 
     assertThat(told.poll(30, SECONDS)).isEqualTo("shutdown did not complete within 0 s");
@@ -18,7 +18,7 @@ class CloseDeadlineTest {
   }
 
   @Test
-  void tellsNothingOfWhatWas() throws InterruptedException {
+  void reportsNothingIfClosedInTime() throws InterruptedException {
     CloseDeadline.begin(1, (message, _) -> told.add(message)).close();
 
     assertThat(told.poll(2, SECONDS)).isNull();

@@ -35,7 +35,7 @@ class ClusterTest {
       IntStream.range(0, 200).mapToObj(i -> "value " + i).toList();
 
   @Test
-  void everyNodeTakesRecordsAndGivesThemBack() {
+  void everyNodeServesProduceAndFetch() {
     create("everywhere", 6);
     List<TopicPartition> partitions = partitions("everywhere", 6);
     for (int node = 1; node <= 3; node++) {
@@ -99,7 +99,7 @@ class ClusterTest {
   }
 
   @Test
-  void twoChangesOfSettingsAtOneMomentAreBothKept() {
+  void concurrentSettingChangesAreBothKept() {
     create("altered", 1);
     try (Admin one = Admin.open(TestClients.config(CLUSTER.address(1)));
         Admin other = Admin.open(TestClients.config(CLUSTER.address(2)))) {
@@ -121,7 +121,7 @@ class ClusterTest {
   }
 
   @Test
-  void aConsumerGroupGoesOnWhereItStoppedAndGoesBackWhereItIsTold() {
+  void aGroupResumesFromItsOffsetsAndFollowsAReset() {
     create("orders", 1);
     TopicPartition partition = new TopicPartition("orders", 0);
     TestClients.produce(CLUSTER.address(1), "orders", 0, VALUES);
@@ -162,7 +162,7 @@ class ClusterTest {
   }
 
   @Test
-  void aReaderThatWaitsIsWokenByWhatIsWritten() {
+  void anAppendWakesAWaitingReader() {
     create("awaited", 1);
     TopicPartition partition = new TopicPartition("awaited", 0);
     for (int node = 1; node <= 3; node++) {
@@ -184,7 +184,7 @@ class ClusterTest {
   }
 
   @Test
-  void tellsHowTheClusterFares() {
+  void reportsClusterHealth() {
     try (Admin admin = Admin.open(TestClients.config(CLUSTER.address(2)))) {
       await()
           .atMost(Duration.ofSeconds(30))

@@ -54,7 +54,7 @@ class CompactedReplicasTest {
                   .withCatchUp(1, 1, 1L << 30));
 
   @Test
-  void afterDowntimeRotAndACrash() throws IOException {
+  void afterDowntimeCorruptionAndACrash() throws IOException {
     try (Admin admin = Admin.open(TestClients.config(CLUSTER.addresses()))) {
       admin.createTopic(
           TOPIC,
@@ -88,12 +88,12 @@ class CompactedReplicasTest {
     assertRejectsRepairOfAnotherGeneration();
 
     // The restart finds the corruption, so the replica rejoins and catches up from nothing.
-    Path setAside = CLUSTER.node(AWAY).config().data().resolve("set-aside");
+    Path quarantine = CLUSTER.node(AWAY).config().data().resolve("set-aside");
     CLUSTER.stop(AWAY);
     corrupt(rewritten);
     CLUSTER.restart(AWAY);
     awaitEqualReplicas();
-    assertThat(setAside).isNotEmptyDirectory();
+    assertThat(quarantine).isNotEmptyDirectory();
 
     write(6, 8);
     CLUSTER.kill(AWAY);

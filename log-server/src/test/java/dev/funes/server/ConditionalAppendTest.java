@@ -44,7 +44,7 @@ class ConditionalAppendTest {
   private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
 
   @Test
-  void everyWinnerSawTheEndAndNothingIsLostOrDoubledWhenLeadersGo() throws InterruptedException {
+  void appendsLandOnceAtTheirExpectedOffsetsAcrossFailovers() throws InterruptedException {
     long seed = Long.getLong("funes.seed", System.nanoTime());
     System.out.println("seed: -Dfunes.seed=" + seed);
     try (Admin admin = Admin.open(TestClients.config(cluster.addresses()))) {

@@ -14,7 +14,7 @@ class DataDirectoryTest {
   @TempDir Path parent;
 
   @Test
-  void takesAnEmptyDirectoryAndTakesItAgain() throws IOException {
+  void opensAndReopensAnEmptyDirectory() throws IOException {
     Path data = parent.resolve("new/data");
 
     DataDirectory.open(data).close();
@@ -49,7 +49,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void refusesWhatIsNoDirectory() throws IOException {
+  void rejectsAPathThatIsNotADirectory() throws IOException {
     Path file = Files.writeString(parent.resolve("file"), "");
 
     assertThatThrownBy(() -> DataDirectory.open(file))
@@ -58,7 +58,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void refusesADiskThatCannotBeWritten() {
+  void rejectsADiskThatCannotBeWritten() {
     Path readOnly = Path.of("/proc/funes");
     assumeTrue(Files.isDirectory(Path.of("/proc/self")));
 

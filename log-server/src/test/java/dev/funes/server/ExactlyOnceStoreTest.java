@@ -98,7 +98,7 @@ class ExactlyOnceStoreTest {
   }
 
   @Test
-  void everyRecordCountsOnceWhoeverIsKilled() throws InterruptedException {
+  void everyRecordCountsOnceWhenConsumersAreKilled() throws InterruptedException {
     ClientConfig config = TestClients.config(CLUSTER.addresses());
     try (Admin admin = Admin.open(config)) {
       admin.createTopic("orders", PARTITIONS, TopicSettings.DEFAULTS);

@@ -95,7 +95,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FeatureLevelTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(90);
 
   @TempDir Path data;
   private final List<NodeEndpoint> nodes = new ArrayList<>();
@@ -148,7 +148,7 @@ class FeatureLevelTest {
                 channel, LogServiceGrpc.getProduceMethod(), CallOptions.DEFAULT);
         call.write(ProduceRequest.newBuilder().setTopic("plain").setTransactionalId("app").build());
 
-        assertThat(call.read(PATIENCE.toSeconds(), TimeUnit.SECONDS).getError().getMessage())
+        assertThat(call.read(WAIT_MAX.toSeconds(), TimeUnit.SECONDS).getError().getMessage())
             .contains("a transaction requires feature level 3");
         RawTransactions transactions = new RawTransactions(channel);
         assertThatThrownBy(() -> transactions.init("app"))
@@ -231,7 +231,7 @@ class FeatureLevelTest {
       assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(6);
       for (int id = 1; id <= 3; id++) {
         Path file = identityFile(id);
-        await().atMost(PATIENCE).until(() -> Files.readString(file).contains("\"format\" : 4"));
+        await().atMost(WAIT_MAX).until(() -> Files.readString(file).contains("\"format\" : 4"));
         assertThat(gateError(cluster, id, FeatureLevel.BASE)).isNull();
       }
     }
@@ -390,10 +390,10 @@ class FeatureLevelTest {
                     (why, cause) -> {
                       throw new AssertionError(why, cause);
                     }));
-    assertThat(cluster.awaitReady(PATIENCE.toMillis())).isTrue();
+    assertThat(cluster.awaitReady(WAIT_MAX.toMillis())).isTrue();
     // A cluster rejects an upgrade until it has stored its placement, and upgradeTo does not retry.
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .until(
             () ->
                 cluster.nodes().stream()
@@ -416,7 +416,7 @@ class FeatureLevelTest {
 
   private static void awaitAllNodes(Admin admin) {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .until(() -> admin.describeCluster().nodes().stream().allMatch(NodeDescription::reachable));
   }
 
@@ -430,7 +430,7 @@ class FeatureLevelTest {
   private static @Nullable BrokerError gateError(DevCluster cluster, int id, int initialLevel) {
     FunesNode node = Objects.requireNonNull(cluster.node(id));
     return await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .until(
             () ->
                 Routing.of(node.replica(), Runnable::run, initialLevel)

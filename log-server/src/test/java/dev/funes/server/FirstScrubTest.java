@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class FirstScrubTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(60);
 
   @RegisterExtension
   static final FunesCluster CLUSTER =
@@ -23,16 +23,16 @@ class FirstScrubTest {
           .with(ReplicaLimits.DEFAULTS.withScrub(new ScrubLimits(1L << 30, 5_000, 0)));
 
   @Test
-  void leavesOutWhatWasJustWrittenAndTheSecondReadsIt() {
+  void onlyTheFirstPassSkipsRecentWrites() {
     try (Admin admin = Admin.open(TestClients.config(CLUSTER.addresses()))) {
       admin.createTopic("new", 1, TopicSettings.DEFAULTS);
     }
     TestClients.produce(CLUSTER.addresses(), "new", 0, List.of("one"));
 
-    await().atMost(PATIENCE).until(() -> status().passes() > 0);
+    await().atMost(WAIT_MAX).until(() -> status().passes() > 0);
     assertThat(status().scrubbedBytes()).isZero();
 
-    await().atMost(PATIENCE).until(() -> status().scrubbedBytes() > 0);
+    await().atMost(WAIT_MAX).until(() -> status().scrubbedBytes() > 0);
   }
 
   private static ScrubStatus status() {

@@ -19,33 +19,33 @@ class FunesNodeTest {
   void namesThePortThatIsInUse() throws IOException {
     try (ServerSocket used = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int free = FreePorts.pick(1).getFirst();
-      assertRefused(config(used.getLocalPort(), free), "'port' " + used.getLocalPort());
-      assertRefused(config(free, used.getLocalPort()), "'raft-port' " + used.getLocalPort());
+      assertRejected(config(used.getLocalPort(), free), "'port' " + used.getLocalPort());
+      assertRejected(config(free, used.getLocalPort()), "'raft-port' " + used.getLocalPort());
     }
   }
 
   @Test
-  void letsGoOfTheDataDirectoryWhenItDoesNotStart() throws IOException {
+  void unlocksTheDataDirectoryAfterAFailedStart() throws IOException {
     try (ServerSocket used = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       NodeConfig config = config(used.getLocalPort(), FreePorts.pick(1).getFirst());
-      assertRefused(config, "cannot be used");
+      assertRejected(config, "cannot be used");
 
       DataDirectory.open(config.data()).close();
     }
   }
 
   @Test
-  void startsAgainOnWhatItLeftAndRefusesASecondOfItsKind() throws IOException {
+  void restartsOnItsDataAndRejectsASecondInstance() throws IOException {
     NodeConfig config = config(FreePorts.pick(1).getFirst(), FreePorts.pick(1).getFirst());
     for (int i = 0; i < 2; i++) {
       try (FunesNode node = FunesNode.start(config, (message, cause) -> {})) {
         assertThat(node.config()).isEqualTo(config);
-        assertRefused(config, "is in use by another running node");
+        assertRejected(config, "is in use by another running node");
       }
     }
   }
 
-  private static void assertRefused(NodeConfig config, String message) {
+  private static void assertRejected(NodeConfig config, String message) {
     assertThatThrownBy(() -> FunesNode.start(config, (why, cause) -> {}))
         .isInstanceOf(StartException.class)
         .hasMessageContaining(message)

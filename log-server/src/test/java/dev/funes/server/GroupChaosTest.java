@@ -50,7 +50,7 @@ class GroupChaosTest {
   final FunesCluster cluster =
       FunesCluster.ofNodes(3).with(ReplicaLimits.DEFAULTS.withDirectAppends(1));
 
-  private final GroupBook book = new GroupBook();
+  private final GroupChecker checker = new GroupChecker();
   private final List<GroupWorker> workers = new ArrayList<>();
   private final List<GroupWorker> stalled = new ArrayList<>();
   private final Random random = new Random(SEED);
@@ -67,28 +67,28 @@ class GroupChaosTest {
           PacedLoad.start(cluster.addresses(), TOPIC, PARTITIONS, RECORDS_PER_SECOND)) {
         join();
         join();
-        book.awaitMore(100);
+        checker.awaitMore(100);
         for (int i = 0; i < REBALANCES; i++) {
-          happen(next(), admin);
-          book.awaitMore(random.nextInt(20, 300));
+          apply(next(), admin);
+          checker.awaitMore(random.nextInt(20, 300));
         }
         written = load.stop();
       }
       if (downNode != 0) {
         cluster.restart(downNode);
       }
-      stalled.forEach(GroupWorker::go);
+      stalled.forEach(GroupWorker::resume);
       await()
           .atMost(Duration.ofSeconds(90))
-          .untilAsserted(() -> assertThat(book.missing(written)).isEmpty());
+          .untilAsserted(() -> assertThat(checker.missing(written)).isEmpty());
       workers.forEach(GroupWorker::close);
       stalled.forEach(GroupWorker::close);
-      book.check();
-      long commits = GroupBook.assertNoCommittedOffsetWentBack(admin, GROUP);
+      checker.check();
+      long commits = GroupChecker.assertNoCommittedOffsetWentBack(admin, GROUP);
       LOG.info(
           "{} records written, {} deliveries, {} commits",
           written.size(),
-          book.deliveries.get(),
+          checker.deliveries.get(),
           commits);
       assertThat(commits).isPositive();
     }
@@ -102,7 +102,7 @@ class GroupChaosTest {
     return event == Event.JOIN && workers.size() == WORKERS_MAX ? Event.LEAVE : event;
   }
 
-  private void happen(Event event, Admin admin) {
+  private void apply(Event event, Admin admin) {
     LOG.info("{} with {} members", event, workers.size());
     switch (event) {
       case JOIN -> join();
@@ -124,7 +124,8 @@ class GroupChaosTest {
             .delivery(started % 2 == 0 ? Delivery.MANUAL : Delivery.AT_LEAST_ONCE)
             .build();
     workers.add(
-        GroupWorker.start("worker-" + started, cluster.addresses(), GROUP, TOPIC, options, book));
+        GroupWorker.start(
+            "worker-" + started, cluster.addresses(), GROUP, TOPIC, options, checker));
   }
 
   private GroupWorker any() {
@@ -133,7 +134,7 @@ class GroupChaosTest {
 
   /** Resumes the stalled member, and stalls a random one. */
   private void stop() {
-    stalled.forEach(GroupWorker::go);
+    stalled.forEach(GroupWorker::resume);
     workers.addAll(stalled);
     stalled.clear();
     GroupWorker worker = any();

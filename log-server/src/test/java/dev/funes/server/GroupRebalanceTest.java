@@ -46,7 +46,7 @@ class GroupRebalanceTest {
 
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
 
-  private final GroupBook book = new GroupBook();
+  private final GroupChecker checker = new GroupChecker();
   private final List<GroupWorker> workers = new ArrayList<>();
   private Admin admin = Admin.open(TestClients.config("localhost:1"));
   private String topic = "";
@@ -65,7 +65,7 @@ class GroupRebalanceTest {
   void stop() {
     workers.forEach(GroupWorker::close);
     admin.close();
-    book.check();
+    checker.check();
   }
 
   private PacedLoad load() {
@@ -81,7 +81,12 @@ class GroupRebalanceTest {
   private GroupWorker join(GroupOptions.Builder options) {
     GroupWorker worker =
         GroupWorker.start(
-            "worker-" + workers.size(), CLUSTER.addresses(), group, topic, options.build(), book);
+            "worker-" + workers.size(),
+            CLUSTER.addresses(),
+            group,
+            topic,
+            options.build(),
+            checker);
     workers.add(worker);
     return worker;
   }
@@ -103,7 +108,7 @@ class GroupRebalanceTest {
 
   private void assertAllIsProcessed(PacedLoad load) throws InterruptedException {
     Set<String> written = load.stop();
-    await().atMost(LONG).untilAsserted(() -> assertThat(book.missing(written)).isEmpty());
+    await().atMost(LONG).untilAsserted(() -> assertThat(checker.missing(written)).isEmpty());
   }
 
   private GroupDescription describe() {
@@ -111,7 +116,7 @@ class GroupRebalanceTest {
   }
 
   @Test
-  void membersShareThePartitionsAndOnlyThoseMoveThatMust() throws InterruptedException {
+  void membersSharePartitionsWithMinimalMovement() throws InterruptedException {
     try (PacedLoad load = load()) {
       GroupWorker first = join(options());
       awaitShared(first);
@@ -123,18 +128,18 @@ class GroupRebalanceTest {
       awaitShared(first, second, third);
       assertThat(firsts).containsAll(first.held);
       assertThat(seconds).containsAll(second.held);
-      book.awaitMore(200);
+      checker.awaitMore(200);
       Set<TopicPartition> before = Set.copyOf(first.held);
       third.close();
       awaitShared(first, second);
       assertThat(first.held).containsAll(before);
       assertAllIsProcessed(load);
     }
-    assertThat(book.deliveries.get())
+    assertThat(checker.deliveries.get())
         .as("in order, nothing comes twice")
-        .isEqualTo(book.distinct());
+        .isEqualTo(checker.distinct());
     workers.forEach(GroupWorker::close);
-    assertThat(GroupBook.assertNoCommittedOffsetWentBack(admin, group)).isPositive();
+    assertThat(GroupChecker.assertNoCommittedOffsetWentBack(admin, group)).isPositive();
   }
 
   @Test
@@ -143,7 +148,7 @@ class GroupRebalanceTest {
       GroupWorker first = join(options().delivery(Delivery.MANUAL));
       GroupWorker second = join(options().delivery(Delivery.MANUAL));
       awaitShared(first, second);
-      book.awaitMore(300);
+      checker.awaitMore(300);
       second.kill();
       await()
           .atMost(LONG)
@@ -177,24 +182,24 @@ class GroupRebalanceTest {
   }
 
   @Test
-  void aMemberThatIsReplacedOrKickedIsToldAndCannotCommit() {
+  void aReplacedOrKickedMemberIsNotifiedAndCannotCommit() {
     GroupWorker first = join(options().instanceId("one"));
     awaitShared(first);
     GroupWorker second = join(options().instanceId("one"));
     awaitShared(second);
     await().atMost(LONG).until(() -> !first.isAlive());
-    assertThat(first.isSentAway()).isTrue();
+    assertThat(first.wasRemoved()).isTrue();
 
     admin.kickMember(group, "one");
     await().atMost(LONG).until(() -> !second.isAlive());
-    assertThat(second.isSentAway()).isTrue();
+    assertThat(second.wasRemoved()).isTrue();
     assertThatExceptionOfType(FunesException.class)
         .isThrownBy(() -> admin.kickMember(group, "one"))
         .satisfies(e -> assertThat(e.code()).isEqualTo(ErrorCode.UNKNOWN_MEMBER));
   }
 
   @Test
-  void commitsOfOthersAreRefused() {
+  void commitsOfOthersAreRejected() {
     TopicPartition partition = new TopicPartition(topic, 0);
     TestClients.produce(CLUSTER.addresses(), topic, 0, List.of("a", "b"));
     try (Consumer member =
@@ -238,7 +243,7 @@ class GroupRebalanceTest {
     try (PacedLoad load = load()) {
       GroupWorker first = join(options());
       awaitShared(first);
-      book.awaitMore(100);
+      checker.awaitMore(100);
       admin.pauseGroup(group);
       assertThat(describe().state()).isEqualTo(GroupState.PAUSED);
       assertThat(admin.listGroups())
@@ -249,10 +254,10 @@ class GroupRebalanceTest {
           .atMost(LONG)
           .untilAsserted(
               () -> {
-                long before = book.deliveries.get();
+                long before = checker.deliveries.get();
                 await()
                     .pollDelay(Duration.ofMillis(500))
-                    .untilAsserted(() -> assertThat(book.deliveries).hasValue(before));
+                    .untilAsserted(() -> assertThat(checker.deliveries).hasValue(before));
               });
       assertThat(first.held).hasSize(PARTITIONS);
 
@@ -279,7 +284,7 @@ class GroupRebalanceTest {
   }
 
   @Test
-  void aResetMovesTheMembersThatRun() {
+  void aResetMovesRunningMembers() {
     TestClients.produce(CLUSTER.addresses(), topic, 3, List.of("a", "b", "c"));
     TopicPartition partition = new TopicPartition(topic, 3);
     try (Consumer consumer =
@@ -310,7 +315,7 @@ class GroupRebalanceTest {
   }
 
   @Test
-  void aNewCoordinatorKeepsMembersAndWhatTheyHold() throws InterruptedException {
+  void aNewCoordinatorKeepsMembersAndAssignments() throws InterruptedException {
     try (PacedLoad load = load()) {
       GroupOptions.Builder patient = options().sessionTimeout(Duration.ofSeconds(30));
       GroupWorker first = join(patient);
@@ -323,7 +328,7 @@ class GroupRebalanceTest {
       int node = coordinator == null ? 0 : coordinator.nodeId();
 
       CLUSTER.kill(node);
-      book.awaitMore(500);
+      checker.awaitMore(500);
       CLUSTER.restart(node);
       CLUSTER.awaitLeaders();
 

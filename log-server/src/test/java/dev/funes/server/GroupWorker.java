@@ -24,7 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group member that runs on its own thread and reports to a {@link GroupBook}. With manual
+ * A group member that runs on its own thread and reports to a {@link GroupChecker}. With manual
  * delivery, it commits periodically and before it releases a partition.
  */
 final class GroupWorker implements RebalanceListener, AutoCloseable {
@@ -32,7 +32,7 @@ final class GroupWorker implements RebalanceListener, AutoCloseable {
   private static final int COMMIT_EVERY_POLLS = 5;
 
   final String name;
-  private final GroupBook book;
+  private final GroupChecker checker;
   private final Consumer consumer;
   private final boolean manual;
   private final Thread thread;
@@ -52,9 +52,9 @@ final class GroupWorker implements RebalanceListener, AutoCloseable {
       String group,
       String topic,
       GroupOptions options,
-      GroupBook book) {
+      GroupChecker checker) {
     this.name = name;
-    this.book = book;
+    this.checker = checker;
     this.manual = options.delivery() == Delivery.MANUAL;
     this.consumer = Consumer.open(TestClients.config(servers), group, options);
     this.thread = Thread.ofPlatform().daemon().name(name).unstarted(() -> run(topic));
@@ -66,8 +66,8 @@ final class GroupWorker implements RebalanceListener, AutoCloseable {
       String group,
       String topic,
       GroupOptions options,
-      GroupBook book) {
-    GroupWorker worker = new GroupWorker(name, servers, group, topic, options, book);
+      GroupChecker checker) {
+    GroupWorker worker = new GroupWorker(name, servers, group, topic, options, checker);
     worker.thread.start();
     return worker;
   }
@@ -79,7 +79,7 @@ final class GroupWorker implements RebalanceListener, AutoCloseable {
         List<ConsumedRecord> records = consumer.poll(POLL);
         memberId = consumer.memberId();
         for (ConsumedRecord record : records) {
-          book.processed(name, consumer.generation(), record);
+          checker.processed(name, consumer.generation(), record);
           done.put(record.topicPartition(), record.offset() + 1);
         }
         if (manual && polls % COMMIT_EVERY_POLLS == 0) {
@@ -92,15 +92,15 @@ final class GroupWorker implements RebalanceListener, AutoCloseable {
       }
     } catch (Throwable e) {
       failure = e;
-      if (!killed && !isSentAway()) {
-        book.wrong(name + " has failed: " + e);
+      if (!killed && !wasRemoved()) {
+        checker.violation(name + " has failed: " + e);
       }
       consumer.close();
     }
   }
 
   /** Returns whether the member was kicked or replaced. */
-  boolean isSentAway() {
+  boolean wasRemoved() {
     return failure instanceof FunesException e
         && (e.code() == ErrorCode.MEMBER_KICKED || e.code() == ErrorCode.MEMBER_REPLACED);
   }
@@ -119,7 +119,7 @@ final class GroupWorker implements RebalanceListener, AutoCloseable {
     }
     try {
       consumer.commit(offsets);
-      offsets.forEach(book::committed);
+      offsets.forEach(checker::committed);
     } catch (CommitFencedException e) {
       // Another member owns the partitions now, and reads the records again.
     } catch (FunesException e) {
@@ -132,7 +132,7 @@ final class GroupWorker implements RebalanceListener, AutoCloseable {
   @Override
   public void onAssigned(Consumer of, Collection<TopicPartition> partitions) {
     for (TopicPartition partition : partitions) {
-      book.begins(name, of.generation(), partition, of.position(partition));
+      checker.assigned(name, of.generation(), partition, of.position(partition));
     }
     held.addAll(partitions);
   }
@@ -142,15 +142,15 @@ final class GroupWorker implements RebalanceListener, AutoCloseable {
     if (manual) {
       commit();
     }
-    forget(partitions);
+    remove(partitions);
   }
 
   @Override
   public void onLost(Consumer of, Collection<TopicPartition> partitions) {
-    forget(partitions);
+    remove(partitions);
   }
 
-  private void forget(Collection<TopicPartition> partitions) {
+  private void remove(Collection<TopicPartition> partitions) {
     held.removeAll(partitions);
     partitions.forEach(done::remove);
   }
@@ -167,15 +167,15 @@ final class GroupWorker implements RebalanceListener, AutoCloseable {
   void kill() {
     killed = true;
     Killed.kill(consumer);
-    go();
+    resume();
   }
 
-  /** Suspends polling until {@link #go()}. */
+  /** Suspends polling until {@link #resume()}. */
   void stall() {
     stall = new CountDownLatch(1);
   }
 
-  void go() {
+  void resume() {
     CountDownLatch waiting = stall;
     stall = null;
     if (waiting != null) {
@@ -187,7 +187,7 @@ final class GroupWorker implements RebalanceListener, AutoCloseable {
   @Override
   public void close() {
     closing = true;
-    go();
+    resume();
     await().atMost(Duration.ofSeconds(60)).until(() -> !thread.isAlive());
   }
 }

@@ -37,7 +37,7 @@ class HistoryReachTest {
                   .withGroups(new GroupLimits(10, 10, COMMITS_KEPT, 40_000, DAY_MILLIS)));
 
   @Test
-  void saysHowFarItReachesBack() {
+  void theErrorNamesTheOldestRetainedEntry() {
     String group = "trimmed";
     TopicPartition partition = new TopicPartition("t", 0);
     try (Admin admin = Admin.open(TestClients.config(NODE.addresses()))) {

@@ -29,7 +29,7 @@ class LeaderLossTest {
       FunesCluster.ofNodes(3).with(ReplicaLimits.DEFAULTS.withDirectAppends(1));
 
   @Test
-  void nothingAcknowledgedIsLostOrDoubledAndTheReplicasAreEqual() throws InterruptedException {
+  void nothingAcknowledgedIsLostOrDuplicatedAndTheReplicasAreEqual() throws InterruptedException {
     try (Admin admin = Admin.open(TestClients.config(cluster.addresses()))) {
       admin.createTopic("events", PARTITIONS, TopicSettings.DEFAULTS);
     }

@@ -32,13 +32,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("slow")
 class LostMetadataTest {
   private static final String GROUP = "billing";
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration WAIT_MAX = Duration.ofMinutes(1);
 
   @RegisterExtension
   final FunesCluster cluster = FunesCluster.ofNodes(3).withElectionMillis(600, 1_200);
 
   @Test
-  void doesNotSayThatNoOffsetIsStored() throws Exception {
+  void doesNotReportCommittedOffsetsAsMissing() throws Exception {
     TopicPartition partition = new TopicPartition("orders", 0);
     try (Admin admin = Admin.open(TestClients.config(cluster.addresses()))) {
       admin.createTopic("orders", 1, TopicSettings.DEFAULTS);
@@ -60,7 +60,7 @@ class LostMetadataTest {
     cluster.restart(1);
     cluster.restart(2);
 
-    await().atMost(PATIENCE).until(() -> leads(1, raftGroup));
+    await().atMost(WAIT_MAX).until(() -> leads(1, raftGroup));
     assertThat(cluster.node(1).replica().view().topics()).isEmpty();
     Duration soon = Duration.ofSeconds(3);
     try (Admin admin =
@@ -69,12 +69,12 @@ class LostMetadataTest {
       assertThatThrownBy(() -> admin.committedOffsets(GROUP))
           .isInstanceOfSatisfying(
               FunesException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
-      assertNobodyIsToldToGiveItTheLead(raftGroup);
+      assertNotEligibleForLeadershipTransfer(raftGroup);
 
       cluster.restart(3);
 
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_MAX)
           .ignoreExceptionsInstanceOf(FunesException.class)
           .untilAsserted(
               () ->
@@ -89,7 +89,7 @@ class LostMetadataTest {
     return data != null && data.leads();
   }
 
-  private void assertNobodyIsToldToGiveItTheLead(RaftGroupId raftGroup) {
+  private void assertNotEligibleForLeadershipTransfer(RaftGroupId raftGroup) {
     ManagedChannel channel =
         ManagedChannelBuilder.forTarget(cluster.address(1)).usePlaintext().build();
     try {

@@ -26,7 +26,7 @@ class LowBatchLimitTest {
   private final Random random = new Random(1);
 
   @Test
-  void takesAllOfAProducerWithDefaultSettings() {
+  void acceptsEveryRecordOfADefaultProducer() {
     try (Admin admin = Admin.open(TestClients.config(CLUSTER.addresses()))) {
       admin.createTopic("low", 1, TopicSettings.DEFAULTS);
     }

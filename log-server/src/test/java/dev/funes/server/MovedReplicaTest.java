@@ -31,7 +31,7 @@ class MovedReplicaTest {
   static final FunesCluster CLUSTER = FunesCluster.ofNodes(2).withReplicationFactor(1);
 
   @Test
-  void whoReadsItGoesOnWhereItWas() {
+  void readersContinueFromTheirPositions() {
     try (Admin admin = Admin.open(TestClients.config(CLUSTER.addresses()))) {
       admin.createTopic("moves", 1, TopicSettings.DEFAULTS);
       PartitionDescription partition = admin.describeTopic("moves").partitions().getFirst();

@@ -184,7 +184,7 @@ class NodeConfigTest {
     String text = THREE_NODES.replace(right, wrong == null ? "" : wrong);
     assertThat(text).isNotEqualTo(THREE_NODES);
 
-    assertRefused(text, 1, message);
+    assertRejected(text, 1, message);
   }
 
   @Test
@@ -196,27 +196,27 @@ class NodeConfigTest {
   }
 
   @Test
-  void refusesAKeyThatStandsTwice() {
-    assertRefused(
+  void rejectsADuplicateKey() {
+    assertRejected(
         THREE_NODES + "cluster: other\n",
         1,
         ":8: duplicate key 'cluster'; it is already set on line 1");
   }
 
   @Test
-  void refusesANodeThatIsNotInTheFile() {
-    assertRefused(THREE_NODES, 4, "no node with id 4; 'nodes' has 1, 2, 3");
+  void rejectsANodeThatIsNotInTheFile() {
+    assertRejected(THREE_NODES, 4, "no node with id 4; 'nodes' has 1, 2, 3");
   }
 
   @Test
-  void refusesWhatIsNoMapping() {
-    assertRefused("", 1, "must be a mapping");
-    assertRefused("- a\n- b\n", 1, "must be a mapping");
-    assertRefused("nodes: []\ncluster: a\ndata: b\n", 1, "'nodes' must be a list of at least one");
+  void rejectsAFileThatIsNotAMapping() {
+    assertRejected("", 1, "must be a mapping");
+    assertRejected("- a\n- b\n", 1, "must be a mapping");
+    assertRejected("nodes: []\ncluster: a\ndata: b\n", 1, "'nodes' must be a list of at least one");
   }
 
   @Test
-  void refusesAMissingFileAndAHugeOne() throws IOException {
+  void rejectsAMissingFileAndAHugeOne() throws IOException {
     assertThatThrownBy(() -> NodeConfig.load(directory.resolve("none.yaml"), 1))
         .isInstanceOf(StartException.class)
         .hasMessageEndingWith("none.yaml: no such file");
@@ -224,7 +224,7 @@ class NodeConfigTest {
     assertThatThrownBy(() -> NodeConfig.load(huge, 1)).hasMessageContaining("is larger than");
   }
 
-  private void assertRefused(String text, int node, String message) {
+  private void assertRejected(String text, int node, String message) {
     assertThatThrownBy(() -> load(text, node))
         .isInstanceOf(StartException.class)
         .hasMessageContaining("cluster.yaml")

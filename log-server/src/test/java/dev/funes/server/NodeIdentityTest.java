@@ -37,7 +37,7 @@ class NodeIdentityTest {
   }
 
   @Test
-  void isFoundAgainAsItWasStored() throws IOException {
+  void readsBackTheStoredIdentity() throws IOException {
     NodeConfig config = config("demo", 1, 3, 6, false);
     NodeIdentity created = StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT);
 
@@ -52,18 +52,18 @@ class NodeIdentityTest {
   }
 
   @Test
-  void refusesDataOfAnotherNodeOrCluster() throws IOException {
+  void rejectsDataOfAnotherNodeOrCluster() throws IOException {
     StartupCheck.identity(config("demo", 1, 3, 6, true), 0, PeerDialer.PLAINTEXT);
     String before = Files.readString(data.resolve("node.json"));
 
-    assertRefused(config("other", 1, 3, 6, true), "was created for cluster demo,");
-    assertRefused(config("demo", 2, 3, 6, true), "was created for node 1,");
-    assertRefused(config("demo", 1, 3, 5, true), "was created for raft-groups 6,");
+    assertRejected(config("other", 1, 3, 6, true), "was created for cluster demo,");
+    assertRejected(config("demo", 2, 3, 6, true), "was created for node 1,");
+    assertRejected(config("demo", 1, 3, 5, true), "was created for raft-groups 6,");
     assertThat(data.resolve("node.json")).hasContent(before);
   }
 
   @Test
-  void theNodesAreTheClustersBusinessOnceItHasBegun() throws IOException {
+  void theConfiguredNodesMayChangeAfterBootstrap() throws IOException {
     NodeIdentity identity =
         StartupCheck.identity(config("demo", 1, 3, 6, false), 0, PeerDialer.PLAINTEXT);
     NodeConfig four = config("demo", 1, 4, 8, false);
@@ -74,7 +74,7 @@ class NodeIdentityTest {
   }
 
   @Test
-  void takesOverTheFormatBeforeAndGivesItADataId() throws IOException {
+  void upgradesTheOldFormatWithADataId() throws IOException {
     Files.createDirectories(raftData.resolve(RAFT_GROUP));
     Files.writeString(data.resolve("node.json"), FORMAT_1);
 
@@ -88,18 +88,18 @@ class NodeIdentityTest {
   }
 
   @Test
-  void theFormatBeforeStillNeedsTheNodesThatItsClusterBeganWith() throws IOException {
+  void theOldFormatRequiresTheInitialNodes() throws IOException {
     Files.writeString(data.resolve("node.json"), FORMAT_1);
 
-    assertRefused(config("demo", 1, 4, 6, false), "was created for nodes [1, 2, 3],");
+    assertRejected(config("demo", 1, 4, 6, false), "was created for nodes [1, 2, 3],");
     assertThat(data.resolve("node.json")).hasContent(FORMAT_1);
   }
 
   @Test
-  void refusesAFormatOfALaterVersionAndNamesBoth() throws IOException {
+  void rejectsAFormatOfALaterVersionAndNamesBoth() throws IOException {
     Files.writeString(data.resolve("node.json"), "{\"format\": 5, \"new\": true}");
 
-    assertRefused(
+    assertRejected(
         config("demo", 1, 3, 6, false),
         "has format version 5, but this version of Funes supports only 1 to 4");
   }
@@ -114,12 +114,13 @@ class NodeIdentityTest {
     assertThat(StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT)).isEqualTo(raised);
     assertThat(data.resolve("node.json")).content().contains("\"format\" : 4");
     raised.withFeatureLevel(99).write(data);
-    assertRefused(config, "the cluster is at feature level 99, but this version of Funes supports");
+    assertRejected(
+        config, "the cluster is at feature level 99, but this version of Funes supports");
   }
 
   @Test
-  void refusesADamagedFile() throws IOException {
-    for (String damaged :
+  void rejectsACorruptFile() throws IOException {
+    for (String corrupt :
         List.of(
             "",
             "{",
@@ -129,18 +130,18 @@ class NodeIdentityTest {
             "{\"format\": 2}",
             "{\"format\": 3}",
             FORMAT_1.replace("1,", "2,"))) {
-      Files.writeString(data.resolve("node.json"), damaged);
+      Files.writeString(data.resolve("node.json"), corrupt);
 
-      assertRefused(config("demo", 1, 3, 6, false), "node.json: is corrupt");
+      assertRejected(config("demo", 1, 3, 6, false), "node.json: is corrupt");
     }
   }
 
   @Test
-  void doesWithoutOneOfTheTwoFilesAndMakesItAgain() throws IOException {
+  void restoresEitherFileFromTheOther() throws IOException {
     NodeConfig config = config("demo", 1, 3, 6, false);
     StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT).asStarted().write(data);
     Files.createDirectories(raftData.resolve(RAFT_GROUP));
-    NodeIdentity whole = StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT);
+    NodeIdentity intact = StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT);
     List<Path> both = List.of(data.resolve("node.json"), data.resolve("node.json.copy"));
     String content = Files.readString(both.getFirst());
 
@@ -151,37 +152,37 @@ class NodeIdentityTest {
         Files.write(file, flipped);
         assertThat(StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT))
             .as("byte %d of %s", i, file)
-            .isEqualTo(whole);
+            .isEqualTo(intact);
         assertThat(file).hasContent(content);
       }
       Files.writeString(file, content.substring(0, content.length() / 2));
-      assertThat(StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT)).isEqualTo(whole);
+      assertThat(StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT)).isEqualTo(intact);
       Files.delete(file);
-      assertThat(StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT)).isEqualTo(whole);
+      assertThat(StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT)).isEqualTo(intact);
       assertThat(both).allSatisfy(each -> assertThat(each).hasContent(content));
     }
 
     for (Path file : both) {
       Files.writeString(file, content.replace("true", "false"));
     }
-    assertRefused(config, "node.json.copy: is corrupt");
+    assertRejected(config, "node.json.copy: is corrupt");
   }
 
   /** Otherwise the node could vote after each restart, until the cluster rejects it again. */
   @Test
-  void aDirectoryThatTheClusterHasRefusedIsNotStartedAgain() throws IOException {
+  void aDirectoryThatTheClusterHasRejectedIsNotStartedAgain() throws IOException {
     StartupCheck.identity(config("demo", 1, 3, 6, false), 0, PeerDialer.PLAINTEXT);
 
     StartupCheck.markRejected(data, "the cluster knows node 1 with another data directory");
 
-    assertRefused(config("demo", 1, 3, 6, false), "knows node 1 with another data directory");
+    assertRejected(config("demo", 1, 3, 6, false), "knows node 1 with another data directory");
   }
 
   @Test
-  void refusesRaftLogsThatNobodyClaims() throws IOException {
+  void rejectsRaftLogsWithoutAnIdentityFile() throws IOException {
     Files.createDirectories(raftData.resolve(RAFT_GROUP));
 
-    assertRefused(config("demo", 1, 3, 6, false), "contains Raft logs, but node.json is missing");
+    assertRejected(config("demo", 1, 3, 6, false), "contains Raft logs, but node.json is missing");
   }
 
   /** A node without its Raft logs has lost its votes. */
@@ -196,34 +197,34 @@ class NodeIdentityTest {
 
     raftData = other.resolve("1");
     NodeConfig apart = config("demo", 1, 3, 6, false);
-    assertRefused(apart, logs + ": contains Raft logs, but 'raft-data' is " + raftData);
+    assertRejected(apart, logs + ": contains Raft logs, but 'raft-data' is " + raftData);
     assertThat(raftData).doesNotExist(); // Otherwise mv would put the logs inside it.
     Files.move(logs, raftData);
     assertThat(StartupCheck.identity(apart, 0, PeerDialer.PLAINTEXT)).isEqualTo(identity);
-    assertRefused(usual, logs + ": contains no Raft logs, but node 1 has run before");
+    assertRejected(usual, logs + ": contains no Raft logs, but node 1 has run before");
     Files.createDirectories(other.resolve("2"));
     Files.move(raftData, other.resolve("2/raft")); // one directory too deep
     raftData = other.resolve("2");
-    assertRefused(
+    assertRejected(
         config("demo", 1, 3, 6, false),
         raftData + ": contains no Raft logs, but node 1 has run before");
   }
 
   @Test
-  void refusesTheRaftLogsOfAnotherDirectory() throws IOException {
+  void rejectsTheRaftLogsOfAnotherDirectory() throws IOException {
     raftData = other;
     NodeConfig config = config("demo", 1, 3, 6, false);
     NodeIdentity.create(config("demo", 2, 3, 6, false), 6, 0).write(other);
 
-    assertRefused(config, "contains Raft logs, but node.json is missing");
+    assertRejected(config, "contains Raft logs, but node.json is missing");
     NodeIdentity.create(config, 6, 0).write(data);
-    assertRefused(config, "was created for node 2, but the configuration specifies 1");
+    assertRejected(config, "was created for node 2, but the configuration specifies 1");
     NodeIdentity.create(config, 6, 0).write(other);
-    assertRefused(
+    assertRejected(
         config, other + ": contains Raft logs that do not belong to the data directory " + data);
   }
 
-  private void assertRefused(NodeConfig config, String message) {
+  private void assertRejected(NodeConfig config, String message) {
     assertThatThrownBy(() -> StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT))
         .isInstanceOf(StartException.class)
         .hasMessageContaining(message);

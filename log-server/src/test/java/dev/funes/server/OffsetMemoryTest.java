@@ -67,7 +67,7 @@ class OffsetMemoryTest {
   }
 
   @Test
-  void undoBringsBackWhatWasThereAndWhatWasNot() {
+  void undoRestoresPresentAndAbsentOffsets() {
     String group = "undo";
     TopicPartition first = new TopicPartition("orders", 0);
     admin.commitOffsets(group, List.of(CommittedOffset.of(first, 7)));
@@ -118,7 +118,7 @@ class OffsetMemoryTest {
   }
 
   @Test
-  void targetsOutsideTheLogAreMovedIntoItAndTheAnswerSaysSo() {
+  void targetsOutsideTheLogAreClampedAndReported() {
     String group = "outside";
     TopicPartition first = new TopicPartition("orders", 0);
     TopicPartition second = new TopicPartition("orders", 1);
@@ -204,7 +204,7 @@ class OffsetMemoryTest {
   }
 
   @Test
-  void theHistoryOfATopicThatIsGoneSaysSo() {
+  void theHistoryMarksADeletedTopic() {
     String group = "gone";
     admin.createTopic("gone", 1, TopicSettings.DEFAULTS);
     admin.commitOffsets(group, List.of(CommittedOffset.of(new TopicPartition("gone", 0), 0)));

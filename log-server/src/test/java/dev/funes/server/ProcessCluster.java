@@ -84,12 +84,12 @@ final class ProcessCluster {
     process(node).destroyForcibly().waitFor();
   }
 
-  /** Suspends the process until {@link #goOn}. */
-  void standStill(int node) {
+  /** Suspends the process until {@link #resume}. */
+  void suspend(int node) {
     signal(node, "-STOP");
   }
 
-  void goOn(int node) {
+  void resume(int node) {
     signal(node, "-CONT");
   }
 

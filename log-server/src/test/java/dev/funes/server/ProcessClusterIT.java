@@ -107,7 +107,7 @@ class ProcessClusterIT {
   /** The response must not wait for the connection to time out, which takes at least 15 s. */
   @Test
   @Order(2)
-  void whatWasPassedOnToALeaderThatIsCutOffIsAnsweredWhenAnotherLeads() throws Exception {
+  void aRequestForwardedToAnUnreachableLeaderCompletesAfterFailover() throws Exception {
     NodeAddress leader;
     try (Admin admin = Admin.open(TestClients.config(cluster.servers()))) {
       admin.createTopic("cut-off", 1, TopicSettings.DEFAULTS);
@@ -118,17 +118,17 @@ class ProcessClusterIT {
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", cluster.port(other)).usePlaintext().build();
     try {
-      BlockingQueue<ProduceResponse> answers = new LinkedBlockingQueue<>();
+      BlockingQueue<ProduceResponse> responses = new LinkedBlockingQueue<>();
       StreamObserver<ProduceRequest> requests =
-          LogServiceGrpc.newStub(channel).produce(new Answers(answers));
+          LogServiceGrpc.newStub(channel).produce(new Answers(responses));
       requests.onNext(request("cut-off", 1));
-      ProduceResponse first = answers.poll(10, TimeUnit.SECONDS);
+      ProduceResponse first = responses.poll(10, TimeUnit.SECONDS);
       assertThat(first).isNotNull().matches(ProduceResponse::hasAppended);
 
-      cluster.standStill(leader.nodeId());
+      cluster.suspend(leader.nodeId());
       requests.onNext(request("cut-off", 2));
 
-      ProduceResponse second = answers.poll(30, TimeUnit.SECONDS);
+      ProduceResponse second = responses.poll(30, TimeUnit.SECONDS);
       assertThat(second).isNotNull();
       assertThat(second.getError().getCode()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
       assertThat(second.getError().getMessage())
@@ -137,7 +137,7 @@ class ProcessClusterIT {
       assertThat(second.getLeader().getNodeId()).isNotEqualTo(leader.nodeId());
     } finally {
       channel.shutdownNow();
-      cluster.goOn(leader.nodeId());
+      cluster.resume(leader.nodeId());
     }
   }
 
@@ -154,7 +154,7 @@ class ProcessClusterIT {
         NodeAddress other = admin.describeCluster().raftGroups().getFirst().leader();
         if (leader == null || other == null || leader.equals(other)) {
           recreate(admin);
-        } else if (recreateWhileItStandsStill(leader.nodeId(), other.nodeId())) {
+        } else if (recreateWhileSuspended(leader.nodeId(), other.nodeId())) {
           taken++;
         }
       }
@@ -163,33 +163,33 @@ class ProcessClusterIT {
   }
 
   /** Returns whether the record sent after the recreation was accepted. */
-  private boolean recreateWhileItStandsStill(int leader, int other) throws Exception {
+  private boolean recreateWhileSuspended(int leader, int other) throws Exception {
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", cluster.port(leader)).usePlaintext().build();
     try (Admin admin = Admin.open(TestClients.config("127.0.0.1:" + cluster.port(other)))) {
-      BlockingQueue<ProduceResponse> answers = new LinkedBlockingQueue<>();
+      BlockingQueue<ProduceResponse> responses = new LinkedBlockingQueue<>();
       StreamObserver<ProduceRequest> requests =
-          LogServiceGrpc.newStub(channel).produce(new Answers(answers));
+          LogServiceGrpc.newStub(channel).produce(new Answers(responses));
       requests.onNext(request("events", 1));
-      assertThat(answers.poll(10, TimeUnit.SECONDS))
+      assertThat(responses.poll(10, TimeUnit.SECONDS))
           .isNotNull()
           .matches(ProduceResponse::hasAppended);
 
-      cluster.standStill(leader);
+      cluster.suspend(leader);
       CompletableFuture<Void> wakes =
           CompletableFuture.runAsync(
-              () -> cluster.goOn(leader),
+              () -> cluster.resume(leader),
               CompletableFuture.delayedExecutor(LATE_MILLIS, TimeUnit.MILLISECONDS));
       recreate(admin);
       requests.onNext(request("events", 2));
       wakes.join();
 
-      ProduceResponse answer = answers.poll(30, TimeUnit.SECONDS);
-      assertThat(answer).isNotNull();
-      if (answer.hasAppended()) {
+      ProduceResponse response = responses.poll(30, TimeUnit.SECONDS);
+      assertThat(response).isNotNull();
+      if (response.hasAppended()) {
         assertThat(end(admin)).isEqualTo(1);
       }
-      return answer.hasAppended();
+      return response.hasAppended();
     } finally {
       channel.shutdownNow();
     }
@@ -276,8 +276,8 @@ class ProcessClusterIT {
         partition,
         null,
         finding -> {
-          if (finding instanceof SegmentDump.Finding.Intact whole) {
-            sha256.update(whole.batch());
+          if (finding instanceof SegmentDump.Finding.Intact intact) {
+            sha256.update(intact.batch());
           }
         });
     return ContentDigest.of(sha256);

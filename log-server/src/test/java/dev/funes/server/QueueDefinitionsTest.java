@@ -53,7 +53,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class QueueDefinitionsTest {
   private static final Author NOBODY = Author.getDefaultInstance();
 
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(90);
 
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
 
@@ -271,7 +271,7 @@ class QueueDefinitionsTest {
     Queue before = create(1, request("before"));
     int leader =
         await()
-            .atMost(PATIENCE)
+            .atMost(WAIT_MAX)
             .until(() -> CLUSTER.node(1).replica().leader(RaftGroupId.METADATA), Objects::nonNull)
             .value();
     NODES.get(leader).close();
@@ -330,7 +330,7 @@ class QueueDefinitionsTest {
   /** Repeats a call that had no effect because the cluster was not ready. */
   private static <T> CompletableFuture<T> definite(Supplier<CompletableFuture<T>> call) {
     return await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .pollDelay(Duration.ZERO)
         .until(
             call::get,

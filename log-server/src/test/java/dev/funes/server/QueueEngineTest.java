@@ -57,7 +57,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The queue engine on real logs and Raft groups. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class QueueEngineTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(90);
 
   @RegisterExtension
   static final FunesCluster CLUSTER =
@@ -213,7 +213,7 @@ class QueueEngineTest {
               call.handle(
                   (response, failure) ->
                       failure == null ? response : BrokerErrors.from(failure).code()))
-          .succeedsWithin(PATIENCE)
+          .succeedsWithin(WAIT_MAX)
           .isIn(ErrorCode.UNAVAILABLE, ErrorCode.NOT_LEADER);
     }
   }
@@ -265,6 +265,6 @@ class QueueEngineTest {
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(20))
-        .atMost(PATIENCE);
+        .atMost(WAIT_MAX);
   }
 }

@@ -213,10 +213,12 @@ class RecreatedTopicTest {
       admin.deleteTopic(topic);
       admin.createTopic(topic, 3, TopicSettings.DEFAULTS);
 
-      byte[] answer = "answer".getBytes(UTF_8);
-      replier.send(new ProducerRecord(topic, 2, null, answer, headers, ProducerRecord.NOW)).join();
+      byte[] response = "answer".getBytes(UTF_8);
+      replier
+          .send(new ProducerRecord(topic, 2, null, response, headers, ProducerRecord.NOW))
+          .join();
 
-      assertThat(reply.join().value()).isEqualTo(answer);
+      assertThat(reply.join().value()).isEqualTo(response);
     }
   }
 

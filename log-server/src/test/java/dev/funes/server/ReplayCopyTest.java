@@ -63,7 +63,7 @@ class ReplayCopyTest {
 
     copy("origin", "origin-copy");
 
-    assertWhole("origin", "origin-copy");
+    assertComplete("origin", "origin-copy");
     ConsumedRecord first = read("origin-copy").getFirst();
     Map<String, String> headers = new HashMap<>();
     for (Header header : first.record().headers()) {
@@ -91,7 +91,7 @@ class ReplayCopyTest {
   }
 
   @Test
-  void whatCameMeanwhileIsAddedByTheNextCopy() {
+  void theNextCopyAddsNewRecords() {
     fill("grown", 300);
     create("grown-copy", PARTITIONS);
     copy("grown", "grown-copy");
@@ -99,7 +99,7 @@ class ReplayCopyTest {
 
     copy("grown", "grown-copy");
 
-    assertWhole("grown", "grown-copy");
+    assertComplete("grown", "grown-copy");
   }
 
   @Test
@@ -122,12 +122,12 @@ class ReplayCopyTest {
     copy("shared", "shared-copy");
     other.join();
 
-    assertWhole("shared", "shared-copy");
+    assertComplete("shared", "shared-copy");
     assertThat(read("shared-copy")).hasSize(600 + 200);
   }
 
   @Test
-  void twoOfTheSameIdAtOnceMakeOneCopy() {
+  void concurrentCopiesWithOneIdWriteEachRecordOnce() {
     fill("raced", 1_000);
     create("raced-copy", PARTITIONS);
 
@@ -137,12 +137,12 @@ class ReplayCopyTest {
             .toList();
     copies.forEach(CompletableFuture::join);
 
-    assertWhole("raced", "raced-copy");
+    assertComplete("raced", "raced-copy");
   }
 
   @Test
   @Tag("slow")
-  void aProcessThatIsKilledAgainAndAgainLeavesNoGapAndNoDouble() throws Exception {
+  void aRepeatedlyKilledCopyLeavesNoGapsOrDuplicates() throws Exception {
     int count = 20_000; // Enough that the copy is still running when it is checked.
     fill("killed", count);
     create("killed-copy", PARTITIONS);
@@ -162,13 +162,13 @@ class ReplayCopyTest {
 
     copy("killed", "killed-copy");
 
-    assertWhole("killed", "killed-copy");
+    assertComplete("killed", "killed-copy");
     copy("killed", "killed-model");
     assertThat(values(read("killed-copy"))).isEqualTo(values(read("killed-model")));
   }
 
   @Test
-  void whatCannotBeCopiedIsSaid() {
+  void anImpossibleCopyIsReported() {
     assertThatThrownBy(() -> ReplayCopy.open(config(), "nowhere", "id"))
         .isInstanceOfSatisfying(
             FunesException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNKNOWN_TOPIC));
@@ -206,7 +206,7 @@ class ReplayCopyTest {
   }
 
   /** Asserts that each source record was copied once, in order per key or partition. */
-  private void assertWhole(String source, String target) {
+  private void assertComplete(String source, String target) {
     Map<String, List<String>> expected = byOrigin(read(source));
     Map<String, List<String>> found = byOrigin(read(target));
     found.remove("foreign");

@@ -107,7 +107,7 @@ class ReplayTest {
   }
 
   @Test
-  void goesOnFromItsPosition() {
+  void resumesFromItsPosition() {
     fill("replay-resumed", 3, 600);
     ReplayRange all = everything(List.of("replay-resumed"));
     List<ConsumedRecord> parts = new ArrayList<>();
@@ -125,7 +125,7 @@ class ReplayTest {
   }
 
   @Test
-  void filtersOnTheNodesAndKnowsHowFarItIs() {
+  void filtersOnTheNodesAndReportsProgress() {
     fill("replay-filtered", 3, 900);
     ReplayRange all = everything(List.of("replay-filtered"));
     ReplayRange some = all.withFilter("json.n % 100 == 5");
@@ -140,7 +140,7 @@ class ReplayTest {
   }
 
   @Test
-  void aWrongFilterIsSaid() {
+  void anInvalidFilterIsReported() {
     fill("replay-wrong", 1, 1);
     ReplayRange range = everything(List.of("replay-wrong")).withFilter("key = 'a'");
     try (Replay replay = Replay.open(config(), range)) {
@@ -169,7 +169,7 @@ class ReplayTest {
   }
 
   @Test
-  void rangesThatAreNoneAreRefused() {
+  void invalidRangesAreRejected() {
     TopicPartition partition = new TopicPartition("t", 0);
     Cut one = Cut.of(Map.of(partition, 1L));
     Cut two = Cut.of(Map.of(partition, 2L));
@@ -183,7 +183,7 @@ class ReplayTest {
   }
 
   @Test
-  void aRangeBeyondTheLogIsSaid() {
+  void aRangeBeyondTheLogIsReported() {
     fill("replay-beyond", 1, 3);
     TopicPartition partition = new TopicPartition("replay-beyond", 0);
     ReplayRange range =

@@ -143,7 +143,7 @@ class RequestReplyTest {
   }
 
   @Test
-  void manyRequestersAreAnsweredByManyRepliers() throws Exception {
+  void manyRepliersServeManyRequesters() throws Exception {
     for (int i = 0; i < 3; i++) {
       replier(shout());
     }
@@ -186,7 +186,7 @@ class RequestReplyTest {
   }
 
   @Test
-  void anotherReplierAnswersWhatOneThatIsGoneHasNot() throws Exception {
+  void anotherReplierHandlesTheRequestOfAFailedOne() throws Exception {
     CountDownLatch hangs = new CountDownLatch(1);
     CountDownLatch never = new CountDownLatch(1);
     RunningReplier first =
@@ -209,7 +209,7 @@ class RequestReplyTest {
   }
 
   @Test
-  void aSlowReplierGivesWhatItHasNotBegunToOneThatJoins() throws Exception {
+  void aSlowReplierReleasesUnstartedRequestsToANewOne() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
     CountDownLatch begun = new CountDownLatch(1);
     List<CompletableFuture<Reply>> replies = new ArrayList<>();
@@ -238,7 +238,7 @@ class RequestReplyTest {
   }
 
   @Test
-  void aReplyTopicThatWasDeletedIsMadeAgain() throws Exception {
+  void aDeletedReplyTopicIsRecreated() throws Exception {
     replier(shout());
     try (Requester requester = Requester.open(config);
         Admin admin = Admin.open(config)) {
@@ -329,7 +329,7 @@ class RequestReplyTest {
   }
 
   @Test
-  void whatAHandlerCannotDoIsAReplyToo() throws Exception {
+  void aHandlerFailureBecomesAReply() throws Exception {
     RunningReplier replier =
         replier(
             request -> {
@@ -352,7 +352,7 @@ class RequestReplyTest {
   }
 
   @Test
-  void whatIsNoRequestIsSkippedWithAWarning() throws Exception {
+  void aRecordThatIsNotARequestIsSkippedWithAWarning() throws Exception {
     RunningReplier replier = replier(shout());
     try (Producer producer = Producer.open(config);
         Requester requester = Requester.open(config)) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Nodes are added, drained, replaced and removed while records are written. */
 @Tag("slow")
 class ResizeTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration WAIT_MAX = Duration.ofMinutes(3);
   private static final int PARTITIONS = 6;
   private static final int ENOUGH = 60;
 
@@ -55,7 +55,7 @@ class ResizeTest {
         load.stop();
         load.assertAllIsThereOnce();
       }
-      await().atMost(PATIENCE).untilAsserted(this::assertReplicasAreEqual);
+      await().atMost(WAIT_MAX).untilAsserted(this::assertReplicasAreEqual);
     }
   }
 
@@ -84,7 +84,7 @@ class ResizeTest {
         load.stop();
         load.assertAllIsThereOnce();
       }
-      await().atMost(PATIENCE).untilAsserted(this::assertReplicasAreEqual);
+      await().atMost(WAIT_MAX).untilAsserted(this::assertReplicasAreEqual);
     }
   }
 
@@ -126,7 +126,7 @@ class ResizeTest {
 
   private static void awaitThat(Admin admin, Predicate<ClusterDescription> condition) {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .pollInterval(Duration.ofMillis(200))
         .ignoreExceptions()
         .until(admin::describeCluster, condition);

@@ -34,7 +34,7 @@ class RunningConsumersTest {
   private static final String GROUP = "movers";
   private static final int PARTITIONS = 4;
   private static final int RECORDS = 50;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
   private final Map<TopicPartition, List<Long>> delivered = new ConcurrentHashMap<>();
   private final List<Consumer> consumers = new ArrayList<>();
@@ -55,27 +55,27 @@ class RunningConsumersTest {
       produce();
       run();
       run();
-      await().atMost(PATIENCE).until(() -> committed(admin).equals(everywhere(RECORDS)));
+      await().atMost(WAIT_MAX).until(() -> committed(admin).equals(everywhere(RECORDS)));
 
       ResetResult reset = admin.resetOffsets(GROUP, List.of(), new ResetTo.Offset(20), false);
       assertThat(reset.offsets()).hasSize(PARTITIONS);
       assertThat(reset.offsets()).extracting(ResetOffset::readAgain).containsOnly(30L);
       List<Long> again = offsets(0, RECORDS);
       again.addAll(offsets(20, RECORDS));
-      await().atMost(PATIENCE).untilAsserted(() -> assertDelivered(again));
-      await().atMost(PATIENCE).until(() -> committed(admin).equals(everywhere(RECORDS)));
+      await().atMost(WAIT_MAX).untilAsserted(() -> assertDelivered(again));
+      await().atMost(WAIT_MAX).until(() -> committed(admin).equals(everywhere(RECORDS)));
 
       admin.resetOffsets(GROUP, List.of(), new ResetTo.Start(), false);
       again.addAll(offsets(0, RECORDS));
-      await().atMost(PATIENCE).untilAsserted(() -> assertDelivered(again));
-      await().atMost(PATIENCE).until(() -> committed(admin).equals(everywhere(RECORDS)));
+      await().atMost(WAIT_MAX).untilAsserted(() -> assertDelivered(again));
+      await().atMost(WAIT_MAX).until(() -> committed(admin).equals(everywhere(RECORDS)));
 
       ResetResult undo = admin.undoReset(GROUP, false);
       assertThat(undo.offsets()).extracting(ResetOffset::toOffset).containsOnly((long) RECORDS);
       admin.undoReset(GROUP, false);
       produce();
       again.addAll(offsets(RECORDS, 2 * RECORDS));
-      await().atMost(PATIENCE).untilAsserted(() -> assertDelivered(again));
+      await().atMost(WAIT_MAX).untilAsserted(() -> assertDelivered(again));
     }
   }
 

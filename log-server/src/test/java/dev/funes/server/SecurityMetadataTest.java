@@ -52,7 +52,7 @@ class SecurityMetadataTest {
   @RegisterExtension
   static final FunesCluster CLUSTER = FunesCluster.ofNodes(3).withSecurity(TlsMode.ALLOWED);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(90);
   private static final Set<ErrorCode> TRANSIENT =
       Set.of(
           ErrorCode.NOT_LEADER, ErrorCode.RETRY, ErrorCode.UNAVAILABLE, ErrorCode.UNKNOWN_OUTCOME);
@@ -77,7 +77,7 @@ class SecurityMetadataTest {
         admin.security().alterQuota(name, QuotaLimits.NONE.withConnections(7));
       }
       for (FunesNode each : CLUSTER.nodes()) {
-        await().atMost(PATIENCE).until(() -> security(each).quota(name).connections() == 7);
+        await().atMost(WAIT_MAX).until(() -> security(each).quota(name).connections() == 7);
         assertThat(security(each).acls()).anyMatch(acl -> acl.principal().equals(name));
         assertThat(security(each).users().get(name).credentials().values())
             .hasSize(2)
@@ -160,7 +160,7 @@ class SecurityMetadataTest {
 
   private static long allocate(ManagedChannel channel) {
     return await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .pollDelay(Duration.ZERO)
         .ignoreException(StatusRuntimeException.class)
         .until(
@@ -182,7 +182,7 @@ class SecurityMetadataTest {
             .setBatch(ByteString.copyFrom(batch.build()))
             .build();
     return await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .pollDelay(Duration.ZERO)
         .until(
             () ->
@@ -199,7 +199,7 @@ class SecurityMetadataTest {
   /** Starts again if a change of leadership renames the open file of a log. */
   private static boolean raftLogsContain(FunesNode node, String text) {
     return await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .pollDelay(Duration.ZERO)
         .ignoreException(NoSuchFileException.class)
         .until(() -> searchRaftLogs(node, text), _ -> true);
@@ -227,7 +227,7 @@ class SecurityMetadataTest {
             .servers(CLUSTER.address(node))
             .tls(CLUSTER.caFile())
             .certificate(CLUSTER.certificateFile("admin"), CLUSTER.keyFile("admin"))
-            .requestTimeout(PATIENCE)
+            .requestTimeout(WAIT_MAX)
             .build());
   }
 

@@ -28,7 +28,7 @@ class SparseReplicasTest {
       IntStream.range(0, PARTITIONS).mapToObj(i -> new TopicPartition("spread", i)).toList();
 
   @Test
-  void everyNodeAnswersForEveryPartition() {
+  void everyNodeServesEveryPartition() {
     try (Admin admin = Admin.open(TestClients.config(CLUSTER.address(1)))) {
       admin.createTopic("spread", PARTITIONS, TopicSettings.DEFAULTS);
     }

@@ -9,7 +9,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.grpc.ApiLimits;
-import dev.funes.server.grpc.peer.FirstContact.Known;
+import dev.funes.server.grpc.peer.FirstContact.PeerView;
 import dev.funes.server.grpc.transport.PeerDialer;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
@@ -32,7 +32,7 @@ class StartupCheckTest {
   @TempDir Path empty;
 
   @Test
-  void aNodeThatHasLostItsDirectoryIsRefused() throws IOException {
+  void aNodeThatHasLostItsDirectoryIsRejected() throws IOException {
     awaitRegistered();
     Path data = CLUSTER.node(2).config().data();
     Path kept = data.resolveSibling("kept");
@@ -52,34 +52,34 @@ class StartupCheckTest {
   }
 
   @Test
-  void aNodeThatTheClusterDoesNotHaveIsToldToJoin() {
+  void anUnknownNodeIsAdvisedToJoin() {
     awaitRegistered();
 
-    assertRefused(
+    assertRejected(
         "cluster has nodes [1, 2, 3] but no node 4; start it with --join", "test", false, false);
   }
 
   @Test
-  void aNodeOfAnotherClusterIsRefused() {
+  void aNodeOfAnotherClusterIsRejected() {
     awaitRegistered();
 
-    assertRefused("belongs to cluster test", "other", true, false);
-    assertRefused("belongs to cluster test", "other", false, false);
+    assertRejected("belongs to cluster test", "other", true, false);
+    assertRejected("belongs to cluster test", "other", false, false);
   }
 
   @Test
   void aNodeThatJoinsMustNotExpectAnotherNumberOfRaftGroups() {
     awaitRegistered();
 
-    assertRefused("the cluster was founded with 3 data raft groups", "test", true, true);
+    assertRejected("the cluster was founded with 3 data raft groups", "test", true, true);
   }
 
   @Test
   void aFounderTakesTheNumberOfRaftGroupsFromTheFoundersThatRun() {
     NodeConfig config = config("test", false, false);
-    Known older = new Known(1, "test", false, 3, Map.of(), Set.of(), 4);
-    Known newer = new Known(2, "test", false, 6, Map.of(), Set.of(), 5);
-    Known founded = new Known(2, "test", true, 6, Map.of(), Set.of(), 5);
+    PeerView older = new PeerView(1, "test", false, 3, Map.of(), Set.of(), 4);
+    PeerView newer = new PeerView(2, "test", false, 6, Map.of(), Set.of(), 5);
+    PeerView founded = new PeerView(2, "test", true, 6, Map.of(), Set.of(), 5);
 
     assertThat(StartupCheck.foundingCount(config, List.of())).isEqualTo(7);
     assertThat(StartupCheck.foundingCount(config, List.of(newer, older))).isEqualTo(3);
@@ -108,7 +108,7 @@ class StartupCheckTest {
         0);
   }
 
-  private void assertRefused(
+  private void assertRejected(
       String message, String clusterId, boolean join, boolean raftGroupsGiven) {
     NodeConfig config = config(clusterId, join, raftGroupsGiven);
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Retention on every replica, with default segment settings and default node limits. */
 class TopicRetentionTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(60);
 
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
 
@@ -31,7 +31,7 @@ class TopicRetentionTest {
     TestClients.produce(CLUSTER.addresses(), "idle", 0, Collections.nCopies(100, "a"));
 
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .until(() -> logs("idle").stream().allMatch(log -> log.logStartOffset() == 100));
     assertThat(logs("idle")).allMatch(log -> log.segmentCount() == 0);
   }
@@ -42,7 +42,7 @@ class TopicRetentionTest {
 
     try (Producer producer = Producer.open(TestClients.config(CLUSTER.addresses()))) {
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_MAX)
           .until(
               () -> {
                 producer.send(TestClients.record("trickle", 0, "a")).join();
@@ -68,7 +68,7 @@ class TopicRetentionTest {
     }
 
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .untilAsserted(
             () -> {
               List<PartitionLog> logs = logs("sized");
@@ -84,7 +84,7 @@ class TopicRetentionTest {
     try (Admin admin = Admin.open(TestClients.config(CLUSTER.addresses()))) {
       admin.createTopic(name, 1, settings);
     }
-    await().atMost(PATIENCE).until(() -> logs(name).size() == CLUSTER.nodes().size());
+    await().atMost(WAIT_MAX).until(() -> logs(name).size() == CLUSTER.nodes().size());
   }
 
   /** The replicas of the topic's only partition that exist so far. */

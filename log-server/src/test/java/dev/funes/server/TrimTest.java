@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class TrimTest {
   private static final int PARTITIONS = 3;
   private static final int RECORDS = 10;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(60);
   private static final TrimPosition END = TrimPosition.newBuilder().setEnd(true).build();
   private static final Set<Status.Code> TRANSIENT =
       Set.of(Status.Code.UNAVAILABLE, Status.Code.UNKNOWN);
@@ -150,7 +150,7 @@ class TrimTest {
         ManagedChannelBuilder.forTarget(CLUSTER.address(node)).usePlaintext().build();
     try {
       return await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_MAX)
           .ignoreExceptionsMatching(e -> TRANSIENT.contains(Status.fromThrowable(e).getCode()))
           .until(
               () -> TopicServiceGrpc.newBlockingStub(channel).trimTopic(request.build()), _ -> true)
@@ -173,7 +173,7 @@ class TrimTest {
     for (int node = 1; node <= 3; node++) {
       try (Admin through = Admin.open(TestClients.config(CLUSTER.address(node)))) {
         await()
-            .atMost(PATIENCE)
+            .atMost(WAIT_MAX)
             .untilAsserted(
                 () -> assertThat(startOffsets(through)).containsExactly(first, second, third));
       }

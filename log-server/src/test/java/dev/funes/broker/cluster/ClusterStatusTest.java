@@ -33,10 +33,10 @@ class ClusterStatusTest {
       ClusterStatus status = new ClusterStatus(replica, nodeStatus(replica), peers);
       await()
           .atMost(Duration.ofSeconds(60))
-          .untilAsserted(() -> assertThat(status.merge(answers(0)).getProblemsList()).isEmpty());
+          .untilAsserted(() -> assertThat(status.merge(responses(0)).getProblemsList()).isEmpty());
 
-      int follower = follower(status.merge(answers(0)));
-      DescribeClusterResponse described = status.merge(answers(follower));
+      int follower = follower(status.merge(responses(0)));
+      DescribeClusterResponse described = status.merge(responses(follower));
 
       assertThat(described.getHealthy()).isFalse();
       assertThat(described.getProblemsList())
@@ -50,22 +50,22 @@ class ClusterStatusTest {
   }
 
   /** Returns the status of each node, omitting the Raft group from that of one node. */
-  private static Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> answers(
+  private static Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> responses(
       int without) {
-    Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> answers = new TreeMap<>();
+    Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> responses = new TreeMap<>();
     for (FunesNode node : CLUSTER.nodes()) {
-      DescribeClusterResponse.Builder said = nodeStatus(node.replica()).describe().toBuilder();
+      DescribeClusterResponse.Builder response = nodeStatus(node.replica()).describe().toBuilder();
       NodeId id = node.config().self();
       if (id.value() == without) {
-        for (int i = said.getRaftGroupsCount() - 1; i >= 0; i--) {
-          if (said.getRaftGroups(i).getRaftGroup() == RAFT_GROUP) {
-            said.removeRaftGroups(i);
+        for (int i = response.getRaftGroupsCount() - 1; i >= 0; i--) {
+          if (response.getRaftGroups(i).getRaftGroup() == RAFT_GROUP) {
+            response.removeRaftGroups(i);
           }
         }
       }
-      answers.put(id, CompletableFuture.completedFuture(Optional.of(said.build())));
+      responses.put(id, CompletableFuture.completedFuture(Optional.of(response.build())));
     }
-    return answers;
+    return responses;
   }
 
   private static int follower(DescribeClusterResponse cluster) {

@@ -1,6 +1,6 @@
 package dev.funes.server.access;
 
-import static dev.funes.server.access.SecureClients.PATIENCE;
+import static dev.funes.server.access.SecureClients.WAIT_MAX;
 import static dev.funes.server.access.SecureClients.denial;
 import static dev.funes.server.access.SecureClients.record;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,7 +34,7 @@ final class ActivityAccessTest {
       denial(() -> producer.send(record("open")).join());
       ActivityAdmin all = clients.admin().activity();
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_MAX)
           .untilAsserted(
               () -> {
                 assertThat(all.clusterHistory(0).series("lagRecords")).endsWith(4.0);

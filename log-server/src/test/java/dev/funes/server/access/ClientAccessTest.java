@@ -1,6 +1,6 @@
 package dev.funes.server.access;
 
-import static dev.funes.server.access.SecureClients.PATIENCE;
+import static dev.funes.server.access.SecureClients.WAIT_MAX;
 import static dev.funes.server.access.SecureClients.denial;
 import static dev.funes.server.access.SecureClients.record;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -73,7 +73,7 @@ final class ClientAccessTest {
     }
     try (Consumer consumer = Consumer.open(clients.config("writer"), null)) {
       consumer.assign(List.of(new TopicPartition("orders", 0)));
-      assertThat(denial(() -> consumer.poll(PATIENCE)))
+      assertThat(denial(() -> consumer.poll(WAIT_MAX)))
           .contains("user writer has no READ permission on topic orders");
     }
   }
@@ -84,7 +84,7 @@ final class ClientAccessTest {
     ClientConfig config = clients.config("reader");
     try (Consumer consumer = Consumer.open(config, "readers")) {
       consumer.subscribe(Subscription.to("app.open"));
-      assertThat(consumer.poll(PATIENCE)).hasSize(1);
+      assertThat(consumer.poll(WAIT_MAX)).hasSize(1);
       consumer.commit();
     }
     try (Admin reader = Admin.open(config);
@@ -113,9 +113,9 @@ final class ClientAccessTest {
     clients.grant("answerer", "READ topic ask", "WRITE topic ask.*", "READ group ask*");
     try (Replier replier = Replier.open(clients.config("answerer"), "ask", _ -> new byte[7]);
         Requester requester = Requester.open(clients.config("asker"))) {
-      CompletableFuture<Reply> reply = requester.request("ask", null, new byte[1], PATIENCE);
+      CompletableFuture<Reply> reply = requester.request("ask", null, new byte[1], WAIT_MAX);
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_MAX)
           .until(
               () -> admin.listTopics().stream().anyMatch(each -> each.name().startsWith("ask.")));
       Thread thread = Thread.ofPlatform().start(replier::run);
@@ -159,7 +159,7 @@ final class ClientAccessTest {
             join.formatted("app.open"));
     assertThat(heir.next()).contains("joined");
     assertThat(heir.next()).contains("UNKNOWN_MEMBER").doesNotContain("app.secret");
-    await().atMost(PATIENCE).until(() -> admin.describeGroup("heirs").members().isEmpty());
+    await().atMost(WAIT_MAX).until(() -> admin.describeGroup("heirs").members().isEmpty());
   }
 
   @Test
@@ -171,7 +171,7 @@ final class ClientAccessTest {
       denial(
           () -> {
             consumer.subscribe(Subscription.to("app.open"));
-            consumer.awaitJoined(PATIENCE);
+            consumer.awaitJoined(WAIT_MAX);
           });
       denial(() -> intruder.commitOffsets("theirs", List.of(CommittedOffset.of(OPEN, 0))));
       denial(() -> intruder.deleteGroup("theirs"));
@@ -286,7 +286,7 @@ final class ClientAccessTest {
 
     Path log = Objects.requireNonNull(CLUSTER.node(1).config().security()).auditLog();
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .until(
             () ->
                 Files.readAllLines(log).stream()
@@ -320,7 +320,7 @@ final class ClientAccessTest {
   private static void awaitAssignment(Consumer consumer, TopicPartition... partitions) {
     await()
         .pollInSameThread()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .untilAsserted(
             () -> {
               var _ = consumer.poll(Duration.ofMillis(10));

@@ -1,6 +1,6 @@
 package dev.funes.server.access;
 
-import static dev.funes.server.access.SecureClients.PATIENCE;
+import static dev.funes.server.access.SecureClients.WAIT_MAX;
 import static dev.funes.server.access.SecureClients.denial;
 import static dev.funes.server.access.SecureClients.record;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -76,7 +76,7 @@ final class ForwardedAccessTest {
         app.createTopic(name, 4, TopicSettings.DEFAULTS);
         // A description lacks the offsets of a leader that responds late.
         await()
-            .atMost(PATIENCE)
+            .atMost(WAIT_MAX)
             .untilAsserted(
                 () ->
                     assertThat(app.describeTopic(name).partitions())
@@ -123,7 +123,7 @@ final class ForwardedAccessTest {
       calls.end("writer", producer, true);
 
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_MAX)
           .until(
               () ->
                   Stream.of(0, 1)
@@ -167,7 +167,7 @@ final class ForwardedAccessTest {
                   .as(user)
                   .allSatisfy(each -> assertThat(each.end()).startsWith(code));
               await()
-                  .atMost(PATIENCE)
+                  .atMost(WAIT_MAX)
                   .until(() -> clients.admin().describeGroup(user).members().isEmpty());
             });
     assertThat(streams.get("untouched")).allMatch(RawStream::isOpen);
@@ -180,13 +180,13 @@ final class ForwardedAccessTest {
     try (Consumer consumer = Consumer.open(clients.config("java"), "java");
         Producer producer = Producer.open(clients.config("java"))) {
       consumer.subscribe(Subscription.to("orders"));
-      assertThat(consumer.poll(PATIENCE)).hasSize(1);
+      assertThat(consumer.poll(WAIT_MAX)).hasSize(1);
       consumer.commit();
       producer.send(record("written")).join();
 
       clients.revokeAll("java");
 
-      denial(() -> consumer.poll(PATIENCE));
+      denial(() -> consumer.poll(WAIT_MAX));
       denial(() -> producer.send(record("written")).join());
     }
   }

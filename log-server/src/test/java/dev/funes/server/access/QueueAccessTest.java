@@ -123,7 +123,7 @@ final class QueueAccessTest {
 
     Path log = Objects.requireNonNull(CLUSTER.node(1).config().security()).auditLog();
     await()
-        .atMost(SecureClients.PATIENCE)
+        .atMost(SecureClients.WAIT_MAX)
         .untilAsserted(
             () ->
                 assertThat(Files.readAllLines(log))

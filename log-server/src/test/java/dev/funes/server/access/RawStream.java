@@ -72,7 +72,7 @@ final class RawStream extends ClientCall.Listener<Message> {
     await()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(2))
-        .atMost(SecureClients.PATIENCE)
+        .atMost(SecureClients.WAIT_MAX)
         .until(() -> !responses.isEmpty() || status.isDone());
     Message response = responses.poll();
     return response == null ? end() : response.toString();
@@ -80,7 +80,7 @@ final class RawStream extends ClientCall.Listener<Message> {
 
   /** Waits for the end of the call, and returns its code and description. */
   String end() {
-    Status end = status.orTimeout(SecureClients.PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+    Status end = status.orTimeout(SecureClients.WAIT_MAX.toSeconds(), TimeUnit.SECONDS).join();
     return end.getCode() + ": " + end.getDescription();
   }
 

@@ -184,7 +184,7 @@ final class SchemaRegistryTest {
 
     Path log = CLUSTER.node(1).config().security().auditLog();
     await()
-        .atMost(SecureClients.PATIENCE)
+        .atMost(SecureClients.WAIT_MAX)
         .untilAsserted(
             () ->
                 assertThat(log)

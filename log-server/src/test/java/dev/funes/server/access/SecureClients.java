@@ -38,7 +38,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** Connects to a secure cluster as any user, and changes its access rules. */
 final class SecureClients implements AutoCloseable {
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration WAIT_MAX = Duration.ofSeconds(60);
 
   private final FunesCluster cluster;
   private final Map<String, ManagedChannel> channels = new HashMap<>();
@@ -48,7 +48,7 @@ final class SecureClients implements AutoCloseable {
     this.cluster = cluster;
     this.admin = Admin.open(config("admin"));
     cluster.awaitPreferredLeaders();
-    await().atMost(PATIENCE).until(this::isSettled);
+    await().atMost(WAIT_MAX).until(this::isSettled);
   }
 
   /** Calls without the Java client are not retried, so leadership must no longer move. */

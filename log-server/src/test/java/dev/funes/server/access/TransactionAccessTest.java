@@ -67,7 +67,7 @@ final class TransactionAccessTest {
 
     as("alice").end("alice-1", producer, true);
     await()
-        .atMost(SecureClients.PATIENCE)
+        .atMost(SecureClients.WAIT_MAX)
         .untilAsserted(
             () -> assertThat(as("alice").read("orders", 0)).contains("open").doesNotContain("x"));
   }
@@ -122,7 +122,7 @@ final class TransactionAccessTest {
 
     Path log = CLUSTER.node(1).replica().dataDirectory().resolve("audit/audit.log");
     await()
-        .atMost(SecureClients.PATIENCE)
+        .atMost(SecureClients.WAIT_MAX)
         .untilAsserted(
             () ->
                 assertThat(Files.readAllLines(log))

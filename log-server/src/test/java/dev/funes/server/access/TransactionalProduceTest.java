@@ -1,6 +1,6 @@
 package dev.funes.server.access;
 
-import static dev.funes.server.access.SecureClients.PATIENCE;
+import static dev.funes.server.access.SecureClients.WAIT_MAX;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -248,7 +248,7 @@ final class TransactionalProduceTest {
   }
 
   private static ConditionFactory patiently() {
-    return await().pollDelay(Duration.ZERO).atMost(PATIENCE);
+    return await().pollDelay(Duration.ZERO).atMost(WAIT_MAX);
   }
 
   private static PartitionLog log(String topic, int partition) {

@@ -59,7 +59,7 @@ final class AuthenticationTest {
 
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withTokens(TOKENS);
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration WAIT_MAX = Duration.ofMinutes(1);
   private static final String WRONG_PASSWORD = "the user name or password is wrong";
   private static final ServedRpc LIST_TOPICS =
       new ServedRpc("funes.v1.TopicService/ListTopics", Map.of());
@@ -177,7 +177,7 @@ final class AuthenticationTest {
 
     TestTokens.publish(TOKENS.keys(), KEY);
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .until(() -> listTopics(noCertificate, token).getCode() == Code.UNAUTHENTICATED);
   }
 
@@ -206,7 +206,7 @@ final class AuthenticationTest {
     assertThat(listTopics(noCertificate, basic("last:planted-secret")).isOk()).isFalse();
 
     Path log = CLUSTER.node(1).config().data().resolve("audit/audit.log");
-    await().atMost(PATIENCE).until(() -> Files.readString(log).contains("\"last\""));
+    await().atMost(WAIT_MAX).until(() -> Files.readString(log).contains("\"last\""));
     assertThat(Files.readAllLines(log))
         .noneMatch(line -> line.contains("planted-secret"))
         .filteredOn(line -> line.contains("\"once\"") && line.contains("Basic"))

@@ -86,7 +86,7 @@ class BadInputTest {
   }
 
   @Test
-  void appendingWhereThePartitionDoesNotEnd() throws InterruptedException {
+  void appendingAtAnUnexpectedOffset() throws InterruptedException {
     long before = end();
     try (ProduceCalls calls = new ProduceCalls(channel)) {
       assertError(
@@ -144,7 +144,7 @@ class BadInputTest {
   }
 
   @Test
-  void damagedBatches() throws InterruptedException {
+  void corruptBatches() throws InterruptedException {
     long before = end();
     try (ProduceCalls calls = new ProduceCalls(channel)) {
       assertError(calls.ask(changed(17, 1)), ErrorCode.CORRUPT_BATCH, "batch.crc");
@@ -245,7 +245,7 @@ class BadInputTest {
   }
 
   @Test
-  void fetchingWhatRetentionTook() throws Exception {
+  void fetchingBelowTheLogStartOffset() throws Exception {
     var topics = TopicServiceGrpc.newBlockingStub(channel);
     TopicSettings small = TopicSettings.newBuilder().setSegmentBytes(1 << 20).build();
     long id =
@@ -275,7 +275,7 @@ class BadInputTest {
   }
 
   @Test
-  void aReaderOfATopicThatIsDeletedIsTold() {
+  void aReaderOfADeletedTopicIsNotified() {
     var topics = TopicServiceGrpc.newBlockingStub(channel);
     var _ = topics.createTopic(create("doomed").build());
     Iterator<FetchResponse> responses =

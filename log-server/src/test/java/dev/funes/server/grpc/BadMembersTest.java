@@ -73,23 +73,23 @@ class BadMembersTest {
   @Test
   void joining() throws InterruptedException {
     for (String name : List.of("", "a\nb", "x".repeat(1_025), "é".repeat(513))) {
-      assertRefused(group(name, TOPIC), "group");
+      assertRejected(group(name, TOPIC), "group");
     }
-    assertRefused(group("bad"), "topics");
-    assertRefused(group("bad", TOPIC, "a/b"), "topics[1]");
-    assertRefused(group("bad").addAllTopics(Collections.nCopies(1_001, TOPIC)), "topics");
-    assertRefused(group("bad").setTopicPattern("("), "topic_pattern");
-    assertRefused(group("bad").setTopicPattern("x".repeat(1_001)), "topic_pattern");
-    assertRefused(group("bad").setTopicPattern("((a{1000}){1000}){1000}"), "topic_pattern");
-    assertRefused(group("bad", TOPIC).setInstanceId("x".repeat(250)), "instance_id");
-    assertRefused(group("bad", TOPIC).setInstanceId("a\u001b[2J"), "instance_id");
-    assertRefused(group("bad", TOPIC).setClientId("x".repeat(250)), "client_id");
-    assertRefused(group("bad", TOPIC).setZone("a\nb"), "zone");
-    assertRefused(group("bad", TOPIC).setMemberId("x".repeat(101)), "member_id");
-    assertRefused(group("bad", TOPIC).setAssignorValue(9), "assignor");
-    assertRefused(group("bad", TOPIC).setSessionTimeoutMillis(999), "session_timeout_millis");
-    assertRefused(group("bad", TOPIC).setSessionTimeoutMillis(-1), "session_timeout_millis");
-    assertRefused(
+    assertRejected(group("bad"), "topics");
+    assertRejected(group("bad", TOPIC, "a/b"), "topics[1]");
+    assertRejected(group("bad").addAllTopics(Collections.nCopies(1_001, TOPIC)), "topics");
+    assertRejected(group("bad").setTopicPattern("("), "topic_pattern");
+    assertRejected(group("bad").setTopicPattern("x".repeat(1_001)), "topic_pattern");
+    assertRejected(group("bad").setTopicPattern("((a{1000}){1000}){1000}"), "topic_pattern");
+    assertRejected(group("bad", TOPIC).setInstanceId("x".repeat(250)), "instance_id");
+    assertRejected(group("bad", TOPIC).setInstanceId("a\u001b[2J"), "instance_id");
+    assertRejected(group("bad", TOPIC).setClientId("x".repeat(250)), "client_id");
+    assertRejected(group("bad", TOPIC).setZone("a\nb"), "zone");
+    assertRejected(group("bad", TOPIC).setMemberId("x".repeat(101)), "member_id");
+    assertRejected(group("bad", TOPIC).setAssignorValue(9), "assignor");
+    assertRejected(group("bad", TOPIC).setSessionTimeoutMillis(999), "session_timeout_millis");
+    assertRejected(group("bad", TOPIC).setSessionTimeoutMillis(-1), "session_timeout_millis");
+    assertRejected(
         group("bad", TOPIC).setRebalanceTimeoutMillis(3_600_001), "rebalance_timeout_millis");
     assertThatThrownBy(() -> describe("bad"))
         .satisfies(
@@ -103,7 +103,7 @@ class BadMembersTest {
   }
 
   @Test
-  void whatDoesNotBeginWithJoin() throws InterruptedException {
+  void aStreamThatDoesNotStartWithJoin() throws InterruptedException {
     RawMember early = RawMember.open(channel);
     early.send(MemberRequest.newBuilder().setHeartbeat(Heartbeat.getDefaultInstance()));
     assertInvalid(early.end(), "request");
@@ -142,7 +142,7 @@ class BadMembersTest {
   }
 
   @Test
-  void releasingWhatIsNotHeld() throws InterruptedException {
+  void releasingAnUnassignedPartition() throws InterruptedException {
     RawMember member = join(channel, group("releases", TOPIC));
     Assignment held = member.settle(2);
     member.send(
@@ -196,7 +196,7 @@ class BadMembersTest {
             .describeGroup(DescribeGroupRequest.newBuilder().setGroup(group).build());
   }
 
-  private void assertRefused(JoinGroup.Builder join, String field) throws InterruptedException {
+  private void assertRejected(JoinGroup.Builder join, String field) throws InterruptedException {
     RawMember member = RawMember.open(channel);
     member.send(join);
     assertInvalid(member.end(), field);

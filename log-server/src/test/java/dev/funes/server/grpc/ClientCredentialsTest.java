@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What the Java client does when its credentials are rejected, expire or are renewed. */
 class ClientCredentialsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(60);
   private static final ECKey KEY = TestTokens.newKey("current");
 
   @RegisterExtension
@@ -42,7 +42,7 @@ class ClientCredentialsTest {
     return ClientConfig.builder()
         .servers(CLUSTER.addresses())
         .tls(CLUSTER.caFile())
-        .requestTimeout(PATIENCE)
+        .requestTimeout(WAIT_MAX)
         .offsetReset(OffsetReset.START);
   }
 
@@ -76,7 +76,7 @@ class ClientCredentialsTest {
   }
 
   private static void pollUntilFailure(Consumer consumer) {
-    await().atMost(PATIENCE).pollInSameThread().until(() -> consumer.poll(PATIENCE).size() < 0);
+    await().atMost(WAIT_MAX).pollInSameThread().until(() -> consumer.poll(WAIT_MAX).size() < 0);
   }
 
   @Test
@@ -142,7 +142,7 @@ class ClientCredentialsTest {
           () -> {
             sent.add(send(producer, "renewed"));
             await()
-                .atMost(PATIENCE)
+                .atMost(WAIT_MAX)
                 .pollDelay(Duration.ZERO)
                 .pollInSameThread()
                 .until(
@@ -168,7 +168,7 @@ class ClientCredentialsTest {
           ErrorCode.UNAUTHENTICATED,
           () ->
               await()
-                  .atMost(PATIENCE)
+                  .atMost(WAIT_MAX)
                   .pollInSameThread()
                   .until(() -> send(producer, "renewed") < 0));
       assertFails(ErrorCode.UNAUTHENTICATED, () -> send(producer, "renewed"));

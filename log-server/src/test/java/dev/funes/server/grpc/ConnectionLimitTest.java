@@ -39,16 +39,16 @@ class ConnectionLimitTest {
   }
 
   @Test
-  void callsOnOneMoreAreRefusedWithADelayUntilThereIsAPlace() {
+  void anExtraConnectionGetsARetryDelayUntilASlotIsFree() {
     ManagedChannel first = connect(1);
     awaitServed(first);
     ManagedChannel second = connect(1);
 
-    StatusRuntimeException refused =
+    StatusRuntimeException rejected =
         catchThrowableOfType(StatusRuntimeException.class, () -> call(second));
 
-    assertThat(refused.getStatus().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
-    Error error = Objects.requireNonNull(ErrorMapping.detail(refused));
+    assertThat(rejected.getStatus().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
+    Error error = Objects.requireNonNull(ErrorMapping.detail(rejected));
     assertThat(error.getCode()).isEqualTo(ErrorCode.RETRY);
     assertThat(error.getRetryAfterMillis()).isPositive();
     assertThat(error.getField()).isEqualTo("connections-max");
@@ -69,7 +69,7 @@ class ConnectionLimitTest {
   }
 
   @Test
-  void nodesPassOnToEachOtherWhateverThePlacesOfClients() throws InterruptedException {
+  void forwardingIsExemptFromTheClientLimit() throws InterruptedException {
     ManagedChannel channel = connect(1);
     awaitServed(channel);
     awaitServed(connect(2));

@@ -98,7 +98,7 @@ class CoordinatorChangeTest {
   }
 
   @Test
-  void whoDoesNotComeToTheNextCoordinatorIsGoneInTime() throws InterruptedException {
+  void aMemberThatDoesNotRejoinTheNewCoordinatorExpires() throws InterruptedException {
     int coordinator = coordinator();
     RawMember first = join(channel(coordinator), subscribed().setSessionTimeoutMillis(2_000));
     first.settle(6);
@@ -111,7 +111,7 @@ class CoordinatorChangeTest {
   }
 
   @Test
-  void anyNodeAnswersAndOnlyTheCoordinatorTakesMembers() throws InterruptedException {
+  void anyNodeRespondsButOnlyTheCoordinatorAcceptsMembers() throws InterruptedException {
     int coordinator = coordinator();
     RawMember member = join(channel(coordinator), subscribed());
     member.settle(6);
@@ -144,7 +144,7 @@ class CoordinatorChangeTest {
   }
 
   @Test
-  void aCoordinatorThatIsDeposedSendsItsMembersAway() throws InterruptedException {
+  void aDeposedCoordinatorDisconnectsItsMembers() throws InterruptedException {
     int coordinator = coordinator();
     RawMember member = join(channel(coordinator), subscribed());
     Assignment held = member.settle(6);

@@ -99,7 +99,7 @@ class FilteredFetchTest {
   }
 
   @Test
-  void aFilterThatNeverMatchesTellsHowFarItIs() throws InterruptedException {
+  void aFilterThatNeverMatchesReportsProgress() throws InterruptedException {
     create("never", 1);
     for (int batch = 0; batch < 8; batch++) {
       append("never", 0, Compression.NONE, 100, i -> "x".repeat(10_000));
@@ -114,7 +114,7 @@ class FilteredFetchTest {
   }
 
   @Test
-  void aBatchThatIsLargeWhenDecodedIsLookedAtInPieces() throws InterruptedException {
+  void aLargeDecodedBatchIsScannedInChunks() throws InterruptedException {
     create("dense", 1);
     append("dense", 0, Compression.ZSTD, 1_400, i -> "x".repeat(10_000));
 
@@ -126,7 +126,7 @@ class FilteredFetchTest {
   }
 
   @Test
-  void followingGoesOnWithWhatComesAndMatches() throws InterruptedException {
+  void followingDeliversNewMatches() throws InterruptedException {
     create("followed", 1);
     append("followed", 0, Compression.NONE, 3, i -> "old");
     Iterator<FetchResponse> responses =
@@ -146,7 +146,7 @@ class FilteredFetchTest {
   }
 
   @Test
-  void itBeginsAndStopsWhereItShall() throws InterruptedException {
+  void respectsTheStartAndEndOffsets() throws InterruptedException {
     create("part", 1);
     append("part", 0, Compression.LZ4, 100, i -> "v");
     FetchRequest.Builder request =
@@ -161,7 +161,7 @@ class FilteredFetchTest {
   }
 
   @Test
-  void largeValuesThatAreNoJsonMatchNothing() throws InterruptedException {
+  void largeNonJsonValuesMatchNothing() throws InterruptedException {
     create("large", 1);
     append("large", 0, Compression.NONE, 1, i -> "[".repeat(900_000));
     append("large", 0, Compression.NONE, 1, i -> "{\"a\":[" + "1,".repeat(400_000) + "1]}");
@@ -190,7 +190,7 @@ class FilteredFetchTest {
   }
 
   @Test
-  void whatComesBeforeADamagedBatchIsStillSent() throws Exception {
+  void recordsBeforeACorruptBatchAreSent() throws Exception {
     create("damaged", 1);
     append("damaged", 0, Compression.NONE, 10, i -> "sound");
     long sound = logBytes("damaged");

@@ -38,7 +38,7 @@ class FollowerFetchTest {
   }
 
   @Test
-  void allButTheLeaderSayThatTheyFollow() throws InterruptedException {
+  void onlyFollowersSetTheFollowerFlag() throws InterruptedException {
     TestTopics.create(channels.getFirst(), "t", 1);
     try (ProduceCalls produce = new ProduceCalls(channels.getFirst())) {
       ProduceResponse response = produce.ask(ProduceCalls.plain("t", 0, "hello"));

@@ -177,7 +177,7 @@ class GroupServiceTest {
   }
 
   @Test
-  void whoIsSilentOrDoesNotReleaseIsSentAway() throws InterruptedException {
+  void aMemberThatIsSilentOrDoesNotReleaseIsRemoved() throws InterruptedException {
     RawMember broken = join(channel, group(group, topic).setSessionTimeoutMillis(1_000));
     broken.settle(4);
     RawMember stubborn =

@@ -77,7 +77,7 @@ class HostileConnectionTest {
   }
 
   @Test
-  void malformedProtobufIsRefusedAndTheConnectionLives() {
+  void malformedProtobufIsRejectedAndTheConnectionLives() {
     MethodDescriptor<byte[], byte[]> createTopic = raw(TopicServiceGrpc.getCreateTopicMethod());
 
     assertThatThrownBy(
@@ -95,19 +95,19 @@ class HostileConnectionTest {
 
   @Test
   void describesItselfByReflection() throws Exception {
-    CompletableFuture<ServerReflectionResponse> answer = new CompletableFuture<>();
+    CompletableFuture<ServerReflectionResponse> response = new CompletableFuture<>();
     StreamObserver<ServerReflectionRequest> requests =
         ServerReflectionGrpc.newStub(channel)
             .serverReflectionInfo(
                 new StreamObserver<>() {
                   @Override
                   public void onNext(ServerReflectionResponse value) {
-                    answer.complete(value);
+                    response.complete(value);
                   }
 
                   @Override
                   public void onError(Throwable failure) {
-                    answer.completeExceptionally(failure);
+                    response.completeExceptionally(failure);
                   }
 
                   @Override
@@ -115,7 +115,7 @@ class HostileConnectionTest {
                 });
     requests.onNext(ServerReflectionRequest.newBuilder().setListServices("").build());
 
-    assertThat(answer.get(20, TimeUnit.SECONDS).getListServicesResponse().getServiceList())
+    assertThat(response.get(20, TimeUnit.SECONDS).getListServicesResponse().getServiceList())
         .extracting(service -> service.getName())
         .contains("funes.v1.LogService", "funes.v1.ClusterService", "grpc.health.v1.Health");
     requests.onCompleted();

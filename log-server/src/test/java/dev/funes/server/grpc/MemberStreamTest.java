@@ -48,12 +48,12 @@ class MemberStreamTest {
     assertThat(first.commit(topic, 3, 0, all.getGeneration()).hasError()).isFalse();
 
     RawMember second = join(channel, group(group, topic));
-    Assignment told = first.assignment();
-    assertThat(told.getPartitionsCount()).isEqualTo(3);
-    assertThat(told.getRevokedCount()).isEqualTo(3);
-    assertThat(told.getGeneration()).isGreaterThan(all.getGeneration());
+    Assignment revoking = first.assignment();
+    assertThat(revoking.getPartitionsCount()).isEqualTo(3);
+    assertThat(revoking.getRevokedCount()).isEqualTo(3);
+    assertThat(revoking.getGeneration()).isGreaterThan(all.getGeneration());
     assertThat(second.assignment().getPartitionsCount()).isZero();
-    first.release(told);
+    first.release(revoking);
     Assignment kept = first.settle(3);
     Assignment given = second.settle(3);
     assertThat(names(kept)).doesNotContainAnyElementsOf(names(given));
@@ -69,7 +69,7 @@ class MemberStreamTest {
   }
 
   @Test
-  void aBrokenStreamIsForgiven() throws InterruptedException {
+  void aMemberKeepsItsAssignmentAfterReconnecting() throws InterruptedException {
     RawMember first = join(channel, group(group, topic));
     Assignment before = first.settle(6);
     first.close();

@@ -71,27 +71,28 @@ class OffsetBadInputTest {
 
   @Test
   void resets() {
-    refused(reset(), ErrorCode.INVALID_ARGUMENT, "to");
-    refused(reset().setStart(false), ErrorCode.INVALID_ARGUMENT, "to");
-    refused(reset().setUndo(false), ErrorCode.INVALID_ARGUMENT, "to");
-    refused(reset().setOffset(-1), ErrorCode.INVALID_ARGUMENT, "to");
-    refused(reset().setTimestampMillis(-1), ErrorCode.INVALID_ARGUMENT, "to");
-    refused(reset().setUndo(true), ErrorCode.NOTHING_TO_UNDO, "");
-    refused(reset().setUndo(true).setGroup("nobody"), ErrorCode.UNKNOWN_GROUP, "group");
-    refused(reset().setStart(true).setGroup("nobody"), ErrorCode.UNKNOWN_GROUP, "group");
+    assertRejected(reset(), ErrorCode.INVALID_ARGUMENT, "to");
+    assertRejected(reset().setStart(false), ErrorCode.INVALID_ARGUMENT, "to");
+    assertRejected(reset().setUndo(false), ErrorCode.INVALID_ARGUMENT, "to");
+    assertRejected(reset().setOffset(-1), ErrorCode.INVALID_ARGUMENT, "to");
+    assertRejected(reset().setTimestampMillis(-1), ErrorCode.INVALID_ARGUMENT, "to");
+    assertRejected(reset().setUndo(true), ErrorCode.NOTHING_TO_UNDO, "");
+    assertRejected(reset().setUndo(true).setGroup("nobody"), ErrorCode.UNKNOWN_GROUP, "group");
+    assertRejected(reset().setStart(true).setGroup("nobody"), ErrorCode.UNKNOWN_GROUP, "group");
     for (String name : List.of("", "a\u0000b", "x".repeat(1_025))) {
-      refused(reset().setStart(true).setGroup(name), ErrorCode.INVALID_ARGUMENT, "group");
+      assertRejected(reset().setStart(true).setGroup(name), ErrorCode.INVALID_ARGUMENT, "group");
     }
     for (String name : BAD_NAMES) {
-      refused(reset().setBookmark(name), ErrorCode.INVALID_ARGUMENT, "bookmark");
+      assertRejected(reset().setBookmark(name), ErrorCode.INVALID_ARGUMENT, "bookmark");
     }
-    refused(reset().setBookmark("none"), ErrorCode.UNKNOWN_BOOKMARK, "bookmark");
-    refused(reset().setStart(true).addTopics(topic("nowhere")), ErrorCode.UNKNOWN_TOPIC, "topic");
-    refused(
+    assertRejected(reset().setBookmark("none"), ErrorCode.UNKNOWN_BOOKMARK, "bookmark");
+    assertRejected(
+        reset().setStart(true).addTopics(topic("nowhere")), ErrorCode.UNKNOWN_TOPIC, "topic");
+    assertRejected(
         reset().setStart(true).addTopics(topic("t").addPartitions(2)),
         ErrorCode.UNKNOWN_PARTITION,
         "partition");
-    refused(
+    assertRejected(
         reset().setShiftBy(1).addTopics(topic("t").addPartitions(1)),
         ErrorCode.INVALID_ARGUMENT,
         "shift_by");
@@ -100,55 +101,61 @@ class OffsetBadInputTest {
             OffsetCause.OFFSET_CAUSE_COMMIT,
             OffsetCause.OFFSET_CAUSE_UNDO,
             OffsetCause.OFFSET_CAUSE_DELETE)) {
-      refused(reset().setStart(true).setCause(cause), ErrorCode.INVALID_ARGUMENT, "cause");
+      assertRejected(reset().setStart(true).setCause(cause), ErrorCode.INVALID_ARGUMENT, "cause");
     }
-    refused(reset().setStart(true).setCauseValue(99), ErrorCode.INVALID_ARGUMENT, "cause");
-    refused(
+    assertRejected(reset().setStart(true).setCauseValue(99), ErrorCode.INVALID_ARGUMENT, "cause");
+    assertRejected(
         reset().setUndo(true).setCause(OffsetCause.OFFSET_CAUSE_IMPORT),
         ErrorCode.INVALID_ARGUMENT,
         "cause");
-    refused(reset().setUndo(true).addTopics(topic("t")), ErrorCode.INVALID_ARGUMENT, "topics");
+    assertRejected(
+        reset().setUndo(true).addTopics(topic("t")), ErrorCode.INVALID_ARGUMENT, "topics");
   }
 
   @Test
   void explicitTargets() {
-    refused(targets(), ErrorCode.INVALID_ARGUMENT, "targets");
-    refused(targets(target("nowhere", 0, 1)), ErrorCode.UNKNOWN_TOPIC, "topic");
-    refused(targets(target("a/b", 0, 1)), ErrorCode.INVALID_ARGUMENT, "topic");
-    refused(
+    assertRejected(targets(), ErrorCode.INVALID_ARGUMENT, "targets");
+    assertRejected(targets(target("nowhere", 0, 1)), ErrorCode.UNKNOWN_TOPIC, "topic");
+    assertRejected(targets(target("a/b", 0, 1)), ErrorCode.INVALID_ARGUMENT, "topic");
+    assertRejected(
         targets(target("t", 0, 0), target("t", 2, 1)), ErrorCode.UNKNOWN_PARTITION, "partition");
-    refused(targets(target("t", -1, 1)), ErrorCode.UNKNOWN_PARTITION, "partition");
-    refused(
+    assertRejected(targets(target("t", -1, 1)), ErrorCode.UNKNOWN_PARTITION, "partition");
+    assertRejected(
         targets(target("t", 0, 0), target("t", 1, -1)),
         ErrorCode.INVALID_ARGUMENT,
         "targets[1].offset");
-    refused(
+    assertRejected(
         targets(target("t", 0, 0), target("t", 0, 0)), ErrorCode.INVALID_ARGUMENT, "targets[1]");
-    refused(targets(target("t", 0, 0)).addTopics(topic("t")), ErrorCode.INVALID_ARGUMENT, "topics");
+    assertRejected(
+        targets(target("t", 0, 0)).addTopics(topic("t")), ErrorCode.INVALID_ARGUMENT, "topics");
     OffsetTarget[] tooMany = new OffsetTarget[20_001];
     Arrays.fill(tooMany, target("t", 0, 0));
-    refused(targets(tooMany), ErrorCode.INVALID_ARGUMENT, "targets");
+    assertRejected(targets(tooMany), ErrorCode.INVALID_ARGUMENT, "targets");
   }
 
   @Test
   void moments() {
-    refused(() -> offsets.fetchOffsets(fetch().setHistoryId(2).build()), "history_id");
-    refused(() -> offsets.fetchOffsets(fetch().setHistoryId(-1).build()), "history_id");
-    refused(() -> offsets.fetchOffsets(fetch().setTimestampMillis(-1).build()), "timestamp_millis");
-    refused(
+    assertRejected(() -> offsets.fetchOffsets(fetch().setHistoryId(2).build()), "history_id");
+    assertRejected(() -> offsets.fetchOffsets(fetch().setHistoryId(-1).build()), "history_id");
+    assertRejected(
+        () -> offsets.fetchOffsets(fetch().setTimestampMillis(-1).build()), "timestamp_millis");
+    assertRejected(
         () -> offsets.fetchOffsets(fetch().setBookmark("none").build()),
         ErrorCode.UNKNOWN_BOOKMARK,
         "bookmark");
-    refused(
+    assertRejected(
         () -> offsets.fetchOffsets(fetch().setGroup("nobody").setHistoryId(0).build()),
         ErrorCode.UNKNOWN_GROUP,
         "group");
     OffsetHistoryRequest.Builder history = OffsetHistoryRequest.newBuilder().setGroup(GROUP);
-    refused(() -> offsets.offsetHistory(history.clone().setCountMax(1_001).build()), "count_max");
-    refused(() -> offsets.offsetHistory(history.clone().setCountMax(-1).build()), "count_max");
-    refused(() -> offsets.offsetHistory(history.clone().setBeforeId(-1).build()), "before_id");
-    refused(() -> offsets.offsetHistory(history.clone().setGroup("a\nb").build()), "group");
-    refused(
+    assertRejected(
+        () -> offsets.offsetHistory(history.clone().setCountMax(1_001).build()), "count_max");
+    assertRejected(
+        () -> offsets.offsetHistory(history.clone().setCountMax(-1).build()), "count_max");
+    assertRejected(
+        () -> offsets.offsetHistory(history.clone().setBeforeId(-1).build()), "before_id");
+    assertRejected(() -> offsets.offsetHistory(history.clone().setGroup("a\nb").build()), "group");
+    assertRejected(
         () -> offsets.offsetHistory(history.clone().setGroup("nobody").build()),
         ErrorCode.UNKNOWN_GROUP,
         "group");
@@ -157,37 +164,37 @@ class OffsetBadInputTest {
   @Test
   void bookmarks() {
     for (String name : BAD_NAMES) {
-      refused(() -> offsets.putBookmark(put().setName(name).build()), "name");
-      refused(() -> offsets.deleteBookmark(delete().setName(name).build()), "name");
+      assertRejected(() -> offsets.putBookmark(put().setName(name).build()), "name");
+      assertRejected(() -> offsets.deleteBookmark(delete().setName(name).build()), "name");
     }
-    refused(
+    assertRejected(
         () -> offsets.putBookmark(put().setName("n").setGroup("nobody").build()),
         ErrorCode.UNKNOWN_GROUP,
         "group");
-    refused(
+    assertRejected(
         () -> offsets.deleteBookmark(delete().setName("n").build()),
         ErrorCode.UNKNOWN_BOOKMARK,
         "bookmark");
-    refused(
+    assertRejected(
         () -> offsets.deleteBookmark(delete().setName("n").setGroup("nobody").build()),
         ErrorCode.UNKNOWN_GROUP,
         "group");
-    refused(
+    assertRejected(
         () -> offsets.listBookmarks(ListBookmarksRequest.newBuilder().setGroup("nobody").build()),
         ErrorCode.UNKNOWN_GROUP,
         "group");
   }
 
-  private void refused(ResetOffsetsRequest.Builder request, ErrorCode code, String field) {
-    refused(() -> offsets.resetOffsets(request.build()), code, field);
-    refused(() -> offsets.resetOffsets(request.setDryRun(true).build()), code, field);
+  private void assertRejected(ResetOffsetsRequest.Builder request, ErrorCode code, String field) {
+    assertRejected(() -> offsets.resetOffsets(request.build()), code, field);
+    assertRejected(() -> offsets.resetOffsets(request.setDryRun(true).build()), code, field);
   }
 
-  private static void refused(Runnable call, String field) {
-    refused(call, ErrorCode.INVALID_ARGUMENT, field);
+  private static void assertRejected(Runnable call, String field) {
+    assertRejected(call, ErrorCode.INVALID_ARGUMENT, field);
   }
 
-  private static void refused(Runnable call, ErrorCode code, String field) {
+  private static void assertRejected(Runnable call, ErrorCode code, String field) {
     assertThatThrownBy(call::run)
         .isInstanceOfSatisfying(
             StatusRuntimeException.class,

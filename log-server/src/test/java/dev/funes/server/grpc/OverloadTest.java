@@ -80,13 +80,13 @@ class OverloadTest {
   }
 
   @Test
-  void producersThatSendFasterThanTheNodeTakesAreSlowedDownAndNotRefused() {
+  void fastProducersAreSlowedDownAndNotRejected() {
     create("flood");
     int producers = 20;
     int requests = 60;
     ByteBuffer batch = ProduceCalls.batchOf(100_000, 1);
     AtomicInteger appended = new AtomicInteger();
-    Queue<Object> refused = new ConcurrentLinkedQueue<>();
+    Queue<Object> rejected = new ConcurrentLinkedQueue<>();
     for (int i = 0; i < producers; i++) {
       StreamObserver<ProduceRequest> stream =
           LogServiceGrpc.newStub(connect())
@@ -97,13 +97,13 @@ class OverloadTest {
                       if (response.hasAppended()) {
                         appended.incrementAndGet();
                       } else {
-                        refused.add(response.getError());
+                        rejected.add(response.getError());
                       }
                     }
 
                     @Override
                     public void onError(Throwable failure) {
-                      refused.add(failure);
+                      rejected.add(failure);
                     }
 
                     @Override
@@ -118,14 +118,14 @@ class OverloadTest {
 
     await()
         .atMost(Duration.ofMinutes(2))
-        .until(() -> appended.get() + refused.size() >= producers * requests);
+        .until(() -> appended.get() + rejected.size() >= producers * requests);
 
-    assertThat(refused).isEmpty();
+    assertThat(rejected).isEmpty();
     assertThat(appended).hasValue(producers * requests);
   }
 
   @Test
-  void whatIsSmallInTheLogAndLargeWhenDecodedComesInPieces() throws InterruptedException {
+  void aHighlyCompressedBatchIsDeliveredInChunks() throws InterruptedException {
     create("dense");
     int count = 200_000;
     RecordBatchBuilder builder = new RecordBatchBuilder(Compression.ZSTD, 16 * MIB);
@@ -143,17 +143,17 @@ class OverloadTest {
     Iterator<FetchResponse> read = LogServiceGrpc.newBlockingStub(connect()).fetch(request.build());
 
     long next = 0;
-    int pieces = 0;
+    int chunks = 0;
     while (read.hasNext()) {
-      FetchResponse piece = read.next();
-      assertThat(piece.getSerializedSize()).isLessThan(2 * MIB);
-      pieces++;
-      for (Record record : piece.getRecords().getRecordsList()) {
+      FetchResponse chunk = read.next();
+      assertThat(chunk.getSerializedSize()).isLessThan(2 * MIB);
+      chunks++;
+      for (Record record : chunk.getRecords().getRecordsList()) {
         assertThat(record.getOffset()).isEqualTo(next++);
       }
     }
     assertThat(next).isEqualTo(count);
-    assertThat(pieces).isGreaterThan(10);
+    assertThat(chunks).isGreaterThan(10);
   }
 
   private ManagedChannel connect() {

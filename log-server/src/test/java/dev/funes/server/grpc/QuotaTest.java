@@ -43,7 +43,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class QuotaTest {
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withSecurity();
 
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(90);
   private static final int RECORD_BYTES = 10_000;
 
   private static ManagedChannel adminChannel;
@@ -107,9 +107,9 @@ final class QuotaTest {
       List<Object> read = new ArrayList<>();
 
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_MAX)
           .pollInSameThread()
-          .until(() -> read.addAll(consumer.poll(PATIENCE)) && read.size() == 30);
+          .until(() -> read.addAll(consumer.poll(WAIT_MAX)) && read.size() == 30);
 
       // One second is saved up, and the last response is paid for after it has been sent.
       assertThat(since(start)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
@@ -125,12 +125,12 @@ final class QuotaTest {
 
       CompletableFuture<RecordPosition> throttled = carol.send(record("carol"));
       for (int i = 0; i < 20; i++) {
-        assertThat(other.send(record("carol"))).succeedsWithin(PATIENCE);
+        assertThat(other.send(record("carol"))).succeedsWithin(WAIT_MAX);
       }
       assertThat(throttled).isNotDone();
 
       set("carol", quota -> quota.setProduceBytesPerSecond(0));
-      assertThat(throttled).succeedsWithin(PATIENCE);
+      assertThat(throttled).succeedsWithin(WAIT_MAX);
     }
   }
 
@@ -147,7 +147,7 @@ final class QuotaTest {
                 .build());
     TopicPartition partition = new TopicPartition("dave", 0);
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .ignoreExceptions()
         .until(() -> producer.send(record("dave")).join().offset() >= 0);
     set("dave", quota -> quota.setProduceBytesPerSecond(1));
@@ -166,7 +166,7 @@ final class QuotaTest {
         .until(() -> true);
     set("dave", quota -> quota.setProduceBytesPerSecond(0));
 
-    assertThat(pending).allSatisfy(each -> assertThat(each).succeedsWithin(PATIENCE));
+    assertThat(pending).allSatisfy(each -> assertThat(each).succeedsWithin(WAIT_MAX));
   }
 
   @Test
@@ -184,7 +184,7 @@ final class QuotaTest {
 
       first.shutdownNow();
 
-      assertThat(sent).succeedsWithin(PATIENCE);
+      assertThat(sent).succeedsWithin(WAIT_MAX);
     } finally {
       first.shutdownNow();
       second.shutdownNow();
@@ -217,7 +217,7 @@ final class QuotaTest {
         .tls(CLUSTER.caFile())
         .certificate(CLUSTER.certificateFile(user), CLUSTER.keyFile(user))
         .compression(Compression.NONE)
-        .requestTimeout(PATIENCE);
+        .requestTimeout(WAIT_MAX);
   }
 
   private static ManagedChannel connect(String user) throws IOException {

@@ -41,7 +41,7 @@ class RandomRebalancesTest {
   private static final int PARTITIONS = 12;
   private static final int MEMBERS_MIN = 3;
   private static final int SESSION_MILLIS = 3_000;
-  private static final int UNHEARD_MILLIS_MAX = 2_000;
+  private static final int UNCONFIRMED_MILLIS_MAX = 2_000;
   private static final String TOPIC = "t";
   private static final String GROUP = "g";
 
@@ -70,7 +70,7 @@ class RandomRebalancesTest {
     for (int round = 0; round < ROUNDS; round++) {
       for (int i = 0; i < CHANGES; i++) {
         change();
-        tend();
+        driveMembers();
       }
       Awaitility.await()
           .atMost(60, TimeUnit.SECONDS)
@@ -112,21 +112,21 @@ class RandomRebalancesTest {
     member.die();
     var _ =
         FutureObserver.<KickMemberResponse>call(
-            answer ->
+            response ->
                 GroupServiceGrpc.newStub(channel(1 + random.nextInt(3)))
                     .kickMember(
                         KickMemberRequest.newBuilder()
                             .setGroup(GROUP)
                             .setMemberId(member.id())
                             .build(),
-                        answer));
+                        response));
   }
 
   /** Does not wait, because the reset completes only after all members release their partitions. */
   private void reset() {
     var _ =
         FutureObserver.<ResetOffsetsResponse>call(
-            answer ->
+            response ->
                 OffsetServiceGrpc.newStub(channel(1 + random.nextInt(3)))
                     .resetOffsets(
                         ResetOffsetsRequest.newBuilder()
@@ -134,7 +134,7 @@ class RandomRebalancesTest {
                             .addTopics(ResetTopic.newBuilder().setTopic(TOPIC))
                             .setStart(true)
                             .build(),
-                        answer));
+                        response));
   }
 
   /** Does not wait, because this thread must keep sending heartbeats. */
@@ -151,11 +151,11 @@ class RandomRebalancesTest {
   }
 
   /** Reconnects closed streams, releases revoked partitions and sends heartbeats. */
-  private void tend() {
+  private void driveMembers() {
     members.removeIf(WatchedMember::isGone);
     int coordinator = coordinator();
     for (WatchedMember member : members) {
-      member.stopWhenUnheard(UNHEARD_MILLIS_MAX);
+      member.stopIfSessionUnconfirmed(UNCONFIRMED_MILLIS_MAX);
       if (!member.isOpen() && coordinator != 0) {
         member.connect(channel(coordinator));
       }
@@ -165,7 +165,7 @@ class RandomRebalancesTest {
   }
 
   private boolean isSettled() {
-    tend();
+    driveMembers();
     int all = 0;
     for (WatchedMember member : members) {
       int count = member.readingCount();

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A group member on the raw gRPC API. It sends nothing unless the test calls it. */
 final class RawMember implements AutoCloseable {
-  private static final int ANSWER_SECONDS_MAX = 20;
+  private static final int RESPONSE_SECONDS_MAX = 20;
 
   private final BlockingQueue<MemberResponse> responses = new LinkedBlockingQueue<>();
   private final BlockingQueue<Throwable> ends = new LinkedBlockingQueue<>();
@@ -61,7 +61,7 @@ final class RawMember implements AutoCloseable {
     RawMember member = open(channel);
     member.send(join);
     Awaitility.await()
-        .atMost(ANSWER_SECONDS_MAX, TimeUnit.SECONDS)
+        .atMost(RESPONSE_SECONDS_MAX, TimeUnit.SECONDS)
         .until(() -> !member.responses.isEmpty() || !member.ends.isEmpty());
     return member.responses.isEmpty() ? null : member.joined();
   }
@@ -147,7 +147,7 @@ final class RawMember implements AutoCloseable {
   /** Returns the next response of a kind, and discards those before it. */
   MemberResponse next(MemberResponse.ResponseCase kind) throws InterruptedException {
     while (true) {
-      MemberResponse response = responses.poll(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+      MemberResponse response = responses.poll(RESPONSE_SECONDS_MAX, TimeUnit.SECONDS);
       assertThat(response).as("%s to %s; ends: %s", kind, memberId, ends).isNotNull();
       if (response.getResponseCase() == MemberResponse.ResponseCase.ASSIGNMENT) {
         last = response.getAssignment();
@@ -160,7 +160,7 @@ final class RawMember implements AutoCloseable {
 
   /** Waits for the stream to end. Returns its error, or null if it completed normally. */
   @Nullable Error end() throws InterruptedException {
-    Throwable end = ends.poll(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+    Throwable end = ends.poll(RESPONSE_SECONDS_MAX, TimeUnit.SECONDS);
     assertThat(end).as("end of the stream of %s", memberId).isNotNull();
     return end instanceof Completed ? null : Statuses.error(end);
   }

@@ -43,7 +43,7 @@ import org.awaitility.core.ConditionFactory;
  * throws {@link Rejected} after any other.
  */
 public final class RawTransactions {
-  static final Duration PATIENCE = Duration.ofSeconds(90);
+  static final Duration WAIT_MAX = Duration.ofSeconds(90);
 
   private static final Set<ErrorCode> TRANSIENT =
       Set.of(
@@ -202,7 +202,7 @@ public final class RawTransactions {
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(20))
         .pollInSameThread()
-        .atMost(PATIENCE);
+        .atMost(WAIT_MAX);
   }
 
   private static <T> T retry(Callable<T> call) {

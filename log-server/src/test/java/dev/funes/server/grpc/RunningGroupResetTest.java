@@ -71,12 +71,12 @@ class RunningGroupResetTest {
   }
 
   @Test
-  void offsetsThatMembersMoveOnAreNotShifted() throws InterruptedException {
+  void theOffsetsOfARunningGroupCannotBeShifted() throws InterruptedException {
     RawMember member = join(channel, group(name, name));
     Assignment held = member.settle(2);
     assertThat(member.commit(name, 0, 7, held.getGeneration()).hasError()).isFalse();
 
-    refused(request().setShiftBy(1), ErrorCode.GROUP_NOT_EMPTY);
+    assertRejected(request().setShiftBy(1), ErrorCode.GROUP_NOT_EMPTY);
 
     assertThat(offsets.resetOffsets(request().setShiftBy(1).setDryRun(true).build()).getResets(0))
         .satisfies(shown -> assertThat(shown.getToOffset()).isEqualTo(8));
@@ -84,7 +84,7 @@ class RunningGroupResetTest {
   }
 
   @Test
-  void membersLetGoFirstAndBeginAgainAtTheNewOffsets()
+  void membersReleaseFirstAndResumeAtTheNewOffsets()
       throws InterruptedException, ExecutionException, TimeoutException {
     RawMember member = join(channel, group(name, name));
     Assignment before = member.settle(2);
@@ -92,20 +92,20 @@ class RunningGroupResetTest {
 
     CompletableFuture<ResetOffsetsResponse> reset =
         CompletableFuture.supplyAsync(() -> offsets.resetOffsets(request().setOffset(3).build()));
-    Assignment told = member.assignment();
-    assertThat(told.getRevokedCount()).isEqualTo(1);
-    assertThat(told.getPartitionsCount()).as("the other one is not touched").isEqualTo(1);
+    Assignment revoking = member.assignment();
+    assertThat(revoking.getRevokedCount()).isEqualTo(1);
+    assertThat(revoking.getPartitionsCount()).as("the other one is not touched").isEqualTo(1);
 
-    refused(request().setStart(true), ErrorCode.GROUP_RESETTING);
-    refused(request().setUndo(true), ErrorCode.GROUP_RESETTING);
+    assertRejected(request().setStart(true), ErrorCode.GROUP_RESETTING);
+    assertRejected(request().setUndo(true), ErrorCode.GROUP_RESETTING);
     assertThat(offsets.resetOffsets(request().setEnd(true).setDryRun(true).build()).getHistoryId())
         .as("to look is allowed")
         .isZero();
-    assertThat(member.commit(name, 0, 9, told.getGeneration()).hasError())
+    assertThat(member.commit(name, 0, 9, revoking.getGeneration()).hasError())
         .as("what was done before it let go")
         .isFalse();
     assertThat(reset).isNotDone();
-    member.release(told);
+    member.release(revoking);
 
     ResetOffsetsResponse done = reset.get(20, TimeUnit.SECONDS);
     assertThat(done.getResetsList())
@@ -134,7 +134,7 @@ class RunningGroupResetTest {
   }
 
   @Test
-  void whoIsNoMemberCannotCommitForOne() throws InterruptedException {
+  void aNonMemberCannotCommitAnAssignedPartition() throws InterruptedException {
     RawMember member = join(channel, group(name, name));
     var _ = member.settle(2);
 
@@ -151,7 +151,7 @@ class RunningGroupResetTest {
     return ResetOffsetsRequest.newBuilder().setGroup(name);
   }
 
-  private void refused(ResetOffsetsRequest.Builder request, ErrorCode code) {
+  private void assertRejected(ResetOffsetsRequest.Builder request, ErrorCode code) {
     assertThatThrownBy(() -> offsets.resetOffsets(request.build()))
         .isInstanceOf(StatusRuntimeException.class)
         .satisfies(failure -> assertThat(code(failure)).isEqualTo(code));

@@ -28,7 +28,7 @@ final class TokenExpiryTest {
   @RegisterExtension
   static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withTokens(TestTokens.accepting(KEY));
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration WAIT_MAX = Duration.ofMinutes(2);
 
   @Test
   void aMemberIsRemovedWhenItsLastTokenExpires() throws JOSEException {
@@ -43,13 +43,13 @@ final class TokenExpiryTest {
         assertThatThrownBy(
                 () -> {
                   consumer.subscribe(Subscription.to("orders"));
-                  var _ = consumer.poll(PATIENCE);
+                  var _ = consumer.poll(WAIT_MAX);
                 })
             .isInstanceOfSatisfying(
                 FunesException.class,
                 e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAUTHENTICATED));
         await()
-            .atMost(PATIENCE)
+            .atMost(WAIT_MAX)
             .until(() -> admin.listGroups().stream().allMatch(group -> group.memberCount() == 0));
       }
     }

@@ -60,10 +60,10 @@ final class WatchedMember {
   private final Set<TopicPartition> toRelease = new HashSet<>();
 
   /** The send times of the requests in flight, in order. */
-  private final ArrayDeque<Long> unansweredNanos = new ArrayDeque<>();
+  private final ArrayDeque<Long> inFlightNanos = new ArrayDeque<>();
 
   /** A lower bound on when the coordinator last received a request from this member. */
-  private long heardNanos;
+  private long confirmedNanos;
 
   private String id = "";
   private Context.@Nullable CancellableContext call;
@@ -87,14 +87,14 @@ final class WatchedMember {
     Context.CancellableContext context = Context.ROOT.withCancellation();
     call = context;
     context.run(() -> requests = GroupServiceGrpc.newStub(channel).member(new Responses(number)));
-    unansweredNanos.clear();
-    unansweredNanos.add(System.nanoTime());
+    inFlightNanos.clear();
+    inFlightNanos.add(System.nanoTime());
     send(MemberRequest.newBuilder().setJoin(join.clone().setMemberId(id)));
   }
 
   /** Stops reading if the session may have expired. The member rejoins on a new stream. */
-  synchronized void stopWhenUnheard(long millis) {
-    if (joined && System.nanoTime() - heardNanos > TimeUnit.MILLISECONDS.toNanos(millis)) {
+  synchronized void stopIfSessionUnconfirmed(long millis) {
+    if (joined && System.nanoTime() - confirmedNanos > TimeUnit.MILLISECONDS.toNanos(millis)) {
       stopReading();
       breakStream();
     }
@@ -111,7 +111,7 @@ final class WatchedMember {
 
   synchronized void heartbeat() {
     if (open && joined) {
-      unansweredNanos.add(System.nanoTime());
+      inFlightNanos.add(System.nanoTime());
       send(MemberRequest.newBuilder().setHeartbeat(Heartbeat.getDefaultInstance()));
     }
   }
@@ -217,14 +217,14 @@ final class WatchedMember {
           case JOINED -> {
             id = response.getJoined().getMemberId();
             joined = true;
-            heardNanos = unansweredNanos.remove();
+            confirmedNanos = inFlightNanos.remove();
           }
           case ASSIGNMENT -> assigned(response.getAssignment());
           case REMOVED -> {
             stopReading();
             gone = true;
           }
-          case HEARTBEAT -> heardNanos = unansweredNanos.remove();
+          case HEARTBEAT -> confirmedNanos = inFlightNanos.remove();
           case COMMITTED, RESPONSE_NOT_SET -> {}
         }
       }

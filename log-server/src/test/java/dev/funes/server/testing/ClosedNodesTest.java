@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClosedNodesTest {
   private static final int NODES = 3;
   // Ratis keeps a 10 s timer for each message to a follower, and the timer references its server.
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(90);
 
   @TempDir Path directory;
 
@@ -38,7 +38,7 @@ class ClosedNodesTest {
 
     assertThat(closed).hasSize(NODES);
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .pollInterval(Duration.ofMillis(500))
         .untilAsserted(
             () -> {

@@ -33,7 +33,7 @@ public final class FirstContact {
    * @param dataIds the data id of every member; empty for one that has not registered
    * @param retired the ids of removed nodes
    */
-  public record Known(
+  public record PeerView(
       int respondedBy,
       String clusterId,
       boolean founded,
@@ -49,9 +49,9 @@ public final class FirstContact {
    * cluster has responded, or all nodes have. It keeps connecting to an unreachable node until the
    * timeout, because that node may be starting.
    */
-  public static List<Known> ask(PeerDialer dialer, List<NodeEndpoint> nodes, long millisMax)
+  public static List<PeerView> ask(PeerDialer dialer, List<NodeEndpoint> nodes, long millisMax)
       throws InterruptedException {
-    Queue<Known> responses = new ConcurrentLinkedQueue<>();
+    Queue<PeerView> responses = new ConcurrentLinkedQueue<>();
     CompletableFuture<Void> enough = new CompletableFuture<>();
     List<ManagedChannel> channels = new ArrayList<>();
     List<CompletableFuture<?>> calls = new ArrayList<>();
@@ -64,9 +64,9 @@ public final class FirstContact {
                 .handle(
                     (response, failure) -> {
                       if (failure == null) {
-                        Known known = known(response);
-                        responses.add(known);
-                        if (known.founded()) {
+                        PeerView view = view(response);
+                        responses.add(view);
+                        if (view.founded()) {
                           enough.complete(null);
                         }
                       }
@@ -98,8 +98,8 @@ public final class FirstContact {
                 .describeCluster(request, response));
   }
 
-  private static Known known(DescribeClusterResponse response) {
-    return new Known(
+  private static PeerView view(DescribeClusterResponse response) {
+    return new PeerView(
         response.getNodeId(),
         response.getClusterId(),
         response.getFounded(),

@@ -55,7 +55,7 @@ final class PeerBatches implements ReplicaBatches {
     Collections.shuffle(others);
     List<String> problems = new ArrayList<>();
     for (NodeId node : others) {
-      ByteBuffer batches = ask(node, request, problems);
+      ByteBuffer batches = readFrom(node, request, problems);
       if (batches != null) {
         return batches;
       }
@@ -63,7 +63,7 @@ final class PeerBatches implements ReplicaBatches {
     throw new IOException(String.join("; ", problems));
   }
 
-  private @Nullable ByteBuffer ask(
+  private @Nullable ByteBuffer readFrom(
       NodeId node, ReadStoredBatchesRequest request, List<String> problems)
       throws InterruptedException {
     try {

@@ -25,14 +25,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks other nodes about the replicas of raft groups. A node that joins knows them only from its
- * configuration, so they are given by where they are.
+ * Calls other nodes about their Raft replicas. Nodes are identified by endpoint, because a joining
+ * node knows them only from its configuration.
  */
 final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
-  /** A change of voters is committed within it, unless a quorum is missing. */
+  /** Long enough to commit a change of voters, unless there is no quorum. */
   private static final int FORGET_MILLIS_MAX = 15_000;
 
-  /** What is asked is whether a node can lead soon; one that does not say so soon cannot. */
+  /** Short, because the caller looks for a new leader, and a slow node is not a candidate. */
   private static final int APPLIED_MILLIS_MAX = 1_000;
 
   private static final int PROBE_MILLIS_MAX = 2_000;
@@ -69,7 +69,7 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
         DescribeReplicaRequest.newBuilder().setRaftGroup(id.value()).build();
     RaftGroupServiceGrpc.RaftGroupServiceStub stub =
         RaftGroupServiceGrpc.newStub(channel(of))
-            .withWaitForReady() // one that has just come back may be asked for the first time
+            .withWaitForReady() // The node may have just restarted.
             .withDeadlineAfter(APPLIED_MILLIS_MAX, TimeUnit.MILLISECONDS);
     return FutureObserver.<DescribeReplicaResponse>call(
             observer -> stub.describeReplica(request, observer))

@@ -37,14 +37,14 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What other nodes ask of this one about the replicas of raft groups. */
+/** Serves other nodes' requests about Raft replicas: voter removal, progress and checkpoints. */
 public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServiceImplBase {
   private static final Logger LOG = LoggerFactory.getLogger(RaftGroupService.class);
 
-  /** Few enough calls for each byte, and little memory for each reader. */
+  /** Balances the overhead per message against the memory per reader. */
   private static final int CHUNK_BYTES = 256 << 10;
 
-  /** As {@link RaftGroupPeers} waits for it. */
+  /** The same timeout as in {@link RaftGroupPeers}. */
   private static final int FORGET_MILLIS_MAX = 15_000;
 
   private final Replica replica;
@@ -53,7 +53,7 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
   private final Executor blocking;
 
   /**
-   * @param blocking for calls that wait for the disk, or for the caller to take what was read
+   * @param blocking runs the calls that wait for the disk or for flow control
    */
   public RaftGroupService(
       Replica replica, PeerClient peers, UnaryResponder unary, Executor blocking) {
@@ -141,7 +141,7 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
           BrokerErrors.unavailable("raft group " + id + " has no replica on this node"));
     }
     if (!id.isMetadata() && !replica.view().members().founded()) {
-      // Whoever asks wants to give it the lead, and its clients would find no topic here.
+      // The caller wants to transfer leadership here, where clients would not find their topics.
       throw new BrokerException(
           BrokerErrors.unavailable("this node does not have the cluster metadata yet"));
     }
@@ -203,11 +203,12 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
   @Override
   public void readCheckpointFile(
       ReadCheckpointFileRequest request, StreamObserver<ReadCheckpointFileResponse> responses) {
-    Taker taker = new Taker((ServerCallStreamObserver<ReadCheckpointFileResponse>) responses);
-    blocking.execute(() -> send(request, taker));
+    ChunkSender sender =
+        new ChunkSender((ServerCallStreamObserver<ReadCheckpointFileResponse>) responses);
+    blocking.execute(() -> send(request, sender));
   }
 
-  private void send(ReadCheckpointFileRequest request, Taker taker) {
+  private void send(ReadCheckpointFileRequest request, ChunkSender sender) {
     try (CheckpointReader reader =
         replica
             .checkpoints()
@@ -217,21 +218,21 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
                 request.getName(),
                 request.getPosition())) {
       ByteBuffer bytes = reader.next(CHUNK_BYTES);
-      while (bytes != null && taker.take(bytes)) {
+      while (bytes != null && sender.send(bytes)) {
         bytes = reader.next(CHUNK_BYTES);
       }
       if (bytes == null) {
-        taker.responses.onCompleted();
+        sender.responses.onCompleted();
       }
     } catch (IOException e) {
-      taker.responses.onError(ErrorMapping.status(unreadable(e).error()));
+      sender.responses.onError(ErrorMapping.status(unreadable(e).error()));
     } catch (BrokerException e) {
-      taker.responses.onError(ErrorMapping.status(e.error()));
+      sender.responses.onError(ErrorMapping.status(e.error()));
     } catch (InterruptedException e) {
       LOG.debug("this node is shutting down and cannot finish sending the checkpoint", e);
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      taker.responses.onError(ErrorMapping.status(BrokerErrors.from(e)));
+      sender.responses.onError(ErrorMapping.status(BrokerErrors.from(e)));
     }
   }
 
@@ -248,11 +249,11 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
         BrokerErrors.unavailable("the checkpoint cannot be read: " + e.getMessage()));
   }
 
-  /** Gives the caller no more than it takes. */
-  private static final class Taker {
+  /** Sends chunks only as fast as the caller reads them. */
+  private static final class ChunkSender {
     private final ServerCallStreamObserver<ReadCheckpointFileResponse> responses;
 
-    Taker(ServerCallStreamObserver<ReadCheckpointFileResponse> responses) {
+    ChunkSender(ServerCallStreamObserver<ReadCheckpointFileResponse> responses) {
       this.responses = responses;
       responses.setOnReadyHandler(this::changed);
       responses.setOnCancelHandler(this::changed);
@@ -262,8 +263,8 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
       notifyAll();
     }
 
-    /** False when the caller has left. */
-    boolean take(ByteBuffer bytes) throws InterruptedException {
+    /** Blocks until the stream is ready. Returns false if the caller has cancelled. */
+    boolean send(ByteBuffer bytes) throws InterruptedException {
       synchronized (this) {
         while (!responses.isReady() && !responses.isCancelled()) {
           wait();

@@ -32,14 +32,14 @@ import org.jspecify.annotations.Nullable;
 /** Adapts one Member stream to a {@link MemberSession}. */
 final class MemberCall implements MemberRouter.Handler, MemberSession.Sink {
   private final ServerCallStreamObserver<MemberResponse> responses;
-  private final SerialResponder<MemberResponse> outbox;
+  private final SerialResponder<MemberResponse> responder;
   private final AtomicBoolean wantsMore = new AtomicBoolean();
   private final MemberSession session;
 
   MemberCall(
       GroupApi groups, ServerCallStreamObserver<MemberResponse> responses, Executor executor) {
     this.responses = responses;
-    this.outbox = new SerialResponder<>(responses, executor);
+    this.responder = new SerialResponder<>(responses, executor);
     this.session = groups.openMember(GrpcCaller.current().context(false), this);
   }
 
@@ -148,17 +148,17 @@ final class MemberCall implements MemberRouter.Handler, MemberSession.Sink {
     send(
         MemberResponse.newBuilder()
             .setRemoved(Removed.newBuilder().setError(ErrorMapping.encode(reason))));
-    outbox.complete();
+    responder.complete();
   }
 
   @Override
   public void failed(BrokerError error) {
-    outbox.fail(ErrorMapping.status(error));
+    responder.fail(ErrorMapping.status(error));
   }
 
   @Override
   public void completed() {
-    outbox.complete();
+    responder.complete();
   }
 
   @Override
@@ -175,6 +175,6 @@ final class MemberCall implements MemberRouter.Handler, MemberSession.Sink {
   }
 
   private void send(MemberResponse.Builder response) {
-    outbox.send(response.build());
+    responder.send(response.build());
   }
 }

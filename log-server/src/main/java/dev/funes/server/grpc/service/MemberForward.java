@@ -29,7 +29,7 @@ final class MemberForward implements MemberRouter.Handler {
   private final NodeId coordinator;
   private final ClientCall<MemberRequest, MemberResponse> upstream;
   private final ServerCallStreamObserver<MemberResponse> responses;
-  private final SerialResponder<MemberResponse> outbox;
+  private final SerialResponder<MemberResponse> responder;
   private final Consumer<BrokerError> failures;
   private final String clientHost;
   private final AtomicBoolean wantsRequest = new AtomicBoolean();
@@ -47,7 +47,7 @@ final class MemberForward implements MemberRouter.Handler {
             .relayChannel(coordinator)
             .newCall(GroupServiceGrpc.getMemberMethod(), CallOptions.DEFAULT);
     this.responses = responses;
-    this.outbox = new SerialResponder<>(responses, Runnable::run);
+    this.responder = new SerialResponder<>(responses, Runnable::run);
     this.failures = failures;
     this.clientHost = caller.context(false).connection().host();
   }
@@ -112,7 +112,7 @@ final class MemberForward implements MemberRouter.Handler {
   private final class Responses extends ClientCall.Listener<MemberResponse> {
     @Override
     public void onMessage(MemberResponse response) {
-      outbox.send(response);
+      responder.send(response);
       wantsResponse.set(true);
       MemberForward.this.onReady();
     }
@@ -125,7 +125,7 @@ final class MemberForward implements MemberRouter.Handler {
     @Override
     public void onClose(Status status, Metadata trailers) {
       if (status.isOk()) {
-        outbox.complete();
+        responder.complete();
         return;
       }
       BrokerError error = ErrorMapping.carried(status.asException(trailers));
@@ -137,7 +137,7 @@ final class MemberForward implements MemberRouter.Handler {
       }
       if (!cancelled && !responses.isCancelled()) {
         failures.accept(error);
-        outbox.fail(ErrorMapping.status(error));
+        responder.fail(ErrorMapping.status(error));
       }
     }
   }

@@ -37,7 +37,7 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
   private final Appender appender;
   private final RecordMessages records;
   private final ServerCallStreamObserver<ProduceResponse> responses;
-  private final SerialResponder<ProduceResponse> outbox;
+  private final SerialResponder<ProduceResponse> responder;
   private final ConnectionThrottle throttle;
   private final Runnable onThrottled;
   private final AtomicBoolean wantsMore = new AtomicBoolean();
@@ -58,7 +58,7 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
     this.appender = log.openAppender(caller.context(false));
     this.records = records;
     this.responses = responses;
-    this.outbox =
+    this.responder =
         new SerialResponder<>(responses, Runnable::run); // It only queues for the event loop.
     this.throttle = caller.context(false).produceThrottle();
     this.onThrottled = notices ? this::sendNotice : () -> {};
@@ -89,7 +89,7 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
       context = caller.context(request.getForwarded());
     } catch (BrokerException e) {
       close();
-      outbox.fail(ErrorMapping.status(e.error()));
+      responder.fail(ErrorMapping.status(e.error()));
       return;
     }
     open.incrementAndGet();
@@ -124,7 +124,7 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
 
   private void respond(long correlationId, AppendResult result) {
     try {
-      outbox.send(ProduceMessages.encode(correlationId, result));
+      responder.send(ProduceMessages.encode(correlationId, result));
     } finally {
       countDown();
     }
@@ -135,9 +135,9 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
       close();
       BrokerError error = revocation;
       if (error == null) {
-        outbox.complete();
+        responder.complete();
       } else {
-        outbox.fail(ErrorMapping.status(error));
+        responder.fail(ErrorMapping.status(error));
       }
     }
   }
@@ -149,7 +149,7 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
 
   private void sendNotice() {
     if (responses.isReady()) {
-      outbox.send(THROTTLED);
+      responder.send(THROTTLED);
     }
   }
 

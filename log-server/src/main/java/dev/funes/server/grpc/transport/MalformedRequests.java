@@ -25,12 +25,14 @@ public final class MalformedRequests implements ServerInterceptor {
   /** Wraps a service to receive raw bytes, so that this interceptor can catch parse errors. */
   public static ServerServiceDefinition rejecting(BindableService service) {
     return ServerInterceptors.intercept(
-        ServerInterceptors.useMarshalledMessages(service.bindService(), new AsTheyAre()),
+        ServerInterceptors.useMarshalledMessages(
+            service.bindService(), new PassThroughMarshaller()),
         new MalformedRequests());
   }
 
   /** Passes streams through. gRPC's stream marshaller would make an extra copy of each response. */
-  private static final class AsTheyAre implements MethodDescriptor.Marshaller<InputStream> {
+  private static final class PassThroughMarshaller
+      implements MethodDescriptor.Marshaller<InputStream> {
     @Override
     public InputStream stream(InputStream message) {
       return message;

@@ -42,7 +42,7 @@ public final class NodeHeaders {
   }
 
   /** Marks calls as coming from a node. */
-  static ClientInterceptor namesThisNode() {
+  static ClientInterceptor fromNodeInterceptor() {
     Metadata headers = new Metadata();
     headers.put(FROM_NODE, "1");
     return MetadataUtils.newAttachHeadersInterceptor(headers);

@@ -69,24 +69,25 @@ public final class PeerChannels implements AutoCloseable {
     PeerChannel known = channels.get(id);
     if (known == null || !known.endpoint.equals(node)) {
       if (known != null) {
-        known.channel.shutdown(); // it has moved
+        known.channel.shutdown(); // The node's address has changed.
       }
       known = new PeerChannel(node, new RotatingChannel(() -> open(node)));
       channels.put(id, known);
     }
     ManagedChannel channel = known.channel;
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
-      // gRPC would wait up to two minutes before it tries again a node that was away.
+      // Otherwise gRPC waits up to two minutes before it reconnects.
       channel.resetConnectBackoff();
     }
     return channel;
   }
 
   /**
-   * To another node when this one is not known: who joins may know only one of the cluster, and the
-   * metadata is the same on all. Not always the same one: it may be down.
+   * Returns a channel to the node or, if its address is unknown, to another one. A joining node may
+   * know only one member, and all have the same metadata. The choice is random because any node may
+   * be down.
    *
-   * @param self is not asked
+   * @param self never chosen as the substitute
    */
   public ManagedChannel channelOrOther(NodeId id, NodeId self) {
     Placement known = placements.get();
@@ -124,7 +125,7 @@ public final class PeerChannels implements AutoCloseable {
   private ManagedChannel open(NodeEndpoint node) {
     return dialer
         .channelTo(node)
-        .disableRetry() // a request that is sent twice would be two requests
+        .disableRetry() // A retried request could take effect twice.
         .maxInboundMessageSize(RESPONSE_BYTES_MAX)
         .keepAliveTime(10, TimeUnit.SECONDS)
         .keepAliveTimeout(5, TimeUnit.SECONDS)

@@ -28,7 +28,7 @@ public final class PeerDialer {
   public NettyChannelBuilder channelTo(NodeEndpoint node) {
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(ChannelTargets.of(node.host(), node.clientPort()))
-            .intercept(NodeHeaders.namesThisNode());
+            .intercept(NodeHeaders.fromNodeInterceptor());
     return tls == null ? builder.usePlaintext() : builder.sslContext(tls);
   }
 }

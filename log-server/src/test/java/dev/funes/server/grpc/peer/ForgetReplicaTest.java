@@ -25,7 +25,7 @@ class ForgetReplicaTest {
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
 
   @Test
-  void everyNodeAnswersWhetherANodeIsAVoter() throws Exception {
+  void everyNodeReportsWhetherANodeIsAVoter() throws Exception {
     CLUSTER.awaitLeaders();
     try (RaftGroupPeers peers = new RaftGroupPeers(PeerDialer.PLAINTEXT)) {
       for (int node = 1; node <= 3; node++) {
@@ -36,7 +36,7 @@ class ForgetReplicaTest {
                 () ->
                     peers
                         .removeVoter(asked, RaftGroupId.METADATA, NEW, false)
-                        .handle((answer, _) -> answer)
+                        .handle((response, _) -> response)
                         .get(60, TimeUnit.SECONDS),
                 new VoterRemovalOutcome.Removed()::equals);
       }
@@ -44,7 +44,7 @@ class ForgetReplicaTest {
   }
 
   @Test
-  void theMetadataCanBeHadFromTheOnlyNodeThatIsKnown() {
+  void theMetadataIsAvailableFromTheOnlyKnownNode() {
     Placement known = new Placement("test", List.of(CLUSTER.node(2).config().endpoint()), 1, 3);
     try (PeerChannels peers = new PeerChannels(() -> known, PeerDialer.PLAINTEXT)) {
       PeerCheckpoints checkpoints = new PeerCheckpoints(peers, new NodeId(9));

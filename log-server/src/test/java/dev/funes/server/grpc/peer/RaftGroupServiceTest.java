@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A checkpoint read from another node. */
 class RaftGroupServiceTest {
   private static final NodeId NODE = new NodeId(1);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(60);
 
   @RegisterExtension
   static final FunesCluster cluster =
@@ -45,7 +45,7 @@ class RaftGroupServiceTest {
     RaftGroupId group = write();
     try (PeerChannels peers = new PeerChannels(replica()::placement, PeerDialer.PLAINTEXT)) {
       PeerCheckpoints checkpoints = new PeerCheckpoints(peers, new NodeId(9));
-      await().atMost(PATIENCE).until(() -> checkpoints.describe(NODE, group) != null);
+      await().atMost(WAIT_MAX).until(() -> checkpoints.describe(NODE, group) != null);
       CheckpointListing listing = checkpoints.describe(NODE, group);
       if (listing == null) {
         throw new AssertionError("expected a checkpoint");
@@ -64,11 +64,11 @@ class RaftGroupServiceTest {
   }
 
   @Test
-  void whatIsNotThereIsOneClearError() throws IOException {
+  void aMissingResourceIsOneClearError() throws IOException {
     RaftGroupId group = write();
     try (PeerChannels peers = new PeerChannels(replica()::placement, PeerDialer.PLAINTEXT)) {
       PeerCheckpoints checkpoints = new PeerCheckpoints(peers, new NodeId(9));
-      await().atMost(PATIENCE).until(() -> checkpoints.describe(NODE, group) != null);
+      await().atMost(WAIT_MAX).until(() -> checkpoints.describe(NODE, group) != null);
       CheckpointListing listing = checkpoints.describe(NODE, group);
       if (listing == null) {
         throw new AssertionError("expected a checkpoint");
@@ -88,7 +88,7 @@ class RaftGroupServiceTest {
   }
 
   @Test
-  void aReplicaSaysWhatItHasApplied() throws Exception {
+  void aReplicaReportsItsAppliedIndex() throws Exception {
     RaftGroupId group = write();
     awaitFounding();
     NodeEndpoint self = replica().placement().node(NODE);
@@ -98,11 +98,11 @@ class RaftGroupServiceTest {
     try (RaftGroupPeers peers = new RaftGroupPeers(PeerDialer.PLAINTEXT)) {
       Callable<Long> ask = () -> peers.appliedIndex(self, group).get(30, TimeUnit.SECONDS);
       // Each call has a second, and a busy machine may need more.
-      long applied = await().atMost(PATIENCE).ignoreExceptions().until(ask, Objects::nonNull);
+      long applied = await().atMost(WAIT_MAX).ignoreExceptions().until(ask, Objects::nonNull);
       assertThat(applied).isPositive().isLessThanOrEqualTo(replica().status(group).appliedIndex());
       RaftGroupId unknown = new RaftGroupId(999);
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_MAX)
           .untilAsserted(
               () ->
                   assertThatThrownBy(
@@ -122,9 +122,9 @@ class RaftGroupServiceTest {
         name,
         position,
         bytes -> {
-          byte[] piece = new byte[bytes.remaining()];
-          bytes.get(piece);
-          out.writeBytes(piece);
+          byte[] chunk = new byte[bytes.remaining()];
+          bytes.get(chunk);
+          out.writeBytes(chunk);
         });
     return out.toByteArray();
   }
@@ -135,7 +135,7 @@ class RaftGroupServiceTest {
 
   /** The metadata is complete shortly after the cluster accepts its first records. */
   private static void awaitFounding() {
-    await().atMost(PATIENCE).until(() -> replica().view().members().founded());
+    await().atMost(WAIT_MAX).until(() -> replica().view().members().founded());
   }
 
   /** Returns the Raft group that was written to. */

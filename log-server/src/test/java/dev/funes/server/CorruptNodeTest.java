@@ -37,10 +37,10 @@ import org.junit.jupiter.api.io.TempDirFactory;
 /** A node that has lost its Raft votes recovers automatically from the other nodes' checkpoints. */
 @Timeout(240)
 @Tag("slow")
-class DamagedNodeTest {
+class CorruptNodeTest {
   private static final int PARTITIONS = 3;
-  private static final int DAMAGED = 3;
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final int CORRUPT = 3;
+  private static final Duration WAIT_MAX = Duration.ofMinutes(2);
   private static final Path MEMORY = Path.of("/dev/shm");
 
   @TempDir(factory = OtherDisk.class)
@@ -56,13 +56,13 @@ class DamagedNodeTest {
                   .withCatchUp(1, 1, 64L << 20));
 
   @Test
-  void comesBackFromTheOthersAlthoughTheirRaftLogsWerePurged() throws Exception {
+  void recoversFromPeersWhoseRaftLogsWerePurged() throws Exception {
     try (Admin admin = Admin.open(TestClients.config(cluster.addresses()))) {
       admin.createTopic("orders", PARTITIONS, TopicSettings.DEFAULTS);
     }
     write(1);
-    Path data = cluster.node(DAMAGED).config().data();
-    cluster.kill(DAMAGED);
+    Path data = cluster.node(CORRUPT).config().data();
+    cluster.kill(CORRUPT);
     moveToOtherDisk(data.resolve("raft"));
     for (RaftGroupId group : cluster.node(1).replica().placement().raftGroups()) {
       Path vote =
@@ -73,16 +73,16 @@ class DamagedNodeTest {
     }
     write(2);
 
-    cluster.restart(DAMAGED);
+    cluster.restart(CORRUPT);
 
     write(3);
-    await().atMost(PATIENCE).untilAsserted(this::assertWholeAndEqual);
+    await().atMost(WAIT_MAX).untilAsserted(this::assertCompleteAndEqual);
     int raftGroups = 1 + cluster.node(1).replica().placement().dataRaftGroupCount();
-    assertThat(setAside(data)).hasSize(raftGroups);
-    assertThat(setAside(otherDisk.resolve("raft"))).hasSize(raftGroups);
+    assertThat(quarantine(data)).hasSize(raftGroups);
+    assertThat(quarantine(otherDisk.resolve("raft"))).hasSize(raftGroups);
     List<TopicPartition> all =
         IntStream.range(0, PARTITIONS).mapToObj(i -> new TopicPartition("orders", i)).toList();
-    assertThat(TestClients.consume(cluster.address(DAMAGED), all)).hasSize(3 * PARTITIONS * 40);
+    assertThat(TestClients.consume(cluster.address(CORRUPT), all)).hasSize(3 * PARTITIONS * 40);
     // The recovered node must be able to lead.
     cluster.kill(1);
     write(4);
@@ -96,10 +96,10 @@ class DamagedNodeTest {
     }
   }
 
-  private void assertWholeAndEqual() {
-    Replica healed = cluster.node(DAMAGED).replica();
+  private void assertCompleteAndEqual() {
+    Replica healed = cluster.node(CORRUPT).replica();
     for (RaftGroupId group : healed.placement().raftGroups()) {
-      VoterMovement movement = cluster.node(DAMAGED).replica().voters().movement(group);
+      VoterMovement movement = cluster.node(CORRUPT).replica().voters().movement(group);
       assertThat(Set.copyOf(movement.voters()))
           .as("voters of raft group %s", group)
           .isEqualTo(Set.copyOf(healed.placement().replicas(group)));
@@ -134,7 +134,7 @@ class DamagedNodeTest {
     }
   }
 
-  private static List<Path> setAside(Path data) throws IOException {
+  private static List<Path> quarantine(Path data) throws IOException {
     try (var files = Files.list(data.resolve("set-aside"))) {
       return files.toList();
     }

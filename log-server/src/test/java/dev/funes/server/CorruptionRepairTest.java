@@ -47,11 +47,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Corrupts the files of running nodes, one node at a time, and reads through every node. */
 @Tag("slow")
-class RotTest {
+class CorruptionRepairTest {
   private static final int PARTITIONS = 2;
   private static final int RECORDS = 1_500;
   private static final int ROUNDS = Integer.getInteger("funes.rots", 3);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(60);
 
   /** Verifies checksums on every read; by default, recently written data is exempt. */
   @RegisterExtension
@@ -77,7 +77,8 @@ class RotTest {
       List<Path> files = segmentFiles(node);
       Path file = files.get(random.nextInt(files.size()));
       String what =
-          "seed %d round %d: %s".formatted(seed, round, rot(file, usedBytes(node, file), random));
+          "seed %d round %d: %s"
+              .formatted(seed, round, corrupt(file, usedBytes(node, file), random));
       System.out.println(what);
       boolean log = file.toString().endsWith(".log");
       if (log) {
@@ -85,7 +86,7 @@ class RotTest {
       }
       node.replica().scrubber().startNow();
       await(what)
-          .atMost(PATIENCE)
+          .atMost(WAIT_MAX)
           .untilAsserted(
               () -> {
                 ScrubStatus now = node.replica().scrubber().status();
@@ -98,7 +99,7 @@ class RotTest {
                   assertThat(now.repairedBatches()).isEqualTo(now.corruptBatches());
                 }
               });
-      assertFilesAreWhole(node, what);
+      assertFilesAreIntact(node, what);
       assertReplicasAreEqual(what);
     }
     assertReadersGetWhatWasWritten("seed " + seed + " at the end");
@@ -117,7 +118,7 @@ class RotTest {
     }
     assertReadersGetWhatWasWritten("seed " + seed + " " + unread + " cut after a restart");
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_MAX)
         .untilAsserted(() -> assertReplicasAreEqual("seed " + seed + " after a restart"));
   }
 
@@ -134,7 +135,7 @@ class RotTest {
       written.put(new TopicPartition("rot", partition), values);
       TestClients.produce(CLUSTER.addresses(), "rot", partition, values);
     }
-    await().atMost(PATIENCE).untilAsserted(() -> assertReplicasAreEqual("written"));
+    await().atMost(WAIT_MAX).untilAsserted(() -> assertReplicasAreEqual("written"));
     for (FunesNode node : CLUSTER.nodes()) {
       assertThat(log(node, 0).segmentCount()).isGreaterThan(1);
     }
@@ -157,7 +158,7 @@ class RotTest {
     return Files.size(file);
   }
 
-  private static String rot(Path file, long size, SplittableRandom random) throws IOException {
+  private static String corrupt(Path file, long size, SplittableRandom random) throws IOException {
     long at = random.nextLong(size);
     String name = file.toString();
     int kind = random.nextInt(4);
@@ -220,7 +221,7 @@ class RotTest {
     try {
       for (TopicPartition partition : written.keySet()) {
         List<String> values = new ArrayList<>();
-        await().atMost(PATIENCE).until(() -> readPlain(channel, partition, filter, values));
+        await().atMost(WAIT_MAX).until(() -> readPlain(channel, partition, filter, values));
         read.put(partition, values);
       }
     } finally {
@@ -259,7 +260,7 @@ class RotTest {
     return true;
   }
 
-  private static void assertFilesAreWhole(FunesNode node, String what) throws IOException {
+  private static void assertFilesAreIntact(FunesNode node, String what) throws IOException {
     for (Path file : segmentFiles(node)) {
       if (file.toString().endsWith(".log")) {
         SegmentDump.walk(

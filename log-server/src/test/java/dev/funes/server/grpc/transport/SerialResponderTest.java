@@ -7,18 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class OutboxTest {
+class SerialResponderTest {
   private final List<String> sent = new ArrayList<>();
 
   /** The sender must go on to release the request's bytes in flight, so sending must not throw. */
   @Test
-  void aCallThatHasEndedIsNoTroubleForWhoAnswersIt() {
-    SerialResponder<String> outbox =
+  void respondingToAClosedCallDoesNotThrow() {
+    SerialResponder<String> responder =
         new SerialResponder<>(
             new StreamObserver<>() {
               @Override
-              public void onNext(String answer) {
-                sent.add(answer);
+              public void onNext(String response) {
+                sent.add(response);
                 throw new IllegalStateException("call is closed");
               }
 
@@ -32,9 +32,9 @@ class OutboxTest {
             },
             Runnable::run);
 
-    outbox.send("a");
-    outbox.send("b");
-    outbox.complete();
+    responder.send("a");
+    responder.send("b");
+    responder.complete();
 
     assertThat(sent).containsExactly("a", "b", "end");
   }

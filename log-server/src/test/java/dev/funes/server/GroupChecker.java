@@ -25,30 +25,30 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>Thread-safe. Violations are collected, and {@link #check} throws them.
  */
-final class GroupBook {
-  private record Turn(long generation, TopicPartition partition) {}
+final class GroupChecker {
+  private record Ownership(long generation, TopicPartition partition) {}
 
-  private final Map<Turn, String> owners = new ConcurrentHashMap<>();
+  private final Map<Ownership, String> owners = new ConcurrentHashMap<>();
   private final Map<TopicPartition, Long> acknowledged = new ConcurrentHashMap<>();
   private final Set<String> processed = ConcurrentHashMap.newKeySet();
-  private final Queue<String> wrongs = new ConcurrentLinkedQueue<>();
+  private final Queue<String> violations = new ConcurrentLinkedQueue<>();
   final AtomicLong deliveries = new AtomicLong();
 
   /** Records that a member was assigned a partition and starts at this offset. */
-  void begins(String member, long generation, TopicPartition partition, long offset) {
+  void assigned(String member, long generation, TopicPartition partition, long offset) {
     owns(member, generation, partition);
     long committed = acknowledged.getOrDefault(partition, 0L);
     if (offset < committed) {
-      wrong(
+      violation(
           "%s begins %s at %d in generation %d, but %d was committed"
               .formatted(member, partition, offset, generation, committed));
     }
   }
 
   private void owns(String member, long generation, TopicPartition partition) {
-    String before = owners.putIfAbsent(new Turn(generation, partition), member);
+    String before = owners.putIfAbsent(new Ownership(generation, partition), member);
     if (before != null && !before.equals(member)) {
-      wrong(
+      violation(
           "%s has two owners in generation %d: %s and %s"
               .formatted(partition, generation, before, member));
     }
@@ -65,8 +65,8 @@ final class GroupBook {
     acknowledged.merge(partition, offset, Math::max);
   }
 
-  void wrong(String what) {
-    wrongs.add(what);
+  void violation(String what) {
+    violations.add(what);
   }
 
   int distinct() {
@@ -82,12 +82,12 @@ final class GroupBook {
     long enough = deliveries.get() + count;
     await()
         .atMost(Duration.ofSeconds(90))
-        .until(() -> !wrongs.isEmpty() || deliveries.get() >= enough);
+        .until(() -> !violations.isEmpty() || deliveries.get() >= enough);
     check();
   }
 
   void check() {
-    assertThat(wrongs).isEmpty();
+    assertThat(violations).isEmpty();
   }
 
   /** Checks the group's offset history, and returns the number of commits. */

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node without a replica of a partition finds the new leader after the old one fails. */
-class LostLeaderFromAfarTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+class RemoteLeaderLossTest {
+  private static final Duration WAIT_MAX = Duration.ofSeconds(60);
 
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(4);
 
@@ -46,28 +46,28 @@ class LostLeaderFromAfarTest {
           .build();
 
   @Test
-  void recordsAndQuestionsReachTheNewLeader() {
+  void appendsAndReadsReachTheNewLeader() {
     PartitionDescription partition;
     try (Admin admin = Admin.open(TestClients.config(CLUSTER.addresses()))) {
       admin.createTopic("far", 1, TopicSettings.DEFAULTS);
       partition = admin.describeTopic("far").partitions().getFirst();
     }
     List<Integer> replicas = partition.replicas().stream().map(NodeAddress::nodeId).toList();
-    int afar =
+    int nonReplica =
         IntStream.rangeClosed(1, 4).filter(id -> !replicas.contains(id)).findFirst().orElseThrow();
     ManagedChannel channel =
-        ManagedChannelBuilder.forTarget(CLUSTER.address(afar)).usePlaintext().build();
+        ManagedChannelBuilder.forTarget(CLUSTER.address(nonReplica)).usePlaintext().build();
     try {
-      await().atMost(PATIENCE).until(() -> produce(channel).hasAppended());
-      await().atMost(PATIENCE).untilAsserted(() -> assertThat(described(channel)).isPositive());
+      await().atMost(WAIT_MAX).until(() -> produce(channel).hasAppended());
+      await().atMost(WAIT_MAX).untilAsserted(() -> assertThat(described(channel)).isPositive());
 
       CLUSTER.kill(replicas.getFirst()); // The preferred leader.
 
       // Fetch first, before another request reveals the new leader to this node.
-      await().atMost(PATIENCE).until(() -> fetch(channel).hasRecords());
-      await().atMost(PATIENCE).until(() -> produce(channel).hasAppended());
+      await().atMost(WAIT_MAX).until(() -> fetch(channel).hasRecords());
+      await().atMost(WAIT_MAX).until(() -> produce(channel).hasAppended());
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_MAX)
           .untilAsserted(() -> assertThat(end(channel).getOffsets(0).getOffset()).isPositive());
     } finally {
       channel.shutdownNow();
@@ -77,7 +77,7 @@ class LostLeaderFromAfarTest {
   /** Returns the end offset that the node without a replica reports. */
   private static long described(ManagedChannel channel) {
     return TopicServiceGrpc.newBlockingStub(channel)
-        .withDeadlineAfter(PATIENCE)
+        .withDeadlineAfter(WAIT_MAX)
         .describeTopic(DescribeTopicRequest.newBuilder().setName("far").build())
         .getPartitions(0)
         .getEndOffset();
@@ -87,7 +87,7 @@ class LostLeaderFromAfarTest {
     return ClientCalls.blockingUnaryCall(
         channel,
         PRODUCE_ONE,
-        CallOptions.DEFAULT.withDeadlineAfter(PATIENCE),
+        CallOptions.DEFAULT.withDeadlineAfter(WAIT_MAX),
         ProduceRequest.newBuilder()
             .setTopic("far")
             .setRecords(
@@ -98,7 +98,7 @@ class LostLeaderFromAfarTest {
 
   private static FetchResponse fetch(ManagedChannel channel) {
     return LogServiceGrpc.newBlockingStub(channel)
-        .withDeadlineAfter(PATIENCE)
+        .withDeadlineAfter(WAIT_MAX)
         .fetch(
             FetchRequest.newBuilder()
                 .setFormat(FetchFormat.FETCH_FORMAT_RECORDS)
@@ -109,7 +109,7 @@ class LostLeaderFromAfarTest {
 
   private static ListOffsetsResponse end(ManagedChannel channel) {
     return LogServiceGrpc.newBlockingStub(channel)
-        .withDeadlineAfter(PATIENCE)
+        .withDeadlineAfter(WAIT_MAX)
         .listOffsets(
             ListOffsetsRequest.newBuilder()
                 .addPartitions(ListOffsetsPartition.newBuilder().setTopic("far").setLatest(true))

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes whose reserve is larger than any disk. */
-class DiskReserveRefusalTest {
+class DiskReserveRejectionTest {
   private static final long RESERVE_BYTES = 1L << 60;
 
   @RegisterExtension
@@ -38,19 +38,19 @@ class DiskReserveRefusalTest {
       FunesCluster.ofNodes(3).with(ReplicaLimits.DEFAULTS.withDiskReserve(RESERVE_BYTES));
 
   @Test
-  void refusesTopicsAndSaysWhyAndThatItIsNotHealthy() {
+  void rejectsTopicsWithTheReasonAndReportsUnhealthy() {
     ClientConfig config =
         ClientConfig.builder()
             .servers(CLUSTER.addresses())
             .requestTimeout(Duration.ofSeconds(8)) // The first request to cold nodes is slow.
             .build();
     try (Admin admin = Admin.open(config)) {
-      FunesException refused =
+      FunesException rejected =
           catchThrowableOfType(
               FunesException.class, () -> admin.createTopic("events", 1, TopicSettings.DEFAULTS));
 
-      assertThat(refused.code()).isEqualTo(ErrorCode.DISK_FULL);
-      assertThat(refused)
+      assertThat(rejected.code()).isEqualTo(ErrorCode.DISK_FULL);
+      assertThat(rejected)
           .hasMessageContaining("disk-reserve-bytes")
           .hasMessageContaining("nothing was written");
       ClusterDescription cluster = admin.describeCluster();

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The only replica of a partition becomes corrupt. */
-class LoneRotTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+class SingleReplicaCorruptionTest {
+  private static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
   @RegisterExtension
   static final FunesCluster CLUSTER =
@@ -41,7 +41,7 @@ class LoneRotTest {
   private final TopicPartition partition = new TopicPartition("lone", 0);
 
   @Test
-  void saysThatNothingCanBeRepairedAgainAndAgainAndServesWhatIsWhole() throws IOException {
+  void everyScrubReportsTheCorruptionAndIntactBatchesAreServed() throws IOException {
     try (Admin admin = Admin.open(TestClients.config(CLUSTER.addresses()))) {
       admin.createTopic("lone", 1, TopicSettings.DEFAULTS);
       for (String value : List.of("first", "second", "third")) {
@@ -49,9 +49,9 @@ class LoneRotTest {
       }
       Path file = segment();
       byte[] right = Files.readAllBytes(file);
-      byte[] rotten = right.clone();
-      rotten[right.length - 2] ^= 1;
-      Files.write(file, rotten);
+      byte[] corrupt = right.clone();
+      corrupt[right.length - 2] ^= 1;
+      Files.write(file, corrupt);
 
       List<String> read = new ArrayList<>();
       FunesException failure = readAll(read);
@@ -61,7 +61,7 @@ class LoneRotTest {
       assertThat(failure).hasMessageContaining("corrupt at offset 2");
       for (int times = 0; times < 2; times++) {
         admin.startScrub(0);
-        await().atMost(PATIENCE).until(() -> !scrub(admin).running());
+        await().atMost(WAIT_MAX).until(() -> !scrub(admin).running());
         assertThat(scrub(admin).damagedSegments()).isEqualTo(1);
         assertThat(scrub(admin).corruptBatches()).isEqualTo(1);
         assertThat(scrub(admin).repairedBatches()).isZero();
@@ -75,7 +75,7 @@ class LoneRotTest {
       admin.startScrub(1);
 
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_MAX)
           .untilAsserted(
               () -> {
                 assertThat(scrub(admin).running()).isFalse();
