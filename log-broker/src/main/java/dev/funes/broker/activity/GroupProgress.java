@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What was last read of one consumer group. Only the sampling thread calls it. */
+/** The last sampled state of one consumer group. Only the sampling thread calls it. */
 final class GroupProgress {
   /** The heap that a group, and each of its topics, takes in units of one offset. */
   private static final int OVERHEAD_WEIGHT = 3;

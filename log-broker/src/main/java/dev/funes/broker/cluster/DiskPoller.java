@@ -22,12 +22,12 @@ final class DiskPoller {
   private static final int POLL_MILLIS = 1_000;
   private static final int RESPONSE_MILLIS_MAX = 2_000;
 
-  /** What was admitted that many polls ago is taken to have reached every follower. */
+  /** Writes that were admitted this many polls ago are assumed to have reached every follower. */
   private static final int LAG_POLLS = 5;
 
   private final Replica replica;
   private final PeerClient peers;
-  private final Deque<Long> marks = new ArrayDeque<>(); // the timer only
+  private final Deque<Long> marks = new ArrayDeque<>(); // Only the timer thread uses it.
 
   DiskPoller(Replica replica, PeerClient peers) {
     this.replica = replica;
@@ -79,6 +79,6 @@ final class DiskPoller {
                                 response.getReserveBytes(),
                                 response.getShort()),
                             mark))
-            .exceptionally(_ -> null); // an older node, or none: it is asked again
+            .exceptionally(_ -> null); // The node is down or too old. The next poll retries.
   }
 }

@@ -56,7 +56,7 @@ final class QueueStateMachineModelTest {
   @Test
   void noRecordIsLostOrLeasedTwiceAndNoConfirmedAckComesBack() {
     long seed = Long.getLong("funes.seed", System.nanoTime());
-    System.out.println("ShardModelTest: -Dfunes.seed=" + seed);
+    System.out.println("QueueStateMachineModelTest: -Dfunes.seed=" + seed);
     for (int range = 0; range < RUNS; range++) {
       try {
         new QueueStateMachineModelTest().run(seed + range);
