@@ -11,7 +11,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** Tells users what went wrong: one line, and a hint when a person is watching. */
+/**
+ * Prints an error as one line, followed by a hint if standard error is a terminal.
+ */
 final class ErrorPrinter {
   private final FunesCommand root;
 
@@ -19,7 +21,9 @@ final class ErrorPrinter {
     this.root = root;
   }
 
-  /** The command line could not be understood. */
+  /**
+   * Reports invalid arguments and returns the exit code.
+   */
   static int misused(ParameterException failure, String[] args) {
     CommandLine command = failure.getCommandLine();
     String message = UsageMessages.of(failure, List.of(args)).replaceAll("\\R", " ");
@@ -31,7 +35,9 @@ final class ErrorPrinter {
     return ExitCode.USAGE;
   }
 
-  /** The command was understood and ended with an exception. */
+  /**
+   * Reports an exception thrown by a command and returns the exit code.
+   */
   int failed(Exception thrown, CommandLine command, ParseResult parsed) {
     if (thrown instanceof ParameterException misuse) {
       return misused(misuse, new String[0]);

@@ -49,7 +49,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 
-/** Puts the command line together: only the command that was typed, or all when help is due. */
+/**
+ * Builds the command line. It loads only the invoked command, or all commands for help.
+ */
 public final class FunesCommandLine {
   private static final Set<String> NODE_COMMANDS = Set.of("dev", "server");
 
@@ -70,7 +72,7 @@ public final class FunesCommandLine {
     addCommands(commandLine, args, streams);
     commandLine
         .setCaseInsensitiveEnumValuesAllowed(true)
-        // A value such as -100 is no option; picocli would take it for an unknown one.
+        // Otherwise picocli treats a value such as -100 as an unknown option.
         .setUnmatchedOptionsAllowedAsOptionParameters(true)
         .setUsageHelpAutoWidth(true)
         .setExecutionStrategy(FunesCommandLine::execute)
@@ -107,7 +109,9 @@ public final class FunesCommandLine {
     return new RunLast().execute(parsed);
   }
 
-  /** Ignoring them would let somebody believe that a node uses that address or certificate. */
+  /**
+   * Ignoring these options would suggest that a node uses the given address or certificate.
+   */
   private static void rejectConnectionOptions(ParseResult root, CommandSpec command) {
     boolean isNode = NODE_COMMANDS.contains(command.name());
     if (!isNode && !command.name().equals("security")) {

@@ -21,9 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 
 /**
- * Runs three nodes in this process, started as {@code funes server} starts them, and has records
- * written and read for some seconds, so that the JVM that watches can keep the classes and what it
- * has learned of the methods that are called most. Run when the distribution is built.
+ * Training run for the JVM startup cache of a node, run when the distribution is built. It starts three nodes in this process as {@code funes server} does, then produces and consumes for a few seconds so that the JVM can record the loaded classes and the profiles of hot methods.
  */
 final class NodeWarmUp {
   private static final int NODES = 3;
@@ -34,10 +32,14 @@ final class NodeWarmUp {
 
   private static final Duration HEALTHY_MAX = Duration.ofSeconds(60);
 
-  /** It takes less than a minute on two slow processors. */
+  /**
+   * The run takes less than a minute on two slow CPU cores.
+   */
   private static final Duration TOTAL_MAX = Duration.ofMinutes(5);
 
-  /** Each runs its way some hundred times, after which the JVM has compiled it. */
+  /**
+   * Each load runs its code path a few hundred times, enough for the JIT to compile it.
+   */
   private static final List<String> LOADS =
       List.of(
           "produce large --records 300000",
@@ -66,11 +68,13 @@ final class NodeWarmUp {
         listener.warmUp(listenerServers(ports, listener.name()), listener.name());
       }
     }
-    // Closes the nodes on the way, as the end of a node does.
+    // Exiting closes the nodes, as in a normal shutdown.
     System.exit(0);
   }
 
-  /** Loads wait for nodes that have stopped working, and the build would wait for the loads. */
+  /**
+   * Enforces the deadline. Otherwise a stalled node would block the loads, and so the build.
+   */
   private static void haltWhenLate() {
     try {
       Thread.sleep(TOTAL_MAX);
@@ -107,7 +111,9 @@ final class NodeWarmUp {
     reader.join(HEALTHY_MAX.toMillis());
   }
 
-  /** Also waits for the nodes: until then there is nobody to ask, or no leader. */
+  /**
+   * Creates the topics, retrying until the nodes are up and have elected a leader.
+   */
   private static void createTopics(ClientConfig client) throws InterruptedException {
     long deadline = System.nanoTime() + HEALTHY_MAX.toNanos();
     while (true) {

@@ -19,7 +19,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Words picocli's parse errors for users. Its own messages name Java types and parser state. */
+/**
+ * Rewrites picocli's parse errors for users. Its own messages name Java types and parser state.
+ */
 final class UsageMessages {
   private UsageMessages() {}
 
@@ -62,7 +64,7 @@ final class UsageMessages {
   private static String missing(MissingParameterException failure) {
     List<ArgSpec> missing = failure.getMissing();
     ArgSpec first = missing.getFirst();
-    // Only the message tells an option without a value from a required option that is absent.
+    // Only the message distinguishes an option without a value from a missing required option.
     if (String.valueOf(failure.getMessage()).contains("parameter for option")) {
       return name(first) + " needs a value: " + first.paramLabel();
     }
@@ -100,7 +102,7 @@ final class UsageMessages {
 
   private static String invalid(ParameterException failure) {
     ArgSpec argument = failure.getArgSpec();
-    // Strings go through the converter of Arguments.
+    // Strings go through the converter of ArgumentRules.
     if ((argument.converters().length > 0 || argument.auxiliaryTypes()[0] == String.class)
         && failure.getCause() instanceof TypeConversionException ours) {
       return name(argument) + ": " + ours.getMessage();

@@ -16,8 +16,7 @@ import java.util.List;
 import picocli.CommandLine;
 
 /**
- * Does once what users do, against a node of its own, so that the JVM that watches can keep the
- * classes for the start-up cache. Run when the distribution is built; prints nothing.
+ * Training run for the JVM startup cache of client commands, run when the distribution is built. It runs common commands once against a temporary node and prints nothing.
  */
 final class WarmUp {
   private static final int RAFT_PORT_DISTANCE = 10;
@@ -25,12 +24,14 @@ final class WarmUp {
 
   private WarmUp() {}
 
-  /** The one argument is a folder for the node's data. */
+  /**
+   * The only argument is the node's data directory.
+   */
   public static void main(String[] args) throws IOException {
     Funes.silenceLogging();
     int port = freePort();
     String server = "127.0.0.1:" + port;
-    // In a process of its own: its classes would be loaded by every client command from then on.
+    // A separate process keeps the node's classes out of the cache that client commands load.
     Process node = startNode(port, args[0]);
     try {
       for (List<String> command : commands()) {
@@ -39,7 +40,7 @@ final class WarmUp {
     } finally {
       node.destroyForcibly();
     }
-    // The client's libraries may keep threads; nothing here is worth waiting for.
+    // Do not wait for threads that the client's libraries leave running.
     System.exit(0);
   }
 
@@ -98,7 +99,9 @@ final class WarmUp {
     commandLine.execute(args);
   }
 
-  /** A port that is free, like the one that the node takes for its peers. */
+  /**
+   * Returns a free client port whose Raft port is also free.
+   */
   private static int freePort() throws IOException {
     for (int i = 0; i < TRIES; i++) {
       int port = FreePorts.pick(1).getFirst();

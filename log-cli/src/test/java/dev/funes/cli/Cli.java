@@ -16,8 +16,10 @@ import picocli.CommandLine;
 
 /** Runs commands in this process and keeps what they print. */
 record Cli(String server) {
-  /** What a command left behind. */
-  @SuppressWarnings("ArrayRecordComponent") // nobody compares results
+  /**
+   * The exit code and output of a command.
+   */
+  @SuppressWarnings("ArrayRecordComponent") // results are never compared
   record Result(int exitCode, byte[] out, String err) {
     String text() {
       return new String(out, UTF_8);

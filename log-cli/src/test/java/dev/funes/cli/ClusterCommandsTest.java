@@ -12,7 +12,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The commands about nodes and placement, against three real nodes that stay three. */
+/**
+ * Tests the membership and placement commands against a fixed cluster of three nodes.
+ */
 class ClusterCommandsTest {
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
 
@@ -29,7 +31,7 @@ class ClusterCommandsTest {
     assertThat(cli.run("cluster", "describe").text())
         .contains("NODES")
         .containsPattern("\n1 +[0-9] +[0-9]+ +0 +1,(2,3|3,2) +1,2,3 ");
-    // A raft group that has just changed its leader counts as a move left, until that one is asked.
+    // After a leader change, a Raft group counts as a pending move until the new leader is polled.
     await()
         .atMost(Duration.ofSeconds(30))
         .untilAsserted(

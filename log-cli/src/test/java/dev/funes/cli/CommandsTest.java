@@ -289,7 +289,7 @@ class CommandsTest {
         .doesNotContain("\"node\":1");
     assertThat(cli.run("cluster", "scrub", "--node", "3", "--no-wait").succeeded().text())
         .contains("[3]");
-    // A lead that is just being handed over leaves a raft group without a leader for a moment.
+    // A leadership transfer briefly leaves a Raft group without a leader.
     assertThat(cli.run("cluster", "describe", "--wait-healthy").succeeded().text())
         .contains("DAMAGED", "1 (repaired)");
     cli.run("cluster", "scrub", "--node", "9").failedWith(ExitCode.USAGE, "node_id");
@@ -362,7 +362,9 @@ class CommandsTest {
     return line.replaceFirst("(?s).*\"sha256\":\"([0-9a-f]{64})\".*", "$1");
   }
 
-  /** Where a node keeps the one partition of the topic. */
+  /**
+   * Returns a node's directory for the topic's only partition.
+   */
   private Path folder(int node) throws IOException {
     try (Stream<Path> files = Files.walk(CLUSTER.node(node).config().data())) {
       return files

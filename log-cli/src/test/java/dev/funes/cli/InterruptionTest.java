@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /**
- * Commands in processes of their own that somebody ends in the middle, and readers that go away.
+ * Tests how commands in separate processes handle signals and closed output pipes.
  */
 @Tag("slow")
 class InterruptionTest {
@@ -57,7 +57,7 @@ class InterruptionTest {
 
   /** Asks the process to end, as Ctrl-C does. */
   private static void end(Process process) throws InterruptedException {
-    // Through the handle, which leaves the process its streams, as a terminal does.
+    // Unlike Process.destroy(), this leaves the streams open, as Ctrl-C does.
     assertThat(process.toHandle().destroy()).isTrue();
     process.waitFor();
   }
@@ -159,7 +159,9 @@ class InterruptionTest {
     assertThat(cli().run("topic", "list").succeeded().text()).doesNotContain("perf-");
   }
 
-  /** How many records the topic has that perf has made; 0 when there is none yet. */
+  /**
+   * Returns the record count of perf's temporary topic, or 0 if it does not exist yet.
+   */
   private static long endOffset(String topics) {
     return topics
         .lines()

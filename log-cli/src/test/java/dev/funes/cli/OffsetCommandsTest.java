@@ -18,7 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The commands that remember stored offsets, as users type them. */
+/**
+ * Tests the {@code funes offsets} commands.
+ */
 @Tag("slow")
 class OffsetCommandsTest {
   @RegisterExtension static final FunesCluster NODE = FunesCluster.ofNodes(1);

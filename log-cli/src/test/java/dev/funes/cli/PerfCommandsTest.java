@@ -23,7 +23,9 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The measuring commands against three real nodes: what is counted, never how fast it was. */
+/**
+ * Runs {@code funes perf} against three nodes. It asserts on counts, never on speed.
+ */
 @Tag("slow")
 class PerfCommandsTest {
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
@@ -43,7 +45,9 @@ class PerfCommandsTest {
     assertThat(cli.run("topic", "list").succeeded().text()).doesNotContain("perf-");
   }
 
-  /** Runs with two partitions and without a warm-up, unless the words say otherwise. */
+  /**
+   * Runs with two partitions and no warm-up, unless the arguments override that.
+   */
   private Cli.Result perf(String... words) {
     List<String> args = new ArrayList<>(List.of("perf"));
     args.addAll(List.of(words));

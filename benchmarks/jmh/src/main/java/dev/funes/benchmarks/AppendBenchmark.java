@@ -21,9 +21,7 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * A batch into a partition's mapped segment, with its share of rolling to the next segment and of
- * dropping old ones: nothing is forced, as on a node. Segments are small, so that the share is a
- * large one.
+ * Measures appending a batch to a mapped segment, including the amortized cost of rolling and deleting segments. Segments are small, so that cost is high. As on a node, appends are not fsynced.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)

@@ -23,8 +23,7 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Finding the bytes for a fetch in a log of 64 MiB in four segments: view, index, walk, slice. The
- * bytes themselves are not touched; that is the socket's work.
+ * Measures locating the bytes of a fetch in a 64 MiB log with four segments: view, index lookup, scan and slice. The records are not read, because that happens in the socket write.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -64,13 +63,17 @@ public class FetchBenchmark {
     }
   }
 
-  /** A consumer that starts anywhere. */
+  /**
+   * Fetches from random offsets.
+   */
   @Benchmark
   public Fetch anywhere() {
     return log.fetch(random.nextLong(log.endOffset()), bytesMax);
   }
 
-  /** A consumer that reads on, and from the start again after the end. */
+  /**
+   * Fetches sequentially, wrapping around at the end.
+   */
   @Benchmark
   public Fetch onwards() {
     Fetch fetch = log.fetch(next, bytesMax);

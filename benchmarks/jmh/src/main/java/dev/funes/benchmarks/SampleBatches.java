@@ -7,7 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 
-/** Records and batches to measure with, the same ones in each run. */
+/**
+ * Deterministic records and batches for benchmarks.
+ */
 public final class SampleBatches {
   private static final long SEED = 7;
   private static final long TIMESTAMP_MILLIS = 1_700_000_000_000L;
@@ -15,8 +17,7 @@ public final class SampleBatches {
   private SampleBatches() {}
 
   /**
-   * Values that compress about as events do, to a third or so: a few field names and words around
-   * digits that do not repeat.
+   * Returns field names mixed with random digits, which compress to about a third, like typical events.
    */
   static byte[][] values(int count, int valueBytes) {
     String[] words = {"created", "shipped", "cancelled", "customer", "amount", "position", "state"};
@@ -33,7 +34,9 @@ public final class SampleBatches {
     return values;
   }
 
-  /** Fills a builder with as many of the values as it takes, and builds. */
+  /**
+   * Appends values until the builder is full, and returns the batch.
+   */
   static ByteBuffer fill(RecordBatchBuilder builder, byte[][] values) {
     int i = 0;
     while (builder.append(TIMESTAMP_MILLIS + i, null, values[i % values.length], List.of())) {
@@ -42,13 +45,17 @@ public final class SampleBatches {
     return builder.build();
   }
 
-  /** One batch of nearly that size before compression, of no particular producer. */
+  /**
+   * Returns a batch of nearly the given uncompressed size, without a producer id.
+   */
   public static ByteBuffer batch(Compression compression, int batchBytes, int recordBytes) {
     byte[][] values = values(Math.max(1, batchBytes / recordBytes), recordBytes);
     return fill(new RecordBatchBuilder(compression, batchBytes), values);
   }
 
-  /** The same, of an idempotent producer. */
+  /**
+   * Returns an uncompressed batch from an idempotent producer.
+   */
   public static ByteBuffer batch(int batchBytes, int recordBytes, long producerId) {
     byte[][] values = values(Math.max(1, batchBytes / recordBytes), recordBytes);
     RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE, batchBytes);

@@ -7,7 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Where benchmarks write: folders below {@code java.io.tmpdir}, gone afterwards. */
+/**
+ * Creates and deletes temporary directories under {@code java.io.tmpdir}.
+ */
 public final class ScratchDirectories {
   private ScratchDirectories() {}
 

@@ -32,7 +32,9 @@ public class IndexLookupBenchmark {
   private static final int OFFSETS_PER_ENTRY = 4;
   private static final int MILLIS_PER_ENTRY = 3;
 
-  /** As of the active segment, or as of a sealed one. */
+  /**
+   * The active segment's index is on the heap, and a sealed segment's index is in a file.
+   */
   @Param({"heap", "file"})
   String where;
 

@@ -76,7 +76,7 @@ final class BackupSelector {
     List<BackupManifest> found = all(listing, owners);
     requireOne(found.stream().map(owners::of).distinct().toList());
     for (String damaged : listing.damaged().keySet()) {
-      // Ids sort by time. An older backup must not silently stand in for a damaged one.
+      // Ids sort by time. Do not silently fall back to an older backup if the latest is corrupt.
       if (found.isEmpty() || damaged.compareTo(found.getLast().id()) > 0) {
         throw new CommandFailure(
             ExitCode.FAILED,

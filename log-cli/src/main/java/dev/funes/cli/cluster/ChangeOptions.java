@@ -18,7 +18,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** Asks for a change of the cluster, and waits until the cluster has made it. */
+/**
+ * The options and wait logic shared by commands that change the cluster.
+ */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 final class ChangeOptions {
   private static final Duration WAIT_DEFAULT = Duration.ofMinutes(30);
@@ -47,10 +49,8 @@ final class ChangeOptions {
   }
 
   /**
-   * Waits until the cluster says that it is done, and says on standard error what goes on
-   * meanwhile.
-   *
-   * @return false when it was not to wait
+   * Polls until the change is complete, and prints progress to standard error.
+   * @return false if {@code --no-wait} was given
    */
   boolean await(CommandSpec spec, Admin admin, Predicate<ClusterDescription> isDone)
       throws InterruptedException {
@@ -90,8 +90,7 @@ final class ChangeOptions {
   }
 
   /**
-   * Makes a change, and tries again while the cluster says that something has yet to end; says what
-   * on standard error.
+   * Requests a change, retrying transient errors and printing them to standard error.
    */
   void insist(CommandSpec spec, Runnable change) throws InterruptedException {
     long deadlineNanos = System.nanoTime() + connection.timeout(WAIT_DEFAULT).toNanos();
@@ -133,7 +132,9 @@ final class ChangeOptions {
     }
   }
 
-  /** What is under way, in a line. */
+  /**
+   * Describes the moves in progress in one line.
+   */
   static String progress(ClusterDescription cluster) {
     StringBuilder line = new StringBuilder();
     for (RaftGroupDescription group : cluster.raftGroups()) {

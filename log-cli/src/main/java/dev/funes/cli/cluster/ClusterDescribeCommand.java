@@ -135,7 +135,9 @@ final class ClusterDescribeCommand implements Callable<Integer> {
         : List.of(node.tlsMode(), LocalDate.ofInstant(expiry, ZoneOffset.UTC).toString());
   }
 
-  /** Batches that were found damaged, and how many of them are not repaired. */
+  /**
+   * Formats the number of corrupt batches and how many of them are not repaired.
+   */
   private static String damaged(NodeScrub scrub) {
     long left = scrub.corruptBatches() - scrub.repairedBatches();
     return scrub.corruptBatches() == 0

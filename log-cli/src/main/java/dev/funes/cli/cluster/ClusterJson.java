@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class ClusterJson {
   private ClusterJson() {}
 
-  /** What both status and describe print. */
+  /**
+   * Writes the fields that status and describe share.
+   */
   static void writeStatus(ClusterDetails details, JsonGenerator json) throws IOException {
     ClusterDescription cluster = details.description();
     json.writeStringField("cluster", cluster.clusterId());

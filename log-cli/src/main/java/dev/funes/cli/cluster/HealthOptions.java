@@ -18,7 +18,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Asks the cluster how it fares, once or until it is healthy. */
+/**
+ * Queries cluster health, once or until the cluster is healthy.
+ */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 final class HealthOptions {
   private static final Duration DEFAULT_WAIT = Duration.ofSeconds(60);
@@ -39,7 +41,9 @@ final class HealthOptions {
 
   private List<String> pending = List.of();
 
-  /** The last answer: healthy and caught up, unless the wait was too short or not asked for. */
+  /**
+   * Returns the latest response. With {@code --wait-healthy}, polls until success or timeout.
+   */
   ClusterDetails ask() throws InterruptedException {
     if (!waitHealthy) {
       try (Admin admin = connection.admin()) {
@@ -94,7 +98,9 @@ final class HealthOptions {
             ExitCode.UNREACHABLE, "timed out waiting for a response from the cluster");
   }
 
-  /** The exit code for this answer. Names the replicas that alone kept the wait from ending. */
+  /**
+   * Returns the exit code. Prints the pending replicas if they alone made the wait fail.
+   */
   int exitCode(ClusterDescription cluster) {
     if (cluster.isCaughtUp()) {
       PrintWriter err = spec.commandLine().getErr();

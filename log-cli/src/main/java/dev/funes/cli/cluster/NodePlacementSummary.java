@@ -5,7 +5,9 @@ import dev.funes.client.ClusterMember;
 import dev.funes.client.RaftGroupDescription;
 import org.jspecify.annotations.Nullable;
 
-/** What a description of the cluster says of one node. */
+/**
+ * Checks a cluster description for the completion of membership and placement changes.
+ */
 final class NodePlacementSummary {
   private NodePlacementSummary() {}
 
@@ -16,7 +18,9 @@ final class NodePlacementSummary {
         .orElse(null);
   }
 
-  /** It runs, is known, and has a replica of the metadata Raft group. */
+  /**
+   * True if the node is running, is registered and has a replica of the metadata Raft group.
+   */
   static boolean isIn(ClusterDescription cluster, int node) {
     ClusterMember member = member(cluster, node);
     return member != null
@@ -26,20 +30,26 @@ final class NodePlacementSummary {
             .allMatch(group -> group.placement().isDone() && hasReplica(group, node));
   }
 
-  /** No data raft group is on it, nor should be. */
+  /**
+   * True if no data Raft group has the node as a current or desired replica.
+   */
   static boolean isEmpty(ClusterDescription cluster, int node) {
     return cluster.raftGroups().stream()
         .filter(group -> group.raftGroup() != 0)
         .allMatch(group -> isOff(group, node));
   }
 
-  /** It is not in the cluster any more, and no raft group counts on it. */
+  /**
+   * True if the node has left the cluster and all Raft groups.
+   */
   static boolean isGone(ClusterDescription cluster, int node) {
     return member(cluster, node) == null
         && cluster.raftGroups().stream().allMatch(group -> isOff(group, node));
   }
 
-  /** Nothing is to move, and nothing moves. */
+  /**
+   * True if no moves are planned or in progress.
+   */
   static boolean isSettled(ClusterDescription cluster) {
     return !cluster.balancing()
         && cluster.movesLeft() == 0

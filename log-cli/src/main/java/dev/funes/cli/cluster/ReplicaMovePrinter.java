@@ -10,15 +10,16 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Prints which raft groups move where. */
+/**
+ * Prints the moves of Raft groups between nodes.
+ */
 final class ReplicaMovePrinter {
   private ReplicaMovePrinter() {}
 
   /**
-   * Prints a plan, or what was done.
-   *
-   * @param outcome a line for people
-   * @param done whether it is done, and not only asked for or shown
+   * Prints planned or completed moves.
+   * @param outcome the summary line of the table format
+   * @param done whether the change is complete, as opposed to requested or planned
    */
   static void print(
       PrintWriter out,

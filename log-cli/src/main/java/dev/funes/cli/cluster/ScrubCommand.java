@@ -82,7 +82,9 @@ final class ScrubCommand implements Callable<Integer> {
     }
   }
 
-  /** Of the nodes that answer. */
+  /**
+   * Returns the scrub status of each reachable node.
+   */
   private static Map<Integer, NodeScrub> scrubs(Admin admin) {
     Map<Integer, NodeScrub> scrubs = new TreeMap<>();
     for (NodeDescription each : admin.describeCluster().nodes()) {

@@ -9,7 +9,9 @@ public final class CommandFailure extends RuntimeException {
   private final int exitCode;
   private final @Nullable String hint;
 
-  /** A failure with what went wrong and, when there is something to say, what to try next. */
+  /**
+   * Creates a failure with an optional hint about what to try next.
+   */
   public CommandFailure(
       int exitCode, String message, @Nullable String hint, @Nullable Throwable cause) {
     super(message, cause);
@@ -27,7 +29,9 @@ public final class CommandFailure extends RuntimeException {
     return exitCode;
   }
 
-  /** What to try next, for people; null when there is nothing to say. */
+  /**
+   * Returns a suggestion for the user's next step, or null.
+   */
   public @Nullable String hint() {
     return hint;
   }

@@ -11,7 +11,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** Turns whatever ended a command into an exit code and one line. */
+/**
+ * Maps any exception to an exit code and a one-line message.
+ */
 public final class CommandFailures {
   private static final String CHECK_NODES =
       "check that the cluster is running; set its address with --server or"
@@ -19,7 +21,6 @@ public final class CommandFailures {
 
   private CommandFailures() {}
 
-  /** The failure as the user is told of it. */
   public static CommandFailure explain(Throwable thrown) {
     Throwable cause = unwrap(thrown);
     return switch (cause) {

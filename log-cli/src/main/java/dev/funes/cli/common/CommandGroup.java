@@ -7,7 +7,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A command that only groups others: alone it is a mistake, and says what is missing. */
+/**
+ * A command that only groups subcommands. Running it without one is a usage error.
+ */
 public abstract class CommandGroup implements Runnable {
   @Spec private CommandSpec spec;
 
@@ -15,8 +17,7 @@ public abstract class CommandGroup implements Runnable {
   @SuppressWarnings("UnusedVariable") // the subcommand's Connection reads these options
   private ConnectionOptions connection;
 
-  /** Picocli fills in the specification. */
-  @SuppressWarnings("NullAway.Init") // by picocli, before anything is called
+  @SuppressWarnings("NullAway.Init") // picocli sets the fields before run()
   protected CommandGroup() {}
 
   @Override

@@ -21,7 +21,9 @@ import picocli.CommandLine.Spec;
  */
 @SuppressWarnings("NullAway.Init") // picocli sets the specification
 public final class ConnectionOptions {
-  /** How long a request may take when the user does not say. */
+  /**
+   * The request timeout if {@code --timeout} is not given.
+   */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
   @Spec private CommandSpec spec;
@@ -54,7 +56,7 @@ public final class ConnectionOptions {
    * A configuration for these nodes, for the command to complete and open with {@link #waiting}.
    */
   public synchronized ClientConfig.Builder config() {
-    // The client's libraries would tell users of connections that are tried again anyway.
+    // The client's libraries would log connection failures that are retried anyway.
     Logger.getLogger("").setLevel(Level.OFF);
     if (resolved == null) { // Only once, because it can prompt for a password.
       resolved = TargetConfig.of(target(), Invocation.of(spec).standardInput());
@@ -62,7 +64,9 @@ public final class ConnectionOptions {
     return resolved.toBuilder().requestTimeout(timeout(DEFAULT_TIMEOUT));
   }
 
-  /** Where this command and its clients report what they are waiting for. */
+  /**
+   * Returns the listener that prints what this command and its clients are waiting for.
+   */
   public synchronized WaitMessages waiting() {
     if (waiting == null) {
       waiting = new WaitMessages(spec.commandLine().getErr());
@@ -75,7 +79,9 @@ public final class ConnectionOptions {
     return Admin.open(config().build(), waiting());
   }
 
-  /** What {@code --timeout} said, or the given default. */
+  /**
+   * Returns the value of {@code --timeout}, or the given default.
+   */
   public Duration timeout(Duration absent) {
     Duration given = Objects.requireNonNullElse(given("--timeout", Duration.class), absent);
     if (given.isZero()) {

@@ -3,16 +3,17 @@ package dev.funes.cli.common;
 import java.io.IOException;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Asks before something is deleted for good. */
+/**
+ * Asks for confirmation before a permanent deletion.
+ */
 public final class DeletionPrompt {
   private DeletionPrompt() {}
 
   /**
-   * Has the name typed again.
-   *
+   * Asks the user to type the name.
    * @param what such as "a topic"
-   * @param consequence what is lost, a sentence
-   * @throws CommandFailure when nobody can be asked, or something else is typed
+   * @param consequence a sentence that says what is lost
+   * @throws CommandFailure if standard input is not a terminal or the name does not match
    */
   public static void confirm(CommandSpec spec, String what, String name, String consequence)
       throws IOException {

@@ -11,7 +11,7 @@ public final class FilterOptions {
   @ArgGroup(multiplicity = "0..1")
   private @Nullable Choice choice;
 
-  @SuppressWarnings("UnusedVariable") // picocli writes what is read here
+  @SuppressWarnings("UnusedVariable") // picocli sets the fields
   private static final class Choice {
     @Option(
         names = "--filter",
@@ -29,7 +29,9 @@ public final class FilterOptions {
     private @Nullable String key;
   }
 
-  /** The expression for the nodes; empty: all records. */
+  /**
+   * Returns the server-side filter expression, or an empty string to match all records.
+   */
   public String expression() {
     if (choice == null) {
       return "";

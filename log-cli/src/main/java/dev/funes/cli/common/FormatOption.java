@@ -12,7 +12,6 @@ public final class FormatOption {
       description = "Output format: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
   private OutputFormat value;
 
-  /** What was asked for, or the default. */
   public OutputFormat value() {
     return value;
   }

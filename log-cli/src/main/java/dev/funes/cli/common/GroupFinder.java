@@ -7,11 +7,15 @@ import dev.funes.client.GroupInfo;
 import dev.funes.client.GroupMember;
 import java.util.List;
 
-/** Helps those who mistyped a consumer group or a member of one. */
+/**
+ * Adds hints and name suggestions to errors about a consumer group or its members.
+ */
 public final class GroupFinder {
   private GroupFinder() {}
 
-  /** The failure to throw in place of the given one, which a request for the group ended with. */
+  /**
+   * Returns the exception to throw for a failed request about the group.
+   */
   public static RuntimeException explain(Admin admin, String group, FunesException failure) {
     if (failure.code() == ErrorCode.GROUP_NOT_EMPTY) {
       return new CommandFailure(
@@ -35,7 +39,9 @@ public final class GroupFinder {
         failure);
   }
 
-  /** The same, of a request for one of its members. */
+  /**
+   * Returns the exception to throw for a failed request about a member.
+   */
   public static RuntimeException explainMember(
       Admin admin, String group, String member, FunesException failure) {
     if (failure.code() != ErrorCode.UNKNOWN_MEMBER) {

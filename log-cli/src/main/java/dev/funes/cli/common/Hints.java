@@ -3,7 +3,9 @@ package dev.funes.cli.common;
 import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Says what to type next, to people only. */
+/**
+ * Suggests the next command to interactive users.
+ */
 public final class Hints {
   private Hints() {}
 

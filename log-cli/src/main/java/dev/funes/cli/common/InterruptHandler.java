@@ -6,13 +6,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets a command end in order when somebody presses Ctrl-C: the command is told, and the process
- * stays until the command has said its last word or the grace is over.
- *
- * <p>The callback runs on a thread of its own.
+ * Shuts a command down gracefully on Ctrl-C. It notifies the command and keeps the process alive until the command closes this handler or the grace period ends.
+ * 
+ * <p>The callback runs on the shutdown hook's thread.
  */
 public final class InterruptHandler implements AutoCloseable {
-  /** The exit code of a command that Ctrl-C ended, which is 128 and the number of SIGINT. */
+  /**
+   * The exit code after Ctrl-C: 128 plus the number of SIGINT.
+   */
   public static final int EXIT_CODE = 130;
 
   private static final Duration GRACE = Duration.ofSeconds(10);
@@ -26,7 +27,9 @@ public final class InterruptHandler implements AutoCloseable {
     this.onRequest = onRequest;
   }
 
-  /** Starts to listen; the callback wakes what the command waits for. */
+  /**
+   * Installs a handler. The callback should unblock the command.
+   */
   public static InterruptHandler listen(Runnable onRequest) {
     return listenUntil(
         () -> {
@@ -35,14 +38,18 @@ public final class InterruptHandler implements AutoCloseable {
         });
   }
 
-  /** Starts to listen; when the callback answers true, there is nothing left to wait for. */
+  /**
+   * Installs a handler. If the callback returns true, the process exits without waiting.
+   */
   public static InterruptHandler listenUntil(BooleanSupplier onRequest) {
     InterruptHandler interruption = new InterruptHandler(onRequest);
     Runtime.getRuntime().addShutdownHook(interruption.hook);
     return interruption;
   }
 
-  /** True once the command has to end. */
+  /**
+   * Returns whether shutdown has been requested.
+   */
   public boolean isRequested() {
     return requested;
   }
@@ -59,7 +66,9 @@ public final class InterruptHandler implements AutoCloseable {
     }
   }
 
-  /** The command has said its last word. */
+  /**
+   * Signals that the command has finished its output, so the process may exit.
+   */
   @Override
   public void close() {
     finished.countDown();
@@ -67,7 +76,7 @@ public final class InterruptHandler implements AutoCloseable {
       try {
         Runtime.getRuntime().removeShutdownHook(hook);
       } catch (IllegalStateException e) {
-        // The process is ending this very moment; the hook finds the latch open.
+        // Shutdown has just begun. The latch is already released, so the hook does not wait.
         requested = true;
       }
     }

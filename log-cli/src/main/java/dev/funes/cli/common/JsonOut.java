@@ -8,11 +8,15 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
-/** Prints JSON objects, one a line. */
+/**
+ * Prints JSON objects, one per line.
+ */
 public final class JsonOut {
   /** Writes the fields of one object. */
   public interface Fields {
-    /** The object is open, and is closed afterwards. */
+    /**
+     * Writes into an open object, which the caller closes.
+     */
     void write(JsonGenerator json) throws IOException;
   }
 

@@ -40,7 +40,9 @@ public final class LagFormat {
     out.flush();
   }
 
-  /** Writes the JSON field that says the same. */
+  /**
+   * Writes the JSON equivalent of {@link #printOutOfRange}.
+   */
   public static void writeOutOfRange(GroupPartition partition, JsonGenerator json)
       throws IOException {
     json.writeBooleanField("outOfRange", partition.isOffsetOutOfRange());

@@ -6,7 +6,9 @@ import java.util.Locale;
 public enum OutputFormat {
   /** Columns with headings, for people. */
   TABLE,
-  /** One JSON object a line, with raw numbers and stable field names. */
+  /**
+   * One JSON object per line, with raw numbers and stable field names.
+   */
   JSON;
 
   /** The name that users type. */

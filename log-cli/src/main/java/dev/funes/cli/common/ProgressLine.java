@@ -5,7 +5,9 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
 
-/** One line on a terminal that says how far a command is, written over and over. */
+/**
+ * A progress line that is updated in place on a terminal.
+ */
 public final class ProgressLine {
   private static final long PERIOD_NANOS = Duration.ofMillis(500).toNanos();
   private static final int CHECK_EVERY = 256;
@@ -29,8 +31,7 @@ public final class ProgressLine {
   }
 
   /**
-   * True when the line should be written again; cheap enough to be asked for every record. One
-   * thread.
+   * Returns whether an update is due. Cheap enough to call for every record. Not thread-safe.
    */
   public boolean isDue() {
     if (!visible || ++calls % CHECK_EVERY != 0) {
@@ -44,14 +45,15 @@ public final class ProgressLine {
     return true;
   }
 
-  /** Writes the line. */
   public synchronized void show(long records, long bytes) {
     shown = true;
     err.print(ERASE_LINE + describe(records, bytes));
     err.flush();
   }
 
-  /** Takes the line away, so that what follows stands alone. */
+  /**
+   * Erases the line so that later output starts on an empty one.
+   */
   public synchronized void clear() {
     if (shown) {
       shown = false;
@@ -61,7 +63,7 @@ public final class ProgressLine {
   }
 
   /**
-   * How much, how long and how fast, such as {@code 1,000 records, 1.0 MiB in 0.5 s (2.0 MiB/s)}.
+   * Formats the totals, such as {@code 1,000 records, 1.0 MiB in 0.5 s (2.0 MiB/s)}.
    */
   public String describe(long records, long bytes) {
     double seconds = (System.nanoTime() - startNanos) / 1e9;

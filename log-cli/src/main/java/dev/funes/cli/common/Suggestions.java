@@ -4,11 +4,15 @@ import dev.funes.text.EditDistance;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what somebody meant who mistyped a name. */
+/**
+ * Suggests a correction for a mistyped name.
+ */
 public final class Suggestions {
   private Suggestions() {}
 
-  /** The known name that is nearest to the typed one; null when none is near. */
+  /**
+   * Returns the known name with the smallest edit distance, or null if none is close.
+   */
   public static @Nullable String closest(String typed, Collection<String> known) {
     String best = null;
     int bestDistance = Math.max(2, typed.length() / 3) + 1;

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Whether a person is watching. */
+/**
+ * Detects which standard streams are attached to a terminal.
+ */
 public final class Terminal {
   private static final boolean STDERR = isTerminal("/proc/self/fd/2");
   private static final boolean STDOUT = isTerminal("/proc/self/fd/1");
@@ -13,22 +15,30 @@ public final class Terminal {
 
   private Terminal() {}
 
-  /** True when standard error goes to a terminal: hints and progress are said only then. */
+  /**
+   * True if standard error is a terminal, which enables hints and progress.
+   */
   public static boolean onStandardError() {
     return STDERR;
   }
 
-  /** True when standard input comes from a terminal: questions are asked only then. */
+  /**
+   * True if standard input is a terminal, which enables prompts.
+   */
   public static boolean onStandardInput() {
     return STDIN;
   }
 
-  /** True when standard output goes to a terminal: what is watched is drawn anew only then. */
+  /**
+   * True if standard output is a terminal, which lets {@code --watch} redraw the screen.
+   */
   public static boolean onStandardOutput() {
     return STDOUT;
   }
 
-  /** True when a person types and reads the output: changes are shown before they are made. */
+  /**
+   * True if standard input and output are a terminal, which makes resets dry runs by default.
+   */
   public static boolean onBothEnds() {
     return STDIN && STDOUT;
   }

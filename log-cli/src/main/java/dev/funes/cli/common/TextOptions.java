@@ -62,7 +62,9 @@ public final class TextOptions {
         raw ? in : new TextInput(in, TextInput.Content.LINES), keySeparator, lineEnds());
   }
 
-  /** Reads the input as one value. A value over the limit is returned cut to one byte more. */
+  /**
+   * Reads the input as one value. An oversized value is truncated to {@code bytesMax + 1} bytes.
+   */
   public byte[] value(InputStream in, int bytesMax) throws IOException {
     byte[] bytes = (raw ? in : new TextInput(in, TextInput.Content.VALUE)).readNBytes(bytesMax + 1);
     // In binary data, CR LF is not a line end and deserves no warning.

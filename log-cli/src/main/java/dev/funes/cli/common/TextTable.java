@@ -4,7 +4,9 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rows under headings, in columns as wide as they need to be; numbers stand to the right. */
+/**
+ * A text table whose columns fit their content. Numeric columns are right-aligned.
+ */
 public final class TextTable {
   private static final String GAP = "  ";
 

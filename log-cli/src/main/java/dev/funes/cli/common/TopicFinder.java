@@ -7,11 +7,15 @@ import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicInfo;
 import java.util.List;
 
-/** Finds topics for commands, and helps those who mistyped one. */
+/**
+ * Looks up topics, and suggests a name for a mistyped one.
+ */
 public final class TopicFinder {
   private TopicFinder() {}
 
-  /** A topic and its settings; a {@link CommandFailure} with a suggestion when there is none. */
+  /**
+   * Returns the topic, or throws a {@link CommandFailure} with a suggestion if it does not exist.
+   */
   public static TopicInfo find(Admin admin, String topic) {
     return findDetails(admin, topic).info();
   }
@@ -25,7 +29,9 @@ public final class TopicFinder {
     }
   }
 
-  /** The failure to throw in place of the given one, which a request for the topic ended with. */
+  /**
+   * Returns the exception to throw for a failed request about the topic.
+   */
   public static RuntimeException explain(Admin admin, String topic, FunesException failure) {
     if (failure.code() != ErrorCode.UNKNOWN_TOPIC) {
       return failure;
@@ -44,7 +50,9 @@ public final class TopicFinder {
         failure);
   }
 
-  /** Checks that a topic has a partition, when one was asked for. */
+  /**
+   * Throws if the topic has no such partition.
+   */
   public static void requirePartition(String topic, int partitionCount, int partition) {
     if (partition < 0 || partition >= partitionCount) {
       throw new CommandFailure(

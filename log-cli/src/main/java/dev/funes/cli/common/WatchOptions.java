@@ -10,14 +10,18 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** {@code --watch} of the commands that show how something fares: again and again until Ctrl-C. */
+/**
+ * The {@code --watch} option, which refreshes a command's output until Ctrl-C.
+ */
 public final class WatchOptions {
-  // From the top left corner: what was there is overwritten, and the rest of the screen emptied.
+  // Moves the cursor to the top left corner.
   private static final String HOME = "\u001b[H";
   private static final String CLEAR = "\u001b[H\u001b[2J";
   private static final String CLEAR_BELOW = "\u001b[J";
 
-  /** Shows it once. */
+  /**
+   * Prints the output once.
+   */
   @FunctionalInterface
   public interface Round {
     void show();
@@ -35,15 +39,15 @@ public final class WatchOptions {
   @Option(names = "--count", paramLabel = "N", description = "With --watch, exit after N updates.")
   private @Nullable Integer count;
 
-  /** True when it is shown more than once. */
+  /**
+   * True if {@code --watch} was given.
+   */
   public boolean isOn() {
     return interval != null;
   }
 
   /**
-   * Shows it once, or until there were enough rounds or somebody presses Ctrl-C. A cluster that
-   * does not answer for a moment ends it in the first round only.
-   *
+   * Prints once or, with {@code --watch}, until {@code --count} or Ctrl-C ends the loop. An unreachable cluster is fatal only in the first round.
    * @return the exit code
    */
   public int run(CommandSpec spec, FormatOption format, Round round) throws InterruptedException {

@@ -17,9 +17,8 @@ import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topics that a command was given, by name and by pattern.
- *
- * @param partitionCounts of every topic that is there, by name
+ * The topics selected by name or by pattern.
+ * @param partitionCounts the partition count of each selected topic that exists
  */
 record ChosenTopics(
     List<String> names, @Nullable String pattern, SortedMap<String, Integer> partitionCounts) {
@@ -30,7 +29,9 @@ record ChosenTopics(
     this.partitionCounts = partitionCounts;
   }
 
-  /** Looks them up; each that was named has to be there. */
+  /**
+   * Looks up the topics. Each named topic must exist.
+   */
   static ChosenTopics of(Admin admin, @Nullable List<String> given, @Nullable String pattern) {
     List<String> names = given == null ? List.of() : given;
     if (names.isEmpty() && pattern == null) {
@@ -69,7 +70,9 @@ record ChosenTopics(
     }
   }
 
-  /** Fails when there is none: nobody else will find one later. */
+  /**
+   * Throws if no topic matches. Only a group member discovers topics that are created later.
+   */
   void requireSome() {
     if (partitionCounts.isEmpty()) {
       throw new CommandFailure(

@@ -145,7 +145,6 @@ public final class ConsumeCommand implements Callable<Integer> {
       description = "Start N records before the end of each partition. Same as -o -N.")
   private @Nullable Long tail;
 
-  /** A command that prints to these streams. */
   public ConsumeCommand(StandardStreams streams) {
     this.streams = streams;
   }
@@ -208,7 +207,7 @@ public final class ConsumeCommand implements Callable<Integer> {
               new ProgressLine(err));
       try (InterruptHandler interruption = InterruptHandler.listen(consumer::wakeup)) {
         reading.run(interruption);
-        consumer.unsubscribe(); // Before the process may end: a member leaves.
+        consumer.unsubscribe(); // Leave the group before the process can exit.
         if (interruption.isRequested()) {
           reading.printSummary(
               chosen.command() + " -g " + Hints.quoted(String.valueOf(group)), group != null, err);

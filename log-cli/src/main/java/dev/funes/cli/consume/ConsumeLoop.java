@@ -16,12 +16,11 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and prints until told to end. With a consumer group, only what has left the process is
- * committed: first the output is flushed, then the offsets are stored.
+ * Polls and prints records. With a consumer group, it flushes the output before it commits offsets.
  */
 final class ConsumeLoop {
   private static final Duration POLL = Duration.ofMillis(500);
-  // At the end somebody else may have to say that nothing is left.
+  // Shorter, because reaching the end can depend on the progress of other members.
   private static final Duration POLL_AT_END = Duration.ofMillis(50);
   private static final int RESUME_LINES_MAX = 12;
 
@@ -57,7 +56,9 @@ final class ConsumeLoop {
     this.progress = progress;
   }
 
-  /** Returns after the last record, at the end, after an interruption, or when nobody reads on. */
+  /**
+   * Runs until the record limit, the stop condition, Ctrl-C or a closed output pipe.
+   */
   void run(InterruptHandler interruption) throws IOException {
     try {
       while (records < countMax && !until.isReached() && !interruption.isRequested()) {
@@ -72,8 +73,7 @@ final class ConsumeLoop {
       if (!CheckedOutput.isClosedPipe(e)) {
         throw e;
       }
-      // Whoever read the output has enough: not an error. What they may not have seen stays
-      // uncommitted.
+      // A closed pipe is not an error. Records that its reader may have missed stay uncommitted.
       return;
     }
     if (records < countMax && until.isReached()) {
@@ -84,7 +84,7 @@ final class ConsumeLoop {
 
   private void print(List<ConsumedRecord> polled) throws IOException {
     int wanted = 0;
-    // All are of one partition, so no wanted record follows an unwanted one.
+    // A poll returns records of one partition, so the wanted records are a prefix.
     while (wanted < polled.size()
         && wanted < countMax - records
         && until.wants(polled.get(wanted))) {
@@ -109,9 +109,8 @@ final class ConsumeLoop {
   }
 
   /**
-   * Says what was read, and what to type to read on.
-   *
-   * @param again the command with its topics, and the group if there is one
+   * Prints the totals and the command to resume with.
+   * @param again the command with its topics, and its group if it has one
    */
   void printSummary(String again, boolean storesOffsets, PrintWriter err) {
     err.println("interrupted: " + progress.describe(records, bytes) + " read");

@@ -13,14 +13,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
-/** Puts a consumer where it has to begin. */
+/**
+ * Seeks a consumer to its start position.
+ */
 public final class ConsumerPositioner {
   private final Consumer consumer;
   private final Admin admin;
   private final boolean useStoredOffsets;
   private final PositionArgument place;
 
-  /** For this consumer; with stored offsets, those of its group come before the place. */
+  /**
+   * With {@code useStoredOffsets}, the group's committed offsets override the start position.
+   */
   public ConsumerPositioner(
       Consumer consumer, Admin admin, boolean useStoredOffsets, PositionArgument place) {
     this.admin = admin;
@@ -29,7 +33,9 @@ public final class ConsumerPositioner {
     this.place = place;
   }
 
-  /** Assigns the partitions; those with a stored offset begin there, the others at the place. */
+  /**
+   * Assigns the partitions and seeks each to its committed offset or to the start position.
+   */
   public void assign(List<TopicPartition> partitions) {
     consumer.assign(partitions);
     if (useStoredOffsets) {
@@ -39,7 +45,9 @@ public final class ConsumerPositioner {
     }
   }
 
-  /** Moves those of the partitions to the place that have no stored offset, and returns them. */
+  /**
+   * Seeks the partitions that have no committed offset to the start position, and returns them.
+   */
   List<TopicPartition> seekWithoutStored(List<TopicPartition> partitions) {
     Map<TopicPartition, Long> stored = consumer.committed();
     List<TopicPartition> others =

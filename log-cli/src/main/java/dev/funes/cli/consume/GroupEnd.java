@@ -20,9 +20,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The end of what a consumer group had to read when the command began. A member has come to it when
- * every partition that it holds was read so far, and every other one is held by somebody else, or
- * was read so far before.
+ * Stops a group member at the end offsets captured when the command started. The member is done when it has read its own partitions to those offsets, and each other partition is either owned by another member or already committed that far.
  */
 final class GroupEnd implements StopCondition {
   private static final long ASK_EVERY_NANOS = Duration.ofMillis(300).toNanos();
@@ -59,7 +57,7 @@ final class GroupEnd implements StopCondition {
       return true;
     }
     if (consumer.generation() == 0) {
-      return false; // The group has not said yet what to read.
+      return false; // The member has no assignment yet.
     }
     Set<TopicPartition> elsewhere = new HashSet<>(ends.keySet());
     for (TopicPartition held : consumer.assignment()) {
@@ -80,7 +78,7 @@ final class GroupEnd implements StopCondition {
     askAtNanos = now + ASK_EVERY_NANOS;
     try {
       GroupDescription description = admin.describeGroup(group);
-      // Who is not connected may be dead: what it holds comes here when its session has ended.
+      // A disconnected member may be dead. Its partitions can move here when its session expires.
       Set<String> others =
           description.members().stream()
               .filter(member -> member.connected() && !member.id().equals(consumer.memberId()))

@@ -6,7 +6,9 @@ import dev.funes.client.GroupOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How {@code consume -g} is a member of its consumer group. */
+/**
+ * The group membership options of {@code consume -g}.
+ */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 final class MemberOptions {
   @Option(
@@ -31,12 +33,16 @@ final class MemberOptions {
               + " group uses the strategy of its oldest member. Default: BALANCED.")
   private @Nullable Assignor assignor;
 
-  /** True when one of them was given. */
+  /**
+   * True if any of the options was given.
+   */
   boolean isGiven() {
     return instanceId != null || zone != null || assignor != null;
   }
 
-  /** Offsets are stored when the command says so: after the records were written out. */
+  /**
+   * Uses manual commits, so that the command commits only after it has printed the records.
+   */
   GroupOptions options() {
     return GroupOptions.builder()
         .instanceId(instanceId == null ? "" : instanceId)

@@ -3,12 +3,16 @@ package dev.funes.cli.consume;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.TopicPartition;
 
-/** When reading ends by itself. */
+/**
+ * Decides when {@code consume} has reached the end.
+ */
 interface StopCondition {
   /** True when there is nothing more to read. */
   boolean isReached();
 
-  /** The offset that a partition is read to, exclusive; positions may lie beyond it. */
+  /**
+   * Returns the exclusive end offset of a partition. The consumer's position may exceed it.
+   */
   default long end(TopicPartition partition) {
     return Long.MAX_VALUE;
   }

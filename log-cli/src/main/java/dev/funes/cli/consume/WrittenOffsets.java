@@ -16,8 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How far the records have been written out, by partition, and what of that is stored for the
- * consumer group. As a listener it stores it before a partition goes to another member.
+ * Tracks the printed offsets of each partition and commits them to the consumer group, including before a partition is revoked.
  */
 final class WrittenOffsets implements RebalanceListener {
   private static final long COMMIT_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
@@ -32,7 +31,7 @@ final class WrittenOffsets implements RebalanceListener {
   private long lastCommitNanos = System.nanoTime();
 
   /**
-   * @param starting where partitions begin that are given without a stored offset
+   * @param starting positions assigned partitions that have no committed offset
    */
   WrittenOffsets(
       Consumer consumer, boolean commits, boolean isFiltered, ConsumerPositioner starting) {
@@ -42,7 +41,9 @@ final class WrittenOffsets implements RebalanceListener {
     this.starting = starting;
   }
 
-  /** The record has been written, and will have left the process when commits are next due. */
+  /**
+   * Marks a record as printed. The output must be flushed before the next commit.
+   */
   void wrote(ConsumedRecord last) {
     next.put(last.topicPartition(), last.offset() + 1);
     uncommitted = true;
@@ -53,9 +54,7 @@ final class WrittenOffsets implements RebalanceListener {
   }
 
   /**
-   * Everything up to the end has been written: what a filter held back counts as read, and so do
-   * markers and aborted records after the last record. A position beyond the end says nothing, for
-   * what lies there was not written.
+   * Advances to the consumer's positions once all polled records are printed, so that filtered records, trailing markers and aborted records count as read. A position beyond the stop offset is ignored, because the records there were not printed.
    */
   void reachedPositions(StopCondition until) {
     for (TopicPartition partition : consumer.assignment()) {
@@ -68,13 +67,15 @@ final class WrittenOffsets implements RebalanceListener {
     }
   }
 
-  /** When it is time; a coordinator that is away for the moment is waited for by the next call. */
+  /**
+   * Commits if idle or if the interval has elapsed. After a timeout, a later call retries.
+   */
   void commitWhenDue(boolean idle) {
     if (idle || System.nanoTime() - lastCommitNanos >= COMMIT_EVERY_NANOS) {
       try {
         commit();
       } catch (CommitFencedException e) {
-        uncommitted = true; // A partition has gone: the news of it comes with the next poll.
+        uncommitted = true; // A partition was lost. The next poll reports it.
       } catch (FunesException e) {
         if (e.code() != ErrorCode.TIMEOUT) {
           throw e;
@@ -96,7 +97,8 @@ final class WrittenOffsets implements RebalanceListener {
   public void onAssigned(Consumer of, Collection<TopicPartition> partitions) {
     List<TopicPartition> moved = starting.seekWithoutStored(new ArrayList<>(partitions));
     for (TopicPartition partition : moved) {
-      // So that what comes from now on is not passed over when this ends before it has seen any.
+      // Commit the start position, so that new records are not skipped if the command exits before
+      // it receives any.
       next.put(partition, of.position(partition));
       uncommitted = true;
     }
@@ -107,7 +109,7 @@ final class WrittenOffsets implements RebalanceListener {
     try {
       commit();
     } catch (CommitFencedException e) {
-      uncommitted = true; // Whoever reads on reads a little again.
+      uncommitted = true; // The next owner rereads the uncommitted records.
     }
     next.keySet().removeAll(partitions);
   }

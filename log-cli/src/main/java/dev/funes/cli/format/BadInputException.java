@@ -2,7 +2,9 @@ package dev.funes.cli.format;
 
 import java.io.IOException;
 
-/** A line of the input is no record. */
+/**
+ * Thrown when a line of the input is not a valid record.
+ */
 public final class BadInputException extends IOException {
   private static final long serialVersionUID = 1;
 
@@ -14,7 +16,9 @@ public final class BadInputException extends IOException {
     this.lineNumber = lineNumber;
   }
 
-  /** Which line, from 1. */
+  /**
+   * Returns the line number, from 1.
+   */
   public long lineNumber() {
     return lineNumber;
   }

@@ -2,7 +2,9 @@ package dev.funes.cli.format;
 
 import java.io.ByteArrayOutputStream;
 
-/** Bytes that are hard to type in a shell, as users write them. */
+/**
+ * Parses backslash escapes for bytes that are hard to type in a shell.
+ */
 public final class ByteEscapes {
   private ByteEscapes() {}
 
@@ -26,7 +28,9 @@ public final class ByteEscapes {
     return out.toByteArray();
   }
 
-  /** Reads the escape that begins at the given place and returns where the text goes on. */
+  /**
+   * Parses the escape at the given index and returns the index after it.
+   */
   static int parseOne(String text, int at, ByteArrayOutputStream out) {
     int name = at + 1 < text.length() ? text.charAt(at + 1) : -1;
     switch (name) {

@@ -5,8 +5,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A buffered output for one thread: what {@link java.io.BufferedOutputStream} is, without its lock,
- * and it writes numbers without making strings of them.
+ * Like {@link java.io.BufferedOutputStream}, but without locking, and it writes numbers without allocating strings. Not thread-safe.
  */
 public final class ByteSink extends OutputStream {
   private static final int BUFFER_BYTES = 64 * 1024;
@@ -80,8 +79,7 @@ public final class ByteSink extends OutputStream {
   }
 
   private void drain() throws IOException {
-    // Set back first: after a failed write (a closed pipe) closing must not try the same bytes
-    // again.
+    // Reset first, so that close() does not repeat a failed write, such as to a closed pipe.
     int length = used;
     used = 0;
     out.write(buffer, 0, length);

@@ -10,13 +10,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A format such as {@code '%t[%p]@%o %k %v\n'}, read once and then only copied from: no text is
- * made of a record's bytes.
+ * A format such as {@code '%t[%p]@%o %k %v\n'}. It is parsed once, and record bytes are copied to the output without decoding.
  */
 final class FormatString implements RecordFormat {
   private sealed interface Part {}
 
-  @SuppressWarnings("ArrayRecordComponent") // nobody compares parts
+  @SuppressWarnings("ArrayRecordComponent") // parts are never compared
   private record Literal(byte[] bytes) implements Part {}
 
   private enum Field implements Part {
@@ -34,7 +33,7 @@ final class FormatString implements RecordFormat {
           + " %% percent sign";
 
   private final Part[] parts;
-  // Topics do not change from record to record, so their bytes are made once.
+  // Caches the encoded topic name, which rarely changes between records.
   private @Nullable String lastTopic;
   private byte[] lastTopicBytes = {};
 

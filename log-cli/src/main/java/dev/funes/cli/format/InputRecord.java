@@ -5,13 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record that was read and is to be produced.
- *
- * @param lineNumber where it stood in the input, from 1
- * @param partition null when the input does not say
- * @param timestampMillis {@link #NOW} when the input does not say
+ * A record read from the input.
+ * @param lineNumber its line in the input, from 1
+ * @param partition null if unspecified
+ * @param timestampMillis {@link #NOW} if unspecified
  */
-@SuppressWarnings("ArrayRecordComponent") // A carrier; nobody compares input records.
+@SuppressWarnings("ArrayRecordComponent") // input records are never compared
 public record InputRecord(
     long lineNumber,
     @Nullable Integer partition,

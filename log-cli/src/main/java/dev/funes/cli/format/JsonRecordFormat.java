@@ -10,11 +10,9 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One JSON object a line, with the fields topic, partition, offset, timestamp, key, value and
- * headers, always all of them and in this order.
- *
- * <p>A key, value or header value that is well-formed UTF-8 stands as a string; other bytes stand
- * as base64 under the field's name with {@code _base64}, so nothing is lost and nothing is guessed.
+ * Prints one JSON object per line, always with the fields topic, partition, offset, timestamp, key, value and headers, in that order.
+ * 
+ * <p>A key, value or header value is a string if it is valid UTF-8. Otherwise it is base64 and its field name ends in {@code _base64}, so the output is lossless and unambiguous.
  */
 public final class JsonRecordFormat implements RecordFormat {
   /** Writes further fields of a record's object. */
@@ -72,7 +70,7 @@ public final class JsonRecordFormat implements RecordFormat {
     if (generator == null || lastOut != out) {
       generator = new JsonFactory().createGenerator(out);
       generator.disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM);
-      // The newline is ours, so that every line is whole.
+      // write() appends the newline itself, so that every line is terminated.
       generator.setRootValueSeparator(null);
       lastGenerator = generator;
       lastOut = out;

@@ -15,14 +15,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads back what {@code -f json} prints. The fields topic and offset are passed over: the command
- * names the topic and the log gives the offset. Every field may be missing.
+ * Parses the output of {@code -f json}. All fields are optional. Topic and offset are ignored, because the command names the topic and the log assigns the offset.
  */
 public final class JsonSource implements RecordSource {
   private final JsonParser json;
   private long line;
 
-  /** Reads objects from the input, usually one a line. */
+  /**
+   * Reads objects from the input, usually one per line.
+   */
   public JsonSource(InputStream in) throws IOException {
     json = UserJson.open(in);
   }
@@ -85,7 +86,7 @@ public final class JsonSource implements RecordSource {
       return InputRecord.NOW;
     }
     long timestamp = number("timestamp");
-    if (timestamp < InputRecord.NOW) { // -1: the writer has given none.
+    if (timestamp < InputRecord.NOW) { // -1 means no timestamp.
       throw bad("\"timestamp\" must be at least 0, or -1 for the current time, was " + timestamp);
     }
     return timestamp;
@@ -130,7 +131,7 @@ public final class JsonSource implements RecordSource {
       try {
         return json.getBinaryValue();
       } catch (StreamReadException | IllegalArgumentException e) {
-        // The same message as for a value that is no string at all.
+        // Reported below, like a value that is not a string.
       }
     }
     throw bad("\"" + name + "\" must be base64");

@@ -7,13 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One record a line. Lines are bytes up to a newline, without it; {@link LineEnds} decides about a
- * carriage return before it; the last line needs no newline. With a separator, what stands before
- * its first occurrence is the key, and the rest is the value; a line without one is a value without
- * a key.
+ * Reads one record per line. The newline is removed and is optional on the last line. {@link LineEnds} decides whether to keep a carriage return before it. If a key separator is set, its first occurrence splits the line into key and value; a line without it has no key.
  */
 public final class LineSource implements RecordSource {
-  /** A longer line cannot be a record anywhere: it is what a batch may be at most. */
+  /**
+   * The maximum batch size. A longer line can never be a valid record.
+   */
   public static final int LINE_BYTES_MAX = 4 * 1024 * 1024;
 
   private static final int BUFFER_BYTES = 256 * 1024;
@@ -78,7 +77,9 @@ public final class LineSource implements RecordSource {
     return -1;
   }
 
-  /** Makes room behind what is not used yet, and reads once. */
+  /**
+   * Compacts the buffer, grows it if it is full, and reads once.
+   */
   private void fill() throws IOException {
     if (from > 0) {
       System.arraycopy(buffer, from, buffer, 0, to - from);
@@ -104,7 +105,9 @@ public final class LineSource implements RecordSource {
     return split(buffer, start, end, keySeparator, ++lineNumber);
   }
 
-  /** Makes a record of some bytes: key and value, when a separator is given and found. */
+  /**
+   * Creates a record from a byte range, split into key and value if it contains the separator.
+   */
   public static InputRecord split(
       byte[] bytes, int start, int end, byte @Nullable [] separator, long lineNumber) {
     byte[] key = null;

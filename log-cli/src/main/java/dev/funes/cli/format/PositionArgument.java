@@ -6,18 +6,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A place in a partition, as users write it: {@code start} (or {@code earliest}, {@code
- * beginning}), {@code end} (or {@code latest}), {@code N}, {@code -N}, {@code @timestamp} or
- * {@code @-1h}. The same language everywhere a command takes an offset.
+ * A position in a partition: {@code start} (or {@code earliest}, {@code beginning}), {@code end} (or {@code latest}), {@code N}, {@code -N}, {@code @timestamp} or {@code @-1h}. Every command that takes an offset uses this syntax.
  */
 public sealed interface PositionArgument {
-  /** The first record that is still there. */
+  /**
+   * The oldest retained record.
+   */
   record Start() implements PositionArgument {}
 
   /** After the last record. */
   record End() implements PositionArgument {}
 
-  /** The record of this offset, from 0. */
+  /**
+   * An absolute offset.
+   */
   record At(long offset) implements PositionArgument {
     /**
      * Rejects an offset that looks like a recent time typed without its {@code @}. Call this only
@@ -38,19 +40,22 @@ public sealed interface PositionArgument {
     }
   }
 
-  /** So many records before the end, at most to the start. */
+  /**
+   * A number of records before the end, clamped to the log start.
+   */
   record BeforeEnd(long count) implements PositionArgument {}
 
   /** The first record stamped at or after this time, in milliseconds since 1970-01-01 UTC. */
   record AtTime(long timestampMillis) implements PositionArgument {}
 
-  /** What to show users who wrote something else. */
+  /**
+   * Describes the syntax in error messages.
+   */
   String LANGUAGE =
       "start, end, an offset, -N for the last N records, @timestamp, or @-1h for an hour ago";
 
   /**
-   * Reads a place.
-   *
+   * Parses a position.
    * @throws IllegalArgumentException with one line for the user
    */
   static PositionArgument parse(String text, InstantSource clock) {
@@ -70,7 +75,7 @@ public sealed interface PositionArgument {
         long parsed = Long.parseLong(number);
         return beforeEnd ? new BeforeEnd(parsed) : new At(parsed);
       } catch (NumberFormatException e) {
-        // Greater than any offset: the message below.
+        // Too large for an offset; reported below.
       }
     }
     throw new IllegalArgumentException(

@@ -4,18 +4,19 @@ import dev.funes.record.LogRecord;
 import java.io.IOException;
 
 /**
- * How one record is printed. Implementations may keep state between records; one thread uses them.
+ * An output format for records. Implementations may be stateful and are not thread-safe.
  */
 public interface RecordFormat {
-  /** The value and a newline: what {@code produce} reads as lines comes out as the same lines. */
+  /**
+   * The value and a newline, which reproduces the lines that {@code produce} read.
+   */
   String DEFAULT = "%v\\n";
 
   /** Prints one record to the sink. */
   void write(String topic, int partition, LogRecord record, ByteSink out) throws IOException;
 
   /**
-   * Reads what {@code -f} was given: {@code json}, {@code raw}, or a format string.
-   *
+   * Parses the value of {@code -f}: {@code json}, {@code raw} or a format string.
    * @throws IllegalArgumentException with one line for the user
    */
   static RecordFormat parse(String text) {
@@ -26,7 +27,9 @@ public interface RecordFormat {
     };
   }
 
-  /** The bytes of the values and nothing between them. */
+  /**
+   * Prints values with no separator.
+   */
   record RawFormat() implements RecordFormat {
     @Override
     public void write(String topic, int partition, LogRecord record, ByteSink out)

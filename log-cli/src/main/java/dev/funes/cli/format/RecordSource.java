@@ -3,12 +3,13 @@ package dev.funes.cli.format;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Records from somewhere, one after the other. One thread uses it. */
+/**
+ * A stream of input records. Not thread-safe.
+ */
 public interface RecordSource extends AutoCloseable {
   /**
-   * The next record, or null at the end.
-   *
-   * @throws BadInputException when what stands there is no record
+   * Returns the next record, or null at the end.
+   * @throws BadInputException if the input is not a valid record
    */
   @Nullable InputRecord next() throws IOException;
 

@@ -3,7 +3,9 @@ package dev.funes.cli.format;
 import dev.funes.units.Amounts;
 import dev.funes.units.Quantities;
 
-/** Numbers of bytes as users write and read them. */
+/**
+ * Parses and formats byte sizes and counts.
+ */
 public final class SizeFormat {
   private SizeFormat() {}
 
@@ -23,12 +25,16 @@ public final class SizeFormat {
                         + "' is not a size: use bytes, or a number with KiB, MiB, GiB or TiB"));
   }
 
-  /** Prints bytes for people: one decimal and the greatest unit that leaves at least 1. */
+  /**
+   * Formats a size with one decimal, in the largest unit that gives at least 1.
+   */
   public static String print(long bytes) {
     return Amounts.bytes(bytes);
   }
 
-  /** Prints a count with a comma at every thousand. */
+  /**
+   * Formats a count with thousands separators.
+   */
   public static String count(long number) {
     return Amounts.count(number);
   }

@@ -6,7 +6,9 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 
-/** Tells bytes that are text from bytes that are not. */
+/**
+ * Distinguishes UTF-8 text from binary data.
+ */
 public final class Utf8Detector {
   private Utf8Detector() {}
 

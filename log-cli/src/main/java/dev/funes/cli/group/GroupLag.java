@@ -5,10 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a consumer group is behind, over all its partitions.
- *
- * @param records left to read, in the partitions with a stored offset; null when none has one
- * @param millis the longest that a record has been waiting; null when it is not known
+ * The lag of a consumer group across all its partitions.
+ * @param records unread records in partitions with a committed offset; null if none has one
+ * @param millis the age of the oldest unread record; null if unknown
  */
 record GroupLag(@Nullable Long records, @Nullable Long millis, double recordsPerSecond) {
   GroupLag(@Nullable Long records, @Nullable Long millis, double recordsPerSecond) {

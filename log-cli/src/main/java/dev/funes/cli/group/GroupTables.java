@@ -14,7 +14,9 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** A consumer group as people read it. */
+/**
+ * Prints a consumer group as tables.
+ */
 final class GroupTables {
   private static final long SECOND_MILLIS = 1_000;
 

@@ -79,7 +79,7 @@ public final class DevCommand implements Callable<Integer> {
           spec.commandLine(), "--object-store must be an existing directory, was " + objectStore);
     }
     CountDownLatch ended = new CountDownLatch(1);
-    // Listens before the start and until the folder is gone, so that Ctrl-C leaves none behind.
+    // The handler spans startup and cleanup, so that Ctrl-C leaves no temporary directory.
     try (InterruptHandler interruption = InterruptHandler.listen(ended::countDown)) {
       Path directory = data == null ? Files.createTempDirectory("funes-dev") : data;
       try {

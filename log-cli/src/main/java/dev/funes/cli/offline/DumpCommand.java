@@ -70,7 +70,6 @@ public final class DumpCommand implements Callable<Integer> {
   private long damaged;
   private boolean behindCheckpoint;
 
-  /** A command that prints to these streams. */
   public DumpCommand(StandardStreams streams) {
     this.streams = streams;
   }

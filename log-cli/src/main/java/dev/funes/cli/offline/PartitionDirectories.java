@@ -9,17 +9,21 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds what a node keeps of partitions: folders with segment files in them. */
+/**
+ * Finds partition directories, which are those that contain segment files.
+ */
 final class PartitionDirectories {
   private PartitionDirectories() {}
 
-  /** The folders of partitions at or below a folder, in the order of their names. */
+  /**
+   * Returns the partition directories at or below a directory, sorted by path.
+   */
   static List<Path> below(Path directory) throws IOException {
     requireThere(directory);
     if (!Files.isDirectory(directory)) {
       throw new CommandFailure(ExitCode.USAGE, "not a directory: " + directory);
     }
-    // Not through links further down, but a data directory may be one.
+    // The data directory may be a symbolic link. Links below it are not followed.
     Path start = Files.isSymbolicLink(directory) ? directory.toRealPath() : directory;
     try (Stream<Path> files = Files.walk(start)) {
       List<Path> found =

@@ -4,12 +4,14 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the name of a partition's folder says: {@code <topic>-<partition>.<topic id>}. */
+/**
+ * The parsed name of a partition directory: {@code <topic>-<partition>.<topic id>}.
+ */
 record PartitionFolder(String topic, int partition) {
   private static final Pattern NAME = Pattern.compile("(.+)-(\\d{1,9})\\.\\d+");
 
   /**
-   * Of the folder that a segment file lies in; a folder of another name is a topic of that name.
+   * Parses the name of a segment's directory. Any other name is used as the topic, with partition 0.
    */
   static PartitionFolder of(Path segmentFile) {
     Path folder = segmentFile.toAbsolutePath().normalize().getParent();

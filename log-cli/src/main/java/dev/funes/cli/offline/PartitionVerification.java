@@ -15,15 +15,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What was found in one partition's folder.
- *
- * @param endOffset the offset after the last whole batch
+ * The result of verifying one partition directory.
+ * @param endOffset the offset after the last intact batch
  * @param rewrittenSegments the segments that compaction has rewritten
  * @param records data records, including those of aborted transactions
- * @param laterRecords found behind the newest checkpoint, and no part of the other figures
- * @param digest SHA-256, in hexadecimal, over the whole batches in order
+ * @param laterRecords records after the latest checkpoint, which the other figures exclude
+ * @param digest hexadecimal SHA-256 of the intact batches in order
  * @param chunks one digest per offset range; empty unless requested
- * @param problems what is damaged and where, a line each
+ * @param problems one line for each corruption, with its location
  */
 record PartitionVerification(
     Path directory,
@@ -42,8 +41,7 @@ record PartitionVerification(
     List<String> problems) {
 
   /**
-   * Reads every batch in the folder that the node's newest checkpoint lists.
-   *
+   * Verifies every batch in the directory that the node's latest checkpoint covers.
    * @param digestEvery offsets per chunk, or 0 for no chunk digests
    */
   static PartitionVerification of(Path directory, int digestEvery) throws IOException {
@@ -70,7 +68,9 @@ record PartitionVerification(
     return problems.isEmpty();
   }
 
-  /** The folder's own name, which says topic and partition. */
+  /**
+   * Returns the directory name, which identifies the topic and partition.
+   */
   String name() {
     return String.valueOf(directory.toAbsolutePath().normalize().getFileName());
   }

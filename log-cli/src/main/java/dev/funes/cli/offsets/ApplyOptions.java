@@ -5,7 +5,9 @@ import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.Terminal;
 import picocli.CommandLine.Option;
 
-/** Whether a command that moves stored offsets does it, or only shows what it would do. */
+/**
+ * The {@code --dry-run} and {@code --yes} options of commands that change committed offsets.
+ */
 public final class ApplyOptions {
   static final String DRY_RUN = "--dry-run";
   static final String YES = "--yes";
@@ -22,12 +24,13 @@ public final class ApplyOptions {
       description = "Apply the changes. This is the default in scripts and pipes.")
   private boolean yes;
 
-  /** Whether either was typed. */
+  /**
+   * True if either option was given.
+   */
   public boolean isGiven() {
     return dryRun || yes;
   }
 
-  /** True: change nothing. */
   public boolean isDryRun() {
     return isDryRun(dryRun, yes, Terminal.onBothEnds());
   }

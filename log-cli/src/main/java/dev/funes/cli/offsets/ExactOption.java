@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
-/** What becomes of offsets that a group has and that are not among those it is given. */
+/**
+ * The {@code --exact} option, which deletes committed offsets that are not in the source.
+ */
 final class ExactOption {
   @Option(
       names = "--exact",
@@ -22,7 +24,9 @@ final class ExactOption {
               + " By default, they are kept.")
   private boolean exact;
 
-  /** Moves the stored offsets of a group to these, in one reset. */
+  /**
+   * Sets the group's committed offsets to the targets in a single reset.
+   */
   ResetResult move(
       Admin admin, String group, List<OffsetTarget> targets, OffsetCause cause, boolean dryRun) {
     List<OffsetTarget> all = new ArrayList<>(targets);

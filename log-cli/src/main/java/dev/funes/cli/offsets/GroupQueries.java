@@ -15,16 +15,19 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Asks about one consumer group, and helps those who mistyped a name. */
+/**
+ * Runs requests about one consumer group and adds hints and name suggestions to their errors.
+ */
 record GroupQueries(Admin admin, String group) {
   private static final Set<String> MOMENT_FIELDS = Set.of("history_id", "timestamp_millis");
 
-  /** The answer; a failure is explained. */
   <T> T ask(Supplier<T> call) {
     return ask(null, null, call);
   }
 
-  /** The answer; a failure is explained by what was named. */
+  /**
+   * Runs the request. The topic and bookmark names are used to explain a failure.
+   */
   <T> T ask(@Nullable String topic, @Nullable String bookmark, Supplier<T> call) {
     try {
       return call.get();
@@ -66,7 +69,9 @@ record GroupQueries(Admin admin, String group) {
     };
   }
 
-  /** No such consumer group, and perhaps which one was meant. */
+  /**
+   * Returns the failure for an unknown group, suggesting a similar name if there is one.
+   */
   CommandFailure unknown() {
     return new CommandFailure(
         ExitCode.NOT_FOUND,

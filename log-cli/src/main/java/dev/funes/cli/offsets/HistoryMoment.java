@@ -9,9 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A moment in the history of a consumer group, as users write it.
- *
- * @param at null: now
+ * A point in a consumer group's offset history, parsed from an argument.
+ * @param at null for the current offsets
  */
 record HistoryMoment(String typed, @Nullable OffsetsAt at) {
   static final String BOOKMARK = "bookmark:";
@@ -38,7 +37,9 @@ record HistoryMoment(String typed, @Nullable OffsetsAt at) {
         "'" + text + "' is not a point in the history: use " + LANGUAGE);
   }
 
-  /** The offsets that the group had stored then. */
+  /**
+   * Returns the group's committed offsets at this point.
+   */
   List<CommittedOffset> offsets(Admin admin, String group) {
     OffsetsAt then = at;
     if (then == null) {

@@ -11,12 +11,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Prints how stored offsets moved, or would move, and what that means for who reads them. */
+/**
+ * Prints the result of a reset or dry run, including how many records are reread or skipped.
+ */
 public record OffsetChangePrinter(
     CommandSpec spec, String group, ResetResult result, boolean dryRun) {
   /**
-   * Prints all of it and says what to type next.
-   *
+   * Prints the changes and suggests the next command.
    * @param replaced as for {@link TypedAgain#withYes}
    */
   public void print(OutputFormat format, Map<String, String> replaced) {

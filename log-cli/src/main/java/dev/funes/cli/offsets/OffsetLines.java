@@ -17,9 +17,13 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Stored offsets as JSON, one object a line, written and read back. */
+/**
+ * Writes and parses committed offsets as JSON, one object per line.
+ */
 final class OffsetLines {
-  /** What other commands print beside an offset. It says nothing about where to go. */
+  /**
+   * Fields that other commands print next to an offset, and that an import ignores.
+   */
   private static final Set<String> PASSED_OVER =
       Set.of(
           "group",

@@ -69,7 +69,7 @@ final class ResetCommand implements Callable<Integer> {
   @Mixin private ApplyOptions apply;
   @Mixin private FormatOption format;
 
-  @SuppressWarnings("UnusedVariable") // picocli writes what is read here
+  @SuppressWarnings("UnusedVariable") // picocli sets the fields
   private static final class Target {
     @Option(
         names = "--to",
@@ -107,7 +107,7 @@ final class ResetCommand implements Callable<Integer> {
       String bookmark = to instanceof ResetTo.Bookmark(String name) ? name : null;
       GroupQueries calls = new GroupQueries(admin, group);
       if (to instanceof ResetTo.Offset(long offset)) {
-        // The reset would move such an offset to the end, and the group would skip everything.
+        // A time mistaken for an offset would be clamped to the end, skipping all records.
         ResetResult preview =
             calls.ask(topic, null, () -> admin.resetOffsets(group, parts, to, true));
         if (preview.offsets().stream().allMatch(each -> each.logEndOffset() < offset)) {
@@ -147,7 +147,9 @@ final class ResetCommand implements Callable<Integer> {
     };
   }
 
-  /** What was shown is what the next command has to do, also when it is typed a minute later. */
+  /**
+   * Makes a relative time absolute, so that the suggested command matches the dry run.
+   */
   private Map<String, String> fixed(ResetTo to) {
     if (!(to instanceof ResetTo.Timestamp(long millis))) {
       return Map.of();

@@ -7,14 +7,15 @@ import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-/** The command that was typed, to be typed again for real. */
+/**
+ * Builds the command line that applies a dry run.
+ */
 final class TypedAgain {
   private TypedAgain() {}
 
   /**
-   * The command with {@code --yes}.
-   *
-   * @param replaced words that would mean something else a moment later, and what to write instead
+   * Returns the original command with {@code --yes} and without {@code --dry-run}.
+   * @param replaced maps time-dependent arguments to their absolute replacements
    */
   static String withYes(CommandSpec spec, Map<String, String> replaced) {
     ParseResult typed = spec.root().commandLine().getParseResult();

@@ -4,13 +4,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * When records were acknowledged or received, of all workers together: the first, the last, and the
- * longest time between two. Thread-safe.
+ * Tracks the first and last arrival and the longest gap across all workers. An arrival is an acknowledged or received record. Thread-safe.
  */
 final class ArrivalTimes {
   /**
-   * The workers write what they share no more often than this, and a gap is known to within it. The
-   * last arrival is exact: each worker keeps its own.
+   * The minimum interval between updates of shared state, and so the precision of a gap. The last arrival is exact because each worker tracks its own.
    */
   private static final long GRAIN_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
@@ -28,7 +26,9 @@ final class ArrivalTimes {
     this.lastNanos = new AtomicLong(startNanos);
   }
 
-  /** Something has arrived; called for every record. */
+  /**
+   * Records an arrival. Called for every record.
+   */
   void at(long nanos) {
     long previous = previousNanos.getOpaque();
     if (nanos - previous > GRAIN_NANOS && previousNanos.compareAndSet(previous, nanos)) {
@@ -36,29 +36,39 @@ final class ArrivalTimes {
     }
   }
 
-  /** A worker's first arrival. */
+  /**
+   * Records a worker's first arrival.
+   */
   void first(long nanos) {
     firstNanos.accumulateAndGet(
         nanos, (before, now) -> before == NONE || now - before < 0 ? now : before);
   }
 
-  /** A worker's last arrival so far. */
+  /**
+   * Records a worker's latest arrival.
+   */
   void last(long nanos) {
     lastNanos.accumulateAndGet(nanos, (before, now) -> now - before > 0 ? now : before);
   }
 
-  /** Of all workers, as of when they were last drained; the start when nothing has arrived. */
+  /**
+   * Returns the latest arrival as of the last drain, or the start time if there was none.
+   */
   long lastNanos() {
     return lastNanos.get();
   }
 
-  /** From the start until the first arrival; negative when there was none. */
+  /**
+   * Returns the time from the start to the first arrival, or -1 if there was none.
+   */
   long untilFirstNanos() {
     long first = firstNanos.get();
     return first == NONE ? -1 : first - startNanos;
   }
 
-  /** Between two arrivals, or the start and the first one. */
+  /**
+   * Returns the longest gap between arrivals, including the one before the first arrival.
+   */
   long longestGapNanos() {
     return longestGapNanos.get();
   }

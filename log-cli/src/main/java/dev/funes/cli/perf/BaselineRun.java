@@ -19,15 +19,13 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * An earlier run, to compare one with.
- *
- * @param file as the user named it
+ * The result of an earlier run, for {@code --compare}.
+ * @param file the path as the user typed it
  */
 record BaselineRun(String file, ComparableFigures figures) {
   /**
-   * Reads the JSON that a run has printed.
-   *
-   * @throws CommandFailure when it is none, or of another scenario
+   * Reads the JSON output of a run.
+   * @throws CommandFailure if the file is not a result of this scenario
    */
   static BaselineRun read(Path file, String scenario) throws IOException {
     ComparableFigures figures;
@@ -53,7 +51,9 @@ record BaselineRun(String file, ComparableFigures figures) {
     return new BaselineRun(file.toString(), figures);
   }
 
-  /** Prints what differs, for people. */
+  /**
+   * Prints the comparison as a table.
+   */
   void print(ComparableFigures now, PrintWriter out) {
     out.println();
     out.println(
@@ -86,7 +86,9 @@ record BaselineRun(String file, ComparableFigures figures) {
         : String.format(Locale.ROOT, "%,.3f", number);
   }
 
-  /** Writes what differs as a field of an open object. */
+  /**
+   * Writes the comparison as a field of an open object.
+   */
   void write(ComparableFigures now, JsonGenerator json) throws IOException {
     json.writeObjectFieldStart("compare");
     json.writeStringField("file", file);

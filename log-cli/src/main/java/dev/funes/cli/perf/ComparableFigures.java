@@ -14,17 +14,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A result as two results are compared: by name, in the order of the JSON.
- *
- * @param numbers such as {@code latency_ms.p99}
- * @param settings what was asked for
- * @param words such as {@code scenario}
+ * A result flattened into named values for comparison. Numbers and settings keep their JSON order.
+ * @param numbers measurements, such as {@code latency_ms.p99}
+ * @param settings the options of the run
+ * @param words text fields, such as {@code scenario}
  */
 record ComparableFigures(
     Map<String, Double> numbers, Map<String, String> settings, Map<String, String> words) {
   private static final String SETTINGS = "settings.";
 
-  /** What tells of the machine and of processes, and cannot be faster or slower. */
+  /**
+   * Prefixes of numbers that describe the environment and are not measurements.
+   */
   private static final List<String> PASSED_OVER = List.of("cpu.pids.", "cpus");
 
   ComparableFigures {

@@ -14,8 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer that reads some partitions to where they ended when it began. Each phase has a new
- * one, which has nothing ready when the clock starts; a warm-up reads over and over.
+ * Reads partitions up to the end offsets that they had at the start. Each phase opens a new consumer, so nothing is prefetched when timing begins. The warm-up rereads the data in a loop.
  */
 final class ConsumeWorker implements PerfWorker {
   private static final Duration POLL = Duration.ofMillis(500);
@@ -86,7 +85,9 @@ final class ConsumeWorker implements PerfWorker {
     return !phase.isStopped() && !phase.isComplete() && !phase.isOver(phase.clock().nanoTime());
   }
 
-  /** Of key and value. */
+  /**
+   * Returns the combined size of the key and value.
+   */
   static int bytes(ConsumedRecord consumed) {
     return ProduceWorker.length(consumed.record().key())
         + ProduceWorker.length(consumed.record().value());

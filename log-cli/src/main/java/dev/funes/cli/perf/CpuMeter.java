@@ -10,21 +10,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How much CPU this process and some others use, and how much memory the others hold. The kernel
- * counts CPU in hundredths of a second. One thread.
+ * Measures the CPU time of this process, and the CPU time and memory of node processes. The kernel reports CPU time in units of 10 ms. Not thread-safe.
  */
 final class CpuMeter {
   private static final double NANOS = 1e9;
 
   /**
-   * What was used between start and stop.
-   *
-   * @param nodesRssMib resident memory of each process at the end; empty where /proc does not tell
+   * Resource usage during the measurement.
+   * @param nodesRssMib resident memory of each node at the end; empty if /proc is unavailable
    */
   record Used(
       double clientSeconds, double nodesSeconds, List<Long> pids, List<Double> nodesRssMib) {}
 
-  /** A process, and what it had used when it was last seen: it may end before we do. */
+  /**
+   * A process and its last sample, which is kept because the process may exit during the run.
+   */
   private static final class Watched {
     final ProcessHandle process;
     double startSeconds;
@@ -44,7 +44,9 @@ final class CpuMeter {
   private final Watched self = new Watched(ProcessHandle.current());
   private final List<Watched> nodes = new ArrayList<>();
 
-  /** A meter for this process and these; a {@link CommandFailure} when there is no such process. */
+  /**
+   * Throws a {@link CommandFailure} if one of the processes does not exist.
+   */
   CpuMeter(List<Long> pids) {
     for (long pid : pids) {
       nodes.add(
@@ -61,7 +63,6 @@ final class CpuMeter {
     }
   }
 
-  /** Counts from now on. */
   void start() {
     begin(self);
     nodes.forEach(CpuMeter::begin);
@@ -78,7 +79,9 @@ final class CpuMeter {
     nodes.forEach(Watched::sample);
   }
 
-  /** What was used from the start until the last sample. */
+  /**
+   * Returns the usage between the start and the last sample.
+   */
   Used used() {
     return new Used(
         since(self),
@@ -97,7 +100,7 @@ final class CpuMeter {
   }
 
   private static double cpuSeconds(ProcessHandle process, double lastSeen) {
-    // Of /proc/PID/stat, where there is one.
+    // On Linux, the JDK reads this from /proc/PID/stat.
     return process.info().totalCpuDuration().map(Duration::toNanos).map(n -> n / NANOS).stream()
         .mapToDouble(Double::doubleValue)
         .filter(seconds -> seconds >= lastSeen)
@@ -113,7 +116,7 @@ final class CpuMeter {
         }
       }
     } catch (IOException e) {
-      // It has ended, or this is not Linux.
+      // The process has exited, or this is not Linux.
       return lastSeen;
     }
     return lastSeen;

@@ -6,9 +6,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** What senders and receivers of one phase know of each other. Thread-safe. */
+/**
+ * Progress shared by the senders and receivers of one phase. Thread-safe.
+ */
 final class EndToEndProgress {
-  /** How long receivers wait for an acknowledged record after the last one that came. */
+  /**
+   * How long receivers wait for missing records after the last progress.
+   */
   static final long MISSING_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
   private static final long CHECK_MILLIS = 100;
@@ -24,7 +28,9 @@ final class EndToEndProgress {
     this.lastNanos = new AtomicLong(nowNanos);
   }
 
-  /** A record was acknowledged, or the failure is there. */
+  /**
+   * Records the outcome of a send. A null failure means that it was acknowledged.
+   */
   void sent(@Nullable Throwable failure) {
     if (failure == null) {
       acknowledged.incrementAndGet();
@@ -33,13 +39,14 @@ final class EndToEndProgress {
     }
   }
 
-  /** A sender has finished: what it sent is acknowledged or has failed. */
+  /**
+   * Records that a sender has finished and has no records in flight.
+   */
   void senderDone(long nowNanos) {
     lastNanos.set(nowNanos);
     senders.decrementAndGet();
   }
 
-  /** So many records were received. */
   void received(int count, long nowNanos) {
     if (count > 0) {
       received.addAndGet(count);
@@ -62,12 +69,16 @@ final class EndToEndProgress {
     }
   }
 
-  /** True when no more is expected, or nothing has come for too long. */
+  /**
+   * True once all senders are done and their records have arrived or timed out.
+   */
   boolean isOver(long nowNanos) {
     return senders.get() == 0 && (missing() == 0 || nowNanos - lastNanos.get() > MISSING_NANOS_MAX);
   }
 
-  /** Acknowledged and not received. A record whose send failed may be received all the same. */
+  /**
+   * Returns acknowledged minus received records, at least 0: a failed send may still arrive.
+   */
   long missing() {
     return Math.max(0, acknowledged.get() - received.get());
   }

@@ -20,17 +20,23 @@ final class HistogramLog implements AutoCloseable {
     this.writer = file == null ? null : new HistogramLogWriter(file);
   }
 
-  /** A log that closes the file in the end. */
+  /**
+   * Returns a log that writes to the stream and takes ownership of it.
+   */
   static HistogramLog to(OutputStream file) {
     return new HistogramLog(file);
   }
 
-  /** A log that nobody reads. */
+  /**
+   * Returns a log that discards everything.
+   */
   static HistogramLog none() {
     return new HistogramLog(null);
   }
 
-  /** The clock of the intervals starts. */
+  /**
+   * Writes the header. Interval times are relative to this start time.
+   */
   void start(Instant started) {
     if (writer != null) {
       writer.outputLogFormatVersion();

@@ -5,7 +5,9 @@ import dev.funes.cli.format.SizeFormat;
 import java.io.PrintWriter;
 import java.util.Locale;
 
-/** A line for each interval, while a person is watching. */
+/**
+ * Prints one progress line per interval on a terminal.
+ */
 final class IntervalPrinter {
   private final PrintWriter err;
   private final boolean visible;

@@ -5,9 +5,13 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** The keys to send: none, or any of so many, in an order that the seed decides. One thread. */
+/**
+ * Picks record keys from a fixed set in seeded random order. Not thread-safe.
+ */
 final class KeyGenerator {
-  /** Made ahead of the run, so they have to fit into memory. */
+  /**
+   * Keys are generated before the run, so they must fit in memory.
+   */
   static final int COUNT_MAX = 1_000_000;
 
   private static final byte[][] NONE = {};
@@ -20,7 +24,9 @@ final class KeyGenerator {
     this.random = new SplittableRandom(seed);
   }
 
-  /** The bytes of so many keys, {@code k0000000} and on; to be shared. */
+  /**
+   * Generates keys starting at {@code k0000000}, for all clients to share.
+   */
   static byte[][] make(int count) {
     if (count == 0) {
       return NONE;
@@ -32,7 +38,9 @@ final class KeyGenerator {
     return made;
   }
 
-  /** The keys of one client. */
+  /**
+   * Returns the generator for one client.
+   */
   static KeyGenerator of(byte[][] made, long seed, int client) {
     return new KeyGenerator(made, seed + client);
   }

@@ -17,7 +17,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Where all latencies go, beside the percentiles of the result. */
+/**
+ * The options that export the full latency distribution.
+ */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before the command is called
 final class LatencyOptions {
   private static final String LOG_SUFFIX = ".hlog";
@@ -50,7 +52,9 @@ final class LatencyOptions {
     return new LatencyOptions();
   }
 
-  /** Refuses what could not be written at the end. */
+  /**
+   * Rejects invalid destinations before the run starts.
+   */
   void check(OutputFormat format) {
     require(
         !TEXT.equals(plot) || format == OutputFormat.TABLE,
@@ -73,7 +77,9 @@ final class LatencyOptions {
     return folder != null && Files.isDirectory(folder) && !Files.isDirectory(file);
   }
 
-  /** Opens the log of intervals; one that writes nothing when none was asked for. */
+  /**
+   * Opens the interval log, or a no-op log if none was requested.
+   */
   HistogramLog openLog() throws IOException {
     return hist != null && isLog(hist)
         ? HistogramLog.to(CheckedOutput.create(hist))
@@ -84,7 +90,9 @@ final class LatencyOptions {
     return file.toString().endsWith(LOG_SUFFIX);
   }
 
-  /** Writes what was asked for and is not written yet. */
+  /**
+   * Writes the overall distribution and the plot, if they were requested.
+   */
   void write(PerfResult result, PrintWriter out) throws IOException {
     if (hist != null && !isLog(hist)) {
       try (OutputStream file = CheckedOutput.create(hist);

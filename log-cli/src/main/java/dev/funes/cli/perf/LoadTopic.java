@@ -15,7 +15,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The topic that is measured; made and taken away again when the user named none. */
+/**
+ * The topic under test. It is temporary unless the user names one or passes {@code --keep}.
+ */
 final class LoadTopic implements AutoCloseable {
   private static final DateTimeFormatter NAME =
       DateTimeFormatter.ofPattern("'perf-'yyyyMMdd-HHmmss-SSS").withZone(ZoneOffset.UTC);
@@ -32,7 +34,9 @@ final class LoadTopic implements AutoCloseable {
     this.deletes = deletes;
   }
 
-  /** Finds or creates what the options name. The admin has to stay open until this is closed. */
+  /**
+   * Finds or creates the topic. The admin client must stay open until the topic is closed.
+   */
   static LoadTopic open(Admin admin, LoadOptions options) {
     String name = options.topic();
     boolean isNew = false;
@@ -50,7 +54,9 @@ final class LoadTopic implements AutoCloseable {
     return topic;
   }
 
-  /** A name that no topic has yet, as far as the time tells. */
+  /**
+   * Generates a topic name from the current time.
+   */
   static String newName() {
     return NAME.format(Instant.now());
   }
@@ -88,7 +94,9 @@ final class LoadTopic implements AutoCloseable {
     return description.topic().partitionCount();
   }
 
-  /** The share of one of several consumers in the partitions. */
+  /**
+   * Returns one consumer's partitions under round-robin assignment.
+   */
   List<TopicPartition> partitionsOf(int consumer, int consumers) {
     return IntStream.range(0, partitionCount())
         .filter(partition -> partition % consumers == consumer)
@@ -104,12 +112,16 @@ final class LoadTopic implements AutoCloseable {
         .orElse(0);
   }
 
-  /** True when it did not exist before. */
+  /**
+   * True if this run created the topic.
+   */
   boolean isNew() {
     return created;
   }
 
-  /** Deletes it when nobody asked for it. */
+  /**
+   * Deletes the topic if it is temporary.
+   */
   @Override
   public void close() {
     if (deletes) {

@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An axis on which equal steps multiply; latency needs it, whose tail is a thousand times its
- * middle.
+ * A logarithmic axis, needed because tail latency can be a thousand times the median.
  */
 record LogScale(double min, double max) {
   private static final double[] STEPS = {1, 2, 5};
 
-  /** From the step below the lowest value to the step above the highest. Both above 0. */
+  /**
+   * Returns a scale between the ticks that enclose both values, which must be positive.
+   */
   static LogScale over(double lowest, double highest) {
     double min = lowest;
     double max = highest;
@@ -24,20 +25,24 @@ record LogScale(double min, double max) {
     return new LogScale(min, max);
   }
 
-  /** Where a value stands, from 0 to 1. */
+  /**
+   * Returns the position of a value on the axis, from 0 to 1.
+   */
   double position(double value) {
     double clamped = Math.clamp(value, min, max);
     return Math.log(clamped / min) / Math.log(max / min);
   }
 
-  /** The steps of 1, 2 and 5 on the axis. */
+  /**
+   * Returns the ticks: 1, 2 and 5 times each power of ten.
+   */
   List<Double> steps() {
     return steps(min, max);
   }
 
   private static List<Double> steps(double from, double to) {
     List<Double> steps = new ArrayList<>();
-    // Somewhat wider than asked for, as powers of ten are not exact.
+    // The bounds are widened slightly to allow for floating-point error.
     for (int power = (int) Math.floor(Math.log10(from));
         Math.pow(10, power) <= to * 1.001;
         power++) {

@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How a result is printed, and beside which earlier one. */
+/**
+ * The options for the output format and the baseline to compare with.
+ */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before the command is called
 final class OutputOptions {
   @Option(
@@ -27,7 +29,9 @@ final class OutputOptions {
     return format;
   }
 
-  /** The run to compare with; null when none was named. */
+  /**
+   * Reads the baseline, or returns null without {@code --compare}.
+   */
   @Nullable BaselineRun earlier(String scenario) throws IOException {
     return earlier == null ? null : BaselineRun.read(earlier, scenario);
   }

@@ -4,13 +4,17 @@ import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.client.Admin;
 import java.time.Duration;
 
-/** Opens admins for requests that take long: ten thousand partitions are not made in a moment. */
+/**
+ * Opens admin clients with a long timeout, for requests such as creating 10,000 partitions.
+ */
 final class PatientAdmin {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private PatientAdmin() {}
 
-  /** Fails as soon as any other command would when the cluster cannot be reached. */
+  /**
+   * Probes with the normal timeout first, so that an unreachable cluster still fails fast.
+   */
   static Admin open(ConnectionOptions connection) {
     try (Admin probe = connection.admin()) {
       var _ = probe.listTopics(); // It needs no permission.

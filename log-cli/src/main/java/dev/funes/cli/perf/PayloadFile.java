@@ -17,7 +17,9 @@ import java.util.Objects;
 
 /** A file whose lines are values, read as {@code produce} reads them. */
 final class PayloadFile {
-  /** All of it is held in memory, so that reading costs the run nothing. */
+  /**
+   * The file is held in memory so that reading it does not affect the measurement.
+   */
   private static final long BYTES_MAX = 128L << 20;
 
   private PayloadFile() {}

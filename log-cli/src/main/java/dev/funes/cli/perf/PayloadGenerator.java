@@ -3,25 +3,34 @@ package dev.funes.cli.perf;
 import java.util.List;
 import java.util.Random;
 
-/** The values to send, made ahead of the run. One thread for each. */
+/**
+ * Supplies record values from data generated before the run. Not thread-safe.
+ */
 interface PayloadGenerator {
-  /** The next value; only valid until the next call, and not to be changed. */
+  /**
+   * Returns the next value. It is valid until the next call and must not be modified.
+   */
   byte[] next();
 
-  /** Where the payloads of all clients come from. Thread-safe. */
+  /**
+   * Creates one generator per client. Thread-safe.
+   */
   interface Source {
-    /** The payload of one of so many clients. */
     PayloadGenerator of(int client, int clients);
   }
 
-  /** Random bytes, which no codec makes smaller. */
+  /**
+   * Returns a source of random, incompressible values.
+   */
   static Source random(long seed, int recordBytes) {
     byte[] pool = new byte[Math.max(RandomSlices.POOL_BYTES_MIN, 2 * recordBytes)];
     new Random(seed).nextBytes(pool);
     return (client, clients) -> new RandomSlices(pool, recordBytes, client);
   }
 
-  /** These values over and over; each client begins elsewhere. */
+  /**
+   * Returns a source that cycles through the values, from a different start for each client.
+   */
   static Source repeated(List<byte[]> values) {
     return (client, clients) -> {
       int first = (int) ((long) values.size() * client / clients);
@@ -29,9 +38,13 @@ interface PayloadGenerator {
     };
   }
 
-  /** Slices of a pool at positions that move on by an odd number. */
+  /**
+   * Returns slices of a random pool, separated by an odd stride.
+   */
   final class RandomSlices implements PayloadGenerator {
-    /** More than a codec looks back within a batch. */
+    /**
+     * Larger than a codec's window within a batch.
+     */
     static final int POOL_BYTES_MIN = 1 << 20;
 
     private static final int STRIDE = 61;
@@ -48,8 +61,7 @@ interface PayloadGenerator {
 
     @Override
     public byte[] next() {
-      // Copied into one array, which costs less than making one: a producer has copied the value
-      // when it returns.
+      // Reusing the array avoids an allocation. It is safe because send() copies the value.
       System.arraycopy(pool, position, value, 0, value.length);
       position += value.length + STRIDE;
       if (position > pool.length - value.length) {
@@ -59,7 +71,9 @@ interface PayloadGenerator {
     }
   }
 
-  /** One value after the other. */
+  /**
+   * Cycles through a list of values.
+   */
   final class Repeated implements PayloadGenerator {
     private final List<byte[]> values;
     private int next;

@@ -18,7 +18,7 @@ record Percentiles(
 
   static Percentiles of(Histogram nanos) {
     if (nanos.getTotalCount() == 0) {
-      return NONE; // An empty histogram answers half a microsecond.
+      return NONE; // An empty histogram reports half a microsecond.
     }
     return new Percentiles(
         nanos.getMean() / NANOS_PER_MILLI,

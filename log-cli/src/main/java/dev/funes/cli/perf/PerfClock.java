@@ -2,15 +2,18 @@ package dev.funes.cli.perf;
 
 import java.util.concurrent.locks.LockSupport;
 
-/** The time, and how to wait for it. Thread-safe. */
+/**
+ * A monotonic clock that threads can wait on. Thread-safe.
+ */
 interface PerfClock {
   /** Nanoseconds from any fixed point, as {@link System#nanoTime} gives them. */
   long nanoTime();
 
-  /** Waits until this time, or less: whoever needs to be sure asks again. */
+  /**
+   * Waits until the given time. It may return early, so callers must recheck.
+   */
   void waitUntil(long nanos);
 
-  /** The clock of this machine. */
   static PerfClock system() {
     return new PerfClock() {
       @Override
@@ -20,7 +23,7 @@ interface PerfClock {
 
       @Override
       public void waitUntil(long nanos) {
-        // Not spun: the nodes may need the core.
+        // Park instead of spinning, because the nodes may need this core.
         LockSupport.parkNanos(this, nanos - System.nanoTime());
       }
     };

@@ -6,9 +6,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** One stretch of a run: the warm-up, or what is measured. Thread-safe. */
+/**
+ * One phase of a run: the warm-up or the measurement. Thread-safe.
+ */
 final class PerfPhase {
-  /** The duration of a phase that only its records end. */
+  /**
+   * The duration of a phase without a time limit.
+   */
   static final long ENDLESS_NANOS = Long.MAX_VALUE / 4;
 
   private final long id = ThreadLocalRandom.current().nextLong();
@@ -31,22 +35,27 @@ final class PerfPhase {
     this.recording = new PhaseRecording(startNanos);
   }
 
-  /** Starts now, for so long. */
+  /**
+   * Starts a warm-up phase now.
+   */
   static PerfPhase warmUp(PerfClock clock, long durationNanos) {
     return new PerfPhase(clock, true, durationNanos, Long.MAX_VALUE);
   }
 
-  /** Starts now, for so long and for so many records of all workers together. */
+  /**
+   * Starts a measured phase now. The record limit applies to all workers together.
+   */
   static PerfPhase measured(PerfClock clock, long durationNanos, long recordsMax) {
     return new PerfPhase(clock, false, durationNanos, recordsMax);
   }
 
-  /** True when what is done only prepares for what is measured. */
   boolean isWarmUp() {
     return isWarmUp;
   }
 
-  /** Tells the records of this phase from all others in a topic. */
+  /**
+   * Returns a random id that distinguishes this phase's records from others in the topic.
+   */
   long id() {
     return id;
   }
@@ -67,14 +76,18 @@ final class PerfPhase {
     return recording;
   }
 
-  /** The share of one of several workers in the records; earlier ones take what is left over. */
+  /**
+   * Returns one worker's share of the record limit. The first workers take the remainder.
+   */
   long recordsMax(int workers, int worker) {
     return recordsMax == Long.MAX_VALUE
         ? Long.MAX_VALUE
         : recordsMax / workers + (worker < recordsMax % workers ? 1 : 0);
   }
 
-  /** How many of so many more records belong to the phase; the rest lie past its last one. */
+  /**
+   * Counts records against the limit and returns how many of them fit.
+   */
   int claim(int records) {
     if (recordsMax == Long.MAX_VALUE) {
       return records;
@@ -88,22 +101,30 @@ final class PerfPhase {
     return claimed.get() >= recordsMax;
   }
 
-  /** True when this time lies behind the end. */
+  /**
+   * True if the phase's duration has elapsed at the given time.
+   */
   boolean isOver(long nanos) {
     return nanos - startNanos >= durationNanos;
   }
 
-  /** True when somebody wants the phase to end before its time. */
+  /**
+   * True if the phase was stopped early.
+   */
   boolean isStopped() {
     return stopped;
   }
 
-  /** Lets this thread wait for the clock; {@link #stop} wakes it. */
+  /**
+   * Registers a worker thread so that {@link #stop} can unpark it.
+   */
   void enter(Thread thread) {
     threads.add(thread);
   }
 
-  /** Ends the phase: no more records are begun. */
+  /**
+   * Stops the phase. Workers start no further records.
+   */
   void stop() {
     stopped = true;
     threads.forEach(LockSupport::unpark);

@@ -20,7 +20,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What records look like, and how the producers treat them. */
+/**
+ * The options for record content and producer settings.
+ */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before the command is called
 final class PerfRecordOptions {
   private static final long RECORD_BYTES_DEFAULT = 1 << 10;
@@ -87,7 +89,9 @@ final class PerfRecordOptions {
       description = "Target batch size, from 1KiB to 4MiB. Default: the client default (64KiB).")
   private @Nullable Long batchBytes;
 
-  /** Refuses what makes no sense before anything is asked of the cluster. */
+  /**
+   * Validates the options without contacting the cluster.
+   */
   void check() {
     text.check();
     require(
@@ -121,7 +125,9 @@ final class PerfRecordOptions {
     return recordBytes == null ? RECORD_BYTES_DEFAULT : recordBytes;
   }
 
-  /** Puts what was asked for into a configuration; the rest stays the client's own. */
+  /**
+   * Applies the given options. Other settings keep the client's defaults.
+   */
   ClientConfig configure(ClientConfig.Builder config) {
     if (compression != null) {
       config.compression(Compression.ofName(compression));
@@ -135,7 +141,9 @@ final class PerfRecordOptions {
     return config.build();
   }
 
-  /** Makes the values ahead of the run. */
+  /**
+   * Generates or loads the values before the run.
+   */
   PayloadGenerator.Source payload() throws IOException {
     return payloadFile == null
         ? PayloadGenerator.random(seed, (int) recordBytes())
@@ -150,7 +158,9 @@ final class PerfRecordOptions {
     return seed;
   }
 
-  /** Opens producers that write such records to a topic at a pace. */
+  /**
+   * Opens one paced producer per client.
+   */
   List<PerfWorker> producers(
       ClientConfig config,
       WaitListener waits,
@@ -171,7 +181,9 @@ final class PerfRecordOptions {
     return workers;
   }
 
-  /** Adds the values in effect, under the names that the result gives them. */
+  /**
+   * Adds the effective settings under their JSON names.
+   */
   void describe(ClientConfig config, Map<String, Object> settings) {
     if (payloadFile == null) {
       settings.put("record_size", recordBytes());

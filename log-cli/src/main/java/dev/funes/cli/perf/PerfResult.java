@@ -9,15 +9,14 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * What a run has shown.
- *
- * @param bytes of keys and values
- * @param seconds from the end of the warm-up until the last record was acknowledged or received
- * @param notSent records that were due and that the clients did not come to send
- * @param latency nanoseconds; empty where none is measured
+ * The measurements of a run.
+ * @param bytes total size of keys and values
+ * @param seconds time from the end of the warm-up until the last record was acknowledged or received
+ * @param notSent scheduled records that were not sent because the clients fell behind
+ * @param latency in nanoseconds; empty if the scenario does not measure latency
  * @param longestGapMillis the longest time in which nothing was acknowledged or received
- * @param firstRecordMillis from the start until the first record; negative when there was none
- * @param settings by name, with the values in effect
+ * @param firstRecordMillis time to the first record; negative if there was none
+ * @param settings the effective settings by name
  */
 record PerfResult(
     String scenario,

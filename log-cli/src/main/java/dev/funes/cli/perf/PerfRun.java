@@ -17,7 +17,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** One run of a scenario: topic, warm-up, measurement, report. One thread. */
+/**
+ * Runs a scenario: prepares the topic, warms up, measures and reports. Not thread-safe.
+ */
 final class PerfRun {
   private final CommandSpec spec;
   private final ConnectionOptions connection;
@@ -43,10 +45,12 @@ final class PerfRun {
     this.ticker = new IntervalPrinter(spec.commandLine().getErr());
   }
 
-  /** Runs it and prints the result; the exit code. */
+  /**
+   * Runs the scenario, prints the result and returns the exit code.
+   */
   int run(PerfScenario scenario) throws IOException, InterruptedException {
     PerfReport report = new PerfReport(spec.commandLine().getOut(), output, scenario.name());
-    // Around all the rest: the process stays until the topic is deleted.
+    // The handler is closed last, so that the process stays alive until the topic is deleted.
     try (InterruptHandler interruption = InterruptHandler.listen(stop::request);
         Admin admin = PatientAdmin.open(connection);
         LoadTopic topic = LoadTopic.open(admin, options)) {
@@ -78,7 +82,9 @@ final class PerfRun {
     }
   }
 
-  /** What was measured and printed; null when somebody has stopped the run before. */
+  /**
+   * Warms up, measures and prints. Returns null if stopped before the measurement began.
+   */
   private @Nullable PhaseRecording measured(
       PerfScenario scenario, LoadTopic topic, PerfReport report)
       throws IOException, InterruptedException {
@@ -128,7 +134,9 @@ final class PerfRun {
     };
   }
 
-  /** Runs a phase of which nothing is counted, and which has to succeed unless it is stopped. */
+  /**
+   * Runs an unreported phase. Throws if a record fails, unless the run was stopped.
+   */
   private void prepare(WorkerGroup crew, PerfPhase phase, String what) throws InterruptedException {
     crew.run(phase, interval -> ticker.show(what, interval));
     if (!stop.isRequested()) {

@@ -3,17 +3,25 @@ package dev.funes.cli.perf;
 import java.util.List;
 import java.util.Map;
 
-/** What a command measures. */
+/**
+ * The workload that a perf command measures.
+ */
 interface PerfScenario {
-  /** Its name in the result. */
+  /**
+   * Returns the scenario's name in the result.
+   */
   String name();
 
-  /** How long to measure when the user does not say, in nanoseconds. */
+  /**
+   * Returns the duration to use without {@code --duration} or {@code --records}.
+   */
   default long durationNanosDefault() {
     return 30_000_000_000L;
   }
 
-  /** How many records a new topic has to hold before anything else. */
+  /**
+   * Returns the number of records to write to a new topic before the run.
+   */
   default long recordsToFill() {
     return 0;
   }
@@ -23,9 +31,13 @@ interface PerfScenario {
     return List.of();
   }
 
-  /** Opens the clients that do the load. */
+  /**
+   * Opens the clients that generate the load.
+   */
   List<PerfWorker> open(LoadTopic topic);
 
-  /** Adds the settings of this scenario, under the names that the result gives them. */
+  /**
+   * Adds this scenario's settings under their JSON names.
+   */
   void describe(Map<String, Object> settings);
 }

@@ -5,7 +5,9 @@ import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** A result in some lines for people. */
+/**
+ * Prints a result as human-readable text.
+ */
 final class PerfSummary {
   private final PrintWriter out;
 
@@ -58,7 +60,9 @@ final class PerfSummary {
         latency.max());
   }
 
-  /** What CPU was used, and how much that is for these bytes, unless they are none. */
+  /**
+   * Prints the CPU time, and the time per GB unless {@code bytes} is 0.
+   */
   void cpu(CpuMeter.Used cpu, long bytes) {
     line("  client CPU: %.2f s%s", cpu.clientSeconds(), perGb(cpu.clientSeconds(), bytes));
     if (!cpu.pids().isEmpty()) {
@@ -78,7 +82,7 @@ final class PerfSummary {
         : String.format(Locale.ROOT, ", %.2f s per GB", CpuMeter.perGb(seconds, bytes));
   }
 
-  @SuppressWarnings("AnnotateFormatMethod") // private; every format stands above
+  @SuppressWarnings("AnnotateFormatMethod") // private, and all formats are literals
   private void line(String format, Object... values) {
     out.println(String.format(Locale.ROOT, format, values));
   }

@@ -2,18 +2,20 @@ package dev.funes.cli.perf;
 
 /** One client that does its share of the load. */
 interface PerfWorker extends AutoCloseable {
-  /** Gets ready for a phase, before its clock starts; on the thread of the command. */
+  /**
+   * Prepares for a phase before timing starts. The command's thread calls it.
+   */
   default void ready() {}
 
   /**
-   * Works until the phase is over and everything that was begun in it has settled. Called once for
-   * each phase, from a thread of its own.
-   *
-   * @throws RuntimeException when it cannot go on; a record that failed is recorded and is not that
+   * Runs until the phase ends and no records are in flight. Called once per phase, on a dedicated thread.
+   * @throws RuntimeException if the worker cannot continue; failed records are counted instead
    */
   void run(PerfPhase phase);
 
-  /** Lets go of the cluster, without waiting for what is still under way. */
+  /**
+   * Closes the client without waiting for all in-flight requests.
+   */
   @Override
   void close();
 }

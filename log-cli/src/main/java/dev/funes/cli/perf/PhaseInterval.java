@@ -1,10 +1,8 @@
 package dev.funes.cli.perf;
 
 /**
- * A piece of a phase.
- *
- * @param fromSeconds since the start of the phase, like the next
- * @param bytes of keys and values
+ * The measurements of one reporting interval. Times are relative to the start of the phase.
+ * @param bytes total size of keys and values
  */
 record PhaseInterval(
     double fromSeconds, double toSeconds, long records, long bytes, Percentiles latency) {

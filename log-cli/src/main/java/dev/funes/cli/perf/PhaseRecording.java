@@ -8,8 +8,7 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the workers of a phase have done. Workers take recorders from any thread; everything else is
- * for the thread of the command.
+ * Aggregates the measurements of a phase. Any thread may call {@link #recorder} and {@link #notSent(long)}. Only the command's thread calls the other methods.
  */
 final class PhaseRecording {
   private final ArrivalTimes arrivals;
@@ -38,12 +37,16 @@ final class PhaseRecording {
     return recorder;
   }
 
-  /** Counts records that were due and that no worker came to send. */
+  /**
+   * Counts scheduled records that a worker did not send.
+   */
   void notSent(long count) {
     notSent.addAndGet(count);
   }
 
-  /** Takes what has come together since the last call. */
+  /**
+   * Drains the recorders and returns the interval since the previous tick.
+   */
   PhaseInterval tick(long nowNanos) {
     lastLatency.reset();
     long recordsBefore = records;
@@ -75,12 +78,16 @@ final class PhaseRecording {
     return nanos / 1e9;
   }
 
-  /** The latencies of the interval that the last tick ended; the next one overwrites it. */
+  /**
+   * Returns the latencies of the last interval. The next tick overwrites the histogram.
+   */
   Histogram lastLatency() {
     return lastLatency;
   }
 
-  /** Nanoseconds. */
+  /**
+   * Returns the latencies of the entire phase, in nanoseconds.
+   */
   Histogram latency() {
     return latency;
   }
@@ -89,12 +96,16 @@ final class PhaseRecording {
     return intervals;
   }
 
-  /** Acknowledged or received. */
+  /**
+   * Returns the number of acknowledged or received records.
+   */
   long records() {
     return records;
   }
 
-  /** Of keys and values. */
+  /**
+   * Returns the total size of keys and values.
+   */
   long bytes() {
     return bytes;
   }
@@ -115,7 +126,9 @@ final class PhaseRecording {
     return arrivals;
   }
 
-  /** From the start until the last record. */
+  /**
+   * Returns the time from the start to the last record.
+   */
   double seconds() {
     return seconds(arrivals.lastNanos() - startNanos);
   }

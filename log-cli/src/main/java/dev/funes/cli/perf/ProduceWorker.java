@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A producer that sends at its pace; latency ends with the acknowledgement. */
+/**
+ * A paced producer that measures latency up to the acknowledgement.
+ */
 final class ProduceWorker implements PerfWorker {
   static final Duration CLOSE_MAX = Duration.ofMillis(500);
 

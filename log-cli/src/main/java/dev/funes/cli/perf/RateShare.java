@@ -4,12 +4,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How several clients share a rate.
- *
- * @param ratePerSecond of all together; 0 for as fast as possible
+ * Divides a target rate among clients.
+ * @param ratePerSecond the total rate, or 0 for no limit
  */
 record RateShare(long ratePerSecond, int clients) {
-  /** What makes the pacer of one client in each phase. */
+  /**
+   * Returns a factory that creates one client's pacer for each phase.
+   */
   Function<PerfPhase, SendPacer> ofClient(int client) {
     @Nullable SendSchedule schedule =
         ratePerSecond == 0 ? null : new SendSchedule(ratePerSecond, clients, client);

@@ -10,7 +10,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 
-/** A consumer at the end of some partitions; latency ends when it has a record. */
+/**
+ * A consumer that tails partitions and measures end-to-end latency.
+ */
 final class ReceiveWorker implements PerfWorker {
   private static final Duration POLL = Duration.ofMillis(100);
 
@@ -19,9 +21,8 @@ final class ReceiveWorker implements PerfWorker {
   private final boolean tellsMissing;
 
   /**
-   * Starts with what comes after this.
-   *
-   * @param tellsMissing true for one of the workers of a run, which counts what nobody received
+   * Starts at the current end offsets.
+   * @param tellsMissing true for the one worker that reports records that were never received
    */
   ReceiveWorker(
       Consumer consumer,

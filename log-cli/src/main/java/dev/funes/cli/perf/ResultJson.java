@@ -7,7 +7,9 @@ import java.math.RoundingMode;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of a result; scripts read them. */
+/**
+ * Writes a result as JSON. Scripts depend on the field names.
+ */
 final class ResultJson {
   private static final int DECIMALS = 3;
 
@@ -48,7 +50,9 @@ final class ResultJson {
     json.writeEndObject();
   }
 
-  /** Writes what CPU was used, and how much that is for these bytes, unless they are none. */
+  /**
+   * Writes the CPU time, and the time per GB unless {@code bytes} is 0.
+   */
   static void cpu(CpuMeter.Used cpu, long bytes, JsonGenerator json) throws IOException {
     json.writeObjectFieldStart("cpu");
     cpu("client_s", cpu.clientSeconds(), bytes, json);
@@ -76,7 +80,9 @@ final class ResultJson {
     }
   }
 
-  /** Writes the settings, and what they were run with. */
+  /**
+   * Writes the settings and a description of the environment.
+   */
   static void environment(Map<String, Object> settings, String started, JsonGenerator json)
       throws IOException {
     json.writeObjectFieldStart("settings");
@@ -108,7 +114,9 @@ final class ResultJson {
     return packaged == null ? "(not packaged)" : packaged;
   }
 
-  /** Writes a number with as many decimals as anybody reads. */
+  /**
+   * Writes a number rounded to three decimals.
+   */
   static void decimal(String name, double value, JsonGenerator json) throws IOException {
     json.writeNumberField(name, rounded(value));
   }

@@ -4,13 +4,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells one client when to send and from what time on its records wait. With a schedule that is the
- * time a record was due, however late the client comes to send it; without one, it is now.
- *
- * <p>One thread.
+ * Paces one client and supplies the time from which each record's latency is measured. With a schedule, that is the scheduled time even if the send is late, which avoids coordinated omission. Without one, it is the current time. Not thread-safe.
  */
 final class SendPacer {
-  /** How long after the end records are still sent that were due before it. */
+  /**
+   * How long overdue records may still be sent after the phase ends.
+   */
   static final long LATE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
   private final PerfPhase phase;
@@ -58,12 +57,16 @@ final class SendPacer {
     return !phase.isOver(now - LATE_NANOS_MAX);
   }
 
-  /** From when on the record waits that was handed out last, on the phase's clock. */
+  /**
+   * Returns the start of the current record's latency, on the phase's clock.
+   */
   long dueNanos() {
     return dueNanos;
   }
 
-  /** How many records were due in the phase and were not handed out, because the client lagged. */
+  /**
+   * Returns the number of scheduled records that were skipped because the client fell behind.
+   */
   long missed() {
     if (schedule == null || phase.isStopped() || phase.durationNanos() == PerfPhase.ENDLESS_NANOS) {
       return 0;

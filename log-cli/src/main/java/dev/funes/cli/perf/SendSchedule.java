@@ -1,12 +1,10 @@
 package dev.funes.cli.perf;
 
 /**
- * When the records of one client are due. The clients take turns, so that together they keep the
- * rate with even steps.
- *
- * @param ratePerSecond of all clients together, above 0
- * @param clients how many there are
- * @param client which one this is, from 0
+ * The send times of one client. Clients are interleaved so that all sends are evenly spaced.
+ * @param ratePerSecond the total rate of all clients; positive
+ * @param clients the number of clients
+ * @param client the index of this client, from 0
  */
 record SendSchedule(double ratePerSecond, int clients, int client) {
   private static final double NANOS = 1e9;
@@ -17,7 +15,9 @@ record SendSchedule(double ratePerSecond, int clients, int client) {
     }
   }
 
-  /** When record number n of this client is due, in nanoseconds after the start; n from 0. */
+  /**
+   * Returns when this client's record n (from 0) is due, in nanoseconds after the start.
+   */
   long dueNanos(long n) {
     // A double is exact to far below a nanosecond for the length of any run.
     return (long) ((n * (double) clients + client) * NANOS / ratePerSecond);

@@ -5,7 +5,9 @@ import dev.funes.client.ProducerRecord;
 import java.util.List;
 import java.util.function.Function;
 
-/** A producer whose records say since when they wait; the receivers record the latency. */
+/**
+ * A producer that adds a {@link TimingHeader} to each record. Receivers measure the latency.
+ */
 final class SendWorker implements PerfWorker {
   private final Producer producer;
   private final String topic;

@@ -2,12 +2,16 @@ package dev.funes.cli.perf;
 
 import org.jspecify.annotations.Nullable;
 
-/** Somebody's wish that the run ends now. Thread-safe. */
+/**
+ * A request to stop the run early. Thread-safe.
+ */
 final class StopSignal {
   private boolean requested;
   private @Nullable PerfPhase current;
 
-  /** Ends the phase under way, and any that begins later. */
+  /**
+   * Stops the current phase and any later one.
+   */
   synchronized void request() {
     requested = true;
     if (current != null) {
@@ -15,7 +19,9 @@ final class StopSignal {
     }
   }
 
-  /** This phase begins. */
+  /**
+   * Sets the current phase.
+   */
   synchronized void enter(PerfPhase phase) {
     current = phase;
     if (requested) {

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** Two pictures in one SVG file: latency by percentile, and latency by the time of the run. */
+/**
+ * Renders two charts in one SVG file: latency by percentile and latency over time.
+ */
 final class SvgPlot {
   private static final int WIDTH = 900;
   private static final int HEIGHT = 760;
@@ -15,7 +17,9 @@ final class SvgPlot {
   private static final int SECOND_TOP = 430;
   private static final int TIME_LABELS = 10;
 
-  /** Told apart by everybody, also in print. */
+  /**
+   * The colours remain distinguishable with colour blindness and in print.
+   */
   private static final String P50 = "#0072b2";
 
   private static final String P99 = "#e69f00";
@@ -25,7 +29,9 @@ final class SvgPlot {
 
   private SvgPlot() {}
 
-  /** The text of the file. The result has latencies. */
+  /**
+   * Returns the SVG document. The result must have latencies.
+   */
   static String of(PerfResult result) {
     SvgPlot plot = new SvgPlot();
     plot.add(
@@ -153,7 +159,7 @@ final class SvgPlot {
     add("<text x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\">%s</text>", x, y, anchor, words);
   }
 
-  @SuppressWarnings("AnnotateFormatMethod") // private; every format stands above
+  @SuppressWarnings("AnnotateFormatMethod") // private, and all formats are literals
   private void add(String format, Object... values) {
     svg.append(String.format(Locale.ROOT, format, values)).append('\n');
   }

@@ -5,7 +5,9 @@ import java.util.Arrays;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
 
-/** Latency by percentile in characters. */
+/**
+ * Plots latency by percentile as text.
+ */
 final class TextPlot {
   private static final int COLUMNS = 66;
   private static final int ROWS = 16;
@@ -39,7 +41,9 @@ final class TextPlot {
     return ROWS - 1 - (int) Math.round(position * (ROWS - 1));
   }
 
-  /** The latency of the first point that lies as far to the right. */
+  /**
+   * Returns the latency of the first point at or to the right of the column.
+   */
   private static double millisAt(PercentileCurve curve, int column) {
     double nines = curve.nines() * column / (COLUMNS - 1);
     return curve.points().stream()
@@ -59,7 +63,9 @@ final class TextPlot {
     return labels;
   }
 
-  /** A step of a scale, without needless digits. */
+  /**
+   * Formats a tick without trailing decimal zeros.
+   */
   static String label(double step) {
     return step >= 1
         ? String.format(Locale.ROOT, "%.0f", step)

@@ -5,9 +5,13 @@ import dev.funes.record.LogRecord;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Says in a header of a record which phase it belongs to and since when it waits. */
+/**
+ * A record header that carries the phase id and the scheduled send time.
+ */
 final class TimingHeader {
-  /** What {@link #sinceNanos} answers for records that are not of the phase. */
+  /**
+   * Returned by {@link #sinceNanos} for records that do not belong to the phase.
+   */
   static final long NONE = Long.MIN_VALUE;
 
   private static final String NAME = "due";
@@ -15,13 +19,17 @@ final class TimingHeader {
 
   private TimingHeader() {}
 
-  /** The header of a record that waits since then on the phase's clock. */
+  /**
+   * Creates the header for a send time on the phase's clock.
+   */
   static Header of(PerfPhase phase, long sinceNanos) {
     return new Header(
         NAME, ByteBuffer.allocate(BYTES).putLong(phase.id()).putLong(sinceNanos).array());
   }
 
-  /** Since when a record of the phase waits; {@link #NONE} when it is another's. */
+  /**
+   * Returns the record's scheduled send time, or {@link #NONE}.
+   */
   static long sinceNanos(PerfPhase phase, LogRecord record) {
     if (record.headers().size() != 1) {
       return NONE;

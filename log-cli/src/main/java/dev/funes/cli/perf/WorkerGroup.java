@@ -8,9 +8,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Runs workers through phases. One thread. */
+/**
+ * Runs each phase on a set of workers. Not thread-safe.
+ */
 final class WorkerGroup {
-  /** How long to wait for what is under way when somebody has stopped the run. */
+  /**
+   * How long to wait for in-flight records after the run is stopped.
+   */
   private static final long STOPPED_NANOS_MAX = Duration.ofSeconds(6).toNanos();
 
   private final List<? extends PerfWorker> workers;
@@ -23,15 +27,16 @@ final class WorkerGroup {
     this.intervalNanos = interval.toNanos();
   }
 
-  /** Gets the workers ready, before the clock of the next phase starts. */
+  /**
+   * Prepares the workers before timing of the next phase starts.
+   */
   void ready() {
     workers.forEach(PerfWorker::ready);
   }
 
   /**
-   * Returns when all workers have finished, or have had their chance after the phase was stopped.
-   *
-   * @param afterEachTick called on this thread once an interval, and at the end
+   * Runs the phase until all workers finish, or until the grace period after a stop ends.
+   * @param afterEachTick called on this thread after each interval and at the end
    */
   void run(PerfPhase phase, Consumer<PhaseInterval> afterEachTick) throws InterruptedException {
     CountDownLatch done = new CountDownLatch(workers.size());

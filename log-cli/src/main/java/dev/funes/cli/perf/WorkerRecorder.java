@@ -6,21 +6,21 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one worker has done since it was last drained.
- *
- * <p>A producer tells of its records on its own thread, but of those that it refuses on the
- * sender's: hence the lock, which is nearly always free.
+ * Accumulates one worker's measurements between drains.
+ * 
+ * <p>A producer runs callbacks on its own thread, but on the caller's thread for records that it rejects. That requires a lock, which is rarely contended.
  */
 final class WorkerRecorder {
-  /** Finer than this is not told apart. */
+  /**
+   * The resolution of the histogram.
+   */
   private static final long LOWEST_NANOS = 1_000;
 
   private static final long HIGHEST_NANOS = TimeUnit.HOURS.toNanos(1);
   private static final int DIGITS = 3;
 
   /**
-   * What came together between two drains.
-   *
+   * The measurements between two drains.
    * @param latency in nanoseconds; valid until the next drain
    */
   record Drained(
@@ -41,7 +41,7 @@ final class WorkerRecorder {
   }
 
   private final ArrivalTimes arrivals;
-  // Guarded by this, like all that follows but the spare one, which is the drainer's.
+  // This and the following fields are guarded by this, except the draining thread's spare.
   private Histogram latency = histogram();
   private Histogram spare = histogram();
   private boolean started;
@@ -55,12 +55,16 @@ final class WorkerRecorder {
     this.arrivals = arrivals;
   }
 
-  /** An empty histogram of nanoseconds, up to an hour, to three digits. */
+  /**
+   * Creates a histogram of nanoseconds, up to one hour, with three significant digits.
+   */
   static Histogram histogram() {
     return new Histogram(LOWEST_NANOS, HIGHEST_NANOS, DIGITS);
   }
 
-  /** What to call when a record that waits since then has been acknowledged, or has failed. */
+  /**
+   * Returns a callback that records the latency or the failure of a send.
+   */
   SendCallback acknowledgement(long sinceNanos, int recordBytes) {
     return (position, failure) -> {
       if (failure == null) {
@@ -71,7 +75,9 @@ final class WorkerRecorder {
     };
   }
 
-  /** A record that was waiting since the first time is there at the second. */
+  /**
+   * Records one arrival and its latency.
+   */
   void arrived(long sinceNanos, long nowNanos, int recordBytes) {
     arrivals.at(nowNanos);
     synchronized (this) {
@@ -80,7 +86,9 @@ final class WorkerRecorder {
     }
   }
 
-  /** Records are there that nobody knows the age of. */
+  /**
+   * Records arrivals without a latency.
+   */
   void arrived(long nowNanos, long recordCount, long recordBytes) {
     arrivals.at(nowNanos);
     synchronized (this) {
@@ -98,7 +106,9 @@ final class WorkerRecorder {
     bytes += recordBytes;
   }
 
-  /** Records were not written, or not received. */
+  /**
+   * Counts records that were not written or not received.
+   */
   synchronized void failed(Throwable failure, long recordCount) {
     failed += recordCount;
     if (firstFailure == null) {
@@ -106,7 +116,9 @@ final class WorkerRecorder {
     }
   }
 
-  /** Takes what is there; one thread. */
+  /**
+   * Returns and resets the measurements. Only one thread may call it.
+   */
   Drained drain() {
     spare.reset();
     synchronized (this) {

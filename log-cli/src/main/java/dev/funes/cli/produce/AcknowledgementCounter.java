@@ -8,15 +8,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Counts what the cluster has taken. Thread-safe. */
+/**
+ * Counts acknowledged records and remembers the first failure. Thread-safe.
+ */
 final class AcknowledgementCounter {
   private static final long NONE = -1;
 
   /** A record that was not written. */
   record Failed(long lineNumber, Throwable cause) {}
 
-  // Guarded by this, like all that follows but firstFailure, which the sender reads for each
-  // record.
+  // All fields are guarded by this, but the sender reads firstFailure without the lock.
   private final long[] lastOffsets;
   private long records;
   private long bytes;
@@ -27,7 +28,9 @@ final class AcknowledgementCounter {
     Arrays.fill(lastOffsets, NONE);
   }
 
-  /** A record was written, or the cause is there. */
+  /**
+   * Records the outcome of a send: either a position or a cause.
+   */
   synchronized void completed(
       long lineNumber,
       int recordBytes,
@@ -55,12 +58,16 @@ final class AcknowledgementCounter {
     return records == 1 ? "1 record was written" : records + " records were written";
   }
 
-  /** Keys and values. */
+  /**
+   * Returns the total size of keys and values.
+   */
   synchronized long bytes() {
     return bytes;
   }
 
-  /** The last offset written in each partition that got something. */
+  /**
+   * Returns the last offset of each partition that was written to.
+   */
   synchronized SortedMap<Integer, Long> lastOffsets() {
     SortedMap<Integer, Long> written = new TreeMap<>();
     for (int partition = 0; partition < lastOffsets.length; partition++) {
@@ -71,7 +78,9 @@ final class AcknowledgementCounter {
     return written;
   }
 
-  /** The failed record that stood first in the input; null when none has failed. */
+  /**
+   * Returns the earliest failed record in input order, or null.
+   */
   @Nullable Failed firstFailure() {
     return firstFailure;
   }

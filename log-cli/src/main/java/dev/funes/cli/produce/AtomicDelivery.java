@@ -24,15 +24,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the whole input as one batch of one partition, or nothing.
- *
- * <p>One thread delivers; {@link #interrupt} comes from another one, while that may hang in a read
- * that nothing can wake.
+ * Writes the entire input as one batch to one partition, or writes nothing.
+ * 
+ * <p>One thread delivers. Another calls {@link #interrupt}, possibly while the first is blocked in an uninterruptible read.
  */
 final class AtomicDelivery {
   private static final Duration INTERRUPTED_CLOSE = Duration.ofSeconds(8);
 
-  /** What a record takes besides its key and value, at least. */
+  /**
+   * The minimum encoded size of a record, excluding its key and value.
+   */
   private static final int RECORD_BYTES_MIN = 7;
 
   private enum State {
@@ -48,7 +49,9 @@ final class AtomicDelivery {
   private final OffsetReport offsets;
   private final AtomicReference<State> state = new AtomicReference<>(State.READING);
 
-  /** The expected offset is null when the batch goes wherever the partition ends. */
+  /**
+   * A null expected offset makes the append unconditional.
+   */
   AtomicDelivery(
       Producer producer,
       RecordTemplate outgoing,
@@ -62,7 +65,9 @@ final class AtomicDelivery {
     this.offsets = offsets;
   }
 
-  /** Reads all, appends all; returns how many records and bytes it wrote. */
+  /**
+   * Reads and appends the entire input, and returns the totals.
+   */
   AcknowledgementCounter deliver(RecordSource source) throws IOException {
     AcknowledgementCounter done = new AcknowledgementCounter(outgoing.topic().partitionCount());
     List<InputRecord> input;
@@ -194,8 +199,7 @@ final class AtomicDelivery {
   }
 
   /**
-   * True when nothing was appended and nothing will be; else waits a little for the append, and the
-   * deliverer tells what became of it.
+   * Returns true if the append was prevented. Otherwise waits briefly for the append, whose outcome the delivering thread reports.
    */
   boolean interrupt() {
     if (state.compareAndSet(State.READING, State.INTERRUPTED)) {

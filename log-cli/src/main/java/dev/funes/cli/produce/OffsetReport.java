@@ -12,10 +12,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints where each record has come to lie, one JSON object a line, in the order of the input.
- *
- * <p>A thread of its own prints, so that neither the input nor the producer waits for whoever reads
- * the report, until {@link #OPEN_MAX} records are ahead of it. One thread adds.
+ * Prints the offset of each written record as one JSON object per line, in input order.
+ * 
+ * <p>A dedicated thread prints, so a slow reader of the report blocks the input only when {@link #OPEN_MAX} lines are queued. Only one thread may add records.
  */
 final class OffsetReport {
   private static final int OPEN_MAX = 10_000;
@@ -24,7 +23,8 @@ final class OffsetReport {
 
   private static final Line END = new Line(-1, new CompletableFuture<>());
 
-  private final @Nullable ByteSink out; // the thread's own; null when nothing is to be printed
+  // Only the printing thread writes to it. Null if no report was requested.
+  private final @Nullable ByteSink out;
   private final ArrayBlockingQueue<Line> lines = new ArrayBlockingQueue<>(OPEN_MAX);
   private final Thread thread = new Thread(this::print, "funes-report");
   private volatile boolean broken;
@@ -44,7 +44,9 @@ final class OffsetReport {
     return report;
   }
 
-  /** The next record of the input. One that fails is left out: the command tells of it. */
+  /**
+   * Queues the next record. Failed records are omitted because the command reports them.
+   */
   void add(long lineNumber, CompletableFuture<RecordPosition> position) {
     if (out != null) {
       put(new Line(lineNumber, position));
@@ -59,12 +61,16 @@ final class OffsetReport {
     }
   }
 
-  /** Prints what was added, however slowly it is read; every record has been settled by now. */
+  /**
+   * Waits until all lines are printed. Every send must have completed.
+   */
   void close() {
     close(Duration.ofDays(365));
   }
 
-  /** Prints as much of it as is read in a time. */
+  /**
+   * Waits up to the timeout for the remaining lines to be printed.
+   */
   void close(Duration most) {
     if (out == null) {
       return;
@@ -106,7 +112,7 @@ final class OffsetReport {
     }
     try {
       if (position != null) {
-        // The names of topics have nothing that JSON would have to escape.
+        // Topic names need no JSON escaping.
         write("{\"line\":", number, sink);
         sink.write((",\"topic\":\"" + position.topic()).getBytes(StandardCharsets.UTF_8));
         write("\",\"partition\":", position.partition(), sink);

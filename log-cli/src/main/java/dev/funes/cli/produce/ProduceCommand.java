@@ -64,7 +64,9 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 public final class ProduceCommand implements Callable<Integer> {
 
-  /** In which form to tell where the records have come to lie. */
+  /**
+   * The values of {@code --report}.
+   */
   enum ReportFormat {
     JSON;
 
@@ -138,7 +140,6 @@ public final class ProduceCommand implements Callable<Integer> {
               + " input order. FORMAT must be json.")
   private @Nullable ReportFormat reportFormat;
 
-  /** A command that reads from these streams unless it is told otherwise. */
   public ProduceCommand(StandardStreams streams) {
     this.streams = streams;
   }
@@ -283,7 +284,9 @@ public final class ProduceCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /** Without the count, a script would take the failure for a reason to produce again. */
+  /**
+   * Throws if the report failed. The error has the record count, so that scripts do not resend.
+   */
   private void requireReport(String written) {
     try {
       streams.out().check();

@@ -7,7 +7,9 @@ import java.io.PrintWriter;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What produce says to people: how far it is, and at the end what it did. */
+/**
+ * Prints the progress and the final summary of {@code produce}.
+ */
 final class ProduceReport {
   private final String topic;
   private final @Nullable String file;
@@ -28,7 +30,9 @@ final class ProduceReport {
     }
   }
 
-  /** A word to a person at the end; scripts have the exit code. */
+  /**
+   * Prints the summary on a terminal only. Scripts use the exit code.
+   */
   void done(AcknowledgementCounter done, long sentRecords) {
     progress.clear();
     if (Terminal.onStandardError()) {
@@ -37,7 +41,9 @@ final class ProduceReport {
     }
   }
 
-  /** The summary after Ctrl-C, which scripts get as well. */
+  /**
+   * Prints the summary after Ctrl-C, even without a terminal.
+   */
   void interrupted(AcknowledgementCounter done, long sentRecords, long lastLine) {
     progress.clear();
     say("interrupted: " + progress.describe(done.records(), done.bytes()) + " acknowledged");
@@ -57,12 +63,16 @@ final class ProduceReport {
             : "to resume: tail -n +" + nextLine + input + " | funes produce " + topic + " ...");
   }
 
-  /** The summary after Ctrl-C when the input had not been read to its end. */
+  /**
+   * Reports that Ctrl-C cancelled an atomic write before the end of the input.
+   */
   void nothing() {
     say("interrupted: nothing was written, because an atomic write needs the complete input");
   }
 
-  /** The summary of a committed transaction. After Ctrl-C, scripts get it as well. */
+  /**
+   * Prints the summary of a committed transaction, on a terminal or after Ctrl-C.
+   */
   void committed(AcknowledgementCounter done, boolean interrupted) {
     progress.clear();
     if (interrupted || Terminal.onStandardError()) {

@@ -10,15 +10,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes of a record that was read the one to send: what the command line says comes first.
- *
- * @param partition null: what the record says
- * @param headers added to those of the record
+ * Converts input records to producer records. Command-line options take precedence.
+ * @param partition overrides the record's partition unless null
+ * @param headers appended to the record's headers
  */
 record RecordTemplate(
     TopicInfo topic, @Nullable Integer partition, List<Header> headers, TimingOptions timing) {
 
-  /** The partition that the record is to go to; null when nobody says. */
+  /**
+   * Returns the record's target partition, or null if none is specified.
+   */
   @Nullable Integer target(InputRecord record) throws BadInputException {
     Integer target = partition == null ? record.partition() : partition;
     if (target != null && target >= topic.partitionCount()) {
@@ -51,7 +52,9 @@ record RecordTemplate(
     return all;
   }
 
-  /** Key and value. */
+  /**
+   * Returns the combined size of the key and value.
+   */
   static int bytes(InputRecord record) {
     return length(record.key()) + length(record.value());
   }

@@ -19,11 +19,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the records of one source and sees to it that each is acknowledged or named in a failure.
- *
- * <p>One thread sends; {@link #interrupt} comes from another one, while the sender may hang in a
- * read that nothing can wake. So the sender takes a lock for each record, and whoever finishes
- * first takes it from then on.
+ * Sends the records of a source and ensures that each is acknowledged or reported as failed.
+ * 
+ * <p>One thread sends. Another calls {@link #interrupt}, possibly while the sender is blocked in an uninterruptible read. The sender therefore locks per record, and the thread that sets {@link #finished} first closes the producer and prints the summary.
  */
 final class SourceSender {
   private static final Duration INTERRUPTED_CLOSE = Duration.ofSeconds(8);
@@ -51,7 +49,9 @@ final class SourceSender {
     this.acknowledgements = new AcknowledgementCounter(outgoing.topic().partitionCount());
   }
 
-  /** Sends until the source ends, a record fails, or somebody interrupts. */
+  /**
+   * Sends until the source ends, a record fails or the command is interrupted.
+   */
   void sendAll(RecordSource source) {
     try {
       InputRecord record = source.next();
@@ -60,7 +60,7 @@ final class SourceSender {
         record = source.next();
       }
     } catch (IOException e) {
-      // What stood before it is delivered all the same.
+      // Earlier records are still delivered.
       inputFailure = e;
     }
   }
@@ -76,7 +76,7 @@ final class SourceSender {
       }
       int bytes = RecordTemplate.bytes(record);
       future = producer.send(sent);
-      // Every outcome is counted in there; nobody waits for the one record.
+      // The callback counts every outcome, so its future is not needed.
       var _ =
           future.whenComplete(
               (position, failure) -> acknowledgements.completed(line, bytes, position, failure));
@@ -89,7 +89,9 @@ final class SourceSender {
     return true;
   }
 
-  /** Waits for every acknowledgement and says what was done. */
+  /**
+   * Waits for all acknowledgements and prints the summary.
+   */
   void finish() {
     if (finished.compareAndSet(false, true)) {
       producer.close();
@@ -99,8 +101,7 @@ final class SourceSender {
   }
 
   /**
-   * Stops sending, waits a little for what is under way, and says how to go on. False when the
-   * sender was about to finish by itself, which is then worth waiting for.
+   * Stops sending, waits briefly for in-flight records and prints how to resume. Returns false if the sender is already finishing, in which case the caller should wait for it.
    */
   boolean interrupt() {
     boolean locked = false;
@@ -128,7 +129,9 @@ final class SourceSender {
     return acknowledgements.written();
   }
 
-  /** Why not everything was delivered; null when it was. The unit is what the input is made of. */
+  /**
+   * Returns the failure, or null if all records were delivered. The unit is "line" or "value".
+   */
   @Nullable CommandFailure failure(String unit) {
     AcknowledgementCounter.Failed failed = acknowledgements.firstFailure();
     if (failed != null) {

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The id of a copy that was given none: the same for the same arguments. */
+/**
+ * Derives the default id of a copy deterministically from its arguments.
+ */
 final class CopyId {
   private static final int BYTES = 8;
 

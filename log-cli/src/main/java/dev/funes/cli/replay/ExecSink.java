@@ -8,8 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * Runs a command of the shell for each record, one after the other, with the value on its standard
- * input. What it prints is printed.
+ * Runs a shell command for each record in turn, with the value on its standard input, and forwards its output.
  */
 record ExecSink(String command, OutputStream out) implements RecordSink {
   @Override

@@ -29,22 +29,25 @@ import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Makes the members of a consumer group read a range once more: moves its offsets to where the
- * range begins, and waits until they have passed where it ends.
+ * Replays a range to a consumer group: resets its offsets to the start of the range and waits until the members have committed up to the end.
  */
 record GroupReplay(
     CommandSpec spec, Admin admin, String group, ReplayRange range, WaitMessages waiting) {
   private static final long POLL_NANOS = Duration.ofMillis(300).toNanos();
   private static final int LOOKS_A_DESCRIPTION = 10;
 
-  /** Descriptions in a row, some 15 s: members may just be coming and going. */
+  /**
+   * Consecutive checks without an owner before failing: about 15 s, to allow for a rebalance.
+   */
   private static final int UNREAD_MAX = 5;
 
   private static final String ERASE_LINE = "\r\u001b[K";
 
-  /** True when the range was read again, or nobody is there to read it. */
+  /**
+   * Returns false if Ctrl-C ended the wait before the group had read the range.
+   */
   boolean run(boolean dryRun) {
-    // Also finds out whether there is such a group: a reset would make one.
+    // This also checks that the group exists, because a reset would create it.
     boolean hasMembers = !admin.describeGroup(group).members().isEmpty();
     List<OffsetTarget> targets =
         range.from().offsets().entrySet().stream()
@@ -114,7 +117,9 @@ record GroupReplay(
     }
   }
 
-  /** Whether somebody reads a partition in which something is left. */
+  /**
+   * True if a member owns a partition that still has records to replay.
+   */
   private boolean isRead() {
     Cut now = position();
     return admin.describeGroup(group).partitions().stream()

@@ -25,12 +25,16 @@ import java.util.stream.Stream;
 record RangeBound(String option, String text, InstantSource clock) {
   static final String LANGUAGE = PositionArgument.LANGUAGE + ", or TOPIC/PARTITION=OFFSET,...";
 
-  /** True for each partition by its own offset. */
+  /**
+   * True if the text lists an offset for each partition.
+   */
   boolean isExplicit() {
     return text.indexOf('=') >= 0;
   }
 
-  /** Throws IllegalArgumentException when the text means nothing; the cluster is not asked. */
+  /**
+   * Throws IllegalArgumentException for invalid syntax, without contacting the cluster.
+   */
   void check() {
     if (isExplicit()) {
       var _ = parts();
@@ -49,7 +53,9 @@ record RangeBound(String option, String text, InstantSource clock) {
     return OptionValues.parse(option, text, typed -> PositionArgument.parse(typed, clock));
   }
 
-  /** True when the same text means something else a moment later. */
+  /**
+   * True if the position is a duration before now or a count before the log end.
+   */
   boolean isRelative() {
     return (text.startsWith("@") && TimeFormat.isRelative(text.substring(1)))
         || (!isExplicit() && place() instanceof PositionArgument.BeforeEnd);
@@ -110,14 +116,18 @@ record RangeBound(String option, String text, InstantSource clock) {
     return new Cut(offsets);
   }
 
-  /** The text that means this cut. */
+  /**
+   * Formats a cut in the syntax that this class parses.
+   */
   static String print(Cut cut) {
     return cut.offsets().entrySet().stream()
         .map(entry -> PartitionName.print(entry.getKey()) + "=" + entry.getValue())
         .collect(Collectors.joining(","));
   }
 
-  /** Both cuts, for the partitions that are in both; to is not before from. */
+  /**
+   * Restricts both cuts to their common partitions, and raises each end to at least its start.
+   */
   static Map.Entry<Cut, Cut> common(Cut from, Cut to) {
     SortedMap<TopicPartition, Long> begin = new TreeMap<>(from.offsets());
     begin.keySet().retainAll(to.offsets().keySet());

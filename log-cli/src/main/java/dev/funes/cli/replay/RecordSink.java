@@ -3,7 +3,9 @@ package dev.funes.cli.replay;
 import dev.funes.client.ConsumedRecord;
 import java.io.IOException;
 
-/** Where the records of a replay go. One thread. */
+/**
+ * The destination of replayed records. Not thread-safe.
+ */
 interface RecordSink {
   void accept(ConsumedRecord record) throws IOException;
 
@@ -12,6 +14,8 @@ interface RecordSink {
     return accepted;
   }
 
-  /** What was taken is where it belongs when this returns. */
+  /**
+   * Blocks until all accepted records are delivered.
+   */
   void flush() throws IOException;
 }

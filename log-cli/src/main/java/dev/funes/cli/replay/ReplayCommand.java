@@ -141,12 +141,11 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Mixin private ApplyOptions apply;
 
-  /** A command that prints to these streams. */
   public ReplayCommand(StandardStreams streams) {
     this.streams = streams;
   }
 
-  @SuppressWarnings("UnusedVariable") // picocli writes what is read here
+  @SuppressWarnings("UnusedVariable") // picocli sets the fields
   private static final class Target {
     @Option(
         names = "--into",
@@ -237,7 +236,9 @@ public final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  /** The same command a minute later has to mean the same records. */
+  /**
+   * Rejects a relative position, because a resumed copy must select the same records.
+   */
   private static void requireFixed(RangeBound text) {
     if (text.isRelative()) {
       String fixed =
@@ -285,14 +286,14 @@ public final class ReplayCommand implements Callable<Integer> {
       } catch (CommandFailure | FunesException e) {
         if (!interruption.isRequested()) { // Ctrl-C ends the command of --exec, too
           sink.flush();
-          if (e instanceof CommandFailure || run.records() > 0) { // Else it was typed wrongly.
+          if (e instanceof CommandFailure || run.records() > 0) { // Else the arguments are wrong.
             err.println("to resume: " + new ResumeCommandLine(spec).from(run.position()));
           }
           throw e;
         }
       } catch (IOException e) {
         if (CheckedOutput.isClosedPipe(e)) {
-          return ExitCode.OK; // whoever read the output has enough
+          return ExitCode.OK; // The reader closed the pipe.
         }
         throw e;
       }
@@ -321,7 +322,7 @@ public final class ReplayCommand implements Callable<Integer> {
             : id;
     PrintWriter err = spec.commandLine().getErr();
     try (ReplayCopy copy = ReplayCopy.open(config, into, name, connection.waiting())) {
-      // Where to stop depends on all records from the first one on.
+      // --until must be evaluated from the first record of the range.
       ReplayRange rest = stop == null ? copy.remaining(range) : range;
       try (Replay replay = Replay.open(config, rest, connection.waiting());
           InterruptHandler interruption = InterruptHandler.listen(replay::stop)) {
@@ -333,7 +334,7 @@ public final class ReplayCommand implements Callable<Integer> {
                     interruption.isRequested() ? "interrupted: " : "",
                     copy.copied(),
                     into,
-                    // How many of those that are not read again a filter lets through is not known.
+                    // With a filter, the number of matches in the skipped part is unknown.
                     range.filter().isEmpty()
                         ? ", %d already present"
                             .formatted(

@@ -25,7 +25,9 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Takes one record after the other from a replay to a sink, at the pace that was asked for. */
+/**
+ * Delivers the records of a replay to a sink at the requested speed.
+ */
 final class ReplayRun {
   private static final long NAP_NANOS = Duration.ofMillis(100).toNanos();
   private static final Duration SHOWN_GAP = Duration.ofSeconds(2);
@@ -42,12 +44,12 @@ final class ReplayRun {
   private long bytes;
   private long firstMillis;
   private long firstNanos;
-  // The record at hand: until it is where it belongs, a replay has to begin with it.
+  // The record in progress. Until the sink accepts it, a resumed replay must start with it.
   private @Nullable ConsumedRecord current;
 
   /**
-   * @param until null: to the end
-   * @param steps where somebody says go on before each record; null: nobody
+   * @param until the stop condition, or null to run to the end
+   * @param steps the input that confirms each record, or null without {@code --step}
    */
   ReplayRun(
       Replay replay,
@@ -65,7 +67,9 @@ final class ReplayRun {
     this.progress = new ProgressLine(err);
   }
 
-  /** Returns at the end, after the record that {@code --until} is true for, or when told to end. */
+  /**
+   * Runs until the range ends, {@code --until} matches a record, or the user stops it.
+   */
   void run(InterruptHandler interruption, WaitMessages waiting) throws IOException {
     try (WaitReason wait = WaitReason.open(waiting)) {
       run(interruption, wait);
@@ -103,7 +107,9 @@ final class ReplayRun {
     sink.flush();
   }
 
-  /** Where to begin to get everything that has not been taken to the sink. */
+  /**
+   * Returns the position to resume from: the first records that the sink has not accepted.
+   */
   Cut position() {
     SortedMap<TopicPartition, Long> offsets = new TreeMap<>(replay.position().offsets());
     if (current != null) {
@@ -160,7 +166,9 @@ final class ReplayRun {
     }
   }
 
-  /** With steps: whether somebody said go on. */
+  /**
+   * With {@code --step}, prompts the user and returns whether to continue.
+   */
   private boolean isWanted() throws IOException {
     if (steps == null) {
       return true;

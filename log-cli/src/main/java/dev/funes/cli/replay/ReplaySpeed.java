@@ -5,10 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How fast records follow each other, by their timestamps: at a multiple of the original pace, or
- * as fast as they can be read.
- *
- * @param factor 1 is the original pace; infinite: without waiting
+ * The speed of a replay relative to the record timestamps.
+ * @param factor 1 for the original rate, or infinity for no delay
  */
 record ReplaySpeed(double factor) {
   private static final Pattern MULTIPLE = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)x");
@@ -28,7 +26,9 @@ record ReplaySpeed(double factor) {
         "'" + text + "' is not a speed: use max, or a multiple such as 1x, 10x or 0.5x");
   }
 
-  /** How long after the first record one of this timestamp comes; never less than nothing. */
+  /**
+   * Returns the delay from the first record to one with this timestamp. It is never negative.
+   */
   Duration after(long firstMillis, long timestampMillis) {
     return Double.isInfinite(factor)
         ? Duration.ZERO

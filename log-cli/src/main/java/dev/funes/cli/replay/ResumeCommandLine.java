@@ -7,9 +7,13 @@ import java.util.Iterator;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The command that was typed, to be typed again from where this one is. */
+/**
+ * Builds the command line that resumes a replay.
+ */
 record ResumeCommandLine(CommandSpec spec) {
-  /** The same command from a cut on. */
+  /**
+   * Returns the original command with {@code --from} set to the cut.
+   */
   String from(Cut cut) {
     List<String> words = new ArrayList<>(List.of("funes"));
     Iterator<String> typed = spec.root().commandLine().getParseResult().originalArgs().iterator();

@@ -9,11 +9,15 @@ import dev.funes.client.Replier;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out how far the repliers of a topic are, for those whose request nobody has answered. */
+/**
+ * Explains a request timeout from the committed offsets of the topic's repliers.
+ */
 final class ReplierDiagnosis {
   private ReplierDiagnosis() {}
 
-  /** What follows the message of a timeout; empty when there is nothing to say. */
+  /**
+   * Returns a suffix for the timeout message, or an empty string.
+   */
   static String describe(
       ConnectionOptions connection, String topic, @Nullable RecordPosition request) {
     if (request == null) {
@@ -33,7 +37,7 @@ final class ReplierDiagnosis {
           + group
           + " has no committed offset for this partition; check that a replier is running";
     } catch (FunesException e) {
-      return ""; // It is a word more, and no reason to fail otherwise.
+      return ""; // The diagnosis is optional and must not hide the timeout.
     }
   }
 }

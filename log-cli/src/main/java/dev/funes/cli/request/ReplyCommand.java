@@ -125,7 +125,9 @@ public final class ReplyCommand implements Callable<Integer> {
     err.flush();
   }
 
-  /** Tells of what was not answered as its requester would like. */
+  /**
+   * Prints a warning for each failed or skipped request.
+   */
   private record ErrorLines(PrintWriter err) implements ReplierListener {
     @Override
     public void answered(Request request, @Nullable Exception failure) {

@@ -62,7 +62,9 @@ import picocli.CommandLine.Spec;
 public final class RequestCommand implements Callable<Integer> {
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
-  /** With others, --await would not find the reply. */
+  /**
+   * Headers that users cannot set, because --await would then not find the reply.
+   */
   private static final Set<String> OURS =
       Set.of(RequestHeaders.CORRELATION_ID, RequestHeaders.REPLY_TOPIC);
 
@@ -106,7 +108,6 @@ public final class RequestCommand implements Callable<Integer> {
               + " reply value, with a trailing newline added if it is missing.")
   private @Nullable String format;
 
-  /** A command that reads from and prints to these streams unless it is told otherwise. */
   public RequestCommand(StandardStreams streams) {
     this.streams = streams;
   }
@@ -205,7 +206,9 @@ public final class RequestCommand implements Callable<Integer> {
         timedOut);
   }
 
-  /** After Ctrl-C, which scripts get as well: the id is all that is needed. */
+  /**
+   * Prints how to get the reply after Ctrl-C, even without a terminal.
+   */
   private boolean sayHowToGoOn(String id) {
     PrintWriter err = spec.commandLine().getErr();
     err.println("interrupted; to get the reply: funes request " + topic + " --await " + id);

@@ -14,7 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Answers each request with what a shell command prints. */
+/**
+ * Replies to each request with the output of a shell command.
+ */
 final class ShellHandler implements RequestHandler {
   private static final int ERROR_BYTES_MAX = 4 << 10;
 
@@ -28,7 +30,9 @@ final class ShellHandler implements RequestHandler {
     this.timeout = timeout;
   }
 
-  /** Ends the command under way, which then gives no answer. */
+  /**
+   * Kills the running command. Its request gets no reply.
+   */
   void stop() {
     stopped = true;
     Process process = running;
@@ -37,7 +41,9 @@ final class ShellHandler implements RequestHandler {
     }
   }
 
-  /** What the command could not do, for the requester. */
+  /**
+   * A command failure whose message is sent to the requester.
+   */
   private static final class CommandException extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -109,7 +115,9 @@ final class ShellHandler implements RequestHandler {
     return new CommandException("the command took longer than " + timeout.toMillis() + " ms");
   }
 
-  /** Reads to the end and keeps the beginning; ends early when that is more than was asked for. */
+  /**
+   * Keeps the first {@code bytesMax} bytes. Reading stops there for standard output, while standard error is drained to its end.
+   */
   private static FutureTask<byte[]> read(InputStream in, int bytesMax) {
     FutureTask<byte[]> task =
         new FutureTask<>(

@@ -20,7 +20,9 @@ final class LocalRetentionOptions {
           "Like --local-retention, for the size of each partition, such as 10GiB or unbounded. Default for a new topic: unbounded.")
   private @Nullable String size;
 
-  /** What was given; the rest is left to the cluster. */
+  /**
+   * Returns the given limits. Omitted ones stay unset.
+   */
   LocalRetention given() {
     LocalRetention local = LocalRetention.DEFAULTS;
     if (time != null) {

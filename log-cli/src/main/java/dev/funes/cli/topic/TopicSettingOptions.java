@@ -49,7 +49,9 @@ final class TopicSettingOptions {
               + " --retention. Default for a new topic: 7d.")
   private @Nullable String segmentAge;
 
-  /** What was given; the rest is left to the cluster. */
+  /**
+   * Returns the given settings. Omitted ones stay unset.
+   */
   TopicSettings settings() {
     return new TopicSettings(
         retention == null ? null : Long.valueOf(millisOrForever("--retention", retention)),
@@ -85,7 +87,9 @@ final class TopicSettingOptions {
     return OptionValues.parse(option, text, TimeFormat::parseDuration).toMillis();
   }
 
-  /** The settings of a topic in the words that the options take. */
+  /**
+   * Formats the settings with the names of their options.
+   */
   static String describe(TopicSettings settings) {
     return "retention %s, retention-bytes %s, segment-bytes %s, segment-age %s"
         .formatted(

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the JSON form prints, the JSON form reads back, byte for byte. */
+/**
+ * Checks that JSON output parses back to the same bytes.
+ */
 class JsonRoundTripTest {
   private static final int RECORDS = 2_000;
 

@@ -1,4 +1,6 @@
-/** Tests of what users type and what they see. */
+/**
+ * Tests of input parsing and output formatting.
+ */
 @NullMarked
 package dev.funes.cli.format;
 

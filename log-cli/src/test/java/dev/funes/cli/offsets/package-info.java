@@ -1,4 +1,6 @@
-/** Tests of the parts; a cluster is asked one package up. */
+/**
+ * Unit tests. Tests that need a cluster are in the parent package.
+ */
 @NullMarked
 package dev.funes.cli.offsets;
 

@@ -1,11 +1,15 @@
 package dev.funes.cli.perf;
 
-/** A clock that stands still unless it is waited for or told to go on. One thread. */
+/**
+ * A clock that advances only on a wait or an explicit call. Not thread-safe.
+ */
 final class FakeClock implements PerfClock {
   private final long oversleepNanos;
   private long nowNanos;
 
-  /** Every wait lasts so much longer than it was meant to. */
+  /**
+   * Every wait overshoots by {@code oversleepNanos}.
+   */
   FakeClock(long nowNanos, long oversleepNanos) {
     this.nowNanos = nowNanos;
     this.oversleepNanos = oversleepNanos;

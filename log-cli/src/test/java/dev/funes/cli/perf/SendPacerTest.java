@@ -15,7 +15,7 @@ class SendPacerTest {
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000 * MILLI;
 
-  // Close to the end of a long, where System.nanoTime may be.
+  // Close to overflow, which System.nanoTime may also be.
   private static final long START = Long.MAX_VALUE - 300 * MILLI;
 
   private final FakeClock clock = new FakeClock(START, 0);
@@ -24,7 +24,9 @@ class SendPacerTest {
     return PerfPhase.measured(clock, durationNanos, Long.MAX_VALUE);
   }
 
-  /** Hands out all records, each of which costs so long to send; when they were due. */
+  /**
+   * Simulates all sends at the given cost each, and returns their due times.
+   */
   private List<Long> run(SendPacer pacer, long costNanos) {
     List<Long> due = new ArrayList<>();
     while (pacer.next()) {

@@ -12,7 +12,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What a report does with a reader that is slow. */
+/**
+ * Tests the offset report with a slow reader.
+ */
 class OffsetReportTest {
   private static final int RECORDS = 5_000;
 

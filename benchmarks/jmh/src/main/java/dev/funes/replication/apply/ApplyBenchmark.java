@@ -37,8 +37,7 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * A committed entry of 1 MiB with many batches for many partitions, from its bytes to the bytes of
- * the reply, checkpoints left out. Each iteration begins with empty partitions.
+ * Measures applying a committed 1 MiB entry with batches for many partitions, from decoding to the encoded reply, excluding checkpoints. Each iteration starts with empty partitions.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -122,7 +121,9 @@ public class ApplyBenchmark {
     return state.apply(1, ++index, entry.asReadOnlyBuffer());
   }
 
-  /** The checksums do not hold after that; apply does not look at them, the leader did. */
+  /**
+   * Updates the sequences. This invalidates the checksums, which apply does not verify.
+   */
   private void numberBatches() {
     int batch = DataEntry.HEADER_BYTES + CommandCodec.HEADER_BYTES + WireFormat.PARTITION_BYTES;
     while (batch < entry.limit()) {
