@@ -11,9 +11,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/**
- * Prints an error as one line, followed by a hint if standard error is a terminal.
- */
+/** Prints an error as one line, followed by a hint if standard error is a terminal. */
 final class ErrorPrinter {
   private final FunesCommand root;
 
@@ -21,10 +19,8 @@ final class ErrorPrinter {
     this.root = root;
   }
 
-  /**
-   * Reports invalid arguments and returns the exit code.
-   */
-  static int misused(ParameterException failure, String[] args) {
+  /** Reports invalid arguments and returns the exit code. */
+  static int printUsageError(ParameterException failure, String[] args) {
     CommandLine command = failure.getCommandLine();
     String message = UsageMessages.of(failure, List.of(args)).replaceAll("\\R", " ");
     print(
@@ -35,12 +31,10 @@ final class ErrorPrinter {
     return ExitCode.USAGE;
   }
 
-  /**
-   * Reports an exception thrown by a command and returns the exit code.
-   */
-  int failed(Exception thrown, CommandLine command, ParseResult parsed) {
-    if (thrown instanceof ParameterException misuse) {
-      return misused(misuse, new String[0]);
+  /** Reports an exception thrown by a command and returns the exit code. */
+  int printFailure(Exception thrown, CommandLine command, ParseResult parsed) {
+    if (thrown instanceof ParameterException usageError) {
+      return printUsageError(usageError, new String[0]);
     }
     CommandFailure failure = CommandFailures.explain(thrown);
     print(

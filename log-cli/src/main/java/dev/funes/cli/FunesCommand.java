@@ -13,9 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/**
- * The root command, which holds the options that all commands share.
- */
+/** The root command, which holds the options that all commands share. */
 @Command(
     name = "funes",
     description = "Run and administer Funes, a replicated, partitioned commit log.",

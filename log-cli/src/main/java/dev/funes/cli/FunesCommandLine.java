@@ -49,9 +49,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 
-/**
- * Builds the command line. It loads only the invoked command, or all commands for help.
- */
+/** Builds the command line. It loads only the invoked command, or all commands for help. */
 public final class FunesCommandLine {
   private static final Set<String> NODE_COMMANDS = Set.of("dev", "server");
 
@@ -76,8 +74,8 @@ public final class FunesCommandLine {
         .setUnmatchedOptionsAllowedAsOptionParameters(true)
         .setUsageHelpAutoWidth(true)
         .setExecutionStrategy(FunesCommandLine::execute)
-        .setParameterExceptionHandler(ErrorPrinter::misused)
-        .setExecutionExceptionHandler(new ErrorPrinter(root)::failed)
+        .setParameterExceptionHandler(ErrorPrinter::printUsageError)
+        .setExecutionExceptionHandler(new ErrorPrinter(root)::printFailure)
         .setOut(new PrintWriter(new OutputStreamWriter(streams.out(), StandardCharsets.UTF_8)));
     ArgumentRules.configure(commandLine);
     streams.checkOutputOf(commandLine);
@@ -109,9 +107,7 @@ public final class FunesCommandLine {
     return new RunLast().execute(parsed);
   }
 
-  /**
-   * Ignoring these options would suggest that a node uses the given address or certificate.
-   */
+  /** Ignoring these options would suggest that a node uses the given address or certificate. */
   private static void rejectConnectionOptions(ParseResult root, CommandSpec command) {
     boolean isNode = NODE_COMMANDS.contains(command.name());
     if (!isNode && !command.name().equals("security")) {

@@ -21,7 +21,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 
 /**
- * Training run for the JVM startup cache of a node, run when the distribution is built. It starts three nodes in this process as {@code funes server} does, then produces and consumes for a few seconds so that the JVM can record the loaded classes and the profiles of hot methods.
+ * Training run for the JVM startup cache of a node, run when the distribution is built. It starts
+ * three nodes in this process as {@code funes server} does, then produces and consumes for a few
+ * seconds so that the JVM can record the loaded classes and the profiles of hot methods.
  */
 final class NodeWarmUp {
   private static final int NODES = 3;
@@ -32,14 +34,10 @@ final class NodeWarmUp {
 
   private static final Duration HEALTHY_MAX = Duration.ofSeconds(60);
 
-  /**
-   * The run takes less than a minute on two slow CPU cores.
-   */
+  /** The run takes less than a minute on two slow CPU cores. */
   private static final Duration TOTAL_MAX = Duration.ofMinutes(5);
 
-  /**
-   * Each load runs its code path a few hundred times, enough for the JIT to compile it.
-   */
+  /** Each load runs its code path a few hundred times, enough for the JIT to compile it. */
   private static final List<String> LOADS =
       List.of(
           "produce large --records 300000",
@@ -54,7 +52,7 @@ final class NodeWarmUp {
    * directory for the nodes' data. Exits with 0 on success.
    */
   public static void main(String[] args) throws IOException, InterruptedException {
-    Thread.ofPlatform().daemon().name("deadline").start(NodeWarmUp::haltWhenLate);
+    Thread.ofPlatform().daemon().name("deadline").start(NodeWarmUp::haltAtDeadline);
     Path data = Path.of(args[1]);
     List<Integer> ports = FreePorts.pick((2 + LISTENERS.size()) * NODES);
     Path config = data.resolve("cluster.yaml");
@@ -72,10 +70,8 @@ final class NodeWarmUp {
     System.exit(0);
   }
 
-  /**
-   * Enforces the deadline. Otherwise a stalled node would block the loads, and so the build.
-   */
-  private static void haltWhenLate() {
+  /** Enforces the deadline. Otherwise a stalled node would block the loads, and so the build. */
+  private static void haltAtDeadline() {
     try {
       Thread.sleep(TOTAL_MAX);
     } catch (InterruptedException e) {
@@ -111,9 +107,7 @@ final class NodeWarmUp {
     reader.join(HEALTHY_MAX.toMillis());
   }
 
-  /**
-   * Creates the topics, retrying until the nodes are up and have elected a leader.
-   */
+  /** Creates the topics, retrying until the nodes are up and have elected a leader. */
   private static void createTopics(ClientConfig client) throws InterruptedException {
     long deadline = System.nanoTime() + HEALTHY_MAX.toNanos();
     while (true) {

@@ -19,9 +19,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/**
- * Rewrites picocli's parse errors for users. Its own messages name Java types and parser state.
- */
+/** Rewrites picocli's parse errors for users. Its own messages name Java types and parser state. */
 final class UsageMessages {
   private UsageMessages() {}
 

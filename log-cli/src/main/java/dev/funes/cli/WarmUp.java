@@ -16,7 +16,8 @@ import java.util.List;
 import picocli.CommandLine;
 
 /**
- * Training run for the JVM startup cache of client commands, run when the distribution is built. It runs common commands once against a temporary node and prints nothing.
+ * Training run for the JVM startup cache of client commands, run when the distribution is built. It
+ * runs common commands once against a temporary node and prints nothing.
  */
 final class WarmUp {
   private static final int RAFT_PORT_DISTANCE = 10;
@@ -24,9 +25,7 @@ final class WarmUp {
 
   private WarmUp() {}
 
-  /**
-   * The only argument is the node's data directory.
-   */
+  /** The only argument is the node's data directory. */
   public static void main(String[] args) throws IOException {
     Funes.silenceLogging();
     int port = freePort();
@@ -99,9 +98,7 @@ final class WarmUp {
     commandLine.execute(args);
   }
 
-  /**
-   * Returns a free client port whose Raft port is also free.
-   */
+  /** Returns a free client port whose Raft port is also free. */
   private static int freePort() throws IOException {
     for (int i = 0; i < TRIES; i++) {
       int port = FreePorts.pick(1).getFirst();

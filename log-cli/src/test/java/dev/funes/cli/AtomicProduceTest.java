@@ -80,7 +80,7 @@ class AtomicProduceTest {
   }
 
   @Test
-  void refusesWhatIsNoOneBatchAndWritesNothing() {
+  void rejectsInputThatIsNotOneBatchAndWritesNothing() {
     String fields = "x".repeat(1_000_000) + "\n";
     produce("anna:1\nbert:2\n", "-K", ":", "--atomic")
         .failedWith(ExitCode.USAGE, "has 3: use -p, or give all records the same key");

@@ -16,9 +16,7 @@ import picocli.CommandLine;
 
 /** Runs commands in this process and keeps what they print. */
 record Cli(String server) {
-  /**
-   * The exit code and output of a command.
-   */
+  /** The exit code and output of a command. */
   @SuppressWarnings("ArrayRecordComponent") // results are never compared
   record Result(int exitCode, byte[] out, String err) {
     String text() {

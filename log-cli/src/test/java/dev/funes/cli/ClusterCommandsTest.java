@@ -12,9 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * Tests the membership and placement commands against a fixed cluster of three nodes.
- */
+/** Tests the membership and placement commands against a fixed cluster of three nodes. */
 class ClusterCommandsTest {
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
 
@@ -27,7 +25,7 @@ class ClusterCommandsTest {
   }
 
   @Test
-  void describeShowsWhereRaftGroupsShouldBeAndWhoVotes() {
+  void describeShowsPlacementAndVoters() {
     assertThat(cli.run("cluster", "describe").text())
         .contains("NODES")
         .containsPattern("\n1 +[0-9] +[0-9]+ +0 +1,(2,3|3,2) +1,2,3 ");
@@ -156,7 +154,7 @@ class ClusterCommandsTest {
   }
 
   @Test
-  void theLeadGoesWhereItIsSent() {
+  void transfersLeadership() {
     for (String node : new String[] {"3", "1"}) {
       assertThat(cli.run("cluster", "transfer-leader", "1", node).succeeded().text())
           .isEqualTo("node " + node + " is the leader of raft group 1\n");

@@ -80,7 +80,7 @@ class CommandsTest {
   }
 
   @Test
-  void refusesNamesThatNoTopicMayHave() {
+  void rejectsInvalidTopicNames() {
     for (String name : List.of("a/b", "..", ".", "a\nb", "ä", "", "x".repeat(250))) {
       Cli.Result result = cli.run("topic", "create", name);
 
@@ -102,7 +102,7 @@ class CommandsTest {
   }
 
   @Test
-  void whatGoesInAsLinesComesOutAsLines() {
+  void linesRoundTrip() {
     create(1);
     byte[] input = "one\n\ntwo\r\n\0\u00ff\nlast".getBytes(UTF_8);
 
@@ -148,7 +148,7 @@ class CommandsTest {
   }
 
   @Test
-  void startsWhereItIsTold() {
+  void startsAtTheGivenPosition() {
     create(1);
     String json =
         """
@@ -255,7 +255,7 @@ class CommandsTest {
   }
 
   @Test
-  void tellsHowTheClusterFares() {
+  void reportsClusterHealth() {
     assertThat(cli.run("cluster", "status", "--wait-healthy").succeeded().text())
         .startsWith("healthy: ")
         .contains("3 of 3 nodes");
@@ -297,7 +297,7 @@ class CommandsTest {
   }
 
   @Test
-  void replicasHaveTheSameDigestAndDamageIsFound() throws IOException {
+  void replicasHaveTheSameDigestAndCorruptionIsFound() throws IOException {
     create(1);
     for (String value : List.of("first", "second", "third")) {
       cli.run("produce", topic, value).succeeded();
@@ -340,7 +340,7 @@ class CommandsTest {
   }
 
   @Test
-  void verifySaysWhatItLeavesOutBehindTheCheckpoint() throws IOException {
+  void verifyReportsRecordsSkippedAfterTheCheckpoint() throws IOException {
     Path folder = Files.createDirectories(directory.resolve("partitions/orders-0.1"));
     RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE, 1 << 10);
     builder.append(0, null, new byte[1], List.of());
@@ -362,9 +362,7 @@ class CommandsTest {
     return line.replaceFirst("(?s).*\"sha256\":\"([0-9a-f]{64})\".*", "$1");
   }
 
-  /**
-   * Returns a node's directory for the topic's only partition.
-   */
+  /** Returns a node's directory for the topic's only partition. */
   private Path folder(int node) throws IOException {
     try (Stream<Path> files = Files.walk(CLUSTER.node(node).config().data())) {
       return files

@@ -65,7 +65,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void whatAFilterHeldBackCountsAsRead() {
+  void filteredRecordsCountAsRead() {
     assertThat(
             cli.run("consume", topic, "-g", group, "-e", "--filter", "value == 'a'", "-f", "%v\n")
                 .succeeded()
@@ -77,7 +77,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void whatWasNotPrintedIsNotCountedAsRead() {
+  void unprintedRecordsDoNotCountAsRead() {
     String[] all = {"consume", topic, "-g", group, "-e", "--filter", "true", "-f", "%v\n"};
     String[] one = Arrays.copyOf(all, all.length + 2);
     one[all.length] = "-n";
@@ -117,7 +117,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void whatIsWatchedIsShownAgain() {
+  void watchRepeatsTheOutput() {
     cli.run("consume", topic, "-g", group, "-e").succeeded();
 
     assertThat(
@@ -214,7 +214,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void consumeBeginsWhereItIsToldInAGroupWithoutOffsets() {
+  void consumeUsesTheStartPositionInAGroupWithoutOffsets() {
     assertThat(cli.run("consume", topic, "-g", group, "-e", "--tail", "1").succeeded().lines())
         .containsExactly("c", "c");
     assertThat(cli.run("consume", topic, "-g", group, "-e", "-o", "start").succeeded().lines())
@@ -229,7 +229,7 @@ class GroupCommandsTest {
   }
 
   @Test
-  void saysWhatIsWrong() {
+  void explainsErrors() {
     cli.run("consume").failedWith(ExitCode.USAGE, "missing topic");
     cli.run("consume", topic, "--zone", "a").failedWith(ExitCode.USAGE, "require -g");
     cli.run("consume", topic, "-g", group, "-p", "0", "--instance-id", "a")

@@ -25,9 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests how commands parse their arguments and input files.
- */
+/** Tests how commands parse their arguments and input files. */
 class InputTest {
   private static final String BOM = "\uFEFF";
 

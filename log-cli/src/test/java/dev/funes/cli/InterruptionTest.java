@@ -23,9 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/**
- * Tests how commands in separate processes handle signals and closed output pipes.
- */
+/** Tests how commands in separate processes handle signals and closed output pipes. */
 @Tag("slow")
 class InterruptionTest {
   private static final Duration WAIT_MAX = Duration.ofSeconds(60);
@@ -79,7 +77,7 @@ class InterruptionTest {
   }
 
   @Test
-  void produceTellsHowFarItCameAndHowToGoOn() throws Exception {
+  void producePrintsItsProgressAndHowToResume() throws Exception {
     cli().run("topic", "create", "written").succeeded();
     Process produce = start("produce", "written");
     OutputStream input = produce.getOutputStream();
@@ -115,7 +113,7 @@ class InterruptionTest {
   }
 
   @Test
-  void consumeStoresWhatItHasPrintedAndGoesOnThere() throws Exception {
+  void consumeCommitsPrintedRecordsAndResumesAfterThem() throws Exception {
     cli().run("topic", "create", "read").succeeded();
     cli().run("produce", "read", "a", "b", "c").succeeded();
     Process consume = start("consume", "read", "-g", "readers");
@@ -159,9 +157,7 @@ class InterruptionTest {
     assertThat(cli().run("topic", "list").succeeded().text()).doesNotContain("perf-");
   }
 
-  /**
-   * Returns the record count of perf's temporary topic, or 0 if it does not exist yet.
-   */
+  /** Returns the record count of perf's temporary topic, or 0 if it does not exist yet. */
   private static long endOffset(String topics) {
     return topics
         .lines()

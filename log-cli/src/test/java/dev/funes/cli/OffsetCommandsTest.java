@@ -18,9 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the {@code funes offsets} commands.
- */
+/** Tests the {@code funes offsets} commands. */
 @Tag("slow")
 class OffsetCommandsTest {
   @RegisterExtension static final FunesCluster NODE = FunesCluster.ofNodes(1);

@@ -23,9 +23,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs {@code funes perf} against three nodes. It asserts on counts, never on speed.
- */
+/** Runs {@code funes perf} against three nodes. It asserts on counts, never on speed. */
 @Tag("slow")
 class PerfCommandsTest {
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
@@ -45,9 +43,7 @@ class PerfCommandsTest {
     assertThat(cli.run("topic", "list").succeeded().text()).doesNotContain("perf-");
   }
 
-  /**
-   * Runs with two partitions and no warm-up, unless the arguments override that.
-   */
+  /** Runs with two partitions and no warm-up, unless the arguments override that. */
   private Cli.Result perf(String... words) {
     List<String> args = new ArrayList<>(List.of("perf"));
     args.addAll(List.of(words));
@@ -203,7 +199,7 @@ class PerfCommandsTest {
   }
 
   @Test
-  void failedRecordsAreCountedAndTheFirstIsTold() throws IOException {
+  void failedRecordsAreCountedAndTheFirstIsReported() throws IOException {
     Cli.Result result =
         perf("produce", topic, "--records", "3", "--record-size", "1MiB", "-f", "json");
 
@@ -260,7 +256,7 @@ class PerfCommandsTest {
   }
 
   @Test
-  void refusesToMeasureAnotherReplicationFactor() {
+  void rejectsAnotherReplicationFactor() {
     perf("produce", "--records", "1", "--replication-factor", "2")
         .failedWith(
             ExitCode.CONFLICT, "--replication-factor 2: the topic has replication factor 3");
@@ -315,7 +311,7 @@ class PerfCommandsTest {
   }
 
   @Test
-  void consumeReadsWhatIsThere() throws IOException {
+  void consumeReadsExistingRecords() throws IOException {
     perfJson("produce", topic, "--records", "300", "--keys", "100"); // into both partitions
 
     assertThat(perfJson("consume", topic, "--clients", "5").get("records").asLong()).isEqualTo(300);

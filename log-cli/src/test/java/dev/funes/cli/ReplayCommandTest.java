@@ -168,7 +168,7 @@ class ReplayCommandTest {
   }
 
   @Test
-  void aCommandThatFailsEndsItAndTellsHowToGoOn() {
+  void aFailedCommandStopsTheReplayAndPrintsHowToResume() {
     create("failing", "1000 a one", "2000 b two", "3000 b three");
     Path done = folder.resolve("done");
     String command = "grep -q one || test -e " + done;

@@ -43,7 +43,7 @@ class RequestCommandsTest {
   }
 
   @Test
-  void aCommandAnswers() throws Exception {
+  void aCommandReplies() throws Exception {
     CompletableFuture<Cli.Result> replier = reply(4, "--exec", "tr a-z A-Z");
 
     assertThat(cli.run("request", topic, "hello").succeeded().text()).isEqualTo("HELLO\n");
@@ -65,7 +65,7 @@ class RequestCommandsTest {
   }
 
   @Test
-  void theCommandKnowsWhatItAnswers() {
+  void theCommandReceivesTheRequestMetadata() {
     var _ =
         reply(
             1,
@@ -117,7 +117,7 @@ class RequestCommandsTest {
   }
 
   @Test
-  void mistakesAreToldInOneLine() {
+  void errorsAreReportedInOneLine() {
     cli.run("request", "nowhere", "x")
         .failedWith(ExitCode.NOT_FOUND, "topic 'nowhere' does not exist");
     cli.run("reply", "nowhere", "--exec", "cat")

@@ -331,7 +331,7 @@ class UsageTest {
   }
 
   @Test
-  void aloneItShowsWhatThereIs() {
+  void printsUsageWithoutArguments() {
     Cli.Result result = run();
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
@@ -339,7 +339,7 @@ class UsageTest {
   }
 
   @Test
-  void tellsItsVersion() {
+  void printsItsVersion() {
     assertThat(run("--version").succeeded().text()).startsWith("funes ");
     assertThat(run("version").succeeded().text()).isEqualTo(run("--version").text());
   }

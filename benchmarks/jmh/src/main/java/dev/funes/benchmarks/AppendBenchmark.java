@@ -21,7 +21,9 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures appending a batch to a mapped segment, including the amortized cost of rolling and deleting segments. Segments are small, so that cost is high. As on a node, appends are not fsynced.
+ * Measures appending a batch to a mapped segment, including the amortized cost of rolling and
+ * deleting segments. Segments are small, so that cost is high. As on a node, appends are not
+ * fsynced.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)

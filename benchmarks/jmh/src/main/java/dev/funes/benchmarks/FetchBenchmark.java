@@ -23,7 +23,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures locating the bytes of a fetch in a 64 MiB log with four segments: view, index lookup, scan and slice. The records are not read, because that happens in the socket write.
+ * Measures locating the bytes of a fetch in a 64 MiB log with four segments: view, index lookup,
+ * scan and slice. The records are not read, because that happens in the socket write.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -63,17 +64,13 @@ public class FetchBenchmark {
     }
   }
 
-  /**
-   * Fetches from random offsets.
-   */
+  /** Fetches from random offsets. */
   @Benchmark
   public Fetch anywhere() {
     return log.fetch(random.nextLong(log.endOffset()), bytesMax);
   }
 
-  /**
-   * Fetches sequentially, wrapping around at the end.
-   */
+  /** Fetches sequentially, wrapping around at the end. */
   @Benchmark
   public Fetch onwards() {
     Fetch fetch = log.fetch(next, bytesMax);

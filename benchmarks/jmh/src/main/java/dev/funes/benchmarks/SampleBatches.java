@@ -7,9 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 
-/**
- * Deterministic records and batches for benchmarks.
- */
+/** Deterministic records and batches for benchmarks. */
 public final class SampleBatches {
   private static final long SEED = 7;
   private static final long TIMESTAMP_MILLIS = 1_700_000_000_000L;
@@ -17,7 +15,8 @@ public final class SampleBatches {
   private SampleBatches() {}
 
   /**
-   * Returns field names mixed with random digits, which compress to about a third, like typical events.
+   * Returns field names mixed with random digits, which compress to about a third, like typical
+   * events.
    */
   static byte[][] values(int count, int valueBytes) {
     String[] words = {"created", "shipped", "cancelled", "customer", "amount", "position", "state"};
@@ -34,9 +33,7 @@ public final class SampleBatches {
     return values;
   }
 
-  /**
-   * Appends values until the builder is full, and returns the batch.
-   */
+  /** Appends values until the builder is full, and returns the batch. */
   static ByteBuffer fill(RecordBatchBuilder builder, byte[][] values) {
     int i = 0;
     while (builder.append(TIMESTAMP_MILLIS + i, null, values[i % values.length], List.of())) {
@@ -45,17 +42,13 @@ public final class SampleBatches {
     return builder.build();
   }
 
-  /**
-   * Returns a batch of nearly the given uncompressed size, without a producer id.
-   */
+  /** Returns a batch of nearly the given uncompressed size, without a producer id. */
   public static ByteBuffer batch(Compression compression, int batchBytes, int recordBytes) {
     byte[][] values = values(Math.max(1, batchBytes / recordBytes), recordBytes);
     return fill(new RecordBatchBuilder(compression, batchBytes), values);
   }
 
-  /**
-   * Returns an uncompressed batch from an idempotent producer.
-   */
+  /** Returns an uncompressed batch from an idempotent producer. */
   public static ByteBuffer batch(int batchBytes, int recordBytes, long producerId) {
     byte[][] values = values(Math.max(1, batchBytes / recordBytes), recordBytes);
     RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE, batchBytes);

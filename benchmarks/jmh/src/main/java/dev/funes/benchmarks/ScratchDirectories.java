@@ -7,9 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Creates and deletes temporary directories under {@code java.io.tmpdir}.
- */
+/** Creates and deletes temporary directories under {@code java.io.tmpdir}. */
 public final class ScratchDirectories {
   private ScratchDirectories() {}
 

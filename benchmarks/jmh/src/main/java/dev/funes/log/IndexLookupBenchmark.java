@@ -32,9 +32,7 @@ public class IndexLookupBenchmark {
   private static final int OFFSETS_PER_ENTRY = 4;
   private static final int MILLIS_PER_ENTRY = 3;
 
-  /**
-   * The active segment's index is on the heap, and a sealed segment's index is in a file.
-   */
+  /** The active segment's index is on the heap, and a sealed segment's index is in a file. */
   @Param({"heap", "file"})
   String where;
 

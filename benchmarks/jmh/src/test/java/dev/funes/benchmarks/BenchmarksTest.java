@@ -13,9 +13,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/**
- * Runs each benchmark once to check that it still works. It does not assert on speed.
- */
+/** Runs each benchmark once to check that it still works. It does not assert on speed. */
 class BenchmarksTest {
   private static final List<String> SUBJECTS =
       List.of(

@@ -38,7 +38,8 @@ final class AddNodeCommand implements Callable<Integer> {
     try (Admin admin = change.admin()) {
       admin.addNode(node);
       boolean done =
-          change.await(spec, admin, cluster -> NodePlacementSummary.isIn(cluster, node.nodeId()));
+          change.await(
+              spec, admin, cluster -> NodePlacementSummary.hasJoined(cluster, node.nodeId()));
       ReplicaMovePrinter.print(
           spec.commandLine().getOut(),
           format.value(),

@@ -18,13 +18,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/**
- * The options and wait logic shared by commands that change the cluster.
- */
+/** The options and wait logic shared by commands that change the cluster. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 final class ChangeOptions {
   private static final Duration WAIT_DEFAULT = Duration.ofMinutes(30);
-  private static final Duration ASK_EVERY = Duration.ofMillis(500);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   @Mixin private ConnectionOptions connection;
 
@@ -50,6 +48,7 @@ final class ChangeOptions {
 
   /**
    * Polls until the change is complete, and prints progress to standard error.
+   *
    * @return false if {@code --no-wait} was given
    */
   boolean await(CommandSpec spec, Admin admin, Predicate<ClusterDescription> isDone)
@@ -85,14 +84,12 @@ final class ChangeOptions {
             "funes cluster describe",
             null);
       }
-      Thread.sleep(ASK_EVERY);
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 
-  /**
-   * Requests a change, retrying transient errors and printing them to standard error.
-   */
-  void insist(CommandSpec spec, Runnable change) throws InterruptedException {
+  /** Requests a change, retrying transient errors and printing them to standard error. */
+  void runWithRetries(CommandSpec spec, Runnable change) throws InterruptedException {
     long deadlineNanos = System.nanoTime() + connection.timeout(WAIT_DEFAULT).toNanos();
     String shown = "";
     while (true) {
@@ -100,7 +97,7 @@ final class ChangeOptions {
         change.run();
         return;
       } catch (FunesException e) {
-        if (!mayPass(e.code()) || noWait || System.nanoTime() - deadlineNanos > 0) {
+        if (!isTransient(e.code()) || noWait || System.nanoTime() - deadlineNanos > 0) {
           throw e;
         }
         String why = String.valueOf(e.getMessage());
@@ -110,11 +107,11 @@ final class ChangeOptions {
           spec.commandLine().getErr().flush();
         }
       }
-      Thread.sleep(ASK_EVERY);
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 
-  private static boolean mayPass(ErrorCode code) {
+  private static boolean isTransient(ErrorCode code) {
     return switch (code) {
       case RETRY, TIMEOUT, NOT_LEADER, UNAVAILABLE, UNKNOWN_OUTCOME -> true;
       default -> false;
@@ -132,9 +129,7 @@ final class ChangeOptions {
     }
   }
 
-  /**
-   * Describes the moves in progress in one line.
-   */
+  /** Describes the moves in progress in one line. */
   static String progress(ClusterDescription cluster) {
     StringBuilder line = new StringBuilder();
     for (RaftGroupDescription group : cluster.raftGroups()) {

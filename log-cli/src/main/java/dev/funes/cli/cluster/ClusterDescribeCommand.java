@@ -59,7 +59,7 @@ final class ClusterDescribeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    ClusterDetails cluster = health.ask();
+    ClusterDetails cluster = health.describe();
     PrintWriter out = spec.commandLine().getOut();
     switch (format.value()) {
       case JSON ->
@@ -135,9 +135,7 @@ final class ClusterDescribeCommand implements Callable<Integer> {
         : List.of(node.tlsMode(), LocalDate.ofInstant(expiry, ZoneOffset.UTC).toString());
   }
 
-  /**
-   * Formats the number of corrupt batches and how many of them are not repaired.
-   */
+  /** Formats the number of corrupt batches and how many of them are not repaired. */
   private static String damaged(NodeScrub scrub) {
     long left = scrub.corruptBatches() - scrub.repairedBatches();
     return scrub.corruptBatches() == 0

@@ -24,9 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ClusterJson {
   private ClusterJson() {}
 
-  /**
-   * Writes the fields that status and describe share.
-   */
+  /** Writes the fields that status and describe share. */
   static void writeStatus(ClusterDetails details, JsonGenerator json) throws IOException {
     ClusterDescription cluster = details.description();
     json.writeStringField("cluster", cluster.clusterId());

@@ -18,14 +18,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/**
- * Queries cluster health, once or until the cluster is healthy.
- */
+/** Queries cluster health, once or until the cluster is healthy. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 final class HealthOptions {
   private static final Duration DEFAULT_WAIT = Duration.ofSeconds(60);
-  private static final Duration ASK_EVERY = Duration.ofMillis(250);
-  private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+  private static final Duration POLL_TIMEOUT = Duration.ofSeconds(5);
   private static final String HEALTH = "the cluster to be healthy";
 
   @Spec private CommandSpec spec;
@@ -41,10 +39,8 @@ final class HealthOptions {
 
   private List<String> pending = List.of();
 
-  /**
-   * Returns the latest response. With {@code --wait-healthy}, polls until success or timeout.
-   */
-  ClusterDetails ask() throws InterruptedException {
+  /** Returns the latest response. With {@code --wait-healthy}, polls until success or timeout. */
+  ClusterDetails describe() throws InterruptedException {
     if (!waitHealthy) {
       try (Admin admin = connection.admin()) {
         return admin.describeClusterWithDetails();
@@ -56,7 +52,7 @@ final class HealthOptions {
     CatchUpCheck catchUp = new CatchUpCheck();
     try (Admin admin =
             Admin.open(
-                connection.config().requestTimeout(ASK_TIMEOUT).build(), connection.waiting());
+                connection.config().requestTimeout(POLL_TIMEOUT).build(), connection.waiting());
         WaitReason wait = connection.waiting().begin(HEALTH)) {
       do {
         try {
@@ -74,10 +70,10 @@ final class HealthOptions {
           failure = retryable(e);
           wait.on(HEALTH + ": " + e.getMessage());
         }
-        Thread.sleep(ASK_EVERY);
+        Thread.sleep(POLL_INTERVAL);
       } while (System.nanoTime() < deadlineNanos);
     }
-    return lastAnswer(last, failure);
+    return lastResponse(last, failure);
   }
 
   private static FunesException retryable(FunesException failure) {
@@ -87,7 +83,7 @@ final class HealthOptions {
     return failure;
   }
 
-  private static ClusterDetails lastAnswer(
+  private static ClusterDetails lastResponse(
       @Nullable ClusterDetails last, @Nullable FunesException failure) {
     if (last != null) {
       return last;
@@ -98,9 +94,7 @@ final class HealthOptions {
             ExitCode.UNREACHABLE, "timed out waiting for a response from the cluster");
   }
 
-  /**
-   * Returns the exit code. Prints the pending replicas if they alone made the wait fail.
-   */
+  /** Returns the exit code. Prints the pending replicas if they alone made the wait fail. */
   int exitCode(ClusterDescription cluster) {
     if (cluster.isCaughtUp()) {
       PrintWriter err = spec.commandLine().getErr();

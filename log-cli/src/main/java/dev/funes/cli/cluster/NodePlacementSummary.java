@@ -5,9 +5,7 @@ import dev.funes.client.ClusterMember;
 import dev.funes.client.RaftGroupDescription;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks a cluster description for the completion of membership and placement changes.
- */
+/** Checks a cluster description for the completion of membership and placement changes. */
 final class NodePlacementSummary {
   private NodePlacementSummary() {}
 
@@ -18,10 +16,8 @@ final class NodePlacementSummary {
         .orElse(null);
   }
 
-  /**
-   * True if the node is running, is registered and has a replica of the metadata Raft group.
-   */
-  static boolean isIn(ClusterDescription cluster, int node) {
+  /** True if the node is running, is registered and has a replica of the metadata Raft group. */
+  static boolean hasJoined(ClusterDescription cluster, int node) {
     ClusterMember member = member(cluster, node);
     return member != null
         && !member.dataId().isEmpty()
@@ -30,26 +26,20 @@ final class NodePlacementSummary {
             .allMatch(group -> group.placement().isDone() && hasReplica(group, node));
   }
 
-  /**
-   * True if no data Raft group has the node as a current or desired replica.
-   */
+  /** True if no data Raft group has the node as a current or desired replica. */
   static boolean isEmpty(ClusterDescription cluster, int node) {
     return cluster.raftGroups().stream()
         .filter(group -> group.raftGroup() != 0)
         .allMatch(group -> isOff(group, node));
   }
 
-  /**
-   * True if the node has left the cluster and all Raft groups.
-   */
-  static boolean isGone(ClusterDescription cluster, int node) {
+  /** True if the node has left the cluster and all Raft groups. */
+  static boolean isRemoved(ClusterDescription cluster, int node) {
     return member(cluster, node) == null
         && cluster.raftGroups().stream().allMatch(group -> isOff(group, node));
   }
 
-  /**
-   * True if no moves are planned or in progress.
-   */
+  /** True if no moves are planned or in progress. */
   static boolean isSettled(ClusterDescription cluster) {
     return !cluster.balancing()
         && cluster.movesLeft() == 0

@@ -48,9 +48,9 @@ final class RemoveNodeCommand implements Callable<Integer> {
         admin.drainNode(node, false);
         change.await(spec, admin, cluster -> NodePlacementSummary.isEmpty(cluster, node));
       }
-      change.insist(spec, () -> admin.removeNode(node));
+      change.runWithRetries(spec, () -> admin.removeNode(node));
       boolean done =
-          change.await(spec, admin, cluster -> NodePlacementSummary.isGone(cluster, node));
+          change.await(spec, admin, cluster -> NodePlacementSummary.isRemoved(cluster, node));
       ReplicaMovePrinter.print(
           spec.commandLine().getOut(),
           format.value(),

@@ -52,7 +52,7 @@ final class ReplaceNodeCommand implements Callable<Integer> {
         return ExitCode.OK;
       }
       boolean done =
-          change.await(spec, admin, cluster -> NodePlacementSummary.isGone(cluster, node));
+          change.await(spec, admin, cluster -> NodePlacementSummary.isRemoved(cluster, node));
       ReplicaMovePrinter.print(
           out,
           format.value(),

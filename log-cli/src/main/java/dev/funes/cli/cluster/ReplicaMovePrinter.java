@@ -10,14 +10,13 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Prints the moves of Raft groups between nodes.
- */
+/** Prints the moves of Raft groups between nodes. */
 final class ReplicaMovePrinter {
   private ReplicaMovePrinter() {}
 
   /**
    * Prints planned or completed moves.
+   *
    * @param outcome the summary line of the table format
    * @param done whether the change is complete, as opposed to requested or planned
    */

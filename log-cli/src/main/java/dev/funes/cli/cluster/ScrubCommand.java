@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class ScrubCommand implements Callable<Integer> {
-  private static final Duration LOOK_EVERY = Duration.ofMillis(500);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
@@ -82,9 +82,7 @@ final class ScrubCommand implements Callable<Integer> {
     }
   }
 
-  /**
-   * Returns the scrub status of each reachable node.
-   */
+  /** Returns the scrub status of each reachable node. */
   private static Map<Integer, NodeScrub> scrubs(Admin admin) {
     Map<Integer, NodeScrub> scrubs = new TreeMap<>();
     for (NodeDescription each : admin.describeCluster().nodes()) {
@@ -97,18 +95,18 @@ final class ScrubCommand implements Callable<Integer> {
 
   private Map<Integer, NodeScrub> await(Admin admin, ScrubStart started, PrintWriter err)
       throws InterruptedException {
-    long patience = connection.timeout(ConnectionOptions.DEFAULT_TIMEOUT).toNanos();
-    long answeredNanos = System.nanoTime();
+    long timeoutNanos = connection.timeout(ConnectionOptions.DEFAULT_TIMEOUT).toNanos();
+    long lastResponseNanos = System.nanoTime();
     while (true) {
-      Thread.sleep(LOOK_EVERY);
+      Thread.sleep(POLL_INTERVAL);
       Map<Integer, NodeScrub> now = scrubs(admin);
       now.keySet().retainAll(started.nodes());
       if (now.size() == started.nodes().size()) {
-        answeredNanos = System.nanoTime();
+        lastResponseNanos = System.nanoTime();
         if (now.values().stream().noneMatch(NodeScrub::running)) {
           return now;
         }
-      } else if (System.nanoTime() - answeredNanos > patience) {
+      } else if (System.nanoTime() - lastResponseNanos > timeoutNanos) {
         throw new CommandFailure(
             ExitCode.UNREACHABLE, "a node stopped responding during the scrub");
       }

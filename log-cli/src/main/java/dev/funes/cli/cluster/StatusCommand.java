@@ -28,7 +28,7 @@ final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    ClusterDetails cluster = health.ask();
+    ClusterDetails cluster = health.describe();
     PrintWriter out = spec.commandLine().getOut();
     switch (format.value()) {
       case JSON -> JsonOut.print(out, json -> ClusterJson.writeStatus(cluster, json));

@@ -9,9 +9,7 @@ public final class CommandFailure extends RuntimeException {
   private final int exitCode;
   private final @Nullable String hint;
 
-  /**
-   * Creates a failure with an optional hint about what to try next.
-   */
+  /** Creates a failure with an optional hint about what to try next. */
   public CommandFailure(
       int exitCode, String message, @Nullable String hint, @Nullable Throwable cause) {
     super(message, cause);
@@ -29,9 +27,7 @@ public final class CommandFailure extends RuntimeException {
     return exitCode;
   }
 
-  /**
-   * Returns a suggestion for the user's next step, or null.
-   */
+  /** Returns a suggestion for the user's next step, or null. */
   public @Nullable String hint() {
     return hint;
   }

@@ -11,9 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Maps any exception to an exit code and a one-line message.
- */
+/** Maps any exception to an exit code and a one-line message. */
 public final class CommandFailures {
   private static final String CHECK_NODES =
       "check that the cluster is running; set its address with --server or"

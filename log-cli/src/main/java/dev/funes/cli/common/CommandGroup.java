@@ -7,9 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * A command that only groups subcommands. Running it without one is a usage error.
- */
+/** A command that only groups subcommands. Running it without one is a usage error. */
 public abstract class CommandGroup implements Runnable {
   @Spec private CommandSpec spec;
 

@@ -21,9 +21,7 @@ import picocli.CommandLine.Spec;
  */
 @SuppressWarnings("NullAway.Init") // picocli sets the specification
 public final class ConnectionOptions {
-  /**
-   * The request timeout if {@code --timeout} is not given.
-   */
+  /** The request timeout if {@code --timeout} is not given. */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
   @Spec private CommandSpec spec;
@@ -64,9 +62,7 @@ public final class ConnectionOptions {
     return resolved.toBuilder().requestTimeout(timeout(DEFAULT_TIMEOUT));
   }
 
-  /**
-   * Returns the listener that prints what this command and its clients are waiting for.
-   */
+  /** Returns the listener that prints what this command and its clients are waiting for. */
   public synchronized WaitMessages waiting() {
     if (waiting == null) {
       waiting = new WaitMessages(spec.commandLine().getErr());
@@ -79,9 +75,7 @@ public final class ConnectionOptions {
     return Admin.open(config().build(), waiting());
   }
 
-  /**
-   * Returns the value of {@code --timeout}, or the given default.
-   */
+  /** Returns the value of {@code --timeout}, or the given default. */
   public Duration timeout(Duration absent) {
     Duration given = Objects.requireNonNullElse(given("--timeout", Duration.class), absent);
     if (given.isZero()) {

@@ -29,9 +29,7 @@ public final class FilterOptions {
     private @Nullable String key;
   }
 
-  /**
-   * Returns the server-side filter expression, or an empty string to match all records.
-   */
+  /** Returns the server-side filter expression, or an empty string to match all records. */
   public String expression() {
     if (choice == null) {
       return "";

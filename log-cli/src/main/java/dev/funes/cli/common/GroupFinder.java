@@ -7,15 +7,11 @@ import dev.funes.client.GroupInfo;
 import dev.funes.client.GroupMember;
 import java.util.List;
 
-/**
- * Adds hints and name suggestions to errors about a consumer group or its members.
- */
+/** Adds hints and name suggestions to errors about a consumer group or its members. */
 public final class GroupFinder {
   private GroupFinder() {}
 
-  /**
-   * Returns the exception to throw for a failed request about the group.
-   */
+  /** Returns the exception to throw for a failed request about the group. */
   public static RuntimeException explain(Admin admin, String group, FunesException failure) {
     if (failure.code() == ErrorCode.GROUP_NOT_EMPTY) {
       return new CommandFailure(
@@ -39,9 +35,7 @@ public final class GroupFinder {
         failure);
   }
 
-  /**
-   * Returns the exception to throw for a failed request about a member.
-   */
+  /** Returns the exception to throw for a failed request about a member. */
   public static RuntimeException explainMember(
       Admin admin, String group, String member, FunesException failure) {
     if (failure.code() != ErrorCode.UNKNOWN_MEMBER) {

@@ -3,9 +3,7 @@ package dev.funes.cli.common;
 import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
 
-/**
- * Suggests the next command to interactive users.
- */
+/** Suggests the next command to interactive users. */
 public final class Hints {
   private Hints() {}
 

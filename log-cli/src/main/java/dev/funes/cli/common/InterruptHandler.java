@@ -6,14 +6,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Shuts a command down gracefully on Ctrl-C. It notifies the command and keeps the process alive until the command closes this handler or the grace period ends.
- * 
+ * Shuts a command down gracefully on Ctrl-C. It notifies the command and keeps the process alive
+ * until the command closes this handler or the grace period ends.
+ *
  * <p>The callback runs on the shutdown hook's thread.
  */
 public final class InterruptHandler implements AutoCloseable {
-  /**
-   * The exit code after Ctrl-C: 128 plus the number of SIGINT.
-   */
+  /** The exit code after Ctrl-C: 128 plus the number of SIGINT. */
   public static final int EXIT_CODE = 130;
 
   private static final Duration GRACE = Duration.ofSeconds(10);
@@ -27,9 +26,7 @@ public final class InterruptHandler implements AutoCloseable {
     this.onRequest = onRequest;
   }
 
-  /**
-   * Installs a handler. The callback should unblock the command.
-   */
+  /** Installs a handler. The callback should unblock the command. */
   public static InterruptHandler listen(Runnable onRequest) {
     return listenUntil(
         () -> {
@@ -38,18 +35,14 @@ public final class InterruptHandler implements AutoCloseable {
         });
   }
 
-  /**
-   * Installs a handler. If the callback returns true, the process exits without waiting.
-   */
+  /** Installs a handler. If the callback returns true, the process exits without waiting. */
   public static InterruptHandler listenUntil(BooleanSupplier onRequest) {
     InterruptHandler interruption = new InterruptHandler(onRequest);
     Runtime.getRuntime().addShutdownHook(interruption.hook);
     return interruption;
   }
 
-  /**
-   * Returns whether shutdown has been requested.
-   */
+  /** Returns whether shutdown has been requested. */
   public boolean isRequested() {
     return requested;
   }
@@ -66,9 +59,7 @@ public final class InterruptHandler implements AutoCloseable {
     }
   }
 
-  /**
-   * Signals that the command has finished its output, so the process may exit.
-   */
+  /** Signals that the command has finished its output, so the process may exit. */
   @Override
   public void close() {
     finished.countDown();

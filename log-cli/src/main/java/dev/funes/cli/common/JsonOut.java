@@ -8,15 +8,11 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Prints JSON objects, one per line.
- */
+/** Prints JSON objects, one per line. */
 public final class JsonOut {
   /** Writes the fields of one object. */
   public interface Fields {
-    /**
-     * Writes into an open object, which the caller closes.
-     */
+    /** Writes into an open object, which the caller closes. */
     void write(JsonGenerator json) throws IOException;
   }
 

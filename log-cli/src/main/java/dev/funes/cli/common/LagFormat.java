@@ -40,9 +40,7 @@ public final class LagFormat {
     out.flush();
   }
 
-  /**
-   * Writes the JSON equivalent of {@link #printOutOfRange}.
-   */
+  /** Writes the JSON equivalent of {@link #printOutOfRange}. */
   public static void writeOutOfRange(GroupPartition partition, JsonGenerator json)
       throws IOException {
     json.writeBooleanField("outOfRange", partition.isOffsetOutOfRange());

@@ -6,9 +6,7 @@ import java.util.Locale;
 public enum OutputFormat {
   /** Columns with headings, for people. */
   TABLE,
-  /**
-   * One JSON object per line, with raw numbers and stable field names.
-   */
+  /** One JSON object per line, with raw numbers and stable field names. */
   JSON;
 
   /** The name that users type. */

@@ -5,9 +5,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
 
-/**
- * A progress line that is updated in place on a terminal.
- */
+/** A progress line that is updated in place on a terminal. */
 public final class ProgressLine {
   private static final long PERIOD_NANOS = Duration.ofMillis(500).toNanos();
   private static final int CHECK_EVERY = 256;
@@ -30,9 +28,7 @@ public final class ProgressLine {
     this.visible = visible;
   }
 
-  /**
-   * Returns whether an update is due. Cheap enough to call for every record. Not thread-safe.
-   */
+  /** Returns whether an update is due. Cheap enough to call for every record. Not thread-safe. */
   public boolean isDue() {
     if (!visible || ++calls % CHECK_EVERY != 0) {
       return false;
@@ -51,9 +47,7 @@ public final class ProgressLine {
     err.flush();
   }
 
-  /**
-   * Erases the line so that later output starts on an empty one.
-   */
+  /** Erases the line so that later output starts on an empty one. */
   public synchronized void clear() {
     if (shown) {
       shown = false;
@@ -62,9 +56,7 @@ public final class ProgressLine {
     }
   }
 
-  /**
-   * Formats the totals, such as {@code 1,000 records, 1.0 MiB in 0.5 s (2.0 MiB/s)}.
-   */
+  /** Formats the totals, such as {@code 1,000 records, 1.0 MiB in 0.5 s (2.0 MiB/s)}. */
   public String describe(long records, long bytes) {
     double seconds = (System.nanoTime() - startNanos) / 1e9;
     return String.format(

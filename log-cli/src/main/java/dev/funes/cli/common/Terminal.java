@@ -5,9 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Detects which standard streams are attached to a terminal.
- */
+/** Detects which standard streams are attached to a terminal. */
 public final class Terminal {
   private static final boolean STDERR = isTerminal("/proc/self/fd/2");
   private static final boolean STDOUT = isTerminal("/proc/self/fd/1");
@@ -15,30 +13,22 @@ public final class Terminal {
 
   private Terminal() {}
 
-  /**
-   * True if standard error is a terminal, which enables hints and progress.
-   */
+  /** True if standard error is a terminal, which enables hints and progress. */
   public static boolean onStandardError() {
     return STDERR;
   }
 
-  /**
-   * True if standard input is a terminal, which enables prompts.
-   */
+  /** True if standard input is a terminal, which enables prompts. */
   public static boolean onStandardInput() {
     return STDIN;
   }
 
-  /**
-   * True if standard output is a terminal, which lets {@code --watch} redraw the screen.
-   */
+  /** True if standard output is a terminal, which lets {@code --watch} redraw the screen. */
   public static boolean onStandardOutput() {
     return STDOUT;
   }
 
-  /**
-   * True if standard input and output are a terminal, which makes resets dry runs by default.
-   */
+  /** True if standard input and output are a terminal, which makes resets dry runs by default. */
   public static boolean onBothEnds() {
     return STDIN && STDOUT;
   }

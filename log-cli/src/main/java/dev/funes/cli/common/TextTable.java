@@ -4,9 +4,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A text table whose columns fit their content. Numeric columns are right-aligned.
- */
+/** A text table whose columns fit their content. Numeric columns are right-aligned. */
 public final class TextTable {
   private static final String GAP = "  ";
 

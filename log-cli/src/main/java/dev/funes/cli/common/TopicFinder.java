@@ -7,9 +7,7 @@ import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicInfo;
 import java.util.List;
 
-/**
- * Looks up topics, and suggests a name for a mistyped one.
- */
+/** Looks up topics, and suggests a name for a mistyped one. */
 public final class TopicFinder {
   private TopicFinder() {}
 
@@ -29,9 +27,7 @@ public final class TopicFinder {
     }
   }
 
-  /**
-   * Returns the exception to throw for a failed request about the topic.
-   */
+  /** Returns the exception to throw for a failed request about the topic. */
   public static RuntimeException explain(Admin admin, String topic, FunesException failure) {
     if (failure.code() != ErrorCode.UNKNOWN_TOPIC) {
       return failure;
@@ -50,9 +46,7 @@ public final class TopicFinder {
         failure);
   }
 
-  /**
-   * Throws if the topic has no such partition.
-   */
+  /** Throws if the topic has no such partition. */
   public static void requirePartition(String topic, int partitionCount, int partition) {
     if (partition < 0 || partition >= partitionCount) {
       throw new CommandFailure(

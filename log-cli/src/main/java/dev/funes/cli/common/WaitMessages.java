@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  */
 public final class WaitMessages implements WaitListener {
   /** Shorter waits, such as an election, are not worth a message. */
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration REPORT_AFTER = Duration.ofSeconds(3);
 
   private static final long QUIET_NANOS_MIN = Duration.ofSeconds(30).toNanos();
   private static final long QUIET_NANOS_MAX = Duration.ofMinutes(10).toNanos();
@@ -44,7 +44,7 @@ public final class WaitMessages implements WaitListener {
 
   @Override
   public synchronized void waiting(String what, Duration waited) {
-    if (waited.compareTo(PATIENCE) < 0) {
+    if (waited.compareTo(REPORT_AFTER) < 0) {
       return;
     }
     long now = nanoClock.getAsLong();

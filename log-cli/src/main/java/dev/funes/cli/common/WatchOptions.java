@@ -10,18 +10,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/**
- * The {@code --watch} option, which refreshes a command's output until Ctrl-C.
- */
+/** The {@code --watch} option, which refreshes a command's output until Ctrl-C. */
 public final class WatchOptions {
   // Moves the cursor to the top left corner.
   private static final String HOME = "\u001b[H";
   private static final String CLEAR = "\u001b[H\u001b[2J";
   private static final String CLEAR_BELOW = "\u001b[J";
 
-  /**
-   * Prints the output once.
-   */
+  /** Prints the output once. */
   @FunctionalInterface
   public interface Round {
     void show();
@@ -39,15 +35,15 @@ public final class WatchOptions {
   @Option(names = "--count", paramLabel = "N", description = "With --watch, exit after N updates.")
   private @Nullable Integer count;
 
-  /**
-   * True if {@code --watch} was given.
-   */
+  /** True if {@code --watch} was given. */
   public boolean isOn() {
     return interval != null;
   }
 
   /**
-   * Prints once or, with {@code --watch}, until {@code --count} or Ctrl-C ends the loop. An unreachable cluster is fatal only in the first round.
+   * Prints once or, with {@code --watch}, until {@code --count} or Ctrl-C ends the loop. An
+   * unreachable cluster is fatal only in the first round.
+   *
    * @return the exit code
    */
   public int run(CommandSpec spec, FormatOption format, Round round) throws InterruptedException {

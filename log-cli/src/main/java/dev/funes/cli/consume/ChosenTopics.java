@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The topics selected by name or by pattern.
+ *
  * @param partitionCounts the partition count of each selected topic that exists
  */
 record ChosenTopics(
@@ -29,9 +30,7 @@ record ChosenTopics(
     this.partitionCounts = partitionCounts;
   }
 
-  /**
-   * Looks up the topics. Each named topic must exist.
-   */
+  /** Looks up the topics. Each named topic must exist. */
   static ChosenTopics of(Admin admin, @Nullable List<String> given, @Nullable String pattern) {
     List<String> names = given == null ? List.of() : given;
     if (names.isEmpty() && pattern == null) {
@@ -70,10 +69,8 @@ record ChosenTopics(
     }
   }
 
-  /**
-   * Throws if no topic matches. Only a group member discovers topics that are created later.
-   */
-  void requireSome() {
+  /** Throws if no topic matches. Only a group member discovers topics that are created later. */
+  void requireNonEmpty() {
     if (partitionCounts.isEmpty()) {
       throw new CommandFailure(
           ExitCode.NOT_FOUND,

@@ -151,7 +151,7 @@ public final class ConsumeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    PositionArgument place = place();
+    PositionArgument startPosition = startPosition();
     if (partitionNumbers.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("-p")) {
       throw new ParameterException(spec.commandLine(), "--partition: name at least one partition");
     }
@@ -167,35 +167,36 @@ public final class ConsumeCommand implements Callable<Integer> {
     try (Admin admin = Admin.open(config().build(), connection.waiting())) {
       ChosenTopics chosen = ChosenTopics.of(admin, topics, pattern);
       if (!isMember()) {
-        chosen.requireSome();
+        chosen.requireNonEmpty();
       }
-      return read(chosen, place, recordFormat, admin);
+      return read(chosen, startPosition, recordFormat, admin);
     }
   }
 
   private int read(
-      ChosenTopics chosen, PositionArgument place, RecordFormat recordFormat, Admin admin)
+      ChosenTopics chosen, PositionArgument startPosition, RecordFormat recordFormat, Admin admin)
       throws IOException {
     List<TopicPartition> partitions = chosen.partitions(partitionNumbers);
     try (Consumer consumer = open()) {
-      ConsumerPositioner starting = new ConsumerPositioner(consumer, admin, group != null, place);
+      ConsumerPositioner positioner =
+          new ConsumerPositioner(consumer, admin, group != null, startPosition);
       consumer.filter(filter.expression());
       WrittenOffsets written =
-          new WrittenOffsets(consumer, group != null, !filter.expression().isEmpty(), starting);
+          new WrittenOffsets(consumer, group != null, !filter.expression().isEmpty(), positioner);
       StopCondition until = null;
       if (group != null && isMember()) {
         until = exitAtEnd ? new GroupEnd(consumer, admin, group, partitions) : null;
         consumer.subscribe(chosen.subscription(), written);
         consumer.awaitJoined(connection.timeout(ConnectionOptions.DEFAULT_TIMEOUT));
       } else {
-        starting.assign(partitions);
+        positioner.assign(partitions);
         if (exitAtEnd) {
           consumer.stopAtEnd();
           until = consumer::atEnd;
         }
       }
       PrintWriter err = spec.commandLine().getErr();
-      ConsumeLoop reading =
+      ConsumeLoop loop =
           new ConsumeLoop(
               consumer,
               written,
@@ -206,10 +207,10 @@ public final class ConsumeCommand implements Callable<Integer> {
               new ByteSink(streams.out()),
               new ProgressLine(err));
       try (InterruptHandler interruption = InterruptHandler.listen(consumer::wakeup)) {
-        reading.run(interruption);
+        loop.run(interruption);
         consumer.unsubscribe(); // Leave the group before the process can exit.
         if (interruption.isRequested()) {
-          reading.printSummary(
+          loop.printSummary(
               chosen.command() + " -g " + Hints.quoted(String.valueOf(group)), group != null, err);
           return InterruptHandler.EXIT_CODE;
         }
@@ -233,7 +234,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         : Consumer.open(config, group, GroupOptions.DEFAULTS, connection.waiting());
   }
 
-  private PositionArgument place() {
+  private PositionArgument startPosition() {
     if (tail != null && offset != null) {
       throw new ParameterException(spec.commandLine(), "use -o or --tail, not both");
     }

@@ -32,7 +32,7 @@ final class ConsumeLoop {
   private final RecordFormat format;
   private final ByteSink out;
   private final ProgressLine progress;
-  private final boolean endsByItself;
+  private final boolean exitsAtEnd;
   private long records;
   private long bytes;
 
@@ -48,7 +48,7 @@ final class ConsumeLoop {
     this.consumer = consumer;
     this.written = written;
     this.until = until == null ? () -> false : until;
-    this.endsByItself = until != null;
+    this.exitsAtEnd = until != null;
     this.countMax = countMax;
     this.decoder = decoder;
     this.format = format;
@@ -56,13 +56,11 @@ final class ConsumeLoop {
     this.progress = progress;
   }
 
-  /**
-   * Runs until the record limit, the stop condition, Ctrl-C or a closed output pipe.
-   */
+  /** Runs until the record limit, the stop condition, Ctrl-C or a closed output pipe. */
   void run(InterruptHandler interruption) throws IOException {
     try {
       while (records < countMax && !until.isReached() && !interruption.isRequested()) {
-        List<ConsumedRecord> polled = consumer.poll(endsByItself ? POLL_AT_END : POLL);
+        List<ConsumedRecord> polled = consumer.poll(exitsAtEnd ? POLL_AT_END : POLL);
         print(polled);
         if (polled.isEmpty()) {
           written.reachedPositions(until);
@@ -110,12 +108,13 @@ final class ConsumeLoop {
 
   /**
    * Prints the totals and the command to resume with.
-   * @param again the command with its topics, and its group if it has one
+   *
+   * @param command the command with its topics, and its group if it has one
    */
-  void printSummary(String again, boolean storesOffsets, PrintWriter err) {
+  void printSummary(String command, boolean commitsOffsets, PrintWriter err) {
     err.println("interrupted: " + progress.describe(records, bytes) + " read");
-    if (storesOffsets) {
-      err.println("to resume: " + again);
+    if (commitsOffsets) {
+      err.println("to resume: " + command);
     } else {
       written.offsets().entrySet().stream()
           .limit(RESUME_LINES_MAX)

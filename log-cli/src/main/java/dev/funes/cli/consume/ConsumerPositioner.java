@@ -13,45 +13,39 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Seeks a consumer to its start position.
- */
+/** Seeks a consumer to its start position. */
 public final class ConsumerPositioner {
   private final Consumer consumer;
   private final Admin admin;
-  private final boolean useStoredOffsets;
-  private final PositionArgument place;
+  private final boolean useCommittedOffsets;
+  private final PositionArgument startPosition;
 
   /**
-   * With {@code useStoredOffsets}, the group's committed offsets override the start position.
+   * With {@code useCommittedOffsets}, the group's committed offsets override the start position.
    */
   public ConsumerPositioner(
-      Consumer consumer, Admin admin, boolean useStoredOffsets, PositionArgument place) {
+      Consumer consumer, Admin admin, boolean useCommittedOffsets, PositionArgument startPosition) {
     this.admin = admin;
     this.consumer = consumer;
-    this.useStoredOffsets = useStoredOffsets;
-    this.place = place;
+    this.useCommittedOffsets = useCommittedOffsets;
+    this.startPosition = startPosition;
   }
 
-  /**
-   * Assigns the partitions and seeks each to its committed offset or to the start position.
-   */
+  /** Assigns the partitions and seeks each to its committed offset or to the start position. */
   public void assign(List<TopicPartition> partitions) {
     consumer.assign(partitions);
-    if (useStoredOffsets) {
-      var _ = seekWithoutStored(partitions);
+    if (useCommittedOffsets) {
+      var _ = seekUncommitted(partitions);
     } else {
       seek(partitions);
     }
   }
 
-  /**
-   * Seeks the partitions that have no committed offset to the start position, and returns them.
-   */
-  List<TopicPartition> seekWithoutStored(List<TopicPartition> partitions) {
-    Map<TopicPartition, Long> stored = consumer.committed();
+  /** Seeks the partitions that have no committed offset to the start position, and returns them. */
+  List<TopicPartition> seekUncommitted(List<TopicPartition> partitions) {
+    Map<TopicPartition, Long> committed = consumer.committed();
     List<TopicPartition> others =
-        partitions.stream().filter(partition -> !stored.containsKey(partition)).toList();
+        partitions.stream().filter(partition -> !committed.containsKey(partition)).toList();
     if (!others.isEmpty()) {
       seek(others);
     }
@@ -59,7 +53,7 @@ public final class ConsumerPositioner {
   }
 
   private void seek(List<TopicPartition> partitions) {
-    switch (place) {
+    switch (startPosition) {
       case PositionArgument.Start start -> consumer.seekToBeginning(partitions);
       case PositionArgument.End end -> consumer.seekToEnd(partitions);
       case PositionArgument.AtTime(long millis) -> consumer.seekToTimestamp(partitions, millis);

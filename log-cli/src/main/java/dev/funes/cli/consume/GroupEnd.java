@@ -20,24 +20,26 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Stops a group member at the end offsets captured when the command started. The member is done when it has read its own partitions to those offsets, and each other partition is either owned by another member or already committed that far.
+ * Stops a group member at the end offsets captured when the command started. The member is done
+ * when it has read its own partitions to those offsets, and each other partition is either owned by
+ * another member or already committed that far.
  */
 final class GroupEnd implements StopCondition {
-  private static final long ASK_EVERY_NANOS = Duration.ofMillis(300).toNanos();
+  private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(300).toNanos();
 
   private final Consumer consumer;
   private final Admin admin;
   private final String group;
   private final Map<TopicPartition, Long> ends = new HashMap<>();
-  private long askAtNanos = System.nanoTime();
+  private long nextPollNanos = System.nanoTime();
 
   GroupEnd(Consumer consumer, Admin admin, String group, Collection<TopicPartition> partitions) {
     this.consumer = consumer;
     this.admin = admin;
     this.group = group;
-    Map<TopicPartition, LogPosition> places = new HashMap<>();
-    partitions.forEach(partition -> places.put(partition, new LogPosition.End()));
-    Map<TopicPartition, ListedOffset> listed = admin.listOffsets(places);
+    Map<TopicPartition, LogPosition> positions = new HashMap<>();
+    partitions.forEach(partition -> positions.put(partition, new LogPosition.End()));
+    Map<TopicPartition, ListedOffset> listed = admin.listOffsets(positions);
     listed.forEach((partition, end) -> ends.put(partition, end.offset()));
   }
 
@@ -72,10 +74,10 @@ final class GroupEnd implements StopCondition {
 
   private boolean areDoneByOthers(Set<TopicPartition> partitions) {
     long now = System.nanoTime();
-    if (now - askAtNanos < 0) {
+    if (now - nextPollNanos < 0) {
       return false;
     }
-    askAtNanos = now + ASK_EVERY_NANOS;
+    nextPollNanos = now + POLL_INTERVAL_NANOS;
     try {
       GroupDescription description = admin.describeGroup(group);
       // A disconnected member may be dead. Its partitions can move here when its session expires.
@@ -86,8 +88,9 @@ final class GroupEnd implements StopCondition {
               .collect(Collectors.toSet());
       for (GroupPartition each : description.partitions()) {
         Long end = ends.get(each.partition());
-        Long stored = each.storedOffset();
-        if (others.contains(each.memberId()) || (end != null && stored != null && stored >= end)) {
+        Long committed = each.storedOffset();
+        if (others.contains(each.memberId())
+            || (end != null && committed != null && committed >= end)) {
           partitions.remove(each.partition());
         }
       }

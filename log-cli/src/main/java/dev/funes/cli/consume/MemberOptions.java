@@ -6,9 +6,7 @@ import dev.funes.client.GroupOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/**
- * The group membership options of {@code consume -g}.
- */
+/** The group membership options of {@code consume -g}. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 final class MemberOptions {
   @Option(
@@ -33,16 +31,12 @@ final class MemberOptions {
               + " group uses the strategy of its oldest member. Default: BALANCED.")
   private @Nullable Assignor assignor;
 
-  /**
-   * True if any of the options was given.
-   */
+  /** True if any of the options was given. */
   boolean isGiven() {
     return instanceId != null || zone != null || assignor != null;
   }
 
-  /**
-   * Uses manual commits, so that the command commits only after it has printed the records.
-   */
+  /** Uses manual commits, so that the command commits only after it has printed the records. */
   GroupOptions options() {
     return GroupOptions.builder()
         .instanceId(instanceId == null ? "" : instanceId)

@@ -16,7 +16,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Tracks the printed offsets of each partition and commits them to the consumer group, including before a partition is revoked.
+ * Tracks the printed offsets of each partition and commits them to the consumer group, including
+ * before a partition is revoked.
  */
 final class WrittenOffsets implements RebalanceListener {
   private static final long COMMIT_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
@@ -24,26 +25,24 @@ final class WrittenOffsets implements RebalanceListener {
   private final Consumer consumer;
   private final boolean commits;
   private final boolean isFiltered;
-  private final ConsumerPositioner starting;
+  private final ConsumerPositioner positioner;
   // The offset after the last record that was written out.
   private final SortedMap<TopicPartition, Long> next = new TreeMap<>();
   private boolean uncommitted;
   private long lastCommitNanos = System.nanoTime();
 
   /**
-   * @param starting positions assigned partitions that have no committed offset
+   * @param positioner positions assigned partitions that have no committed offset
    */
   WrittenOffsets(
-      Consumer consumer, boolean commits, boolean isFiltered, ConsumerPositioner starting) {
+      Consumer consumer, boolean commits, boolean isFiltered, ConsumerPositioner positioner) {
     this.isFiltered = isFiltered;
     this.consumer = consumer;
     this.commits = commits;
-    this.starting = starting;
+    this.positioner = positioner;
   }
 
-  /**
-   * Marks a record as printed. The output must be flushed before the next commit.
-   */
+  /** Marks a record as printed. The output must be flushed before the next commit. */
   void wrote(ConsumedRecord last) {
     next.put(last.topicPartition(), last.offset() + 1);
     uncommitted = true;
@@ -54,7 +53,9 @@ final class WrittenOffsets implements RebalanceListener {
   }
 
   /**
-   * Advances to the consumer's positions once all polled records are printed, so that filtered records, trailing markers and aborted records count as read. A position beyond the stop offset is ignored, because the records there were not printed.
+   * Advances to the consumer's positions once all polled records are printed, so that filtered
+   * records, trailing markers and aborted records count as read. A position beyond the stop offset
+   * is ignored, because the records there were not printed.
    */
   void reachedPositions(StopCondition until) {
     for (TopicPartition partition : consumer.assignment()) {
@@ -67,9 +68,7 @@ final class WrittenOffsets implements RebalanceListener {
     }
   }
 
-  /**
-   * Commits if idle or if the interval has elapsed. After a timeout, a later call retries.
-   */
+  /** Commits if idle or if the interval has elapsed. After a timeout, a later call retries. */
   void commitWhenDue(boolean idle) {
     if (idle || System.nanoTime() - lastCommitNanos >= COMMIT_EVERY_NANOS) {
       try {
@@ -95,7 +94,7 @@ final class WrittenOffsets implements RebalanceListener {
 
   @Override
   public void onAssigned(Consumer of, Collection<TopicPartition> partitions) {
-    List<TopicPartition> moved = starting.seekWithoutStored(new ArrayList<>(partitions));
+    List<TopicPartition> moved = positioner.seekUncommitted(new ArrayList<>(partitions));
     for (TopicPartition partition : moved) {
       // Commit the start position, so that new records are not skipped if the command exits before
       // it receives any.

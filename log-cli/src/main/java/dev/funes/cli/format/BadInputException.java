@@ -2,9 +2,7 @@ package dev.funes.cli.format;
 
 import java.io.IOException;
 
-/**
- * Thrown when a line of the input is not a valid record.
- */
+/** Thrown when a line of the input is not a valid record. */
 public final class BadInputException extends IOException {
   private static final long serialVersionUID = 1;
 
@@ -16,9 +14,7 @@ public final class BadInputException extends IOException {
     this.lineNumber = lineNumber;
   }
 
-  /**
-   * Returns the line number, from 1.
-   */
+  /** Returns the line number, from 1. */
   public long lineNumber() {
     return lineNumber;
   }

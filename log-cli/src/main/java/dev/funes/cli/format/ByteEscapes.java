@@ -2,9 +2,7 @@ package dev.funes.cli.format;
 
 import java.io.ByteArrayOutputStream;
 
-/**
- * Parses backslash escapes for bytes that are hard to type in a shell.
- */
+/** Parses backslash escapes for bytes that are hard to type in a shell. */
 public final class ByteEscapes {
   private ByteEscapes() {}
 
@@ -28,9 +26,7 @@ public final class ByteEscapes {
     return out.toByteArray();
   }
 
-  /**
-   * Parses the escape at the given index and returns the index after it.
-   */
+  /** Parses the escape at the given index and returns the index after it. */
   static int parseOne(String text, int at, ByteArrayOutputStream out) {
     int name = at + 1 < text.length() ? text.charAt(at + 1) : -1;
     switch (name) {

@@ -5,7 +5,8 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Like {@link java.io.BufferedOutputStream}, but without locking, and it writes numbers without allocating strings. Not thread-safe.
+ * Like {@link java.io.BufferedOutputStream}, but without locking, and it writes numbers without
+ * allocating strings. Not thread-safe.
  */
 public final class ByteSink extends OutputStream {
   private static final int BUFFER_BYTES = 64 * 1024;

@@ -10,7 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A format such as {@code '%t[%p]@%o %k %v\n'}. It is parsed once, and record bytes are copied to the output without decoding.
+ * A format such as {@code '%t[%p]@%o %k %v\n'}. It is parsed once, and record bytes are copied to
+ * the output without decoding.
  */
 final class FormatString implements RecordFormat {
   private sealed interface Part {}

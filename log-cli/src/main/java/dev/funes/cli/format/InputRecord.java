@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A record read from the input.
+ *
  * @param lineNumber its line in the input, from 1
  * @param partition null if unspecified
  * @param timestampMillis {@link #NOW} if unspecified

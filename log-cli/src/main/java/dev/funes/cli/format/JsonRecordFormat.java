@@ -10,9 +10,11 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints one JSON object per line, always with the fields topic, partition, offset, timestamp, key, value and headers, in that order.
- * 
- * <p>A key, value or header value is a string if it is valid UTF-8. Otherwise it is base64 and its field name ends in {@code _base64}, so the output is lossless and unambiguous.
+ * Prints one JSON object per line, always with the fields topic, partition, offset, timestamp, key,
+ * value and headers, in that order.
+ *
+ * <p>A key, value or header value is a string if it is valid UTF-8. Otherwise it is base64 and its
+ * field name ends in {@code _base64}, so the output is lossless and unambiguous.
  */
 public final class JsonRecordFormat implements RecordFormat {
   /** Writes further fields of a record's object. */

@@ -15,15 +15,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the output of {@code -f json}. All fields are optional. Topic and offset are ignored, because the command names the topic and the log assigns the offset.
+ * Parses the output of {@code -f json}. All fields are optional. Topic and offset are ignored,
+ * because the command names the topic and the log assigns the offset.
  */
 public final class JsonSource implements RecordSource {
   private final JsonParser json;
   private long line;
 
-  /**
-   * Reads objects from the input, usually one per line.
-   */
+  /** Reads objects from the input, usually one per line. */
   public JsonSource(InputStream in) throws IOException {
     json = UserJson.open(in);
   }

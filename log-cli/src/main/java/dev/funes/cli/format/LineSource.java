@@ -7,12 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one record per line. The newline is removed and is optional on the last line. {@link LineEnds} decides whether to keep a carriage return before it. If a key separator is set, its first occurrence splits the line into key and value; a line without it has no key.
+ * Reads one record per line. The newline is removed and is optional on the last line. {@link
+ * LineEnds} decides whether to keep a carriage return before it. If a key separator is set, its
+ * first occurrence splits the line into key and value; a line without it has no key.
  */
 public final class LineSource implements RecordSource {
-  /**
-   * The maximum batch size. A longer line can never be a valid record.
-   */
+  /** The maximum batch size. A longer line can never be a valid record. */
   public static final int LINE_BYTES_MAX = 4 * 1024 * 1024;
 
   private static final int BUFFER_BYTES = 256 * 1024;
@@ -77,9 +77,7 @@ public final class LineSource implements RecordSource {
     return -1;
   }
 
-  /**
-   * Compacts the buffer, grows it if it is full, and reads once.
-   */
+  /** Compacts the buffer, grows it if it is full, and reads once. */
   private void fill() throws IOException {
     if (from > 0) {
       System.arraycopy(buffer, from, buffer, 0, to - from);
@@ -105,9 +103,7 @@ public final class LineSource implements RecordSource {
     return split(buffer, start, end, keySeparator, ++lineNumber);
   }
 
-  /**
-   * Creates a record from a byte range, split into key and value if it contains the separator.
-   */
+  /** Creates a record from a byte range, split into key and value if it contains the separator. */
   public static InputRecord split(
       byte[] bytes, int start, int end, byte @Nullable [] separator, long lineNumber) {
     byte[] key = null;

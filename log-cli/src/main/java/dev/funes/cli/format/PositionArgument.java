@@ -6,20 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A position in a partition: {@code start} (or {@code earliest}, {@code beginning}), {@code end} (or {@code latest}), {@code N}, {@code -N}, {@code @timestamp} or {@code @-1h}. Every command that takes an offset uses this syntax.
+ * A position in a partition: {@code start} (or {@code earliest}, {@code beginning}), {@code end}
+ * (or {@code latest}), {@code N}, {@code -N}, {@code @timestamp} or {@code @-1h}. Every command
+ * that takes an offset uses this syntax.
  */
 public sealed interface PositionArgument {
-  /**
-   * The oldest retained record.
-   */
+  /** The oldest retained record. */
   record Start() implements PositionArgument {}
 
   /** After the last record. */
   record End() implements PositionArgument {}
 
-  /**
-   * An absolute offset.
-   */
+  /** An absolute offset. */
   record At(long offset) implements PositionArgument {
     /**
      * Rejects an offset that looks like a recent time typed without its {@code @}. Call this only
@@ -40,22 +38,19 @@ public sealed interface PositionArgument {
     }
   }
 
-  /**
-   * A number of records before the end, clamped to the log start.
-   */
+  /** A number of records before the end, clamped to the log start. */
   record BeforeEnd(long count) implements PositionArgument {}
 
   /** The first record stamped at or after this time, in milliseconds since 1970-01-01 UTC. */
   record AtTime(long timestampMillis) implements PositionArgument {}
 
-  /**
-   * Describes the syntax in error messages.
-   */
+  /** Describes the syntax in error messages. */
   String LANGUAGE =
       "start, end, an offset, -N for the last N records, @timestamp, or @-1h for an hour ago";
 
   /**
    * Parses a position.
+   *
    * @throws IllegalArgumentException with one line for the user
    */
   static PositionArgument parse(String text, InstantSource clock) {

@@ -3,13 +3,9 @@ package dev.funes.cli.format;
 import dev.funes.record.LogRecord;
 import java.io.IOException;
 
-/**
- * An output format for records. Implementations may be stateful and are not thread-safe.
- */
+/** An output format for records. Implementations may be stateful and are not thread-safe. */
 public interface RecordFormat {
-  /**
-   * The value and a newline, which reproduces the lines that {@code produce} read.
-   */
+  /** The value and a newline, which reproduces the lines that {@code produce} read. */
   String DEFAULT = "%v\\n";
 
   /** Prints one record to the sink. */
@@ -17,6 +13,7 @@ public interface RecordFormat {
 
   /**
    * Parses the value of {@code -f}: {@code json}, {@code raw} or a format string.
+   *
    * @throws IllegalArgumentException with one line for the user
    */
   static RecordFormat parse(String text) {
@@ -27,9 +24,7 @@ public interface RecordFormat {
     };
   }
 
-  /**
-   * Prints values with no separator.
-   */
+  /** Prints values with no separator. */
   record RawFormat() implements RecordFormat {
     @Override
     public void write(String topic, int partition, LogRecord record, ByteSink out)

@@ -3,9 +3,7 @@ package dev.funes.cli.format;
 import dev.funes.units.Amounts;
 import dev.funes.units.Quantities;
 
-/**
- * Parses and formats byte sizes and counts.
- */
+/** Parses and formats byte sizes and counts. */
 public final class SizeFormat {
   private SizeFormat() {}
 
@@ -25,16 +23,12 @@ public final class SizeFormat {
                         + "' is not a size: use bytes, or a number with KiB, MiB, GiB or TiB"));
   }
 
-  /**
-   * Formats a size with one decimal, in the largest unit that gives at least 1.
-   */
+  /** Formats a size with one decimal, in the largest unit that gives at least 1. */
   public static String print(long bytes) {
     return Amounts.bytes(bytes);
   }
 
-  /**
-   * Formats a count with thousands separators.
-   */
+  /** Formats a count with thousands separators. */
   public static String count(long number) {
     return Amounts.count(number);
   }

@@ -6,9 +6,7 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Distinguishes UTF-8 text from binary data.
- */
+/** Distinguishes UTF-8 text from binary data. */
 public final class Utf8Detector {
   private Utf8Detector() {}
 

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The lag of a consumer group across all its partitions.
+ *
  * @param records unread records in partitions with a committed offset; null if none has one
  * @param millis the age of the oldest unread record; null if unknown
  */

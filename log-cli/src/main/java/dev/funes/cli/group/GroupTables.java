@@ -14,9 +14,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * Prints a consumer group as tables.
- */
+/** Prints a consumer group as tables. */
 final class GroupTables {
   private static final long SECOND_MILLIS = 1_000;
 

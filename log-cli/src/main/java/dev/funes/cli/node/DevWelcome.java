@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The message that {@code funes dev} prints once its cluster is ready.
- */
+/** The message that {@code funes dev} prints once its cluster is ready. */
 final class DevWelcome {
   private static final String LOGIN_LINE =
       "  funes user create admin --generate    # a password for the console\n";

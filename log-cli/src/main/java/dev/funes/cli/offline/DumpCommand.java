@@ -67,8 +67,8 @@ public final class DumpCommand implements Callable<Integer> {
 
   @Mixin private FormatOption format;
 
-  private long damaged;
-  private boolean behindCheckpoint;
+  private long corrupt;
+  private boolean afterCheckpoint;
 
   public DumpCommand(StandardStreams streams) {
     this.streams = streams;
@@ -76,12 +76,12 @@ public final class DumpCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    PartitionDirectories.requireThere(path);
+    PartitionDirectories.requireExists(path);
     List<Path> places = Files.isDirectory(path) ? PartitionDirectories.below(path) : List.of(path);
     for (Path place : places) {
       dump(place);
     }
-    return damaged == 0 ? ExitCode.OK : ExitCode.FAILED;
+    return corrupt == 0 ? ExitCode.OK : ExitCode.FAILED;
   }
 
   private void dump(Path place) throws IOException {
@@ -95,7 +95,7 @@ public final class DumpCommand implements Callable<Integer> {
     ByteSink sink = new ByteSink(streams.out());
     RecordFormat recordFormat =
         RecordFormat.parse(format.value() == OutputFormat.JSON ? "json" : "%p %o %T %k %v\\n");
-    behindCheckpoint = false;
+    afterCheckpoint = false;
     Path folder = Files.isDirectory(place) ? place : place.resolveSibling("");
     SegmentDump.walk(
         place,
@@ -114,19 +114,19 @@ public final class DumpCommand implements Callable<Integer> {
   private void print(Finding finding, PrintWriter out, RecordFormat recordFormat, ByteSink sink)
       throws IOException {
     switch (finding) {
-      case Finding.Intact whole -> {
-        RecordBatch batch = RecordBatch.at(whole.batch(), whole.batch().position());
+      case Finding.Intact intact -> {
+        RecordBatch batch = RecordBatch.at(intact.batch(), intact.batch().position());
         if (records) {
-          printRecords(whole, batch, recordFormat, sink);
+          printRecords(intact, batch, recordFormat, sink);
         } else {
-          printCheckpoint(whole, out);
-          printBatch(whole, batch, out);
+          printCheckpoint(intact, out);
+          printBatch(intact, batch, out);
         }
       }
-      case Finding.Corrupt damage -> {
-        damaged++;
+      case Finding.Corrupt corruption -> {
+        corrupt++;
         sink.flush(); // Both write to one stream.
-        printRest(damage.file(), damage.position(), "damaged", damage.problem(), out);
+        printRest(corruption.file(), corruption.position(), "damaged", corruption.problem(), out);
         out.flush();
       }
       case Finding.Unused unused -> {
@@ -139,32 +139,32 @@ public final class DumpCommand implements Callable<Integer> {
   }
 
   private static void printRecords(
-      Finding.Intact whole, RecordBatch batch, RecordFormat recordFormat, ByteSink sink)
+      Finding.Intact intact, RecordBatch batch, RecordFormat recordFormat, ByteSink sink)
       throws IOException {
     if (batch.isControl()) {
       return;
     }
-    PartitionFolder folder = PartitionFolder.of(whole.file());
+    PartitionDirectoryName folder = PartitionDirectoryName.of(intact.file());
     for (LogRecord record : batch.records(RECORDS_BYTES_MAX)) {
       recordFormat.write(folder.topic(), folder.partition(), record, sink);
     }
   }
 
-  private void printCheckpoint(Finding.Intact whole, PrintWriter out) {
-    if (format.value() == OutputFormat.TABLE && !whole.inCheckpoint() && !behindCheckpoint) {
-      behindCheckpoint = true;
+  private void printCheckpoint(Finding.Intact intact, PrintWriter out) {
+    if (format.value() == OutputFormat.TABLE && !intact.inCheckpoint() && !afterCheckpoint) {
+      afterCheckpoint = true;
       out.println("  after the latest checkpoint:");
     }
   }
 
-  private void printBatch(Finding.Intact whole, RecordBatch batch, PrintWriter out) {
+  private void printBatch(Finding.Intact intact, RecordBatch batch, PrintWriter out) {
     switch (format.value()) {
       case JSON ->
           JsonOut.print(
               out,
               json -> {
-                json.writeStringField("file", whole.file().toString());
-                json.writeNumberField("position", whole.position());
+                json.writeStringField("file", intact.file().toString());
+                json.writeNumberField("position", intact.position());
                 json.writeNumberField("baseOffset", batch.baseOffset());
                 json.writeNumberField("lastOffset", batch.lastOffset());
                 json.writeNumberField("records", batch.recordCount());
@@ -175,10 +175,10 @@ public final class DumpCommand implements Callable<Integer> {
                 json.writeNumberField("producerEpoch", batch.producerEpoch());
                 json.writeNumberField("baseSequence", batch.baseSequence());
                 json.writeNumberField("maxTimestamp", batch.maxTimestamp());
-                json.writeBooleanField("inCheckpoint", whole.inCheckpoint());
+                json.writeBooleanField("inCheckpoint", intact.inCheckpoint());
                 json.writeStringField("kind", kind(batch));
                 json.writeBooleanField("transactional", batch.isTransactional());
-                json.writeNumberField("generation", whole.generation());
+                json.writeNumberField("generation", intact.generation());
               });
       case TABLE ->
           out.println(
@@ -187,7 +187,7 @@ public final class DumpCommand implements Callable<Integer> {
                       batch.baseOffset(),
                       batch.lastOffset(),
                       batch.recordCount(),
-                      whole.position(),
+                      intact.position(),
                       batch.sizeBytes(),
                       batch.compression().lowerCaseName(),
                       batch.leaderEpoch(),
@@ -201,7 +201,7 @@ public final class DumpCommand implements Callable<Integer> {
                                       batch.producerEpoch(),
                                       batch.baseSequence()),
                       Filler.is(batch) ? "-" : TimeFormat.printTimestamp(batch.maxTimestamp()),
-                      notes(whole, batch)));
+                      notes(intact, batch)));
     }
   }
 
@@ -212,7 +212,7 @@ public final class DumpCommand implements Callable<Integer> {
     return Filler.is(batch) ? "filler" : "data";
   }
 
-  private static String notes(Finding.Intact whole, RecordBatch batch) {
+  private static String notes(Finding.Intact intact, RecordBatch batch) {
     List<String> notes = new ArrayList<>();
     if (batch.isControl()) {
       notes.add(kind(batch) + " marker");
@@ -221,8 +221,8 @@ public final class DumpCommand implements Callable<Integer> {
     } else if (batch.isTransactional()) {
       notes.add("transactional");
     }
-    if (whole.generation() != 0) {
-      notes.add("generation " + whole.generation());
+    if (intact.generation() != 0) {
+      notes.add("generation " + intact.generation());
     }
     return notes.isEmpty() ? "" : "  (" + String.join(", ", notes) + ")";
   }

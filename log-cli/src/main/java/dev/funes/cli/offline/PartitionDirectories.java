@@ -9,17 +9,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Finds partition directories, which are those that contain segment files.
- */
+/** Finds partition directories, which are those that contain segment files. */
 final class PartitionDirectories {
   private PartitionDirectories() {}
 
-  /**
-   * Returns the partition directories at or below a directory, sorted by path.
-   */
+  /** Returns the partition directories at or below a directory, sorted by path. */
   static List<Path> below(Path directory) throws IOException {
-    requireThere(directory);
+    requireExists(directory);
     if (!Files.isDirectory(directory)) {
       throw new CommandFailure(ExitCode.USAGE, "not a directory: " + directory);
     }
@@ -37,7 +33,7 @@ final class PartitionDirectories {
     }
   }
 
-  static void requireThere(Path path) {
+  static void requireExists(Path path) {
     if (!Files.exists(path)) {
       throw new CommandFailure(ExitCode.NOT_FOUND, "no such file or directory: " + path);
     }

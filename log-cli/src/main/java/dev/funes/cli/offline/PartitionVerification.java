@@ -16,6 +16,7 @@ import java.util.Set;
 
 /**
  * The result of verifying one partition directory.
+ *
  * @param endOffset the offset after the last intact batch
  * @param rewrittenSegments the segments that compaction has rewritten
  * @param records data records, including those of aborted transactions
@@ -42,6 +43,7 @@ record PartitionVerification(
 
   /**
    * Verifies every batch in the directory that the node's latest checkpoint covers.
+   *
    * @param digestEvery offsets per chunk, or 0 for no chunk digests
    */
   static PartitionVerification of(Path directory, int digestEvery) throws IOException {
@@ -68,9 +70,7 @@ record PartitionVerification(
     return problems.isEmpty();
   }
 
-  /**
-   * Returns the directory name, which identifies the topic and partition.
-   */
+  /** Returns the directory name, which identifies the topic and partition. */
   String name() {
     return String.valueOf(directory.toAbsolutePath().normalize().getFileName());
   }
@@ -96,14 +96,14 @@ record PartitionVerification(
 
     void add(Finding finding) {
       switch (finding) {
-        case Finding.Intact whole -> {
-          RecordBatch batch = RecordBatch.at(whole.batch(), whole.batch().position());
+        case Finding.Intact intact -> {
+          RecordBatch batch = RecordBatch.at(intact.batch(), intact.batch().position());
           int dataRecords = batch.isControl() ? 0 : batch.recordCount();
-          if (!whole.inCheckpoint()) {
+          if (!intact.inCheckpoint()) {
             laterRecords += dataRecords;
             return;
           }
-          if (files.add(whole.file()) && whole.generation() != 0) {
+          if (files.add(intact.file()) && intact.generation() != 0) {
             rewrittenSegments++;
           }
           if (batches == 0) {
@@ -111,7 +111,7 @@ record PartitionVerification(
           } else if (batch.baseOffset() != endOffset) {
             problems.add(
                 "%s at byte %d: expected offset %d, was %d"
-                    .formatted(whole.file(), whole.position(), endOffset, batch.baseOffset()));
+                    .formatted(intact.file(), intact.position(), endOffset, batch.baseOffset()));
           }
           endOffset = batch.nextOffset();
           batches++;
@@ -122,10 +122,10 @@ record PartitionVerification(
           sha256.update(batch.bytes());
           chunks.add(batch);
         }
-        case Finding.Corrupt damaged ->
+        case Finding.Corrupt corrupt ->
             problems.add(
                 "%s at byte %d: %s"
-                    .formatted(damaged.file(), damaged.position(), damaged.problem()));
+                    .formatted(corrupt.file(), corrupt.position(), corrupt.problem()));
         case Finding.Unused _ -> {
           // Nothing to check.
         }

@@ -64,14 +64,14 @@ public final class VerifyCommand implements Callable<Integer> {
     }
     PrintWriter out = spec.commandLine().getOut();
     int partitions = 0;
-    int damaged = 0;
+    int corrupt = 0;
     long records = 0;
     long bytes = 0;
     for (Path partition : PartitionDirectories.below(directory)) {
       PartitionVerification result = PartitionVerification.of(partition, every);
       print(result, out);
       partitions++;
-      damaged += result.isIntact() ? 0 : 1;
+      corrupt += result.isIntact() ? 0 : 1;
       records += result.records();
       bytes += result.bytes();
     }
@@ -81,12 +81,12 @@ public final class VerifyCommand implements Callable<Integer> {
               .formatted(
                   partitions,
                   partitions == 1 ? "" : "s",
-                  damaged,
+                  corrupt,
                   SizeFormat.count(records),
                   SizeFormat.print(bytes)));
     }
     out.flush();
-    return damaged == 0 ? ExitCode.OK : ExitCode.FAILED;
+    return corrupt == 0 ? ExitCode.OK : ExitCode.FAILED;
   }
 
   private void print(PartitionVerification result, PrintWriter out) {

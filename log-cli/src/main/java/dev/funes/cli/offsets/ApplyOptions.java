@@ -5,9 +5,7 @@ import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.Terminal;
 import picocli.CommandLine.Option;
 
-/**
- * The {@code --dry-run} and {@code --yes} options of commands that change committed offsets.
- */
+/** The {@code --dry-run} and {@code --yes} options of commands that change committed offsets. */
 public final class ApplyOptions {
   static final String DRY_RUN = "--dry-run";
   static final String YES = "--yes";
@@ -24,9 +22,7 @@ public final class ApplyOptions {
       description = "Apply the changes. This is the default in scripts and pipes.")
   private boolean yes;
 
-  /**
-   * True if either option was given.
-   */
+  /** True if either option was given. */
   public boolean isGiven() {
     return dryRun || yes;
   }

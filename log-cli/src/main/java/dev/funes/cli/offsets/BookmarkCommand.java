@@ -46,7 +46,7 @@ final class BookmarkCommand implements Callable<Integer> {
   public Integer call() {
     OffsetBookmark made;
     try (Admin admin = connection.admin()) {
-      made = new GroupQueries(admin, group).ask(() -> admin.putBookmark(group, name, replace));
+      made = new GroupQueries(admin, group).execute(() -> admin.putBookmark(group, name, replace));
     }
     BookmarksCommand.print(group, List.of(made), format.value(), spec.commandLine().getOut());
     Hints.say(spec, "funes offsets reset %s --to bookmark:%s".formatted(Hints.quoted(group), name));

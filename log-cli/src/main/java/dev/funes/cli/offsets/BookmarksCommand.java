@@ -49,7 +49,7 @@ final class BookmarksCommand implements Callable<Integer> {
       GroupQueries calls = new GroupQueries(admin, group);
       String name = delete;
       if (name != null) {
-        calls.ask(
+        calls.execute(
             null,
             name,
             () -> {
@@ -57,7 +57,7 @@ final class BookmarksCommand implements Callable<Integer> {
               return name;
             });
       } else {
-        List<OffsetBookmark> bookmarks = calls.ask(() -> admin.bookmarks(group));
+        List<OffsetBookmark> bookmarks = calls.execute(() -> admin.bookmarks(group));
         print(group, bookmarks, format.value(), spec.commandLine().getOut());
         if (bookmarks.isEmpty()) {
           Hints.say(

@@ -41,7 +41,7 @@ final class CommitCommand implements Callable<Integer> {
     List<CommittedOffset> parsed = offsets.stream().map(PartitionName::parseCommit).toList();
     try (Admin admin = connection.admin()) {
       new GroupQueries(admin, group)
-          .ask(
+          .execute(
               parsed.getFirst().partition().topic(),
               null,
               () -> {

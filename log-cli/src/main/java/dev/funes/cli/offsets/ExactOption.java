@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
-/**
- * The {@code --exact} option, which deletes committed offsets that are not in the source.
- */
+/** The {@code --exact} option, which deletes committed offsets that are not in the source. */
 final class ExactOption {
   @Option(
       names = "--exact",
@@ -24,22 +22,21 @@ final class ExactOption {
               + " By default, they are kept.")
   private boolean exact;
 
-  /**
-   * Sets the group's committed offsets to the targets in a single reset.
-   */
+  /** Sets the group's committed offsets to the targets in a single reset. */
   ResetResult move(
       Admin admin, String group, List<OffsetTarget> targets, OffsetCause cause, boolean dryRun) {
     List<OffsetTarget> all = new ArrayList<>(targets);
     if (exact) {
       Set<TopicPartition> named = new HashSet<>();
       targets.forEach(target -> named.add(target.partition()));
-      for (CommittedOffset stored : admin.committedOffsets(group)) {
-        if (!named.contains(stored.partition())) {
-          all.add(new OffsetTarget(stored.partition(), null));
+      for (CommittedOffset committed : admin.committedOffsets(group)) {
+        if (!named.contains(committed.partition())) {
+          all.add(new OffsetTarget(committed.partition(), null));
         }
       }
     }
     return new GroupQueries(admin, group)
-        .ask(() -> admin.resetOffsets(group, List.of(), new ResetTo.Targets(all, cause), dryRun));
+        .execute(
+            () -> admin.resetOffsets(group, List.of(), new ResetTo.Targets(all, cause), dryRun));
   }
 }

@@ -15,20 +15,16 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs requests about one consumer group and adds hints and name suggestions to their errors.
- */
+/** Runs requests about one consumer group and adds hints and name suggestions to their errors. */
 record GroupQueries(Admin admin, String group) {
   private static final Set<String> MOMENT_FIELDS = Set.of("history_id", "timestamp_millis");
 
-  <T> T ask(Supplier<T> call) {
-    return ask(null, null, call);
+  <T> T execute(Supplier<T> call) {
+    return execute(null, null, call);
   }
 
-  /**
-   * Runs the request. The topic and bookmark names are used to explain a failure.
-   */
-  <T> T ask(@Nullable String topic, @Nullable String bookmark, Supplier<T> call) {
+  /** Runs the request. The topic and bookmark names are used to explain a failure. */
+  <T> T execute(@Nullable String topic, @Nullable String bookmark, Supplier<T> call) {
     try {
       return call.get();
     } catch (FunesException e) {
@@ -69,9 +65,7 @@ record GroupQueries(Admin admin, String group) {
     };
   }
 
-  /**
-   * Returns the failure for an unknown group, suggesting a similar name if there is one.
-   */
+  /** Returns the failure for an unknown group, suggesting a similar name if there is one. */
   CommandFailure unknown() {
     return new CommandFailure(
         ExitCode.NOT_FOUND,

@@ -97,7 +97,7 @@ final class HistoryCommand implements Callable<Integer> {
       long pageBefore = from;
       int pageMax = Math.min(left, PAGE_ENTRIES_MAX);
       OffsetHistoryPage page =
-          calls.ask(() -> admin.offsetHistory(group, pageBefore, pageMax, resets));
+          calls.execute(() -> admin.offsetHistory(group, pageBefore, pageMax, resets));
       for (OffsetHistoryEntry entry : page.entries()) {
         from = entry.id();
         if (format.value() == OutputFormat.JSON) {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A point in a consumer group's offset history, parsed from an argument.
+ *
  * @param at null for the current offsets
  */
 record HistoryMoment(String typed, @Nullable OffsetsAt at) {
@@ -37,9 +38,7 @@ record HistoryMoment(String typed, @Nullable OffsetsAt at) {
         "'" + text + "' is not a point in the history: use " + LANGUAGE);
   }
 
-  /**
-   * Returns the group's committed offsets at this point.
-   */
+  /** Returns the group's committed offsets at this point. */
   List<CommittedOffset> offsets(Admin admin, String group) {
     OffsetsAt then = at;
     if (then == null) {
@@ -47,6 +46,6 @@ record HistoryMoment(String typed, @Nullable OffsetsAt at) {
     }
     String bookmark = then instanceof OffsetsAt.Bookmark(String name) ? name : null;
     return new GroupQueries(admin, group)
-        .ask(null, bookmark, () -> admin.committedOffsetsAt(group, then));
+        .execute(null, bookmark, () -> admin.committedOffsetsAt(group, then));
   }
 }

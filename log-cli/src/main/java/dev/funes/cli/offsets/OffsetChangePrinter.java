@@ -11,14 +11,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
-/**
- * Prints the result of a reset or dry run, including how many records are reread or skipped.
- */
+/** Prints the result of a reset or dry run, including how many records are reread or skipped. */
 public record OffsetChangePrinter(
     CommandSpec spec, String group, ResetResult result, boolean dryRun) {
   /**
    * Prints the changes and suggests the next command.
-   * @param replaced as for {@link TypedAgain#withYes}
+   *
+   * @param replaced as for {@link ApplyCommandLine#withYes}
    */
   public void print(OutputFormat format, Map<String, String> replaced) {
     PrintWriter out = spec.commandLine().getOut();
@@ -27,7 +26,8 @@ public record OffsetChangePrinter(
       case TABLE -> table().print(out);
     }
     if (dryRun) {
-      Hints.say(spec, "this was a dry run; to apply it: " + TypedAgain.withYes(spec, replaced));
+      Hints.say(
+          spec, "this was a dry run; to apply it: " + ApplyCommandLine.withYes(spec, replaced));
     } else if (result.undoneId() == 0) {
       Hints.say(
           spec, "to undo this: funes offsets undo " + Hints.quoted(group) + " " + ApplyOptions.YES);

@@ -17,14 +17,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes and parses committed offsets as JSON, one object per line.
- */
+/** Writes and parses committed offsets as JSON, one object per line. */
 final class OffsetLines {
-  /**
-   * Fields that other commands print next to an offset, and that an import ignores.
-   */
-  private static final Set<String> PASSED_OVER =
+  /** Fields that other commands print next to an offset, and that an import ignores. */
+  private static final Set<String> IGNORED_FIELDS =
       Set.of(
           "group",
           "timestamp",
@@ -104,7 +100,7 @@ final class OffsetLines {
               json.currentToken() == JsonToken.VALUE_NULL ? null : number(name, Long.MAX_VALUE);
         }
         default -> {
-          if (!PASSED_OVER.contains(name)) {
+          if (!IGNORED_FIELDS.contains(name)) {
             throw bad("unknown field \"" + name + "\"");
           }
           json.skipChildren();

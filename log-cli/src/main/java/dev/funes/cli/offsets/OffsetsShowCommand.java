@@ -69,7 +69,7 @@ final class OffsetsShowCommand implements Callable<Integer> {
   private void show(Admin admin, String name) {
     GroupQueries calls = new GroupQueries(admin, name);
     List<GroupPartition> committed =
-        calls.ask(() -> admin.describeGroup(name)).partitions().stream()
+        calls.execute(() -> admin.describeGroup(name)).partitions().stream()
             .filter(partition -> partition.storedOffset() != null)
             .toList();
     if (committed.isEmpty()) {

@@ -109,12 +109,12 @@ final class ResetCommand implements Callable<Integer> {
       if (to instanceof ResetTo.Offset(long offset)) {
         // A time mistaken for an offset would be clamped to the end, skipping all records.
         ResetResult preview =
-            calls.ask(topic, null, () -> admin.resetOffsets(group, parts, to, true));
+            calls.execute(topic, null, () -> admin.resetOffsets(group, parts, to, true));
         if (preview.offsets().stream().allMatch(each -> each.logEndOffset() < offset)) {
           new PositionArgument.At(offset).requireNotATime(Clock.systemUTC());
         }
       }
-      result = calls.ask(topic, bookmark, () -> admin.resetOffsets(group, parts, to, dryRun));
+      result = calls.execute(topic, bookmark, () -> admin.resetOffsets(group, parts, to, dryRun));
     }
     new OffsetChangePrinter(spec, group, result, dryRun).print(format.value(), fixed(to));
     return ExitCode.OK;
@@ -147,9 +147,7 @@ final class ResetCommand implements Callable<Integer> {
     };
   }
 
-  /**
-   * Makes a relative time absolute, so that the suggested command matches the dry run.
-   */
+  /** Makes a relative time absolute, so that the suggested command matches the dry run. */
   private Map<String, String> fixed(ResetTo to) {
     if (!(to instanceof ResetTo.Timestamp(long millis))) {
       return Map.of();

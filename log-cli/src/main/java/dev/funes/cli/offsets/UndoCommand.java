@@ -43,7 +43,7 @@ final class UndoCommand implements Callable<Integer> {
     boolean dryRun = apply.isDryRun();
     ResetResult result;
     try (Admin admin = connection.admin()) {
-      result = new GroupQueries(admin, group).ask(() -> admin.undoReset(group, dryRun));
+      result = new GroupQueries(admin, group).execute(() -> admin.undoReset(group, dryRun));
     }
     new OffsetChangePrinter(spec, group, result, dryRun).print(format.value(), Map.of());
     return ExitCode.OK;

@@ -20,11 +20,13 @@ import java.util.function.BiConsumer;
 
 /**
  * The result of an earlier run, for {@code --compare}.
+ *
  * @param file the path as the user typed it
  */
 record BaselineRun(String file, ComparableFigures figures) {
   /**
    * Reads the JSON output of a run.
+   *
    * @throws CommandFailure if the file is not a result of this scenario
    */
   static BaselineRun read(Path file, String scenario) throws IOException {
@@ -51,9 +53,7 @@ record BaselineRun(String file, ComparableFigures figures) {
     return new BaselineRun(file.toString(), figures);
   }
 
-  /**
-   * Prints the comparison as a table.
-   */
+  /** Prints the comparison as a table. */
   void print(ComparableFigures now, PrintWriter out) {
     out.println();
     out.println(
@@ -62,12 +62,14 @@ record BaselineRun(String file, ComparableFigures figures) {
     TextTable table = new TextTable("FIGURE", "EARLIER", "NOW", "RATIO");
     forEachNumber(
         now,
-        (name, both) ->
+        (name, comparison) ->
             table.row(
                 name,
-                print(both.earlier()),
-                print(both.now()),
-                both.earlier() == 0 ? "-" : String.format(Locale.ROOT, "%.3f", both.ratio())));
+                print(comparison.earlier()),
+                print(comparison.now()),
+                comparison.earlier() == 0
+                    ? "-"
+                    : String.format(Locale.ROOT, "%.3f", comparison.ratio())));
     table.print(out);
     for (String name : differentSettings(now)) {
       out.println(
@@ -86,9 +88,7 @@ record BaselineRun(String file, ComparableFigures figures) {
         : String.format(Locale.ROOT, "%,.3f", number);
   }
 
-  /**
-   * Writes the comparison as a field of an open object.
-   */
+  /** Writes the comparison as a field of an open object. */
   void write(ComparableFigures now, JsonGenerator json) throws IOException {
     json.writeObjectFieldStart("compare");
     json.writeStringField("file", file);
@@ -96,12 +96,12 @@ record BaselineRun(String file, ComparableFigures figures) {
     for (Map.Entry<String, Double> number : figures.numbers().entrySet()) {
       Double value = now.numbers().get(number.getKey());
       if (value != null) {
-        Both both = new Both(number.getValue(), value);
+        Comparison comparison = new Comparison(number.getValue(), value);
         json.writeObjectFieldStart(number.getKey());
-        json.writeNumberField("earlier", both.earlier());
-        json.writeNumberField("now", both.now());
-        if (both.earlier() != 0) {
-          ResultJson.decimal("ratio", both.ratio(), json);
+        json.writeNumberField("earlier", comparison.earlier());
+        json.writeNumberField("now", comparison.now());
+        if (comparison.earlier() != 0) {
+          ResultJson.decimal("ratio", comparison.ratio(), json);
         }
         json.writeEndObject();
       }
@@ -115,20 +115,20 @@ record BaselineRun(String file, ComparableFigures figures) {
     json.writeEndObject();
   }
 
-  private record Both(double earlier, double now) {
+  private record Comparison(double earlier, double now) {
     double ratio() {
       return now / earlier;
     }
   }
 
-  private void forEachNumber(ComparableFigures now, BiConsumer<String, Both> action) {
+  private void forEachNumber(ComparableFigures now, BiConsumer<String, Comparison> action) {
     figures
         .numbers()
         .forEach(
             (name, earlier) -> {
               Double value = now.numbers().get(name);
               if (value != null) {
-                action.accept(name, new Both(earlier, value));
+                action.accept(name, new Comparison(earlier, value));
               }
             });
   }

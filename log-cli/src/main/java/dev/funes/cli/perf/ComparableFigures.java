@@ -15,6 +15,7 @@ import java.util.Map;
 
 /**
  * A result flattened into named values for comparison. Numbers and settings keep their JSON order.
+ *
  * @param numbers measurements, such as {@code latency_ms.p99}
  * @param settings the options of the run
  * @param words text fields, such as {@code scenario}
@@ -23,10 +24,8 @@ record ComparableFigures(
     Map<String, Double> numbers, Map<String, String> settings, Map<String, String> words) {
   private static final String SETTINGS = "settings.";
 
-  /**
-   * Prefixes of numbers that describe the environment and are not measurements.
-   */
-  private static final List<String> PASSED_OVER = List.of("cpu.pids.", "cpus");
+  /** Prefixes of numbers that describe the environment and are not measurements. */
+  private static final List<String> IGNORED_PREFIXES = List.of("cpu.pids.", "cpus");
 
   ComparableFigures {
     numbers = Collections.unmodifiableMap(new LinkedHashMap<>(numbers));
@@ -54,7 +53,7 @@ record ComparableFigures(
           settings.put(name.substring(SETTINGS.length()), json.getText());
         } else if (!token.isNumeric()) {
           words.put(name, json.getText());
-        } else if (PASSED_OVER.stream().noneMatch(name::startsWith)) {
+        } else if (IGNORED_PREFIXES.stream().noneMatch(name::startsWith)) {
           numbers.put(name, json.getDoubleValue());
         }
       }

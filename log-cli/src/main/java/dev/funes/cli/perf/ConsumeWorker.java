@@ -14,7 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads partitions up to the end offsets that they had at the start. Each phase opens a new consumer, so nothing is prefetched when timing begins. The warm-up rereads the data in a loop.
+ * Reads partitions up to the end offsets that they had at the start. Each phase opens a new
+ * consumer, so nothing is prefetched when timing begins. The warm-up rereads the data in a loop.
  */
 final class ConsumeWorker implements PerfWorker {
   private static final Duration POLL = Duration.ofMillis(500);
@@ -61,13 +62,13 @@ final class ConsumeWorker implements PerfWorker {
     }
     boolean isEmpty = reading.atEnd();
     read(reading, phase, recorder);
-    while (phase.isWarmUp() && !isEmpty && goesOn(phase)) {
+    while (phase.isWarmUp() && !isEmpty && shouldContinue(phase)) {
       read(opened(), phase, recorder);
     }
   }
 
   private static void read(Consumer reading, PerfPhase phase, WorkerRecorder recorder) {
-    while (!reading.atEnd() && goesOn(phase)) {
+    while (!reading.atEnd() && shouldContinue(phase)) {
       List<ConsumedRecord> polled = reading.poll(POLL);
       long now = phase.clock().nanoTime();
       int counted = phase.claim(polled.size());
@@ -81,13 +82,11 @@ final class ConsumeWorker implements PerfWorker {
     }
   }
 
-  private static boolean goesOn(PerfPhase phase) {
+  private static boolean shouldContinue(PerfPhase phase) {
     return !phase.isStopped() && !phase.isComplete() && !phase.isOver(phase.clock().nanoTime());
   }
 
-  /**
-   * Returns the combined size of the key and value.
-   */
+  /** Returns the combined size of the key and value. */
   static int bytes(ConsumedRecord consumed) {
     return ProduceWorker.length(consumed.record().key())
         + ProduceWorker.length(consumed.record().value());

@@ -10,21 +10,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Measures the CPU time of this process, and the CPU time and memory of node processes. The kernel reports CPU time in units of 10 ms. Not thread-safe.
+ * Measures the CPU time of this process, and the CPU time and memory of node processes. The kernel
+ * reports CPU time in units of 10 ms. Not thread-safe.
  */
 final class CpuMeter {
   private static final double NANOS = 1e9;
 
   /**
    * Resource usage during the measurement.
+   *
    * @param nodesRssMib resident memory of each node at the end; empty if /proc is unavailable
    */
-  record Used(
+  record Usage(
       double clientSeconds, double nodesSeconds, List<Long> pids, List<Double> nodesRssMib) {}
 
-  /**
-   * A process and its last sample, which is kept because the process may exit during the run.
-   */
+  /** A process and its last sample, which is kept because the process may exit during the run. */
   private static final class Watched {
     final ProcessHandle process;
     double startSeconds;
@@ -44,9 +44,7 @@ final class CpuMeter {
   private final Watched self = new Watched(ProcessHandle.current());
   private final List<Watched> nodes = new ArrayList<>();
 
-  /**
-   * Throws a {@link CommandFailure} if one of the processes does not exist.
-   */
+  /** Throws a {@link CommandFailure} if one of the processes does not exist. */
   CpuMeter(List<Long> pids) {
     for (long pid : pids) {
       nodes.add(
@@ -79,11 +77,9 @@ final class CpuMeter {
     nodes.forEach(Watched::sample);
   }
 
-  /**
-   * Returns the usage between the start and the last sample.
-   */
-  Used used() {
-    return new Used(
+  /** Returns the usage between the start and the last sample. */
+  Usage used() {
+    return new Usage(
         since(self),
         nodes.stream().mapToDouble(CpuMeter::since).sum(),
         nodes.stream().map(node -> node.process.pid()).toList(),

@@ -70,19 +70,20 @@ final class EndToEndCommand implements Callable<Integer> {
     load.require(load.clients() == 1 || !oneAtATime, "--one-at-a-time requires a single client");
     ClientConfig config = record.configure(connection.config());
     PayloadGenerator.Source payload = record.payload();
-    return new PerfRun(spec, connection, load, output, latency).run(new Passing(config, payload));
+    return new PerfRun(spec, connection, load, output, latency)
+        .run(new EndToEndScenario(config, payload));
   }
 
   private long ratePerSecond() {
     return oneAtATime ? 0 : rate == null ? RATE_DEFAULT : rate;
   }
 
-  private final class Passing implements PerfScenario {
+  private final class EndToEndScenario implements PerfScenario {
     private final ClientConfig config;
     private final PayloadGenerator.Source payload;
-    private final Map<PerfPhase, EndToEndProgress> exchanges = new ConcurrentHashMap<>();
+    private final Map<PerfPhase, EndToEndProgress> progressByPhase = new ConcurrentHashMap<>();
 
-    Passing(ClientConfig config, PayloadGenerator.Source payload) {
+    EndToEndScenario(ClientConfig config, PayloadGenerator.Source payload) {
       this.config = config;
       this.payload = payload;
     }
@@ -97,7 +98,7 @@ final class EndToEndCommand implements Callable<Integer> {
       int clients = load.clients();
       Function<PerfPhase, EndToEndProgress> ofPhase =
           phase ->
-              exchanges.computeIfAbsent(
+              progressByPhase.computeIfAbsent(
                   phase, started -> new EndToEndProgress(clients, started.startNanos()));
       List<PerfWorker> workers = new ArrayList<>(receivers(topic, ofPhase));
       byte[][] keys = record.keys();
@@ -126,7 +127,7 @@ final class EndToEndCommand implements Callable<Integer> {
                 Consumer.open(config, null, GroupOptions.DEFAULTS, connection.waiting()),
                 topic.partitionsOf(i, receivers),
                 ofPhase,
-                /* tellsMissing= */ i == 0));
+                /* reportsMissing= */ i == 0));
       }
       return workers;
     }

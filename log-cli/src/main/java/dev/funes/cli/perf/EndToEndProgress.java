@@ -6,13 +6,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Progress shared by the senders and receivers of one phase. Thread-safe.
- */
+/** Progress shared by the senders and receivers of one phase. Thread-safe. */
 final class EndToEndProgress {
-  /**
-   * How long receivers wait for missing records after the last progress.
-   */
+  /** How long receivers wait for missing records after the last progress. */
   static final long MISSING_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
   private static final long CHECK_MILLIS = 100;
@@ -28,9 +24,7 @@ final class EndToEndProgress {
     this.lastNanos = new AtomicLong(nowNanos);
   }
 
-  /**
-   * Records the outcome of a send. A null failure means that it was acknowledged.
-   */
+  /** Records the outcome of a send. A null failure means that it was acknowledged. */
   void sent(@Nullable Throwable failure) {
     if (failure == null) {
       acknowledged.incrementAndGet();
@@ -39,9 +33,7 @@ final class EndToEndProgress {
     }
   }
 
-  /**
-   * Records that a sender has finished and has no records in flight.
-   */
+  /** Records that a sender has finished and has no records in flight. */
   void senderDone(long nowNanos) {
     lastNanos.set(nowNanos);
     senders.decrementAndGet();
@@ -69,16 +61,12 @@ final class EndToEndProgress {
     }
   }
 
-  /**
-   * True once all senders are done and their records have arrived or timed out.
-   */
+  /** True once all senders are done and their records have arrived or timed out. */
   boolean isOver(long nowNanos) {
     return senders.get() == 0 && (missing() == 0 || nowNanos - lastNanos.get() > MISSING_NANOS_MAX);
   }
 
-  /**
-   * Returns acknowledged minus received records, at least 0: a failed send may still arrive.
-   */
+  /** Returns acknowledged minus received records, at least 0: a failed send may still arrive. */
   long missing() {
     return Math.max(0, acknowledged.get() - received.get());
   }

@@ -20,23 +20,17 @@ final class HistogramLog implements AutoCloseable {
     this.writer = file == null ? null : new HistogramLogWriter(file);
   }
 
-  /**
-   * Returns a log that writes to the stream and takes ownership of it.
-   */
+  /** Returns a log that writes to the stream and takes ownership of it. */
   static HistogramLog to(OutputStream file) {
     return new HistogramLog(file);
   }
 
-  /**
-   * Returns a log that discards everything.
-   */
+  /** Returns a log that discards everything. */
   static HistogramLog none() {
     return new HistogramLog(null);
   }
 
-  /**
-   * Writes the header. Interval times are relative to this start time.
-   */
+  /** Writes the header. Interval times are relative to this start time. */
   void start(Instant started) {
     if (writer != null) {
       writer.outputLogFormatVersion();

@@ -5,9 +5,7 @@ import dev.funes.cli.format.SizeFormat;
 import java.io.PrintWriter;
 import java.util.Locale;
 
-/**
- * Prints one progress line per interval on a terminal.
- */
+/** Prints one progress line per interval on a terminal. */
 final class IntervalPrinter {
   private final PrintWriter err;
   private final boolean visible;

@@ -5,13 +5,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Picks record keys from a fixed set in seeded random order. Not thread-safe.
- */
+/** Picks record keys from a fixed set in seeded random order. Not thread-safe. */
 final class KeyGenerator {
-  /**
-   * Keys are generated before the run, so they must fit in memory.
-   */
+  /** Keys are generated before the run, so they must fit in memory. */
   static final int COUNT_MAX = 1_000_000;
 
   private static final byte[][] NONE = {};
@@ -24,9 +20,7 @@ final class KeyGenerator {
     this.random = new SplittableRandom(seed);
   }
 
-  /**
-   * Generates keys starting at {@code k0000000}, for all clients to share.
-   */
+  /** Generates keys starting at {@code k0000000}, for all clients to share. */
   static byte[][] make(int count) {
     if (count == 0) {
       return NONE;
@@ -38,9 +32,7 @@ final class KeyGenerator {
     return made;
   }
 
-  /**
-   * Returns the generator for one client.
-   */
+  /** Returns the generator for one client. */
   static KeyGenerator of(byte[][] made, long seed, int client) {
     return new KeyGenerator(made, seed + client);
   }

@@ -17,9 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * The options that export the full latency distribution.
- */
+/** The options that export the full latency distribution. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before the command is called
 final class LatencyOptions {
   private static final String LOG_SUFFIX = ".hlog";
@@ -52,17 +50,16 @@ final class LatencyOptions {
     return new LatencyOptions();
   }
 
-  /**
-   * Rejects invalid destinations before the run starts.
-   */
+  /** Rejects invalid destinations before the run starts. */
   void check(OutputFormat format) {
     require(
         !TEXT.equals(plot) || format == OutputFormat.TABLE,
         "--plot - cannot be used with -f json, because both write to standard output");
     require(
-        hist == null || hasFolder(hist), "--hist: not a file in an existing directory: " + hist);
+        hist == null || isInExistingDirectory(hist),
+        "--hist: not a file in an existing directory: " + hist);
     require(
-        plot == null || plot.equals(TEXT) || hasFolder(TypedBytes.path(plot)),
+        plot == null || plot.equals(TEXT) || isInExistingDirectory(TypedBytes.path(plot)),
         "--plot: not a file in an existing directory: " + plot);
   }
 
@@ -72,14 +69,12 @@ final class LatencyOptions {
     }
   }
 
-  private static boolean hasFolder(Path file) {
+  private static boolean isInExistingDirectory(Path file) {
     Path folder = file.toAbsolutePath().getParent();
     return folder != null && Files.isDirectory(folder) && !Files.isDirectory(file);
   }
 
-  /**
-   * Opens the interval log, or a no-op log if none was requested.
-   */
+  /** Opens the interval log, or a no-op log if none was requested. */
   HistogramLog openLog() throws IOException {
     return hist != null && isLog(hist)
         ? HistogramLog.to(CheckedOutput.create(hist))
@@ -90,9 +85,7 @@ final class LatencyOptions {
     return file.toString().endsWith(LOG_SUFFIX);
   }
 
-  /**
-   * Writes the overall distribution and the plot, if they were requested.
-   */
+  /** Writes the overall distribution and the plot, if they were requested. */
   void write(PerfResult result, PrintWriter out) throws IOException {
     if (hist != null && !isLog(hist)) {
       try (OutputStream file = CheckedOutput.create(hist);

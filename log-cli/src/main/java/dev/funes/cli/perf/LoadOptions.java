@@ -11,9 +11,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * The options that all load scenarios share: topic, size, duration and clients.
- */
+/** The options that all load scenarios share: topic, size, duration and clients. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before the command is called
 final class LoadOptions {
   private static final Duration INTERVAL_MIN = Duration.ofMillis(100);
@@ -97,9 +95,7 @@ final class LoadOptions {
   @Option(names = "--keep", description = "Keep the temporary topic after the run.")
   private boolean keep;
 
-  /**
-   * Validates the options without contacting the cluster.
-   */
+  /** Validates the options without contacting the cluster. */
   void check() {
     require(records == null || duration == null, "use --records or --duration, not both");
     require(records == null || records > 0, "--records must be at least 1, was " + records);
@@ -113,9 +109,7 @@ final class LoadOptions {
         "--interval must be at least " + INTERVAL_MIN.toMillis() + "ms");
   }
 
-  /**
-   * Throws a usage error unless the condition holds.
-   */
+  /** Throws a usage error unless the condition holds. */
   void require(boolean condition, String message) {
     if (!condition) {
       throw new ParameterException(spec.commandLine(), message);

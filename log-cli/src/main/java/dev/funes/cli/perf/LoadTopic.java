@@ -15,9 +15,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * The topic under test. It is temporary unless the user names one or passes {@code --keep}.
- */
+/** The topic under test. It is temporary unless the user names one or passes {@code --keep}. */
 final class LoadTopic implements AutoCloseable {
   private static final DateTimeFormatter NAME =
       DateTimeFormatter.ofPattern("'perf-'yyyyMMdd-HHmmss-SSS").withZone(ZoneOffset.UTC);
@@ -34,9 +32,7 @@ final class LoadTopic implements AutoCloseable {
     this.deletes = deletes;
   }
 
-  /**
-   * Finds or creates the topic. The admin client must stay open until the topic is closed.
-   */
+  /** Finds or creates the topic. The admin client must stay open until the topic is closed. */
   static LoadTopic open(Admin admin, LoadOptions options) {
     String name = options.topic();
     boolean isNew = false;
@@ -54,9 +50,7 @@ final class LoadTopic implements AutoCloseable {
     return topic;
   }
 
-  /**
-   * Generates a topic name from the current time.
-   */
+  /** Generates a topic name from the current time. */
   static String newName() {
     return NAME.format(Instant.now());
   }
@@ -94,9 +88,7 @@ final class LoadTopic implements AutoCloseable {
     return description.topic().partitionCount();
   }
 
-  /**
-   * Returns one consumer's partitions under round-robin assignment.
-   */
+  /** Returns one consumer's partitions under round-robin assignment. */
   List<TopicPartition> partitionsOf(int consumer, int consumers) {
     return IntStream.range(0, partitionCount())
         .filter(partition -> partition % consumers == consumer)
@@ -112,16 +104,12 @@ final class LoadTopic implements AutoCloseable {
         .orElse(0);
   }
 
-  /**
-   * True if this run created the topic.
-   */
+  /** True if this run created the topic. */
   boolean isNew() {
     return created;
   }
 
-  /**
-   * Deletes the topic if it is temporary.
-   */
+  /** Deletes the topic if it is temporary. */
   @Override
   public void close() {
     if (deletes) {

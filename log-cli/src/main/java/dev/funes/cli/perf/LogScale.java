@@ -3,15 +3,11 @@ package dev.funes.cli.perf;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A logarithmic axis, needed because tail latency can be a thousand times the median.
- */
+/** A logarithmic axis, needed because tail latency can be a thousand times the median. */
 record LogScale(double min, double max) {
   private static final double[] STEPS = {1, 2, 5};
 
-  /**
-   * Returns a scale between the ticks that enclose both values, which must be positive.
-   */
+  /** Returns a scale between the ticks that enclose both values, which must be positive. */
   static LogScale over(double lowest, double highest) {
     double min = lowest;
     double max = highest;
@@ -25,17 +21,13 @@ record LogScale(double min, double max) {
     return new LogScale(min, max);
   }
 
-  /**
-   * Returns the position of a value on the axis, from 0 to 1.
-   */
+  /** Returns the position of a value on the axis, from 0 to 1. */
   double position(double value) {
     double clamped = Math.clamp(value, min, max);
     return Math.log(clamped / min) / Math.log(max / min);
   }
 
-  /**
-   * Returns the ticks: 1, 2 and 5 times each power of ten.
-   */
+  /** Returns the ticks: 1, 2 and 5 times each power of ten. */
   List<Double> steps() {
     return steps(min, max);
   }

@@ -6,9 +6,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/**
- * The options for the output format and the baseline to compare with.
- */
+/** The options for the output format and the baseline to compare with. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before the command is called
 final class OutputOptions {
   @Option(
@@ -29,9 +27,7 @@ final class OutputOptions {
     return format;
   }
 
-  /**
-   * Reads the baseline, or returns null without {@code --compare}.
-   */
+  /** Reads the baseline, or returns null without {@code --compare}. */
   @Nullable BaselineRun earlier(String scenario) throws IOException {
     return earlier == null ? null : BaselineRun.read(earlier, scenario);
   }

@@ -17,9 +17,7 @@ import java.util.Objects;
 
 /** A file whose lines are values, read as {@code produce} reads them. */
 final class PayloadFile {
-  /**
-   * The file is held in memory so that reading it does not affect the measurement.
-   */
+  /** The file is held in memory so that reading it does not affect the measurement. */
   private static final long BYTES_MAX = 128L << 20;
 
   private PayloadFile() {}

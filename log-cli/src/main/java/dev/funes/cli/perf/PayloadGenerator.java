@@ -3,34 +3,24 @@ package dev.funes.cli.perf;
 import java.util.List;
 import java.util.Random;
 
-/**
- * Supplies record values from data generated before the run. Not thread-safe.
- */
+/** Supplies record values from data generated before the run. Not thread-safe. */
 interface PayloadGenerator {
-  /**
-   * Returns the next value. It is valid until the next call and must not be modified.
-   */
+  /** Returns the next value. It is valid until the next call and must not be modified. */
   byte[] next();
 
-  /**
-   * Creates one generator per client. Thread-safe.
-   */
+  /** Creates one generator per client. Thread-safe. */
   interface Source {
     PayloadGenerator of(int client, int clients);
   }
 
-  /**
-   * Returns a source of random, incompressible values.
-   */
+  /** Returns a source of random, incompressible values. */
   static Source random(long seed, int recordBytes) {
     byte[] pool = new byte[Math.max(RandomSlices.POOL_BYTES_MIN, 2 * recordBytes)];
     new Random(seed).nextBytes(pool);
     return (client, clients) -> new RandomSlices(pool, recordBytes, client);
   }
 
-  /**
-   * Returns a source that cycles through the values, from a different start for each client.
-   */
+  /** Returns a source that cycles through the values, from a different start for each client. */
   static Source repeated(List<byte[]> values) {
     return (client, clients) -> {
       int first = (int) ((long) values.size() * client / clients);
@@ -38,13 +28,9 @@ interface PayloadGenerator {
     };
   }
 
-  /**
-   * Returns slices of a random pool, separated by an odd stride.
-   */
+  /** Returns slices of a random pool, separated by an odd stride. */
   final class RandomSlices implements PayloadGenerator {
-    /**
-     * Larger than a codec's window within a batch.
-     */
+    /** Larger than a codec's window within a batch. */
     static final int POOL_BYTES_MIN = 1 << 20;
 
     private static final int STRIDE = 61;
@@ -71,9 +57,7 @@ interface PayloadGenerator {
     }
   }
 
-  /**
-   * Cycles through a list of values.
-   */
+  /** Cycles through a list of values. */
   final class Repeated implements PayloadGenerator {
     private final List<byte[]> values;
     private int next;

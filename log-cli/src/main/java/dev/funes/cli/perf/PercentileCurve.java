@@ -7,34 +7,27 @@ import org.HdrHistogram.HistogramIterationValue;
 
 /**
  * Latency by percentile, on an axis where 90%, 99%, 99.9% and so on are evenly spaced.
+ *
  * @param nines the last point's percentile as a number of nines: 2 is 99%
  */
 record PercentileCurve(List<Point> points, double nines) {
   private static final int STEPS_PER_HALVING = 8;
   private static final double NANOS_PER_MILLI = 1e6;
 
-  /**
-   * The position of the median, about 0.3 nines.
-   */
+  /** The position of the median, about 0.3 nines. */
   private static final double HALF = -Math.log10(0.5);
 
-  /**
-   * An axis label and its position.
-   */
+  /** An axis label and its position. */
   record Mark(String name, double nines) {}
 
-  /**
-   * The latency at a percentile, which is given in nines.
-   */
+  /** The latency at a percentile, which is given in nines. */
   record Point(double nines, double millis) {}
 
   PercentileCurve {
     points = List.copyOf(points);
   }
 
-  /**
-   * Builds the curve from a non-empty histogram of nanoseconds.
-   */
+  /** Builds the curve from a non-empty histogram of nanoseconds. */
   static PercentileCurve of(Histogram nanos) {
     double last = Math.max(1, Math.log10((double) nanos.getTotalCount()));
     List<Point> points = new ArrayList<>();
@@ -50,16 +43,12 @@ record PercentileCurve(List<Point> points, double nines) {
     return Math.max(nanos, 1) / NANOS_PER_MILLI;
   }
 
-  /**
-   * Returns a latency scale that covers all points.
-   */
+  /** Returns a latency scale that covers all points. */
   LogScale scale() {
     return LogScale.over(points.getFirst().millis(), points.getLast().millis());
   }
 
-  /**
-   * Returns the axis labels: 0%, 50%, 90% and so on, up to the last point.
-   */
+  /** Returns the axis labels: 0%, 50%, 90% and so on, up to the last point. */
   List<Mark> marks() {
     List<Mark> marks = new ArrayList<>(List.of(new Mark("0%", 0), new Mark("50%", HALF)));
     for (int count = 1; count <= nines; count++) {

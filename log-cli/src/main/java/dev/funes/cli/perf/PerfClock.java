@@ -2,16 +2,12 @@ package dev.funes.cli.perf;
 
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * A monotonic clock that threads can wait on. Thread-safe.
- */
+/** A monotonic clock that threads can wait on. Thread-safe. */
 interface PerfClock {
   /** Nanoseconds from any fixed point, as {@link System#nanoTime} gives them. */
   long nanoTime();
 
-  /**
-   * Waits until the given time. It may return early, so callers must recheck.
-   */
+  /** Waits until the given time. It may return early, so callers must recheck. */
   void waitUntil(long nanos);
 
   static PerfClock system() {

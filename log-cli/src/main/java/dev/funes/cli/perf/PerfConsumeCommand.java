@@ -54,22 +54,22 @@ final class PerfConsumeCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     load.check();
     record.check();
-    PositionArgument place = OptionValues.place("--from", from);
+    PositionArgument start = OptionValues.place("--from", from);
     ClientConfig config = record.configure(connection.config());
     PayloadGenerator.Source payload = record.payload();
     return new PerfRun(spec, connection, load, output, LatencyOptions.none())
-        .run(new Reading(config, payload, place));
+        .run(new ConsumeScenario(config, payload, start));
   }
 
-  private final class Reading implements PerfScenario {
+  private final class ConsumeScenario implements PerfScenario {
     private final ClientConfig config;
     private final PayloadGenerator.Source payload;
-    private final PositionArgument place;
+    private final PositionArgument start;
 
-    Reading(ClientConfig config, PayloadGenerator.Source payload, PositionArgument place) {
+    ConsumeScenario(ClientConfig config, PayloadGenerator.Source payload, PositionArgument start) {
       this.config = config;
       this.payload = payload;
-      this.place = place;
+      this.start = start;
     }
 
     @Override
@@ -100,7 +100,7 @@ final class PerfConsumeCommand implements Callable<Integer> {
           .<PerfWorker>mapToObj(
               i ->
                   new ConsumeWorker(
-                      config, connection.waiting(), topic.partitionsOf(i, consumers), place))
+                      config, connection.waiting(), topic.partitionsOf(i, consumers), start))
           .toList();
     }
 

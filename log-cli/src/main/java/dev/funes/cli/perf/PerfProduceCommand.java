@@ -52,14 +52,15 @@ final class PerfProduceCommand implements Callable<Integer> {
     load.require(rate >= 0, "--rate must be at least 0, was " + rate);
     ClientConfig config = record.configure(connection.config());
     PayloadGenerator.Source payload = record.payload();
-    return new PerfRun(spec, connection, load, output, latency).run(new Writing(config, payload));
+    return new PerfRun(spec, connection, load, output, latency)
+        .run(new ProduceScenario(config, payload));
   }
 
-  private final class Writing implements PerfScenario {
+  private final class ProduceScenario implements PerfScenario {
     private final ClientConfig config;
     private final PayloadGenerator.Source payload;
 
-    Writing(ClientConfig config, PayloadGenerator.Source payload) {
+    ProduceScenario(ClientConfig config, PayloadGenerator.Source payload) {
       this.config = config;
       this.payload = payload;
     }

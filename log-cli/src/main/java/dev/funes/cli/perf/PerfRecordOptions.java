@@ -20,9 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * The options for record content and producer settings.
- */
+/** The options for record content and producer settings. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before the command is called
 final class PerfRecordOptions {
   private static final long RECORD_BYTES_DEFAULT = 1 << 10;
@@ -89,9 +87,7 @@ final class PerfRecordOptions {
       description = "Target batch size, from 1KiB to 4MiB. Default: the client default (64KiB).")
   private @Nullable Long batchBytes;
 
-  /**
-   * Validates the options without contacting the cluster.
-   */
+  /** Validates the options without contacting the cluster. */
   void check() {
     text.check();
     require(
@@ -125,9 +121,7 @@ final class PerfRecordOptions {
     return recordBytes == null ? RECORD_BYTES_DEFAULT : recordBytes;
   }
 
-  /**
-   * Applies the given options. Other settings keep the client's defaults.
-   */
+  /** Applies the given options. Other settings keep the client's defaults. */
   ClientConfig configure(ClientConfig.Builder config) {
     if (compression != null) {
       config.compression(Compression.ofName(compression));
@@ -141,9 +135,7 @@ final class PerfRecordOptions {
     return config.build();
   }
 
-  /**
-   * Generates or loads the values before the run.
-   */
+  /** Generates or loads the values before the run. */
   PayloadGenerator.Source payload() throws IOException {
     return payloadFile == null
         ? PayloadGenerator.random(seed, (int) recordBytes())
@@ -158,9 +150,7 @@ final class PerfRecordOptions {
     return seed;
   }
 
-  /**
-   * Opens one paced producer per client.
-   */
+  /** Opens one paced producer per client. */
   List<PerfWorker> producers(
       ClientConfig config,
       WaitListener waits,
@@ -181,9 +171,7 @@ final class PerfRecordOptions {
     return workers;
   }
 
-  /**
-   * Adds the effective settings under their JSON names.
-   */
+  /** Adds the effective settings under their JSON names. */
   void describe(ClientConfig config, Map<String, Object> settings) {
     if (payloadFile == null) {
       settings.put("record_size", recordBytes());

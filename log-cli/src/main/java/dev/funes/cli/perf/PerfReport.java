@@ -7,26 +7,20 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Prints a result in the chosen format, with an optional comparison to a baseline.
- */
+/** Prints a result in the chosen format, with an optional comparison to a baseline. */
 final class PerfReport {
   private final PrintWriter out;
   private final OutputFormat format;
   private final @Nullable BaselineRun earlier;
 
-  /**
-   * Reads the baseline immediately, so that an invalid file fails before the run.
-   */
+  /** Reads the baseline immediately, so that an invalid file fails before the run. */
   PerfReport(PrintWriter out, OutputOptions options, String scenario) throws IOException {
     this.out = out;
     this.format = options.format();
     this.earlier = options.earlier(scenario);
   }
 
-  /**
-   * Prints the JSON fields or the text summary, depending on the format.
-   */
+  /** Prints the JSON fields or the text summary, depending on the format. */
   void print(JsonOut.Fields fields, Runnable summary) throws IOException {
     if (earlier == null) {
       switch (format) {

@@ -10,8 +10,10 @@ import org.HdrHistogram.Histogram;
 
 /**
  * The measurements of a run.
+ *
  * @param bytes total size of keys and values
- * @param seconds time from the end of the warm-up until the last record was acknowledged or received
+ * @param seconds time from the end of the warm-up until the last record was acknowledged or
+ *     received
  * @param notSent scheduled records that were not sent because the clients fell behind
  * @param latency in nanoseconds; empty if the scenario does not measure latency
  * @param longestGapMillis the longest time in which nothing was acknowledged or received
@@ -30,7 +32,7 @@ record PerfResult(
     List<PhaseInterval> intervals,
     double longestGapMillis,
     double firstRecordMillis,
-    CpuMeter.Used cpu,
+    CpuMeter.Usage cpu,
     Map<String, Object> settings,
     Instant started) {
   private static final double NANOS_PER_MILLI = 1e6;
@@ -44,7 +46,7 @@ record PerfResult(
       String scenario,
       String topic,
       PhaseRecording recording,
-      CpuMeter.Used cpu,
+      CpuMeter.Usage cpu,
       Map<String, Object> settings,
       Instant started) {
     return new PerfResult(

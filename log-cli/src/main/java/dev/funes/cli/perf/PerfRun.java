@@ -17,9 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
-/**
- * Runs a scenario: prepares the topic, warms up, measures and reports. Not thread-safe.
- */
+/** Runs a scenario: prepares the topic, warms up, measures and reports. Not thread-safe. */
 final class PerfRun {
   private final CommandSpec spec;
   private final ConnectionOptions connection;
@@ -27,7 +25,7 @@ final class PerfRun {
   private final OutputOptions output;
   private final LatencyOptions latency;
   private final CpuMeter cpu;
-  private final IntervalPrinter ticker;
+  private final IntervalPrinter intervalPrinter;
   private final StopSignal stop = new StopSignal();
 
   PerfRun(
@@ -42,22 +40,20 @@ final class PerfRun {
     this.output = output;
     this.latency = latency;
     this.cpu = new CpuMeter(options.pids());
-    this.ticker = new IntervalPrinter(spec.commandLine().getErr());
+    this.intervalPrinter = new IntervalPrinter(spec.commandLine().getErr());
   }
 
-  /**
-   * Runs the scenario, prints the result and returns the exit code.
-   */
+  /** Runs the scenario, prints the result and returns the exit code. */
   int run(PerfScenario scenario) throws IOException, InterruptedException {
     PerfReport report = new PerfReport(spec.commandLine().getOut(), output, scenario.name());
     // The handler is closed last, so that the process stays alive until the topic is deleted.
     try (InterruptHandler interruption = InterruptHandler.listen(stop::request);
-        Admin admin = PatientAdmin.open(connection);
+        Admin admin = LongTimeoutAdmin.open(connection);
         LoadTopic topic = LoadTopic.open(admin, options)) {
       fill(scenario, topic);
       PhaseRecording recording = stop.isRequested() ? null : measured(scenario, topic, report);
       if (recording == null) {
-        say("interrupted before anything was measured");
+        printMessage("interrupted before anything was measured");
         return InterruptHandler.EXIT_CODE;
       }
       if (interruption.isRequested()) {
@@ -82,29 +78,30 @@ final class PerfRun {
     }
   }
 
-  /**
-   * Warms up, measures and prints. Returns null if stopped before the measurement began.
-   */
+  /** Warms up, measures and prints. Returns null if stopped before the measurement began. */
   private @Nullable PhaseRecording measured(
       PerfScenario scenario, LoadTopic topic, PerfReport report)
       throws IOException, InterruptedException {
     List<PerfWorker> workers = scenario.open(topic);
     try (HistogramLog log = latency.openLog()) {
-      WorkerGroup crew = new WorkerGroup(workers, options.interval(), stop);
+      WorkerGroup workerGroup = new WorkerGroup(workers, options.interval(), stop);
       if (options.warmUp().isPositive()) {
-        crew.ready();
-        prepare(crew, PerfPhase.warmUp(PerfClock.system(), options.warmUp().toNanos()), "warm-up ");
+        workerGroup.ready();
+        prepare(
+            workerGroup,
+            PerfPhase.warmUp(PerfClock.system(), options.warmUp().toNanos()),
+            "warm-up ");
       }
       if (stop.isRequested()) {
         return null;
       }
-      crew.ready();
+      workerGroup.ready();
       Instant started = Instant.now();
       log.start(started);
       cpu.start();
       PerfPhase phase =
           PerfPhase.measured(PerfClock.system(), durationNanos(scenario), recordsMax());
-      crew.run(phase, measuring(phase.recording(), log));
+      workerGroup.run(phase, measuring(phase.recording(), log));
       PerfResult result =
           PerfResult.of(
               scenario.name(),
@@ -114,7 +111,7 @@ final class PerfRun {
               settings(scenario, topic),
               started);
       if (stop.isRequested()) {
-        say("interrupted: the results are partial");
+        printMessage("interrupted: the results are partial");
       }
       report.print(
           json -> ResultJson.write(result, json),
@@ -130,15 +127,14 @@ final class PerfRun {
     return interval -> {
       cpu.sample();
       log.write(interval, recording.lastLatency());
-      ticker.show("", interval);
+      intervalPrinter.show("", interval);
     };
   }
 
-  /**
-   * Runs an unreported phase. Throws if a record fails, unless the run was stopped.
-   */
-  private void prepare(WorkerGroup crew, PerfPhase phase, String what) throws InterruptedException {
-    crew.run(phase, interval -> ticker.show(what, interval));
+  /** Runs an unreported phase. Throws if a record fails, unless the run was stopped. */
+  private void prepare(WorkerGroup workerGroup, PerfPhase phase, String what)
+      throws InterruptedException {
+    workerGroup.run(phase, interval -> intervalPrinter.show(what, interval));
     if (!stop.isRequested()) {
       failWhenIncomplete(phase.recording());
     }
@@ -158,7 +154,7 @@ final class PerfRun {
     }
   }
 
-  private void say(String words) {
+  private void printMessage(String words) {
     PrintWriter err = spec.commandLine().getErr();
     err.println(words);
     err.flush();

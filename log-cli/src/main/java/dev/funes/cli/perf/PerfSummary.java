@@ -5,9 +5,7 @@ import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/**
- * Prints a result as human-readable text.
- */
+/** Prints a result as human-readable text. */
 final class PerfSummary {
   private final PrintWriter out;
 
@@ -60,10 +58,8 @@ final class PerfSummary {
         latency.max());
   }
 
-  /**
-   * Prints the CPU time, and the time per GB unless {@code bytes} is 0.
-   */
-  void cpu(CpuMeter.Used cpu, long bytes) {
+  /** Prints the CPU time, and the time per GB unless {@code bytes} is 0. */
+  void cpu(CpuMeter.Usage cpu, long bytes) {
     line("  client CPU: %.2f s%s", cpu.clientSeconds(), perGb(cpu.clientSeconds(), bytes));
     if (!cpu.pids().isEmpty()) {
       line(

@@ -2,6 +2,7 @@ package dev.funes.cli.perf;
 
 /**
  * The measurements of one reporting interval. Times are relative to the start of the phase.
+ *
  * @param bytes total size of keys and values
  */
 record PhaseInterval(

@@ -8,7 +8,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Aggregates the measurements of a phase. Any thread may call {@link #recorder} and {@link #notSent(long)}. Only the command's thread calls the other methods.
+ * Aggregates the measurements of a phase. Any thread may call {@link #recorder} and {@link
+ * #notSent(long)}. Only the command's thread calls the other methods.
  */
 final class PhaseRecording {
   private final ArrivalTimes arrivals;
@@ -37,16 +38,12 @@ final class PhaseRecording {
     return recorder;
   }
 
-  /**
-   * Counts scheduled records that a worker did not send.
-   */
+  /** Counts scheduled records that a worker did not send. */
   void notSent(long count) {
     notSent.addAndGet(count);
   }
 
-  /**
-   * Drains the recorders and returns the interval since the previous tick.
-   */
+  /** Drains the recorders and returns the interval since the previous tick. */
   PhaseInterval tick(long nowNanos) {
     lastLatency.reset();
     long recordsBefore = records;
@@ -78,16 +75,12 @@ final class PhaseRecording {
     return nanos / 1e9;
   }
 
-  /**
-   * Returns the latencies of the last interval. The next tick overwrites the histogram.
-   */
+  /** Returns the latencies of the last interval. The next tick overwrites the histogram. */
   Histogram lastLatency() {
     return lastLatency;
   }
 
-  /**
-   * Returns the latencies of the entire phase, in nanoseconds.
-   */
+  /** Returns the latencies of the entire phase, in nanoseconds. */
   Histogram latency() {
     return latency;
   }
@@ -96,16 +89,12 @@ final class PhaseRecording {
     return intervals;
   }
 
-  /**
-   * Returns the number of acknowledged or received records.
-   */
+  /** Returns the number of acknowledged or received records. */
   long records() {
     return records;
   }
 
-  /**
-   * Returns the total size of keys and values.
-   */
+  /** Returns the total size of keys and values. */
   long bytes() {
     return bytes;
   }
@@ -126,9 +115,7 @@ final class PhaseRecording {
     return arrivals;
   }
 
-  /**
-   * Returns the time from the start to the last record.
-   */
+  /** Returns the time from the start to the last record. */
   double seconds() {
     return seconds(arrivals.lastNanos() - startNanos);
   }

@@ -6,9 +6,7 @@ import java.time.Duration;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A paced producer that measures latency up to the acknowledgement.
- */
+/** A paced producer that measures latency up to the acknowledgement. */
 final class ProduceWorker implements PerfWorker {
   static final Duration CLOSE_MAX = Duration.ofMillis(500);
 

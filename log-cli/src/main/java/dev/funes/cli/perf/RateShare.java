@@ -5,12 +5,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Divides a target rate among clients.
+ *
  * @param ratePerSecond the total rate, or 0 for no limit
  */
 record RateShare(long ratePerSecond, int clients) {
-  /**
-   * Returns a factory that creates one client's pacer for each phase.
-   */
+  /** Returns a factory that creates one client's pacer for each phase. */
   Function<PerfPhase, SendPacer> ofClient(int client) {
     @Nullable SendSchedule schedule =
         ratePerSecond == 0 ? null : new SendSchedule(ratePerSecond, clients, client);

@@ -10,37 +10,36 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * A consumer that tails partitions and measures end-to-end latency.
- */
+/** A consumer that tails partitions and measures end-to-end latency. */
 final class ReceiveWorker implements PerfWorker {
   private static final Duration POLL = Duration.ofMillis(100);
 
   private final Consumer consumer;
-  private final Function<PerfPhase, EndToEndProgress> exchanges;
-  private final boolean tellsMissing;
+  private final Function<PerfPhase, EndToEndProgress> progressByPhase;
+  private final boolean reportsMissing;
 
   /**
    * Starts at the current end offsets.
-   * @param tellsMissing true for the one worker that reports records that were never received
+   *
+   * @param reportsMissing true for the one worker that reports records that were never received
    */
   ReceiveWorker(
       Consumer consumer,
       Collection<TopicPartition> partitions,
-      Function<PerfPhase, EndToEndProgress> exchanges,
-      boolean tellsMissing) {
+      Function<PerfPhase, EndToEndProgress> progressByPhase,
+      boolean reportsMissing) {
     this.consumer = consumer;
-    this.exchanges = exchanges;
-    this.tellsMissing = tellsMissing;
+    this.progressByPhase = progressByPhase;
+    this.reportsMissing = reportsMissing;
     consumer.assign(partitions);
     consumer.seekToEnd(partitions);
   }
 
   @Override
   public void run(PerfPhase phase) {
-    EndToEndProgress exchange = exchanges.apply(phase);
+    EndToEndProgress progress = progressByPhase.apply(phase);
     WorkerRecorder recorder = phase.recording().recorder();
-    while (!exchange.isOver(phase.clock().nanoTime())) {
+    while (!progress.isOver(phase.clock().nanoTime())) {
       List<ConsumedRecord> polled = consumer.poll(POLL);
       long now = phase.clock().nanoTime();
       int received = 0;
@@ -51,10 +50,10 @@ final class ReceiveWorker implements PerfWorker {
           received++;
         }
       }
-      exchange.received(received, now);
+      progress.received(received, now);
     }
-    long missing = exchange.missing();
-    if (tellsMissing && missing > 0) {
+    long missing = progress.missing();
+    if (reportsMissing && missing > 0) {
       recorder.failed(
           new CommandFailure(
               ExitCode.FAILED, "the record was acknowledged but not received in time"),

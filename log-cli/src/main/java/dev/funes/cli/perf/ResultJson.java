@@ -7,9 +7,7 @@ import java.math.RoundingMode;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes a result as JSON. Scripts depend on the field names.
- */
+/** Writes a result as JSON. Scripts depend on the field names. */
 final class ResultJson {
   private static final int DECIMALS = 3;
 
@@ -50,10 +48,8 @@ final class ResultJson {
     json.writeEndObject();
   }
 
-  /**
-   * Writes the CPU time, and the time per GB unless {@code bytes} is 0.
-   */
-  static void cpu(CpuMeter.Used cpu, long bytes, JsonGenerator json) throws IOException {
+  /** Writes the CPU time, and the time per GB unless {@code bytes} is 0. */
+  static void cpu(CpuMeter.Usage cpu, long bytes, JsonGenerator json) throws IOException {
     json.writeObjectFieldStart("cpu");
     cpu("client_s", cpu.clientSeconds(), bytes, json);
     if (!cpu.pids().isEmpty()) {
@@ -80,9 +76,7 @@ final class ResultJson {
     }
   }
 
-  /**
-   * Writes the settings and a description of the environment.
-   */
+  /** Writes the settings and a description of the environment. */
   static void environment(Map<String, Object> settings, String started, JsonGenerator json)
       throws IOException {
     json.writeObjectFieldStart("settings");
@@ -114,9 +108,7 @@ final class ResultJson {
     return packaged == null ? "(not packaged)" : packaged;
   }
 
-  /**
-   * Writes a number rounded to three decimals.
-   */
+  /** Writes a number rounded to three decimals. */
   static void decimal(String name, double value, JsonGenerator json) throws IOException {
     json.writeNumberField(name, rounded(value));
   }

@@ -2,6 +2,7 @@ package dev.funes.cli.perf;
 
 /**
  * The send times of one client. Clients are interleaved so that all sends are evenly spaced.
+ *
  * @param ratePerSecond the total rate of all clients; positive
  * @param clients the number of clients
  * @param client the index of this client, from 0
@@ -15,9 +16,7 @@ record SendSchedule(double ratePerSecond, int clients, int client) {
     }
   }
 
-  /**
-   * Returns when this client's record n (from 0) is due, in nanoseconds after the start.
-   */
+  /** Returns when this client's record n (from 0) is due, in nanoseconds after the start. */
   long dueNanos(long n) {
     // A double is exact to far below a nanosecond for the length of any run.
     return (long) ((n * (double) clients + client) * NANOS / ratePerSecond);

@@ -5,16 +5,14 @@ import dev.funes.client.ProducerRecord;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * A producer that adds a {@link TimingHeader} to each record. Receivers measure the latency.
- */
+/** A producer that adds a {@link TimingHeader} to each record. Receivers measure the latency. */
 final class SendWorker implements PerfWorker {
   private final Producer producer;
   private final String topic;
   private final PayloadGenerator payload;
   private final KeyGenerator keys;
   private final Function<PerfPhase, SendPacer> pacers;
-  private final Function<PerfPhase, EndToEndProgress> exchanges;
+  private final Function<PerfPhase, EndToEndProgress> progressByPhase;
   private final boolean oneAtATime;
 
   SendWorker(
@@ -23,29 +21,29 @@ final class SendWorker implements PerfWorker {
       PayloadGenerator payload,
       KeyGenerator keys,
       Function<PerfPhase, SendPacer> pacers,
-      Function<PerfPhase, EndToEndProgress> exchanges,
+      Function<PerfPhase, EndToEndProgress> progressByPhase,
       boolean oneAtATime) {
     this.producer = producer;
     this.topic = topic;
     this.payload = payload;
     this.keys = keys;
     this.pacers = pacers;
-    this.exchanges = exchanges;
+    this.progressByPhase = progressByPhase;
     this.oneAtATime = oneAtATime;
   }
 
   @Override
   public void run(PerfPhase phase) {
-    EndToEndProgress exchange = exchanges.apply(phase);
+    EndToEndProgress progress = progressByPhase.apply(phase);
     try {
-      send(phase, exchange);
+      send(phase, progress);
       producer.flush();
     } finally {
-      exchange.senderDone(phase.clock().nanoTime());
+      progress.senderDone(phase.clock().nanoTime());
     }
   }
 
-  private void send(PerfPhase phase, EndToEndProgress exchange) {
+  private void send(PerfPhase phase, EndToEndProgress progress) {
     WorkerRecorder recorder = phase.recording().recorder();
     SendPacer pacer = pacers.apply(phase);
     while (pacer.next()) {
@@ -63,10 +61,10 @@ final class SendWorker implements PerfWorker {
             if (failure != null) {
               recorder.failed(failure, 1);
             }
-            exchange.sent(failure);
+            progress.sent(failure);
           });
       if (oneAtATime) {
-        exchange.awaitTurn(phase);
+        progress.awaitTurn(phase);
       }
     }
     phase.recording().notSent(pacer.missed());

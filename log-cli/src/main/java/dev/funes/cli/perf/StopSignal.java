@@ -2,16 +2,12 @@ package dev.funes.cli.perf;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A request to stop the run early. Thread-safe.
- */
+/** A request to stop the run early. Thread-safe. */
 final class StopSignal {
   private boolean requested;
   private @Nullable PerfPhase current;
 
-  /**
-   * Stops the current phase and any later one.
-   */
+  /** Stops the current phase and any later one. */
   synchronized void request() {
     requested = true;
     if (current != null) {
@@ -19,9 +15,7 @@ final class StopSignal {
     }
   }
 
-  /**
-   * Sets the current phase.
-   */
+  /** Sets the current phase. */
   synchronized void enter(PerfPhase phase) {
     current = phase;
     if (requested) {

@@ -4,9 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/**
- * Renders two charts in one SVG file: latency by percentile and latency over time.
- */
+/** Renders two charts in one SVG file: latency by percentile and latency over time. */
 final class SvgPlot {
   private static final int WIDTH = 900;
   private static final int HEIGHT = 760;
@@ -17,9 +15,7 @@ final class SvgPlot {
   private static final int SECOND_TOP = 430;
   private static final int TIME_LABELS = 10;
 
-  /**
-   * The colours remain distinguishable with colour blindness and in print.
-   */
+  /** The colours remain distinguishable with colour blindness and in print. */
   private static final String P50 = "#0072b2";
 
   private static final String P99 = "#e69f00";
@@ -29,9 +25,7 @@ final class SvgPlot {
 
   private SvgPlot() {}
 
-  /**
-   * Returns the SVG document. The result must have latencies.
-   */
+  /** Returns the SVG document. The result must have latencies. */
   static String of(PerfResult result) {
     SvgPlot plot = new SvgPlot();
     plot.add(

@@ -5,9 +5,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
 
-/**
- * Plots latency by percentile as text.
- */
+/** Plots latency by percentile as text. */
 final class TextPlot {
   private static final int COLUMNS = 66;
   private static final int ROWS = 16;
@@ -41,9 +39,7 @@ final class TextPlot {
     return ROWS - 1 - (int) Math.round(position * (ROWS - 1));
   }
 
-  /**
-   * Returns the latency of the first point at or to the right of the column.
-   */
+  /** Returns the latency of the first point at or to the right of the column. */
   private static double millisAt(PercentileCurve curve, int column) {
     double nines = curve.nines() * column / (COLUMNS - 1);
     return curve.points().stream()
@@ -63,9 +59,7 @@ final class TextPlot {
     return labels;
   }
 
-  /**
-   * Formats a tick without trailing decimal zeros.
-   */
+  /** Formats a tick without trailing decimal zeros. */
   static String label(double step) {
     return step >= 1
         ? String.format(Locale.ROOT, "%.0f", step)

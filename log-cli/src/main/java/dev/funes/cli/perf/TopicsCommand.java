@@ -78,7 +78,7 @@ final class TopicsCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     PerfReport report = new PerfReport(out, output, SCENARIO);
     try (InterruptHandler interruption = InterruptHandler.listen(() -> {});
-        Admin admin = PatientAdmin.open(connection)) {
+        Admin admin = LongTimeoutAdmin.open(connection)) {
       Instant started = Instant.now().truncatedTo(ChronoUnit.MILLIS);
       cpu.start();
       Times times = run(admin, interruption);
@@ -138,7 +138,7 @@ final class TopicsCommand implements Callable<Integer> {
     return (System.nanoTime() - start) / 1e6;
   }
 
-  private void write(Times times, CpuMeter.Used cpu, Instant started, JsonGenerator json)
+  private void write(Times times, CpuMeter.Usage cpu, Instant started, JsonGenerator json)
       throws IOException {
     json.writeStringField("scenario", SCENARIO);
     json.writeNumberField("topics", topics);
@@ -153,7 +153,7 @@ final class TopicsCommand implements Callable<Integer> {
     ResultJson.environment(settings, started.toString(), json);
   }
 
-  private void print(Times times, CpuMeter.Used cpu, PrintWriter out) {
+  private void print(Times times, CpuMeter.Usage cpu, PrintWriter out) {
     out.println("topics: %d with %d partitions each".formatted(topics, partitions));
     out.println(
         String.format(

@@ -8,13 +8,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs each phase on a set of workers. Not thread-safe.
- */
+/** Runs each phase on a set of workers. Not thread-safe. */
 final class WorkerGroup {
-  /**
-   * How long to wait for in-flight records after the run is stopped.
-   */
+  /** How long to wait for in-flight records after the run is stopped. */
   private static final long STOPPED_NANOS_MAX = Duration.ofSeconds(6).toNanos();
 
   private final List<? extends PerfWorker> workers;
@@ -27,15 +23,14 @@ final class WorkerGroup {
     this.intervalNanos = interval.toNanos();
   }
 
-  /**
-   * Prepares the workers before timing of the next phase starts.
-   */
+  /** Prepares the workers before timing of the next phase starts. */
   void ready() {
     workers.forEach(PerfWorker::ready);
   }
 
   /**
    * Runs the phase until all workers finish, or until the grace period after a stop ends.
+   *
    * @param afterEachTick called on this thread after each interval and at the end
    */
   void run(PerfPhase phase, Consumer<PhaseInterval> afterEachTick) throws InterruptedException {

@@ -7,13 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Accumulates one worker's measurements between drains.
- * 
- * <p>A producer runs callbacks on its own thread, but on the caller's thread for records that it rejects. That requires a lock, which is rarely contended.
+ *
+ * <p>A producer runs callbacks on its own thread, but on the caller's thread for records that it
+ * rejects. That requires a lock, which is rarely contended.
  */
 final class WorkerRecorder {
-  /**
-   * The resolution of the histogram.
-   */
+  /** The resolution of the histogram. */
   private static final long LOWEST_NANOS = 1_000;
 
   private static final long HIGHEST_NANOS = TimeUnit.HOURS.toNanos(1);
@@ -21,6 +20,7 @@ final class WorkerRecorder {
 
   /**
    * The measurements between two drains.
+   *
    * @param latency in nanoseconds; valid until the next drain
    */
   record Drained(
@@ -55,16 +55,12 @@ final class WorkerRecorder {
     this.arrivals = arrivals;
   }
 
-  /**
-   * Creates a histogram of nanoseconds, up to one hour, with three significant digits.
-   */
+  /** Creates a histogram of nanoseconds, up to one hour, with three significant digits. */
   static Histogram histogram() {
     return new Histogram(LOWEST_NANOS, HIGHEST_NANOS, DIGITS);
   }
 
-  /**
-   * Returns a callback that records the latency or the failure of a send.
-   */
+  /** Returns a callback that records the latency or the failure of a send. */
   SendCallback acknowledgement(long sinceNanos, int recordBytes) {
     return (position, failure) -> {
       if (failure == null) {
@@ -75,9 +71,7 @@ final class WorkerRecorder {
     };
   }
 
-  /**
-   * Records one arrival and its latency.
-   */
+  /** Records one arrival and its latency. */
   void arrived(long sinceNanos, long nowNanos, int recordBytes) {
     arrivals.at(nowNanos);
     synchronized (this) {
@@ -86,9 +80,7 @@ final class WorkerRecorder {
     }
   }
 
-  /**
-   * Records arrivals without a latency.
-   */
+  /** Records arrivals without a latency. */
   void arrived(long nowNanos, long recordCount, long recordBytes) {
     arrivals.at(nowNanos);
     synchronized (this) {
@@ -106,9 +98,7 @@ final class WorkerRecorder {
     bytes += recordBytes;
   }
 
-  /**
-   * Counts records that were not written or not received.
-   */
+  /** Counts records that were not written or not received. */
   synchronized void failed(Throwable failure, long recordCount) {
     failed += recordCount;
     if (firstFailure == null) {
@@ -116,9 +106,7 @@ final class WorkerRecorder {
     }
   }
 
-  /**
-   * Returns and resets the measurements. Only one thread may call it.
-   */
+  /** Returns and resets the measurements. Only one thread may call it. */
   Drained drain() {
     spare.reset();
     synchronized (this) {

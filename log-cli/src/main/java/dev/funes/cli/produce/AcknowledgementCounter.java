@@ -8,9 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Counts acknowledged records and remembers the first failure. Thread-safe.
- */
+/** Counts acknowledged records and remembers the first failure. Thread-safe. */
 final class AcknowledgementCounter {
   private static final long NONE = -1;
 
@@ -28,9 +26,7 @@ final class AcknowledgementCounter {
     Arrays.fill(lastOffsets, NONE);
   }
 
-  /**
-   * Records the outcome of a send: either a position or a cause.
-   */
+  /** Records the outcome of a send: either a position or a cause. */
   synchronized void completed(
       long lineNumber,
       int recordBytes,
@@ -58,16 +54,12 @@ final class AcknowledgementCounter {
     return records == 1 ? "1 record was written" : records + " records were written";
   }
 
-  /**
-   * Returns the total size of keys and values.
-   */
+  /** Returns the total size of keys and values. */
   synchronized long bytes() {
     return bytes;
   }
 
-  /**
-   * Returns the last offset of each partition that was written to.
-   */
+  /** Returns the last offset of each partition that was written to. */
   synchronized SortedMap<Integer, Long> lastOffsets() {
     SortedMap<Integer, Long> written = new TreeMap<>();
     for (int partition = 0; partition < lastOffsets.length; partition++) {
@@ -78,20 +70,20 @@ final class AcknowledgementCounter {
     return written;
   }
 
-  /**
-   * Returns the earliest failed record in input order, or null.
-   */
+  /** Returns the earliest failed record in input order, or null. */
   @Nullable Failed firstFailure() {
     return firstFailure;
   }
 
   /** An invalid record takes precedence over the valid ones that failed with its batch. */
   private static boolean precedes(long lineNumber, Throwable cause, Failed other) {
-    boolean bystander = isBystander(cause);
-    return bystander == isBystander(other.cause()) ? lineNumber < other.lineNumber() : !bystander;
+    boolean withBatch = failedWithBatch(cause);
+    return withBatch == failedWithBatch(other.cause())
+        ? lineNumber < other.lineNumber()
+        : !withBatch;
   }
 
-  private static boolean isBystander(Throwable cause) {
+  private static boolean failedWithBatch(Throwable cause) {
     return cause instanceof FunesException e
         && e.code() == ErrorCode.INVALID_RECORD
         && !e.field().equals("value");

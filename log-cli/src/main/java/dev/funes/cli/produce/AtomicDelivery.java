@@ -25,15 +25,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the entire input as one batch to one partition, or writes nothing.
- * 
- * <p>One thread delivers. Another calls {@link #interrupt}, possibly while the first is blocked in an uninterruptible read.
+ *
+ * <p>One thread delivers. Another calls {@link #interrupt}, possibly while the first is blocked in
+ * an uninterruptible read.
  */
 final class AtomicDelivery {
   private static final Duration INTERRUPTED_CLOSE = Duration.ofSeconds(8);
 
-  /**
-   * The minimum encoded size of a record, excluding its key and value.
-   */
+  /** The minimum encoded size of a record, excluding its key and value. */
   private static final int RECORD_BYTES_MIN = 7;
 
   private enum State {
@@ -43,33 +42,29 @@ final class AtomicDelivery {
   }
 
   private final Producer producer;
-  private final RecordTemplate outgoing;
+  private final RecordTemplate template;
   private final @Nullable Long expectedOffset;
   private final String unit;
   private final OffsetReport offsets;
   private final AtomicReference<State> state = new AtomicReference<>(State.READING);
 
-  /**
-   * A null expected offset makes the append unconditional.
-   */
+  /** A null expected offset makes the append unconditional. */
   AtomicDelivery(
       Producer producer,
-      RecordTemplate outgoing,
+      RecordTemplate template,
       @Nullable Long expectedOffset,
       String unit,
       OffsetReport offsets) {
     this.producer = producer;
-    this.outgoing = outgoing;
+    this.template = template;
     this.expectedOffset = expectedOffset;
     this.unit = unit;
     this.offsets = offsets;
   }
 
-  /**
-   * Reads and appends the entire input, and returns the totals.
-   */
+  /** Reads and appends the entire input, and returns the totals. */
   AcknowledgementCounter deliver(RecordSource source) throws IOException {
-    AcknowledgementCounter done = new AcknowledgementCounter(outgoing.topic().partitionCount());
+    AcknowledgementCounter done = new AcknowledgementCounter(template.topic().partitionCount());
     List<InputRecord> input;
     int partition;
     try {
@@ -85,7 +80,7 @@ final class AtomicDelivery {
     if (!state.compareAndSet(State.READING, State.APPENDING)) {
       return done;
     }
-    RecordPosition first = append(new TopicPartition(outgoing.topic().name(), partition), input);
+    RecordPosition first = append(new TopicPartition(template.topic().name(), partition), input);
     for (int i = 0; i < input.size(); i++) {
       InputRecord record = input.get(i);
       RecordPosition position =
@@ -120,11 +115,11 @@ final class AtomicDelivery {
 
   private int partition(List<InputRecord> input) throws BadInputException {
     InputRecord first = input.getFirst();
-    Integer target = outgoing.target(first);
+    Integer target = template.target(first);
     byte[] key = first.key();
     boolean oneKey = key != null;
     for (InputRecord record : input) {
-      Integer other = outgoing.target(record);
+      Integer other = template.target(record);
       if (target == null ? other != null : !target.equals(other)) {
         throw new BadInputException(
             record.lineNumber(),
@@ -134,7 +129,7 @@ final class AtomicDelivery {
       }
       oneKey = oneKey && Arrays.equals(key, record.key());
     }
-    int count = outgoing.topic().partitionCount();
+    int count = template.topic().partitionCount();
     if (target != null || count == 1) {
       return target == null ? 0 : target;
     }
@@ -143,7 +138,7 @@ final class AtomicDelivery {
           ExitCode.USAGE,
           ("--atomic writes to one partition, but '%s' has %d: use -p, or give all records"
                   + " the same key")
-              .formatted(outgoing.topic().name(), count));
+              .formatted(template.topic().name(), count));
     }
     return Murmur2.partition(key, count);
   }
@@ -154,7 +149,7 @@ final class AtomicDelivery {
 
   private RecordPosition append(TopicPartition partition, List<InputRecord> input) {
     List<ProducerRecord> records =
-        input.stream().map(record -> outgoing.recordToSend(record, partition.partition())).toList();
+        input.stream().map(record -> template.recordToSend(record, partition.partition())).toList();
     try {
       return (expectedOffset == null
               ? producer.appendAtomically(partition, records)
@@ -199,7 +194,8 @@ final class AtomicDelivery {
   }
 
   /**
-   * Returns true if the append was prevented. Otherwise waits briefly for the append, whose outcome the delivering thread reports.
+   * Returns true if the append was prevented. Otherwise waits briefly for the append, whose outcome
+   * the delivering thread reports.
    */
   boolean interrupt() {
     if (state.compareAndSet(State.READING, State.INTERRUPTED)) {

@@ -13,11 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Prints the offset of each written record as one JSON object per line, in input order.
- * 
- * <p>A dedicated thread prints, so a slow reader of the report blocks the input only when {@link #OPEN_MAX} lines are queued. Only one thread may add records.
+ *
+ * <p>A dedicated thread prints, so a slow reader of the report blocks the input only when {@link
+ * #QUEUED_MAX} lines are queued. Only one thread may add records.
  */
 final class OffsetReport {
-  private static final int OPEN_MAX = 10_000;
+  private static final int QUEUED_MAX = 10_000;
 
   private record Line(long number, CompletableFuture<RecordPosition> position) {}
 
@@ -25,7 +26,7 @@ final class OffsetReport {
 
   // Only the printing thread writes to it. Null if no report was requested.
   private final @Nullable ByteSink out;
-  private final ArrayBlockingQueue<Line> lines = new ArrayBlockingQueue<>(OPEN_MAX);
+  private final ArrayBlockingQueue<Line> lines = new ArrayBlockingQueue<>(QUEUED_MAX);
   private final Thread thread = new Thread(this::print, "funes-report");
   private volatile boolean broken;
 
@@ -44,9 +45,7 @@ final class OffsetReport {
     return report;
   }
 
-  /**
-   * Queues the next record. Failed records are omitted because the command reports them.
-   */
+  /** Queues the next record. Failed records are omitted because the command reports them. */
   void add(long lineNumber, CompletableFuture<RecordPosition> position) {
     if (out != null) {
       put(new Line(lineNumber, position));
@@ -61,24 +60,20 @@ final class OffsetReport {
     }
   }
 
-  /**
-   * Waits until all lines are printed. Every send must have completed.
-   */
+  /** Waits until all lines are printed. Every send must have completed. */
   void close() {
     close(Duration.ofDays(365));
   }
 
-  /**
-   * Waits up to the timeout for the remaining lines to be printed.
-   */
-  void close(Duration most) {
+  /** Waits up to the timeout for the remaining lines to be printed. */
+  void close(Duration timeout) {
     if (out == null) {
       return;
     }
     long started = System.nanoTime();
     try {
-      if (lines.offer(END, most.toNanos(), TimeUnit.NANOSECONDS)) {
-        var _ = thread.join(most.minusNanos(System.nanoTime() - started));
+      if (lines.offer(END, timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+        var _ = thread.join(timeout.minusNanos(System.nanoTime() - started));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -64,9 +64,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 public final class ProduceCommand implements Callable<Integer> {
 
-  /**
-   * The values of {@code --report}.
-   */
+  /** The values of {@code --report}. */
   enum ReportFormat {
     JSON;
 
@@ -146,7 +144,7 @@ public final class ProduceCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    requireSense();
+    validateOptions();
     List<Header> recordHeaders = headers.parse(spec.commandLine());
     Compression codec = Compression.ofName(compression);
     try (RecordSource read = input.open(values, streams.in());
@@ -157,9 +155,9 @@ public final class ProduceCommand implements Callable<Integer> {
         TopicFinder.requirePartition(topic, info.partitionCount(), partition);
       }
       if (input.isTypedLines(values)) {
-        say("enter one record per line; press Ctrl-D to finish");
+        printMessage("enter one record per line; press Ctrl-D to finish");
       }
-      RecordTemplate outgoing = new RecordTemplate(info, partition, recordHeaders, timing);
+      RecordTemplate template = new RecordTemplate(info, partition, recordHeaders, timing);
       ClientConfig config =
           connection
               .config()
@@ -170,26 +168,26 @@ public final class ProduceCommand implements Callable<Integer> {
               .build();
       ProduceReport report = new ProduceReport(topic, input.file(), spec.commandLine().getErr());
       try (RecordSource source = encoding.apply(read, input, values, details, admin)) {
-        return write(config, source, outgoing, report);
+        return write(config, source, template, report);
       }
     }
   }
 
   private int write(
-      ClientConfig config, RecordSource source, RecordTemplate outgoing, ProduceReport report)
+      ClientConfig config, RecordSource source, RecordTemplate template, ProduceReport report)
       throws IOException {
     if (transaction.isRequested()) {
-      return deliverInTransaction(config, source, outgoing, report);
+      return deliverInTransaction(config, source, template, report);
     }
     Producer producer = Producer.open(config, connection.waiting());
     OffsetReport offsets =
         reportFormat == null ? OffsetReport.none() : OffsetReport.json(streams.out());
     return atomic || expectedOffset != null
-        ? deliverAtomically(producer, source, outgoing, report, offsets)
-        : deliver(producer, source, outgoing, report, offsets);
+        ? deliverAtomically(producer, source, template, report, offsets)
+        : deliver(producer, source, template, report, offsets);
   }
 
-  private void requireSense() {
+  private void validateOptions() {
     transaction.validate();
     timing.validate();
     if (transaction.isRequested() && (atomic || expectedOffset != null)) {
@@ -209,11 +207,11 @@ public final class ProduceCommand implements Callable<Integer> {
   private int deliver(
       Producer producer,
       RecordSource source,
-      RecordTemplate outgoing,
+      RecordTemplate template,
       ProduceReport report,
       OffsetReport offsets)
       throws IOException {
-    SourceSender delivery = new SourceSender(producer, outgoing, report, offsets);
+    SourceSender delivery = new SourceSender(producer, template, report, offsets);
     try (InterruptHandler interruption = InterruptHandler.listenUntil(delivery::interrupt)) {
       delivery.sendAll(source);
       delivery.finish();
@@ -232,12 +230,12 @@ public final class ProduceCommand implements Callable<Integer> {
   private int deliverAtomically(
       Producer producer,
       RecordSource source,
-      RecordTemplate outgoing,
+      RecordTemplate template,
       ProduceReport report,
       OffsetReport offsets)
       throws IOException {
     AtomicDelivery delivery =
-        new AtomicDelivery(producer, outgoing, expectedOffset, input.unit(values), offsets);
+        new AtomicDelivery(producer, template, expectedOffset, input.unit(values), offsets);
     try (producer;
         InterruptHandler _ =
             InterruptHandler.listenUntil(
@@ -257,14 +255,14 @@ public final class ProduceCommand implements Callable<Integer> {
   }
 
   private int deliverInTransaction(
-      ClientConfig config, RecordSource source, RecordTemplate outgoing, ProduceReport report)
+      ClientConfig config, RecordSource source, RecordTemplate template, ProduceReport report)
       throws IOException {
     try (HeldReport held = new HeldReport(reportFormat != null)) {
       TransactionalProducer producer =
           TransactionalProducer.open(
               config, transaction.chooseId(), transaction.timeout(), connection.waiting());
       TransactionDelivery delivery =
-          new TransactionDelivery(producer, outgoing, input.unit(values), report, held);
+          new TransactionDelivery(producer, template, input.unit(values), report, held);
       try (InterruptHandler interruption = InterruptHandler.listenUntil(delivery::interrupt)) {
         AcknowledgementCounter done = delivery.deliver(source, values.isEmpty());
         if (done == null) {
@@ -284,9 +282,7 @@ public final class ProduceCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /**
-   * Throws if the report failed. The error has the record count, so that scripts do not resend.
-   */
+  /** Throws if the report failed. The error has the record count, so that scripts do not resend. */
   private void requireReport(String written) {
     try {
       streams.out().check();
@@ -295,7 +291,7 @@ public final class ProduceCommand implements Callable<Integer> {
     }
   }
 
-  private void say(String words) {
+  private void printMessage(String words) {
     if (Terminal.onStandardError()) {
       spec.commandLine().getErr().println(words);
       spec.commandLine().getErr().flush();

@@ -7,9 +7,7 @@ import java.io.PrintWriter;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Prints the progress and the final summary of {@code produce}.
- */
+/** Prints the progress and the final summary of {@code produce}. */
 final class ProduceReport {
   private final String topic;
   private final @Nullable String file;
@@ -30,64 +28,59 @@ final class ProduceReport {
     }
   }
 
-  /**
-   * Prints the summary on a terminal only. Scripts use the exit code.
-   */
+  /** Prints the summary on a terminal only. Scripts use the exit code. */
   void done(AcknowledgementCounter done, long sentRecords) {
     progress.clear();
     if (Terminal.onStandardError()) {
-      say(progress.describe(done.records(), done.bytes()) + " acknowledged by the cluster");
-      sayUnacknowledged(done, sentRecords);
+      printMessage(
+          progress.describe(done.records(), done.bytes()) + " acknowledged by the cluster");
+      printUnacknowledged(done, sentRecords);
     }
   }
 
-  /**
-   * Prints the summary after Ctrl-C, even without a terminal.
-   */
+  /** Prints the summary after Ctrl-C, even without a terminal. */
   void interrupted(AcknowledgementCounter done, long sentRecords, long lastLine) {
     progress.clear();
-    say("interrupted: " + progress.describe(done.records(), done.bytes()) + " acknowledged");
+    printMessage(
+        "interrupted: " + progress.describe(done.records(), done.bytes()) + " acknowledged");
     if (!done.lastOffsets().isEmpty()) {
-      say(
+      printMessage(
           "last offset by partition: "
               + done.lastOffsets().entrySet().stream()
                   .map(entry -> entry.getKey() + "=" + entry.getValue())
                   .collect(Collectors.joining(" ")));
     }
-    sayUnacknowledged(done, sentRecords);
+    printUnacknowledged(done, sentRecords);
     long nextLine = lastLine + 1;
     String input = file == null || file.equals("-") ? "" : " " + file;
-    say(
+    printMessage(
         input.isEmpty()
             ? "to resume, start at line " + nextLine + " of the input"
             : "to resume: tail -n +" + nextLine + input + " | funes produce " + topic + " ...");
   }
 
-  /**
-   * Reports that Ctrl-C cancelled an atomic write before the end of the input.
-   */
+  /** Reports that Ctrl-C cancelled an atomic write before the end of the input. */
   void nothing() {
-    say("interrupted: nothing was written, because an atomic write needs the complete input");
+    printMessage(
+        "interrupted: nothing was written, because an atomic write needs the complete input");
   }
 
-  /**
-   * Prints the summary of a committed transaction, on a terminal or after Ctrl-C.
-   */
+  /** Prints the summary of a committed transaction, on a terminal or after Ctrl-C. */
   void committed(AcknowledgementCounter done, boolean interrupted) {
     progress.clear();
     if (interrupted || Terminal.onStandardError()) {
-      say(progress.describe(done.records(), done.bytes()) + " committed");
+      printMessage(progress.describe(done.records(), done.bytes()) + " committed");
     }
   }
 
   void aborted() {
     progress.clear();
-    say("interrupted: the transaction was aborted, and nothing was committed");
+    printMessage("interrupted: the transaction was aborted, and nothing was committed");
   }
 
   void interruptedWhileEnding(String transactionalId) {
     progress.clear();
-    say(
+    printMessage(
         "interrupted: the transaction is already ending; if no result follows, check with: funes transaction describe "
             + Hints.quoted(transactionalId));
   }
@@ -96,14 +89,15 @@ final class ProduceReport {
     progress.clear();
   }
 
-  private void sayUnacknowledged(AcknowledgementCounter done, long sentRecords) {
+  private void printUnacknowledged(AcknowledgementCounter done, long sentRecords) {
     long open = sentRecords - done.records();
     if (open > 0) {
-      say(open + " records were sent but not acknowledged; they may or may not have been written");
+      printMessage(
+          open + " records were sent but not acknowledged; they may or may not have been written");
     }
   }
 
-  private void say(String words) {
+  private void printMessage(String words) {
     err.println(words);
     err.flush();
   }

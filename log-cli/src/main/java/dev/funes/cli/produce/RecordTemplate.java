@@ -11,15 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts input records to producer records. Command-line options take precedence.
+ *
  * @param partition overrides the record's partition unless null
  * @param headers appended to the record's headers
  */
 record RecordTemplate(
     TopicInfo topic, @Nullable Integer partition, List<Header> headers, TimingOptions timing) {
 
-  /**
-   * Returns the record's target partition, or null if none is specified.
-   */
+  /** Returns the record's target partition, or null if none is specified. */
   @Nullable Integer target(InputRecord record) throws BadInputException {
     Integer target = partition == null ? record.partition() : partition;
     if (target != null && target >= topic.partitionCount()) {
@@ -52,9 +51,7 @@ record RecordTemplate(
     return all;
   }
 
-  /**
-   * Returns the combined size of the key and value.
-   */
+  /** Returns the combined size of the key and value. */
   static int bytes(InputRecord record) {
     return length(record.key()) + length(record.value());
   }

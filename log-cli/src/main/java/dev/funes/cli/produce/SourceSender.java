@@ -20,15 +20,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the records of a source and ensures that each is acknowledged or reported as failed.
- * 
- * <p>One thread sends. Another calls {@link #interrupt}, possibly while the sender is blocked in an uninterruptible read. The sender therefore locks per record, and the thread that sets {@link #finished} first closes the producer and prints the summary.
+ *
+ * <p>One thread sends. Another calls {@link #interrupt}, possibly while the sender is blocked in an
+ * uninterruptible read. The sender therefore locks per record, and the thread that sets {@link
+ * #finished} first closes the producer and prints the summary.
  */
 final class SourceSender {
   private static final Duration INTERRUPTED_CLOSE = Duration.ofSeconds(8);
   private static final Duration INTERRUPTED_REPORT = Duration.ofSeconds(5);
 
   private final Producer producer;
-  private final RecordTemplate outgoing;
+  private final RecordTemplate template;
   private final ProduceReport report;
   private final OffsetReport offsets;
   private final AcknowledgementCounter acknowledgements;
@@ -41,17 +43,15 @@ final class SourceSender {
   private @Nullable IOException inputFailure;
 
   SourceSender(
-      Producer producer, RecordTemplate outgoing, ProduceReport report, OffsetReport offsets) {
+      Producer producer, RecordTemplate template, ProduceReport report, OffsetReport offsets) {
     this.producer = producer;
-    this.outgoing = outgoing;
+    this.template = template;
     this.report = report;
     this.offsets = offsets;
-    this.acknowledgements = new AcknowledgementCounter(outgoing.topic().partitionCount());
+    this.acknowledgements = new AcknowledgementCounter(template.topic().partitionCount());
   }
 
-  /**
-   * Sends until the source ends, a record fails or the command is interrupted.
-   */
+  /** Sends until the source ends, a record fails or the command is interrupted. */
   void sendAll(RecordSource source) {
     try {
       InputRecord record = source.next();
@@ -66,7 +66,7 @@ final class SourceSender {
   }
 
   private boolean send(InputRecord record) throws BadInputException {
-    ProducerRecord sent = outgoing.recordToSend(record, outgoing.target(record));
+    ProducerRecord sent = template.recordToSend(record, template.target(record));
     long line = record.lineNumber();
     CompletableFuture<RecordPosition> future;
     sending.lock();
@@ -89,9 +89,7 @@ final class SourceSender {
     return true;
   }
 
-  /**
-   * Waits for all acknowledgements and prints the summary.
-   */
+  /** Waits for all acknowledgements and prints the summary. */
   void finish() {
     if (finished.compareAndSet(false, true)) {
       producer.close();
@@ -101,7 +99,8 @@ final class SourceSender {
   }
 
   /**
-   * Stops sending, waits briefly for in-flight records and prints how to resume. Returns false if the sender is already finishing, in which case the caller should wait for it.
+   * Stops sending, waits briefly for in-flight records and prints how to resume. Returns false if
+   * the sender is already finishing, in which case the caller should wait for it.
    */
   boolean interrupt() {
     boolean locked = false;
@@ -129,9 +128,7 @@ final class SourceSender {
     return acknowledgements.written();
   }
 
-  /**
-   * Returns the failure, or null if all records were delivered. The unit is "line" or "value".
-   */
+  /** Returns the failure, or null if all records were delivered. The unit is "line" or "value". */
   @Nullable CommandFailure failure(String unit) {
     AcknowledgementCounter.Failed failed = acknowledgements.firstFailure();
     if (failed != null) {

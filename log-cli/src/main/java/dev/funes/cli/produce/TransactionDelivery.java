@@ -36,7 +36,7 @@ final class TransactionDelivery {
 
   private final TransactionalProducer producer;
   private final Transaction transaction;
-  private final RecordTemplate outgoing;
+  private final RecordTemplate template;
   private final String unit;
   private final ProduceReport report;
   private final HeldReport held;
@@ -46,17 +46,17 @@ final class TransactionDelivery {
 
   TransactionDelivery(
       TransactionalProducer producer,
-      RecordTemplate outgoing,
+      RecordTemplate template,
       String unit,
       ProduceReport report,
       HeldReport held) {
     this.producer = producer;
     this.transaction = producer.begin();
-    this.outgoing = outgoing;
+    this.template = template;
     this.unit = unit;
     this.report = report;
     this.held = held;
-    this.acknowledgements = new AcknowledgementCounter(outgoing.topic().partitionCount());
+    this.acknowledgements = new AcknowledgementCounter(template.topic().partitionCount());
   }
 
   /**
@@ -113,7 +113,7 @@ final class TransactionDelivery {
     long line = record.lineNumber();
     int bytes = RecordTemplate.bytes(record);
     CompletableFuture<RecordPosition> sent =
-        transaction.send(outgoing.recordToSend(record, outgoing.target(record)));
+        transaction.send(template.recordToSend(record, template.target(record)));
     var _ =
         sent.whenComplete(
             (position, failure) -> {

@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Derives the default id of a copy deterministically from its arguments.
- */
+/** Derives the default id of a copy deterministically from its arguments. */
 final class CopyId {
   private static final int BYTES = 8;
 

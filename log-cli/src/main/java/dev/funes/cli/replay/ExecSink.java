@@ -8,7 +8,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * Runs a shell command for each record in turn, with the value on its standard input, and forwards its output.
+ * Runs a shell command for each record in turn, with the value on its standard input, and forwards
+ * its output.
  */
 record ExecSink(String command, OutputStream out) implements RecordSink {
   @Override

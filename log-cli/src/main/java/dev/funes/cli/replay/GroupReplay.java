@@ -29,23 +29,20 @@ import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Replays a range to a consumer group: resets its offsets to the start of the range and waits until the members have committed up to the end.
+ * Replays a range to a consumer group: resets its offsets to the start of the range and waits until
+ * the members have committed up to the end.
  */
 record GroupReplay(
     CommandSpec spec, Admin admin, String group, ReplayRange range, WaitMessages waiting) {
   private static final long POLL_NANOS = Duration.ofMillis(300).toNanos();
-  private static final int LOOKS_A_DESCRIPTION = 10;
+  private static final int POLLS_PER_OWNER_CHECK = 10;
 
-  /**
-   * Consecutive checks without an owner before failing: about 15 s, to allow for a rebalance.
-   */
-  private static final int UNREAD_MAX = 5;
+  /** Consecutive checks without an owner before failing: about 15 s, to allow for a rebalance. */
+  private static final int UNOWNED_CHECKS_MAX = 5;
 
   private static final String ERASE_LINE = "\r\u001b[K";
 
-  /**
-   * Returns false if Ctrl-C ended the wait before the group had read the range.
-   */
+  /** Returns false if Ctrl-C ended the wait before the group had read the range. */
   boolean run(boolean dryRun) {
     // This also checks that the group exists, because a reset would create it.
     boolean hasMembers = !admin.describeGroup(group).members().isEmpty();
@@ -76,11 +73,11 @@ record GroupReplay(
         WaitReason wait = WaitReason.open(waiting)) {
       long all = distance(range.from());
       long left = distance(position());
-      int unread = 0;
-      for (int looks = 1; left > 0 && !interruption.isRequested(); looks++) {
-        if (looks % LOOKS_A_DESCRIPTION == 0) {
-          unread = isRead() ? 0 : unread + 1;
-          if (unread == UNREAD_MAX) {
+      int unownedChecks = 0;
+      for (int polls = 1; left > 0 && !interruption.isRequested(); polls++) {
+        if (polls % POLLS_PER_OWNER_CHECK == 0) {
+          unownedChecks = hasOwnedBacklog() ? 0 : unownedChecks + 1;
+          if (unownedChecks == UNOWNED_CHECKS_MAX) {
             throw new CommandFailure(
                 ExitCode.FAILED,
                 "%s records of the range are left, but no member of '%s' is assigned their partitions"
@@ -117,10 +114,8 @@ record GroupReplay(
     }
   }
 
-  /**
-   * True if a member owns a partition that still has records to replay.
-   */
-  private boolean isRead() {
+  /** True if a member owns a partition that still has records to replay. */
+  private boolean hasOwnedBacklog() {
     Cut now = position();
     return admin.describeGroup(group).partitions().stream()
         .filter(partition -> !partition.memberId().isEmpty())
@@ -131,20 +126,20 @@ record GroupReplay(
             });
   }
 
-  private Map<TopicPartition, Long> stored() {
+  private Map<TopicPartition, Long> committed() {
     TreeSet<String> topics = new TreeSet<>();
     range.from().offsets().keySet().forEach(partition -> topics.add(partition.topic()));
-    Map<TopicPartition, Long> stored = new TreeMap<>();
+    Map<TopicPartition, Long> committed = new TreeMap<>();
     for (CommittedOffset offset : admin.committedOffsets(group, topics)) {
-      stored.put(offset.partition(), offset.offset());
+      committed.put(offset.partition(), offset.offset());
     }
-    return stored;
+    return committed;
   }
 
   private Cut position() {
-    Map<TopicPartition, Long> stored = stored();
+    Map<TopicPartition, Long> committed = committed();
     TreeMap<TopicPartition, Long> position = new TreeMap<>(range.from().offsets());
-    position.replaceAll((partition, from) -> stored.getOrDefault(partition, from));
+    position.replaceAll((partition, from) -> committed.getOrDefault(partition, from));
     return new Cut(position);
   }
 

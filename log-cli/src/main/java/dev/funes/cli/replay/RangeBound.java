@@ -25,16 +25,12 @@ import java.util.stream.Stream;
 record RangeBound(String option, String text, InstantSource clock) {
   static final String LANGUAGE = PositionArgument.LANGUAGE + ", or TOPIC/PARTITION=OFFSET,...";
 
-  /**
-   * True if the text lists an offset for each partition.
-   */
+  /** True if the text lists an offset for each partition. */
   boolean isExplicit() {
     return text.indexOf('=') >= 0;
   }
 
-  /**
-   * Throws IllegalArgumentException for invalid syntax, without contacting the cluster.
-   */
+  /** Throws IllegalArgumentException for invalid syntax, without contacting the cluster. */
   void check() {
     if (isExplicit()) {
       var _ = parts();
@@ -53,9 +49,7 @@ record RangeBound(String option, String text, InstantSource clock) {
     return OptionValues.parse(option, text, typed -> PositionArgument.parse(typed, clock));
   }
 
-  /**
-   * True if the position is a duration before now or a count before the log end.
-   */
+  /** True if the position is a duration before now or a count before the log end. */
   boolean isRelative() {
     return (text.startsWith("@") && TimeFormat.isRelative(text.substring(1)))
         || (!isExplicit() && place() instanceof PositionArgument.BeforeEnd);
@@ -116,18 +110,14 @@ record RangeBound(String option, String text, InstantSource clock) {
     return new Cut(offsets);
   }
 
-  /**
-   * Formats a cut in the syntax that this class parses.
-   */
+  /** Formats a cut in the syntax that this class parses. */
   static String print(Cut cut) {
     return cut.offsets().entrySet().stream()
         .map(entry -> PartitionName.print(entry.getKey()) + "=" + entry.getValue())
         .collect(Collectors.joining(","));
   }
 
-  /**
-   * Restricts both cuts to their common partitions, and raises each end to at least its start.
-   */
+  /** Restricts both cuts to their common partitions, and raises each end to at least its start. */
   static Map.Entry<Cut, Cut> common(Cut from, Cut to) {
     SortedMap<TopicPartition, Long> begin = new TreeMap<>(from.offsets());
     begin.keySet().retainAll(to.offsets().keySet());

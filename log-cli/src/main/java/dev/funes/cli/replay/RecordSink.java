@@ -3,9 +3,7 @@ package dev.funes.cli.replay;
 import dev.funes.client.ConsumedRecord;
 import java.io.IOException;
 
-/**
- * The destination of replayed records. Not thread-safe.
- */
+/** The destination of replayed records. Not thread-safe. */
 interface RecordSink {
   void accept(ConsumedRecord record) throws IOException;
 
@@ -14,8 +12,6 @@ interface RecordSink {
     return accepted;
   }
 
-  /**
-   * Blocks until all accepted records are delivered.
-   */
+  /** Blocks until all accepted records are delivered. */
   void flush() throws IOException;
 }

@@ -183,7 +183,7 @@ public final class ReplayCommand implements Callable<Integer> {
     RangeBound end = new RangeBound("--to", to, clock);
     begin.check();
     end.check();
-    requireFit(where, begin, end);
+    validateOptions(where, begin, end);
     ReplaySpeed pace = OptionValues.parse("--speed", speed, ReplaySpeed::parse);
     RecordFormat recordFormat = RecordFormat.parse(format);
     Filter stop = until();
@@ -210,7 +210,7 @@ public final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  private void requireFit(Target where, RangeBound begin, RangeBound end) {
+  private void validateOptions(Target where, RangeBound begin, RangeBound end) {
     if (where.group == null && apply.isGiven()) {
       throw new CommandFailure(ExitCode.USAGE, "--dry-run and --yes require --group");
     }
@@ -225,8 +225,8 @@ public final class ReplayCommand implements Callable<Integer> {
         throw new CommandFailure(
             ExitCode.USAGE, "--into: '" + where.into + "' is one of the replayed topics");
       }
-      requireFixed(begin);
-      requireFixed(end);
+      requireAbsolute(begin);
+      requireAbsolute(end);
     }
     if (where.group != null && (step || until != null || !filter.expression().isEmpty())) {
       throw new CommandFailure(
@@ -236,10 +236,8 @@ public final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  /**
-   * Rejects a relative position, because a resumed copy must select the same records.
-   */
-  private static void requireFixed(RangeBound text) {
+  /** Rejects a relative position, because a resumed copy must select the same records. */
+  private static void requireAbsolute(RangeBound text) {
     if (text.isRelative()) {
       String fixed =
           text.place() instanceof PositionArgument.AtTime(long millis)

@@ -25,11 +25,9 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Delivers the records of a replay to a sink at the requested speed.
- */
+/** Delivers the records of a replay to a sink at the requested speed. */
 final class ReplayRun {
-  private static final long NAP_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long SLEEP_NANOS_MAX = Duration.ofMillis(100).toNanos();
   private static final Duration SHOWN_GAP = Duration.ofSeconds(2);
   private static final String ERASE_LINE = "\r\u001b[K";
 
@@ -67,9 +65,7 @@ final class ReplayRun {
     this.progress = new ProgressLine(err);
   }
 
-  /**
-   * Runs until the range ends, {@code --until} matches a record, or the user stops it.
-   */
+  /** Runs until the range ends, {@code --until} matches a record, or the user stops it. */
   void run(InterruptHandler interruption, WaitMessages waiting) throws IOException {
     try (WaitReason wait = WaitReason.open(waiting)) {
       run(interruption, wait);
@@ -88,7 +84,7 @@ final class ReplayRun {
       ConsumedRecord record = replay.next();
       current = record;
       await(record, interruption, wait);
-      if (interruption.isRequested() || !isWanted()) {
+      if (interruption.isRequested() || !confirmStep()) {
         break;
       }
       sink.accept(record);
@@ -107,9 +103,7 @@ final class ReplayRun {
     sink.flush();
   }
 
-  /**
-   * Returns the position to resume from: the first records that the sink has not accepted.
-   */
+  /** Returns the position to resume from: the first records that the sink has not accepted. */
   Cut position() {
     SortedMap<TopicPartition, Long> offsets = new TreeMap<>(replay.position().offsets());
     if (current != null) {
@@ -156,7 +150,7 @@ final class ReplayRun {
                 + TimeFormat.printTimestamp(content.timestampMillis()));
         err.flush();
       }
-      LockSupport.parkNanos(Math.min(left, NAP_NANOS));
+      LockSupport.parkNanos(Math.min(left, SLEEP_NANOS_MAX));
       left = due - System.nanoTime();
     }
     wait.over();
@@ -166,10 +160,8 @@ final class ReplayRun {
     }
   }
 
-  /**
-   * With {@code --step}, prompts the user and returns whether to continue.
-   */
-  private boolean isWanted() throws IOException {
+  /** With {@code --step}, prompts the user and returns whether to continue. */
+  private boolean confirmStep() throws IOException {
     if (steps == null) {
       return true;
     }

@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 
 /**
  * The speed of a replay relative to the record timestamps.
+ *
  * @param factor 1 for the original rate, or infinity for no delay
  */
 record ReplaySpeed(double factor) {
@@ -26,9 +27,7 @@ record ReplaySpeed(double factor) {
         "'" + text + "' is not a speed: use max, or a multiple such as 1x, 10x or 0.5x");
   }
 
-  /**
-   * Returns the delay from the first record to one with this timestamp. It is never negative.
-   */
+  /** Returns the delay from the first record to one with this timestamp. It is never negative. */
   Duration after(long firstMillis, long timestampMillis) {
     return Double.isInfinite(factor)
         ? Duration.ZERO

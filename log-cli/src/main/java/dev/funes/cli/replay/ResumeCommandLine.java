@@ -7,13 +7,9 @@ import java.util.Iterator;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
-/**
- * Builds the command line that resumes a replay.
- */
+/** Builds the command line that resumes a replay. */
 record ResumeCommandLine(CommandSpec spec) {
-  /**
-   * Returns the original command with {@code --from} set to the cut.
-   */
+  /** Returns the original command with {@code --from} set to the cut. */
   String from(Cut cut) {
     List<String> words = new ArrayList<>(List.of("funes"));
     Iterator<String> typed = spec.root().commandLine().getParseResult().originalArgs().iterator();

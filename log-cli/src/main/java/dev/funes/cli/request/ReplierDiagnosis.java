@@ -9,15 +9,11 @@ import dev.funes.client.Replier;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Explains a request timeout from the committed offsets of the topic's repliers.
- */
+/** Explains a request timeout from the committed offsets of the topic's repliers. */
 final class ReplierDiagnosis {
   private ReplierDiagnosis() {}
 
-  /**
-   * Returns a suffix for the timeout message, or an empty string.
-   */
+  /** Returns a suffix for the timeout message, or an empty string. */
   static String describe(
       ConnectionOptions connection, String topic, @Nullable RecordPosition request) {
     if (request == null) {
@@ -25,12 +21,12 @@ final class ReplierDiagnosis {
     }
     String group = Replier.defaultGroup(topic);
     try (Admin admin = connection.admin()) {
-      for (CommittedOffset stored : admin.committedOffsets(group, List.of(topic))) {
-        if (stored.partition().partition() == request.partition()) {
-          return stored.offset() > request.offset()
+      for (CommittedOffset committed : admin.committedOffsets(group, List.of(topic))) {
+        if (committed.partition().partition() == request.partition()) {
+          return committed.offset() > request.offset()
               ? "; group " + group + " has read the request"
               : "; group %s has only committed offset %d and has not finished processing the request"
-                  .formatted(group, stored.offset());
+                  .formatted(group, committed.offset());
         }
       }
       return "; group "

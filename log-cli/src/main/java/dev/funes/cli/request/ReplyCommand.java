@@ -93,7 +93,8 @@ public final class ReplyCommand implements Callable<Integer> {
     String name = group == null ? Replier.defaultGroup(topic) : group;
     PrintWriter err = spec.commandLine().getErr();
     if (Terminal.onStandardError()) {
-      say(err, "handling requests as a member of group " + name + "; press Ctrl-C to stop");
+      printMessage(
+          err, "handling requests as a member of group " + name + "; press Ctrl-C to stop");
     }
     ShellHandler handler = new ShellHandler(command, execTimeout);
     try (Replier replier =
@@ -113,26 +114,24 @@ public final class ReplyCommand implements Callable<Integer> {
                 })) {
       long answered = replier.run(count == null ? Long.MAX_VALUE : count);
       if (interruption.isRequested()) {
-        say(err, "interrupted: " + answered + " requests handled");
+        printMessage(err, "interrupted: " + answered + " requests handled");
         return InterruptHandler.EXIT_CODE;
       }
     }
     return ExitCode.OK;
   }
 
-  private static void say(PrintWriter err, String words) {
+  private static void printMessage(PrintWriter err, String words) {
     err.println(words);
     err.flush();
   }
 
-  /**
-   * Prints a warning for each failed or skipped request.
-   */
+  /** Prints a warning for each failed or skipped request. */
   private record ErrorLines(PrintWriter err) implements ReplierListener {
     @Override
     public void answered(Request request, @Nullable Exception failure) {
       if (failure != null) {
-        say(
+        printMessage(
             err,
             "warning: "
                 + place(request.consumed())
@@ -143,7 +142,7 @@ public final class ReplyCommand implements Callable<Integer> {
 
     @Override
     public void skipped(ConsumedRecord consumed, String why) {
-      say(err, "warning: " + place(consumed) + " was skipped: " + why);
+      printMessage(err, "warning: " + place(consumed) + " was skipped: " + why);
     }
 
     private static String place(ConsumedRecord consumed) {

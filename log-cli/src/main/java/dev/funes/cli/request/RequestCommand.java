@@ -62,10 +62,8 @@ import picocli.CommandLine.Spec;
 public final class RequestCommand implements Callable<Integer> {
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
-  /**
-   * Headers that users cannot set, because --await would then not find the reply.
-   */
-  private static final Set<String> OURS =
+  /** Headers that users cannot set, because --await would then not find the reply. */
+  private static final Set<String> RESERVED_HEADERS =
       Set.of(RequestHeaders.CORRELATION_ID, RequestHeaders.REPLY_TOPIC);
 
   private final StandardStreams streams;
@@ -127,7 +125,7 @@ public final class RequestCommand implements Callable<Integer> {
     String id = awaited == null ? Requester.newCorrelationId() : awaited;
     Duration timeout = connection.timeout(DEFAULT_TIMEOUT);
     try (Requester requester = Requester.open(connection.config().build(), connection.waiting());
-        InterruptHandler interruption = InterruptHandler.listenUntil(() -> sayHowToGoOn(id))) {
+        InterruptHandler interruption = InterruptHandler.listenUntil(() -> printResumeHint(id))) {
       CompletableFuture<Reply> reply =
           awaited == null ? send(requester, id, timeout) : requester.await(topic, id, timeout);
       Reply answer;
@@ -152,7 +150,7 @@ public final class RequestCommand implements Callable<Integer> {
     byte[] value = body == null ? readBody() : TypedBytes.encode(body);
     List<Header> all = new ArrayList<>(headers.parse(spec.commandLine()));
     for (Header header : all) {
-      if (OURS.contains(header.name())) {
+      if (RESERVED_HEADERS.contains(header.name())) {
         throw new ParameterException(
             spec.commandLine(), "-H: " + header.name() + " is reserved; the command sets it");
       }
@@ -164,7 +162,7 @@ public final class RequestCommand implements Callable<Integer> {
 
   private byte[] readBody() throws IOException {
     if (Terminal.onStandardInput()) {
-      say("enter the request body; press Ctrl-D to finish");
+      printMessage("enter the request body; press Ctrl-D to finish");
     }
     try {
       // The client rejects a value that is over the limit.
@@ -206,17 +204,15 @@ public final class RequestCommand implements Callable<Integer> {
         timedOut);
   }
 
-  /**
-   * Prints how to get the reply after Ctrl-C, even without a terminal.
-   */
-  private boolean sayHowToGoOn(String id) {
+  /** Prints how to get the reply after Ctrl-C, even without a terminal. */
+  private boolean printResumeHint(String id) {
     PrintWriter err = spec.commandLine().getErr();
     err.println("interrupted; to get the reply: funes request " + topic + " --await " + id);
     err.flush();
     return true;
   }
 
-  private void say(String words) {
+  private void printMessage(String words) {
     if (Terminal.onStandardError()) {
       spec.commandLine().getErr().println(words);
       spec.commandLine().getErr().flush();

@@ -14,9 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Replies to each request with the output of a shell command.
- */
+/** Replies to each request with the output of a shell command. */
 final class ShellHandler implements RequestHandler {
   private static final int ERROR_BYTES_MAX = 4 << 10;
 
@@ -30,9 +28,7 @@ final class ShellHandler implements RequestHandler {
     this.timeout = timeout;
   }
 
-  /**
-   * Kills the running command. Its request gets no reply.
-   */
+  /** Kills the running command. Its request gets no reply. */
   void stop() {
     stopped = true;
     Process process = running;
@@ -41,9 +37,7 @@ final class ShellHandler implements RequestHandler {
     }
   }
 
-  /**
-   * A command failure whose message is sent to the requester.
-   */
+  /** A command failure whose message is sent to the requester. */
   private static final class CommandException extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -116,7 +110,8 @@ final class ShellHandler implements RequestHandler {
   }
 
   /**
-   * Keeps the first {@code bytesMax} bytes. Reading stops there for standard output, while standard error is drained to its end.
+   * Keeps the first {@code bytesMax} bytes. Reading stops there for standard output, while standard
+   * error is drained to its end.
    */
   private static FutureTask<byte[]> read(InputStream in, int bytesMax) {
     FutureTask<byte[]> task =

@@ -20,9 +20,7 @@ final class LocalRetentionOptions {
           "Like --local-retention, for the size of each partition, such as 10GiB or unbounded. Default for a new topic: unbounded.")
   private @Nullable String size;
 
-  /**
-   * Returns the given limits. Omitted ones stay unset.
-   */
+  /** Returns the given limits. Omitted ones stay unset. */
   LocalRetention given() {
     LocalRetention local = LocalRetention.DEFAULTS;
     if (time != null) {

@@ -49,9 +49,7 @@ final class TopicSettingOptions {
               + " --retention. Default for a new topic: 7d.")
   private @Nullable String segmentAge;
 
-  /**
-   * Returns the given settings. Omitted ones stay unset.
-   */
+  /** Returns the given settings. Omitted ones stay unset. */
   TopicSettings settings() {
     return new TopicSettings(
         retention == null ? null : Long.valueOf(millisOrForever("--retention", retention)),
@@ -87,9 +85,7 @@ final class TopicSettingOptions {
     return OptionValues.parse(option, text, TimeFormat::parseDuration).toMillis();
   }
 
-  /**
-   * Formats the settings with the names of their options.
-   */
+  /** Formats the settings with the names of their options. */
   static String describe(TopicSettings settings) {
     return "retention %s, retention-bytes %s, segment-bytes %s, segment-age %s"
         .formatted(

@@ -77,7 +77,7 @@ class ClusterJsonTest {
   }
 
   @Test
-  void aCopyThatIsUnderWayTellsItsSourceAndHowFarItIs() throws IOException {
+  void aRunningCopyReportsItsSourceAndProgress() throws IOException {
     JsonNode replica = replica(described(COPYING));
 
     assertThat(replica.get("copyingFrom").asInt()).isEqualTo(1);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class ConsoleTest {
   @Test
-  void suggestsWhatIsNearAndNothingElse() {
+  void suggestsOnlySimilarNames() {
     List<String> known = List.of("orders", "payments", "audit");
 
     assertThat(Suggestions.closest("order", known)).isEqualTo("orders");

@@ -18,9 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Checks that JSON output parses back to the same bytes.
- */
+/** Checks that JSON output parses back to the same bytes. */
 class JsonRoundTripTest {
   private static final int RECORDS = 2_000;
 

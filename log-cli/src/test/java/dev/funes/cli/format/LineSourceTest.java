@@ -38,7 +38,7 @@ class LineSourceTest {
   }
 
   @Test
-  void aLineIsWhatStandsBeforeANewline() throws IOException {
+  void splitsAtNewlines() throws IOException {
     assertThat(lines("")).isEmpty();
     assertThat(lines("\n")).containsExactly("");
     assertThat(lines("a\n\nb")).containsExactly("a", "", "b");
@@ -47,7 +47,7 @@ class LineSourceTest {
   }
 
   @Test
-  void linesComeOutWholeHoweverTheyComeIn() throws IOException {
+  void reassemblesLinesAcrossReads() throws IOException {
     long seed = Long.getLong("funes.seed", System.nanoTime());
     Random random = new Random(seed);
     List<String> written = new ArrayList<>();
@@ -70,7 +70,7 @@ class LineSourceTest {
   }
 
   @Test
-  void refusesALineThatCannotBeARecordAndNamesIt() throws IOException {
+  void rejectsAnOversizedLineWithItsNumber() throws IOException {
     byte[] tooLong = new byte[LineSource.LINE_BYTES_MAX * 2];
     Arrays.fill(tooLong, (byte) 'x');
     tooLong[1] = '\n';
@@ -112,7 +112,7 @@ class LineSourceTest {
   }
 
   @Test
-  void refusesAnEmptySeparator() {
+  void rejectsAnEmptySeparator() {
     assertThatThrownBy(
             () -> new LineSource(InputStream.nullInputStream(), new byte[0], LineEnds.KEEP_CR))
         .isInstanceOf(IllegalArgumentException.class)

@@ -18,7 +18,7 @@ class PositionArgumentTest {
   }
 
   @Test
-  void readsEveryFormOfThePlaceLanguage() {
+  void parsesEveryPositionSyntax() {
     assertThat(parse("start")).isEqualTo(new PositionArgument.Start());
     assertThat(parse("end")).isEqualTo(new PositionArgument.End());
     assertThat(parse("0")).isEqualTo(new PositionArgument.At(0));

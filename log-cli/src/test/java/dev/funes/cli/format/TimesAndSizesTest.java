@@ -28,7 +28,7 @@ class TimesAndSizesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "1", "h", "1y", "1h ", "-1h", "1,5h", "99999999999999999d"})
-  void refusesWhatIsNoDuration(String text) {
+  void rejectsInvalidDurations(String text) {
     assertThatThrownBy(() -> TimeFormat.parseDuration(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("'" + text + "'");
@@ -44,7 +44,7 @@ class TimesAndSizesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "KiB", "1XB", "-1", "1,5MiB", "99999999999TiB"})
-  void refusesWhatIsNoSize(String text) {
+  void rejectsInvalidSizes(String text) {
     assertThatThrownBy(() -> SizeFormat.parse(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("'" + text + "'");

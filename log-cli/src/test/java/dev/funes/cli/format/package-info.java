@@ -1,6 +1,4 @@
-/**
- * Tests of input parsing and output formatting.
- */
+/** Tests of input parsing and output formatting. */
 @NullMarked
 package dev.funes.cli.format;
 

@@ -34,7 +34,7 @@ class ApplyOptionsTest {
   }
 
   @Test
-  void theCommandToTypeNextDoesWhatWasShown() {
+  void theSuggestedCommandMatchesTheDryRun() {
     assertThat(again(Map.of("@-1h", "@2026-01-31T12:00:00Z"), "--to", "@-1h", "--dry-run"))
         .isEqualTo("funes offsets reset g --to @2026-01-31T12:00:00Z --yes");
     assertThat(again(Map.of("--by-duration", "--to", "1h", "@0"), "--by-duration=1h"))
@@ -52,6 +52,6 @@ class ApplyOptionsTest {
             args,
             new StandardStreams(InputStream.nullInputStream(), OutputStream.nullOutputStream()));
     line.parseArgs(args);
-    return TypedAgain.withYes(line.getCommandSpec(), replaced);
+    return ApplyCommandLine.withYes(line.getCommandSpec(), replaced);
   }
 }

@@ -49,7 +49,7 @@ class BaselineRunTest {
   }
 
   @Test
-  void showsWhatBothRunsHaveAndWhatWasAskedForDifferently() throws IOException {
+  void showsCommonFiguresAndChangedSettings() throws IOException {
     StringWriter out = new StringWriter();
 
     BaselineRun.read(file(EARLIER), "produce")
@@ -85,7 +85,7 @@ class BaselineRunTest {
   }
 
   @Test
-  void refusesWhatIsNoEarlierRunOfTheSame() throws IOException {
+  void rejectsAnInvalidBaseline() throws IOException {
     assertThatThrownBy(() -> BaselineRun.read(file("{\"scenario\":"), "produce"))
         .isInstanceOf(CommandFailure.class)
         .hasMessageContaining("is not the output of 'funes perf -f json'");

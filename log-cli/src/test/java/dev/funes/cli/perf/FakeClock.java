@@ -1,15 +1,11 @@
 package dev.funes.cli.perf;
 
-/**
- * A clock that advances only on a wait or an explicit call. Not thread-safe.
- */
+/** A clock that advances only on a wait or an explicit call. Not thread-safe. */
 final class FakeClock implements PerfClock {
   private final long oversleepNanos;
   private long nowNanos;
 
-  /**
-   * Every wait overshoots by {@code oversleepNanos}.
-   */
+  /** Every wait overshoots by {@code oversleepNanos}. */
   FakeClock(long nowNanos, long oversleepNanos) {
     this.nowNanos = nowNanos;
     this.oversleepNanos = oversleepNanos;

@@ -93,7 +93,7 @@ class PayloadGeneratorTest {
   }
 
   @Test
-  void anEmptyFileIsRefused() throws IOException {
+  void rejectsAnEmptyFile() throws IOException {
     Path file = Files.createFile(directory.resolve("empty"));
 
     assertThatThrownBy(() -> PayloadFile.lines(file, new TextOptions()))

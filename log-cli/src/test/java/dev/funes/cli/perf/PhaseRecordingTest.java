@@ -15,7 +15,7 @@ class PhaseRecordingTest {
   private final PhaseRecording recording = new PhaseRecording(START);
 
   @Test
-  void putsTogetherWhatTheWorkersHaveSeen() {
+  void aggregatesAllWorkers() {
     WorkerRecorder one = recording.recorder();
     WorkerRecorder two = recording.recorder();
     for (int i = 1; i <= 100; i++) {

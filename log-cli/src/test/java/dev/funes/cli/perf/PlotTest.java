@@ -35,7 +35,7 @@ class PlotTest {
         "produce",
         "t",
         recording(),
-        new CpuMeter.Used(1, 0, List.of(), List.of()),
+        new CpuMeter.Usage(1, 0, List.of(), List.of()),
         Map.of(),
         Instant.EPOCH);
   }

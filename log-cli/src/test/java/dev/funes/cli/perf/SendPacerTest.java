@@ -24,9 +24,7 @@ class SendPacerTest {
     return PerfPhase.measured(clock, durationNanos, Long.MAX_VALUE);
   }
 
-  /**
-   * Simulates all sends at the given cost each, and returns their due times.
-   */
+  /** Simulates all sends at the given cost each, and returns their due times. */
   private List<Long> run(SendPacer pacer, long costNanos) {
     List<Long> due = new ArrayList<>();
     while (pacer.next()) {
@@ -53,7 +51,7 @@ class SendPacerTest {
   }
 
   @Test
-  void aClientThatLagsIsToldWhenRecordsWereDueAndNotWhenItCame() {
+  void aLaggingClientGetsTheScheduledSendTimes() {
     SendPacer pacer = pacer(phase(clock, 100 * MILLI), new SendSchedule(1_000, 1, 0));
 
     List<Long> due = run(pacer, 3 * MILLI);
@@ -79,7 +77,7 @@ class SendPacerTest {
   }
 
   @Test
-  void whatIsFarTooLateIsCountedAndNotSent() {
+  void longOverdueRecordsAreCountedAndNotSent() {
     PerfPhase phase = phase(clock, SECOND);
     SendPacer pacer = pacer(phase, new SendSchedule(1_000, 1, 0));
 

@@ -1,6 +1,4 @@
-/**
- * Unit tests. Tests that need a cluster are in the parent package.
- */
+/** Unit tests. Tests that need a cluster are in the parent package. */
 @NullMarked
 package dev.funes.cli.perf;
 

@@ -12,9 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the offset report with a slow reader.
- */
+/** Tests the offset report with a slow reader. */
 class OffsetReportTest {
   private static final int RECORDS = 5_000;
 
@@ -22,7 +20,7 @@ class OffsetReportTest {
   private final CountDownLatch reads = new CountDownLatch(1);
 
   @Test
-  void theEndOfTheReportWaitsForWhoReadsIt() throws Exception {
+  void closeWaitsForASlowReader() throws Exception {
     OffsetReport report = report();
     Thread closing = Thread.ofPlatform().start(report::close);
     assertThat(closing.join(Duration.ofMillis(200))).as("closed before it was read").isFalse();

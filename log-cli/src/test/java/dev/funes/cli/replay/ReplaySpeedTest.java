@@ -21,7 +21,7 @@ class ReplaySpeedTest {
   }
 
   @Test
-  void whatIsNoSpeedIsRefused() {
+  void rejectsInvalidSpeeds() {
     for (String text : new String[] {"", "x", "0x", "-1x", "1", "fast", "1xx"}) {
       assertThatThrownBy(() -> ReplaySpeed.parse(text)).hasMessageContaining("is not a speed");
     }

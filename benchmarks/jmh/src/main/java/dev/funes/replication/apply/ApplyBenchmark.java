@@ -37,7 +37,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures applying a committed 1 MiB entry with batches for many partitions, from decoding to the encoded reply, excluding checkpoints. Each iteration starts with empty partitions.
+ * Measures applying a committed 1 MiB entry with batches for many partitions, from decoding to the
+ * encoded reply, excluding checkpoints. Each iteration starts with empty partitions.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -121,9 +122,7 @@ public class ApplyBenchmark {
     return state.apply(1, ++index, entry.asReadOnlyBuffer());
   }
 
-  /**
-   * Updates the sequences. This invalidates the checksums, which apply does not verify.
-   */
+  /** Updates the sequences. This invalidates the checksums, which apply does not verify. */
   private void numberBatches() {
     int batch = DataEntry.HEADER_BYTES + CommandCodec.HEADER_BYTES + WireFormat.PARTITION_BYTES;
     while (batch < entry.limit()) {

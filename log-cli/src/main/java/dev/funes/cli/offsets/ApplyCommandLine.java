@@ -7,14 +7,13 @@ import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-/**
- * Builds the command line that applies a dry run.
- */
-final class TypedAgain {
-  private TypedAgain() {}
+/** Builds the command line that applies a dry run. */
+final class ApplyCommandLine {
+  private ApplyCommandLine() {}
 
   /**
    * Returns the original command with {@code --yes} and without {@code --dry-run}.
+   *
    * @param replaced maps time-dependent arguments to their absolute replacements
    */
   static String withYes(CommandSpec spec, Map<String, String> replaced) {
