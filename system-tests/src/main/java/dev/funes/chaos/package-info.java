@@ -1,4 +1,6 @@
-/** The fault-injection harness {@code funes-chaos}: its entry point and exit codes. */
+/**
+ * The entry point of the fault-injection harness {@code funes-chaos}.
+ */
 @NullMarked
 package dev.funes.chaos;
 

@@ -15,16 +15,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * C12: while writes are wanted, some are acknowledged: the longest time in which none was, in each
- * partition, without a fault, with one, and after one. And a producer that sends again until it
- * knows hides all of it. Native and Kafka producers are measured separately, so that neither hides
- * a stall of the other. So is each writer of an extra workload.
+ * C12: writes keep being acknowledged. Limits each partition's longest stall without a fault, during one and after one. No send of an idempotent producer may fail. Native and Kafka producers are measured separately, so that neither hides a stall of the other. So is each writer of an extra workload.
  */
 final class AvailabilityCheck implements Check {
   /** An acknowledgement this soon after the loss of a majority may have been sent before it. */
   private static final long NOTICED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  /** What is promised of kills of one node, in 99 of 100 cases: told when there are so many. */
+  /**
+   * The p99 stall limit for single-node kills. Enforced only from {@link #MANY_FAULTS} kills up.
+   */
   private static final long KILL_GAP_MILLIS = 3_000;
 
   private static final int MANY_FAULTS = 100;
@@ -102,7 +101,9 @@ final class AvailabilityCheck implements Check {
     }
   }
 
-  /** The acknowledgements in order, and how long each was waited for since the one before. */
+  /**
+   * Returns the wait for each acknowledgement, counted at most from the previous one.
+   */
   private static List<Gap> gaps(History history, Predicate<Op.Write> wanted) {
     long stop = Op.NEVER;
     Map<Integer, List<Op.Write>> parts = new HashMap<>();
@@ -133,7 +134,9 @@ final class AvailabilityCheck implements Check {
     return gaps;
   }
 
-  /** For each, when the oldest that was not acknowledged before it was sent. */
+  /**
+   * Returns, for each acknowledgement, the send time of the oldest write still in flight.
+   */
   private static long[] waitingSince(List<Op.Write> done) {
     long[] since = new long[done.size()];
     long oldest = Long.MAX_VALUE;
@@ -144,7 +147,9 @@ final class AvailabilityCheck implements Check {
     return since;
   }
 
-  /** What came after the last acknowledgement, and waited until the end. */
+  /**
+   * Adds a gap for writes that followed the last acknowledgement and never got one.
+   */
   private static void unanswered(
       String part, List<Op.Write> writes, long lastNanos, long stop, List<Gap> gaps) {
     if (stop == Op.NEVER) {
@@ -214,9 +219,8 @@ final class AvailabilityCheck implements Check {
   }
 
   /**
-   * For each fault that leaves a majority, the longest wait that it can have caused.
-   *
-   * @return what 99 of 100 of these faults kept to, in milliseconds; 0 when they were too few
+   * Reports the longest stall that overlaps each fault that leaves a majority.
+   * @return the p99 of these stalls in milliseconds, or 0 if there were too few faults
    */
   private static long takeovers(
       String name,

@@ -4,10 +4,14 @@ import dev.funes.chaos.history.History;
 
 /** Looks for one kind of violation in a history. Stateless. */
 public interface Check {
-  /** C1, say. */
+  /**
+   * Returns the id, such as C1.
+   */
   String name();
 
-  /** What it makes sure of, for people. */
+  /**
+   * Returns the checked guarantee in words.
+   */
   String title();
 
   /** False if the history lacks the workload that this check is for. */

@@ -25,7 +25,9 @@ public record CheckReport(List<Verdict> verdicts) {
     return verdicts.stream().filter(verdict -> !verdict.green()).map(Verdict::check).toList();
   }
 
-  /** For people: a line a check, and what the red ones found. */
+  /**
+   * Formats one line per check, followed by its notes and findings.
+   */
   public String text() {
     StringBuilder text = new StringBuilder();
     for (Verdict verdict : verdicts) {

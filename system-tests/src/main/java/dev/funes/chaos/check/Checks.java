@@ -9,7 +9,9 @@ public record Checks(List<Check> checks) {
     checks = List.copyOf(checks);
   }
 
-  /** All of them, in the order of their names. */
+  /**
+   * Returns all checks, ordered by id.
+   */
   public static Checks all() {
     return new Checks(
         List.of(
@@ -43,7 +45,9 @@ public record Checks(List<Check> checks) {
             new BackupsRestore()));
   }
 
-  /** Runs those that apply, one after the other. */
+  /**
+   * Runs the applicable checks in sequence.
+   */
   public CheckReport run(History history) {
     return new CheckReport(
         checks.stream()

@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * C11: the stored offset of a consumer group never goes back, unless an operator moves it, and is
- * never one that nobody stored. Who finds none begins where the log does.
+ * C11: a group's committed offset never moves backwards unless an operator resets it, and never exceeds the highest commit. Without a committed offset, a member starts at the log start.
  */
 final class CommitsKept implements Check {
   private record Place(String group, int part) {}
@@ -68,9 +67,9 @@ final class CommitsKept implements Check {
     private final long logStart;
     private final Verdict.Builder verdict;
     private final IdentityHashMap<Op, Long> floors = new IdentityHashMap<>();
-    private long stored = -1; // the least that it can be
-    private long highest; // the most that it can be
-    private long resetOverNanos = Long.MIN_VALUE; // commits from before may be undone by it
+    private long stored = -1; // lower bound of the committed offset
+    private long highest; // upper bound of the committed offset
+    private long resetOverNanos = Long.MIN_VALUE; // the reset may undo earlier commits
 
     Sweep(String where, long logStart, Verdict.Builder verdict) {
       this.where = where;

@@ -8,9 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * C5: offsets have no holes, and a reader gets one after the other, never back, never ahead. A log
- * begins at 0, or where retention has moved its start to, which leaves as many bytes as the topic
- * keeps at least; a reader may go on there when it is further back.
+ * C5: offsets have no gaps, and readers neither skip nor repeat any. A log starts at 0 unless retention has advanced its start, which must leave at least the topic's retention size. A reader that is behind the log start may skip to it.
  */
 final class DenseOffsetsCheck implements Check {
   /** A reader of a partition. */
@@ -67,7 +65,9 @@ final class DenseOffsetsCheck implements Check {
     }
   }
 
-  /** Retention takes whole segments, as long as enough is left without them. */
+  /**
+   * Checks that retention has left at least the topic's retention size.
+   */
   private static void kept(Op.Replica replica, History history, Verdict.Builder verdict) {
     long least = history.info().topicOf(replica.part()).retentionBytes();
     if (replica.startOffset() > 0 && replica.bytes() >= 0 && replica.bytes() < least) {
@@ -83,7 +83,9 @@ final class DenseOffsetsCheck implements Check {
     }
   }
 
-  /** Where a log begins that nobody read at the end, which another check complains of. */
+  /**
+   * Returns the start offset to assume for a log without a final read, which C0 reports.
+   */
   private static long unread(int part, History history) {
     return history.info().topicOf(part).retentionBytes() > 0 ? Long.MAX_VALUE : 0;
   }
@@ -108,9 +110,9 @@ final class DenseOffsetsCheck implements Check {
                   read.fromOffset()));
     }
     FinalLogs.Log log = logs.longest(read.part());
-    boolean overtaken = read.runs().length == 0; // a read of nothing notes where the log begins
+    boolean overtaken = read.runs().length == 0; // an empty read records the log start
     long start = log == null ? unread(read.part(), history) : log.startOffset;
-    long taken = overtaken ? start : 0; // by retention, sooner or later
+    long taken = overtaken ? start : 0; // retention eventually got this far
     Set<Long> bad = new HashSet<>();
     read.bad().forEach(each -> bad.add(each.offset()));
     long[] next = {read.fromOffset()};

@@ -1,6 +1,8 @@
 package dev.funes.chaos.check;
 
-/** How {@code funes-chaos} ends. */
+/**
+ * The exit codes of {@code funes-chaos}.
+ */
 public final class ExitCodes {
   /** Every check is green. */
   public static final int GREEN = 0;
@@ -11,7 +13,9 @@ public final class ExitCodes {
   /** Wrong usage. */
   public static final int USAGE = 2;
 
-  /** The run itself failed: nothing is known. */
+  /**
+   * The run itself failed, so there is no verdict.
+   */
   public static final int RUN_FAILED = 3;
 
   private ExitCodes() {}

@@ -8,14 +8,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What the last reading of a run found: the log of each partition, from each of its replicas. */
+/**
+ * The log of every replica of every partition, as returned by the final reads of a run.
+ */
 final class FinalLogs {
-  /** In the place of a key: there is a record, but a damaged one. */
+  /**
+   * Placeholder key of a corrupt record.
+   */
   static final long DAMAGED = -2;
 
   /**
-   * One replica's log: for each offset the key of its record. Of what retention had taken before
-   * the last reading it knows what readers saw while it was there, when they agree.
+   * One replica's record keys by offset. Offsets that retention deleted before the final read are filled in from earlier reads, and count as corrupt if those disagree.
    */
   static final class Log {
     final int node;
@@ -47,7 +50,9 @@ final class FinalLogs {
       }
     }
 
-    /** Whether retention has taken an offset. */
+    /**
+     * Returns whether retention has deleted an offset.
+     */
     boolean isTaken(long offset) {
       return offset < startOffset;
     }
@@ -86,13 +91,17 @@ final class FinalLogs {
     return replicas == null ? List.of() : replicas.values();
   }
 
-  /** Where a partition begins since retention has taken what was before; 0 when nobody read it. */
+  /**
+   * Returns a partition's log start offset, or 0 if it was not read.
+   */
   long startOffset(int part) {
     Log log = longest(part);
     return log == null ? 0 : log.startOffset;
   }
 
-  /** The longest of them; null when none was read. */
+  /**
+   * Returns the longest replica, or null if none was read.
+   */
   @Nullable Log longest(int part) {
     Log longest = null;
     for (Log log : replicas(part)) {

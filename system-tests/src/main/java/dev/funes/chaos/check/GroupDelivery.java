@@ -12,17 +12,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * C7: a consumer group passes over nothing that it stored as done, and a partition has one member
- * at a time: who lets go of it does so before another has it, and who has lost it stores nothing
- * for it any more.
+ * C7: a consumer group receives every record below its committed offset, and a partition has one owner at a time. A member releases a partition before another gets it, and cannot commit for a partition that it has lost.
  */
 final class GroupDelivery implements Check {
   private record Place(String group, int part) {}
 
   /**
-   * A member's time with a partition.
-   *
-   * @param generation of the group in which it was given to it; never goes back
+   * A period in which a member owned a partition.
+   * @param generation the group generation of the assignment; never decreases
    */
   private record Tenure(
       String member, long generation, long fromNanos, long toNanos, boolean released) {}
@@ -52,8 +49,8 @@ final class GroupDelivery implements Check {
   }
 
   private static void coverage(History history, Verdict.Builder verdict) {
-    Map<Place, TreeMap<Long, Long>> read = new HashMap<>(); // begin to end, of what was read
-    Map<Place, Set<Long>> begun = new HashMap<>(); // where members began
+    Map<Place, TreeMap<Long, Long>> read = new HashMap<>(); // ranges read, start to end
+    Map<Place, Set<Long>> begun = new HashMap<>(); // the members' start offsets
     Map<Place, Op.Commit> furthest = new HashMap<>();
     for (Op op : history.ops()) {
       switch (op) {
@@ -83,7 +80,7 @@ final class GroupDelivery implements Check {
           long covered = 0;
           for (Map.Entry<Long, Long> piece : read.getOrDefault(place, new TreeMap<>()).entrySet()) {
             long from = piece.getKey();
-            // Nobody can get what retention has taken: who had nothing stored began behind it.
+            // A member without a committed offset starts after what retention has deleted.
             boolean goesOn =
                 from <= covered
                     || (from <= taken && begun.getOrDefault(place, Set.of()).contains(from));
@@ -149,9 +146,7 @@ final class GroupDelivery implements Check {
   }
 
   /**
-   * Of one that was released, all the time is known; of one that was lost, only how it began. One
-   * that stood still may hear of what it was given in an older generation when it has lost it
-   * already, and then it can store nothing.
+   * Checks that no tenure starts within a released one. For a lost tenure only the start is known. Older generations are exempt: a paused member may learn of an assignment that it has already lost, but then cannot commit.
    */
   private static void overlaps(
       Place place, List<Tenure> tenures, History history, Verdict.Builder verdict) {
@@ -178,7 +173,9 @@ final class GroupDelivery implements Check {
     }
   }
 
-  /** A commit that began after another member had got the partition, and was taken. */
+  /**
+   * Reports an accepted commit that started after another member was assigned the partition.
+   */
   private static void stranger(
       Op.Commit commit,
       Map<Place, List<Tenure>> tenures,

@@ -6,8 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * C9: every record that a client got is byte for byte what was sent; damage that was done to files
- * was noticed; and the files of the stopped nodes are whole.
+ * C9: every record read is byte for byte what was sent, injected corruption is detected, and the files of the stopped nodes are intact.
  */
 final class IntactRecordsCheck implements Check {
   @Override

@@ -2,7 +2,9 @@ package dev.funes.chaos.check;
 
 import dev.funes.chaos.history.RecordKey;
 
-/** Words for what stands in the place of a key. */
+/**
+ * Formats record keys and their placeholders for findings.
+ */
 final class KeyLabels {
   private KeyLabels() {}
 

@@ -13,7 +13,9 @@ final class LongColumn {
     Arrays.fill(values, NONE);
   }
 
-  /** One behind the last offset that has a value. */
+  /**
+   * Returns the last offset that has a value, plus one.
+   */
   long end() {
     return end;
   }

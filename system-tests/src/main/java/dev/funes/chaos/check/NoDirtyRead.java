@@ -10,8 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * C6: what was read is there at the end, too; and nobody ever read what was never sent, or what its
- * producer was told is not written.
+ * C6: every record that was read is also in the final log, and no read returns a record that was never sent or was rejected.
  */
 final class NoDirtyRead implements Check {
   private record Writer(int part, int writer) {}
@@ -31,7 +30,7 @@ final class NoDirtyRead implements Check {
   @Override
   public Verdict run(History history) {
     Verdict.Builder verdict = new Verdict.Builder(this);
-    Map<Writer, Long> sent = new HashMap<>(); // the end of its sequences
+    Map<Writer, Long> sent = new HashMap<>(); // each writer's next sequence number
     Set<Place> refused = new HashSet<>();
     for (Op op : history.ops()) {
       if (op instanceof Op.Write write) {

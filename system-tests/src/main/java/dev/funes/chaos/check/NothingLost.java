@@ -5,7 +5,9 @@ import dev.funes.chaos.history.Op;
 import dev.funes.chaos.history.OpOutcome;
 import dev.funes.chaos.history.RecordKey;
 
-/** C1: each acknowledged record is at the end in every replica, where it was acknowledged. */
+/**
+ * C1: at the end, every replica has each acknowledged record at its acknowledged offset.
+ */
 final class NothingLost implements Check {
   @Override
   public String name() {
@@ -40,7 +42,7 @@ final class NothingLost implements Check {
       long found = log.keys.at(offset);
       verdict.count("copies compared", log.isTaken(offset) ? 0 : 1);
       if (log.isTaken(offset)) {
-        // What readers saw there before is compared by another check.
+        // C3 compares earlier reads of this offset.
         verdict.count("taken by retention", 1);
         verdict.count("taken by retention before it was read", found == LongColumn.NONE ? 1 : 0);
       } else if (found != key + i) {

@@ -8,8 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * C3: an offset has one record for ever, in all acknowledgements, and all reads of all nodes at all
- * times.
+ * C3: an offset refers to the same record in every acknowledgement and every read, on every node.
  */
 final class OneValue implements Check {
   @Override

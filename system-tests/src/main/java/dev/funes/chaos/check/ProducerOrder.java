@@ -10,8 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * C4: the acknowledged records of an idempotent producer are in a partition in the order in which
- * it sent them. One whose outcome was never known may lie anywhere; those are counted.
+ * C4: a partition stores the acknowledged records of an idempotent producer in send order. Records with an unknown outcome may be anywhere; late ones are only counted.
  */
 final class ProducerOrder implements Check {
   @Override
@@ -65,7 +64,7 @@ final class ProducerOrder implements Check {
     for (long offset = 0; offset < log.endOffset; offset++) {
       long key = log.keys.at(offset);
       if (key < 0 || !idempotent.contains(RecordKey.producer(key)) || !seen.add(key)) {
-        continue; // a duplicate is another check's matter
+        continue; // C2 reports duplicates
       }
       long seq = RecordKey.seq(key);
       if (unknown.contains(key)) {

@@ -17,7 +17,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** What happened to each record of the queue workload. */
+/**
+ * The events of the queue workload, grouped by record.
+ */
 final class QueueFacts {
   /** The events of one record, each kind in the order of time. */
   static final class Life {

@@ -6,11 +6,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Looks into reads. */
+/**
+ * Helpers for inspecting recorded reads.
+ */
 final class ReadQueries {
   private ReadQueries() {}
 
-  /** Takes a record. */
+  /**
+   * Receives each record of a read.
+   */
   @FunctionalInterface
   interface Visitor {
     void accept(long offset, long key);
@@ -25,7 +29,9 @@ final class ReadQueries {
     }
   }
 
-  /** How many records it has. */
+  /**
+   * Counts the records of a read.
+   */
   static long count(Op.Read read) {
     long count = 0;
     for (int i = 2; i < read.runs().length; i += 3) {
@@ -34,7 +40,9 @@ final class ReadQueries {
     return count;
   }
 
-  /** The reads and changes of ownership in the order in which their processes noted them. */
+  /**
+   * Returns the reads and ownership changes in the order in which they were recorded.
+   */
   static List<Op> asNoted(History history) {
     List<Op> noted = new ArrayList<>();
     for (Op op : history.ops()) {

@@ -12,12 +12,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * C8: each partition behaves as one log that exists once. What is written after something was
- * acknowledged lies behind it; the end of a partition is behind all that was acknowledged before it
- * was asked for, and before all that was sent after the answer; and it never goes back.
- *
- * <p>Offsets tell the order of everything, so this is exact and takes no search: one sweep over the
- * beginnings and ends of all operations, in real time.
+ * C8: each partition is linearizable. A write that starts after an acknowledgement gets a higher offset. An end offset covers every write acknowledged before the request, covers none sent after the response, and never decreases.
+ * 
+ * <p>Offsets give a total order, so the check is exact and needs no search: it sweeps once over the start and end times of all operations.
  */
 final class RealTimeOrder implements Check {
   @Override
@@ -62,7 +59,7 @@ final class RealTimeOrder implements Check {
     private final Map<Long, Long> invoked = new HashMap<>(); // by key: when it was first sent
     private final IdentityHashMap<Op, Long> floors = new IdentityHashMap<>();
     private long written = -1; // the highest offset that is known to be written
-    private long end; // the highest end that was told
+    private long end; // the highest end offset reported
 
     Sweep(
         int part,
@@ -90,7 +87,7 @@ final class RealTimeOrder implements Check {
           }
         }
       }
-      // What ends and begins at the same moment may have overlapped: beginnings go first.
+      // Operations with equal end and start times may have overlapped, so starts sort first.
       events.sort(
           (a, b) ->
               a.nanos != b.nanos
@@ -149,14 +146,16 @@ final class RealTimeOrder implements Check {
       }
     }
 
-    /** The last record before an end must have been sent before the end was told. */
+    /**
+     * Checks that the last record below an end offset was sent before that offset was reported.
+     */
     private void beyond(int node, long endOffset, long toldNanos) {
       if (endOffset <= 0 || log == null) {
         return;
       }
       long last = log.keys.at(endOffset - 1);
       if (last == LongColumn.NONE && log.isTaken(endOffset - 1)) {
-        return; // nobody saw what was there
+        return; // deleted before any client read it
       }
       if (last == LongColumn.NONE || invoked.getOrDefault(last, Long.MIN_VALUE) > toldNanos) {
         verdict.red(

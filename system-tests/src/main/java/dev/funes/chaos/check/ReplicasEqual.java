@@ -9,12 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * C10: at the end the replicas of a partition are the same, byte for byte: what the running nodes
- * serve, and what the files of the stopped nodes hold.
- *
- * <p>All end at the same offset. What is served begins at the same offset, too. Files may begin
- * earlier at one node than at another, because segments are not cut at the same offsets everywhere;
- * so what is compared is each piece that lies where all have something.
+ * C10: at the end, a partition's replicas are byte-identical, both as served by running nodes and in the files of stopped nodes.
+ * 
+ * <p>All have the same end offset, and served logs also have the same start offset. Files may start at different offsets because nodes roll segments independently, so only their common chunks are compared.
  */
 final class ReplicasEqual implements Check {
   private static final String SERVED = "fetch";
@@ -64,7 +61,7 @@ final class ReplicasEqual implements Check {
       if (!a.source().equals(SERVED) || !b.source().equals(SERVED)) {
         red(partition, a, b, ": they end at different offsets", verdict);
       }
-      return; // else told already
+      return; // the caller reports differences between served logs
     }
     long from = Math.max(a.startOffset(), b.startOffset());
     Map<Long, Op.Piece> left = byNumber(a.pieces(), from);
@@ -86,7 +83,9 @@ final class ReplicasEqual implements Check {
     }
   }
 
-  /** Of a piece that begins before the common start, one may lack something. */
+  /**
+   * Indexes the chunks, except those that begin before the common start and may be incomplete.
+   */
   private static Map<Long, Op.Piece> byNumber(List<Op.Piece> pieces, long from) {
     Map<Long, Op.Piece> map = new HashMap<>();
     for (Op.Piece piece : pieces) {

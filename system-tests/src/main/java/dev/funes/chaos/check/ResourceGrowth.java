@@ -5,12 +5,9 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Compares what was used in two windows of time. What grew by less than the slack is no growth: of
- * something small, one more is many percent.
- *
- * @param percent by how much each may grow
- * @param diskBytesKept what the retention of all topics leaves on the disk, which counts as soon as
- *     it has that much; {@link #WITHOUT_END} when some topic has none
+ * Compares resource usage in two time windows. A fixed slack keeps small absolute changes from counting as growth.
+ * @param percent the allowed growth of each resource
+ * @param diskBytesKept the total retention size, below which disk usage is not compared; {@link #WITHOUT_END} if a topic has no retention
  */
 record ResourceGrowth(int percent, long diskBytesKept, Verdict.Builder verdict) {
   static final long WITHOUT_END = Long.MAX_VALUE;
@@ -22,7 +19,7 @@ record ResourceGrowth(int percent, long diskBytesKept, Verdict.Builder verdict) 
   private static final long THREADS_SLACK = 16;
 
   void judge(String what, List<Op.Sample> before, List<Op.Sample> after, boolean isLong) {
-    int slack = isLong ? 1 : 2; // what is short begins before all is warm
+    int slack = isLong ? 1 : 2; // a short run includes the warm-up
     int heapSlack = isLong ? 1 : 4;
     StringBuilder note = new StringBuilder(what).append(':');
     List<Op.Sample> atEnd = after.isEmpty() ? before : after;
@@ -70,9 +67,8 @@ record ResourceGrowth(int percent, long diskBytesKept, Verdict.Builder verdict) 
   }
 
   /**
-   * Something that is used.
-   *
-   * @param shift from bytes to what the name says
+   * A measured resource.
+   * @param shift converts bytes to the unit in the name
    */
   private record Amount(String name, int shift, long slack) {
     String resource() {

@@ -14,21 +14,13 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * C13: nodes use no more at the end than at the start.
- *
- * <p>A node that was looked at for ten minutes or more is judged by two windows, each a sixth of
- * that time: the first begins after a quarter, when it is warm, the second ends at the end. Its
- * processes that lived as long are judged the same way, each by itself, so that a leak shows that
- * every restart hides. Of heap and disk, which go up and down, the lowest of a window counts; of
- * native memory, descriptors and threads the median. A process counts from its thirtieth second on.
- *
- * <p>Shorter looks are judged by the samples of nodes at rest: the median of the first three
- * against that of the last three, without the disk. The disk is judged only when every topic has a
- * retention, and from when it has what that leaves: else it has to grow.
- *
- * <p>A scale-out changes how many replicas each node has, so only later samples are compared. The
- * topics of the extra workloads keep their records, so their final size is limited by what was sent
- * instead.
+ * C13: the nodes' resource usage does not grow during a run.
+ * 
+ * <p>For a node sampled for at least ten minutes, two windows are compared, each a sixth of that time. The first starts after a quarter, to skip the warm-up, and the second ends with the run. Each process that lived as long is also evaluated separately, so that restarts cannot hide a leak. Heap and disk usage fluctuate, so a window's minimum is used; for native memory, descriptors and threads, its median. A node's windows exclude the first 30 seconds of each process.
+ * 
+ * <p>Shorter runs compare up to three of the first and the last samples taken between faults, without disk and native memory. Disk usage is compared only if every topic has a retention size and their total has been reached; until then it has to grow.
+ * 
+ * <p>A scale-out changes how many replicas each node has, so only later samples are compared. The topics of the extra workloads keep their records, so their final size is limited by what was sent instead.
  */
 final class ResourceLeakCheck implements Check {
   private static final long LONG_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -170,10 +162,9 @@ final class ResourceLeakCheck implements Check {
   }
 
   /**
-   * Returns false if a window has no sample, as when every process in it was young.
-   *
-   * @param all they say how long it was looked at
-   * @param counted they count
+   * Compares the two windows. Returns false if one has no sample, as when all its processes had just started.
+   * @param all the samples that define the time span
+   * @param counted the samples to compare
    */
   private static boolean windows(
       String name, List<Op.Sample> all, List<Op.Sample> counted, ResourceGrowth growth) {

@@ -9,9 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * C0: without this the other checks prove nothing. Something was acknowledged, every fault left
- * evidence, the nodes became quiescent, every replica was read at the end, and all who watched did
- * so to the end.
+ * C0: the run is valid, without which the other checks prove nothing. Writes were acknowledged, every fault left evidence, the nodes became quiescent, every replica had a final read, and all observers stayed active.
  */
 final class RunHealth implements Check {
   private static final String READS = "replica reads";
@@ -22,7 +20,9 @@ final class RunHealth implements Check {
 
   private static final int REPLICAS = 3;
 
-  /** Who watches, and was not heard of for longer before the end, had stopped to. */
+  /**
+   * An observer that is silent for longer than this before the load ends counts as stopped.
+   */
   private static final long SILENT_NANOS_MAX = TimeUnit.SECONDS.toNanos(90);
 
   @Override
@@ -67,7 +67,9 @@ final class RunHealth implements Check {
     return verdict.count("partitions", parts).done("acknowledged");
   }
 
-  /** Each kind of look at the log was there, and until shortly before the load ended. */
+  /**
+   * Checks that every kind of observation continued until shortly before the load ended.
+   */
   private static void watchers(History history, Verdict.Builder verdict) {
     Map<String, Long> latest = new TreeMap<>();
     List.of(READS, DELIVERIES, ENDS, COMMITS, LOOKS).forEach(kind -> latest.put(kind, 0L));

@@ -6,15 +6,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a check found.
- *
- * @param check its name
- * @param title what it makes sure of
+ * The result of a check.
+ * @param check the check's id
+ * @param title the checked guarantee
  * @param green true if it was evaluated and found no violation
- * @param numbers what it looked at and found, by name
- * @param notes what it looked at and how, in words, where numbers do not tell it
- * @param findings the first ten violations, a line each
- * @param findingCount how many there are
+ * @param numbers named counts and measurements
+ * @param notes details of what was compared, and how
+ * @param findings the first ten violations
+ * @param findingCount the total number of violations
  */
 public record Verdict(
     String check,
@@ -24,16 +23,19 @@ public record Verdict(
     List<String> notes,
     List<Finding> findings,
     long findingCount) {
-  /** How many violations are told in words. */
+  /**
+   * The maximum number of violations that are described.
+   */
   public static final int FINDINGS_MAX = 10;
 
   /**
    * A violation.
-   *
-   * @param atNanos when it shows, since the run began; -1: at no time in particular
+   * @param atNanos its time since the start of the run, or {@link #NO_TIME}
    */
   public record Finding(String text, long atNanos) {
-    /** At no time in particular. */
+    /**
+     * Marks a violation that has no specific time.
+     */
     public static final long NO_TIME = -1;
   }
 
@@ -48,7 +50,9 @@ public record Verdict(
     return green ? "green" : findingCount > 0 ? "RED" : "NOT EVALUATED";
   }
 
-  /** Gathers what a check finds. Not thread-safe. */
+  /**
+   * Collects a check's findings. Not thread-safe.
+   */
   static final class Builder {
     private final Check check;
     private final Map<String, Long> numbers = new TreeMap<>();

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.function.Function;
 
 /**
- * Verifies and restores the backups of a cluster with the distribution's commands. For one thread.
+ * Verifies and restores the backups of a cluster with the distribution's commands. Not thread-safe.
  */
 public record BackupCommands(ChaosCluster source, StoreDirectory store) {
   public void verify(String backup) throws IOException {

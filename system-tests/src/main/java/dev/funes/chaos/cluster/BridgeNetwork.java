@@ -10,8 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Every node in a network namespace of its own, all on one bridge, which the prover is on as well.
- * Packets are dropped by rules in the namespace of the node that would get them.
+ * Puts each node in its own network namespace, on a bridge shared with the harness. Rules in the receiver's namespace drop packets.
  */
 public final class BridgeNetwork implements NodeNetwork {
   private static final int PORT = 7070;
@@ -44,7 +43,9 @@ public final class BridgeNetwork implements NodeNetwork {
     return new BridgeNetwork(runId, subnet, leftovers);
   }
 
-  /** Several runs may be under way. */
+  /**
+   * Finds a subnet that no concurrent run uses.
+   */
   private static int freeSubnet(String runId) throws IOException {
     String taken = Shell.must("ip", "-4", "addr", "show");
     int subnet = SUBNET_MIN + Math.floorMod(runId.hashCode(), SUBNET_MAX - SUBNET_MIN);
@@ -90,7 +91,9 @@ public final class BridgeNetwork implements NodeNetwork {
     return List.of("nsenter", "--net=/run/netns/" + namespace(nodeId), "--");
   }
 
-  /** The end of the node's cable that is at the bridge. */
+  /**
+   * Returns the bridge end of the node's veth pair.
+   */
   public String veth(int nodeId) {
     return "fc" + runId + "v" + nodeId;
   }
@@ -99,14 +102,15 @@ public final class BridgeNetwork implements NodeNetwork {
     return "10.77." + subnet + "." + (10 + nodeId);
   }
 
-  /** The address of the prover, and so of every client. */
+  /**
+   * Returns the address of the harness and all its clients.
+   */
   public String proverHost() {
     return "10.77." + subnet + ".1";
   }
 
   /**
-   * Sets rules for what comes in at a node, such as {@code ip saddr 10.77.20.11 counter drop}, in
-   * place of those that were set before.
+   * Replaces a node's input rules, such as {@code ip saddr 10.77.20.11 counter drop}.
    */
   public void rules(int nodeId, List<String> rules) throws IOException {
     heal(nodeId);
@@ -120,7 +124,9 @@ public final class BridgeNetwork implements NodeNetwork {
     in(nodeId, List.of("nft", "-f", "-"), script.toString());
   }
 
-  /** How many packets the rules of a node have met. */
+  /**
+   * Counts the packets that a node's rules have matched.
+   */
   public long packets(int nodeId) throws IOException {
     Matcher matcher =
         PACKETS.matcher(in(nodeId, List.of("nft", "list", "table", "inet", "chaos"), ""));
@@ -131,9 +137,11 @@ public final class BridgeNetwork implements NodeNetwork {
     return packets;
   }
 
-  /** Takes the rules of a node away. */
+  /**
+   * Removes a node's rules.
+   */
   public void heal(int nodeId) throws IOException {
-    // Adding what is there is no error, deleting what is not is one.
+    // Add the table first: adding is idempotent, but deleting a missing table fails.
     in(nodeId, List.of("nft", "-f", "-"), "add table inet chaos\ndelete table inet chaos\n");
   }
 

@@ -19,13 +19,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes, their networks and disks. Closing it takes everything away but the run's directory.
+ * The nodes with their networks and disks. Closing it removes all but the run's directory.
  */
 public final class ChaosCluster implements AutoCloseable {
-  /** A node that was killed has to read back what it has; on a slow machine that takes a while. */
+  /**
+   * Allows for crash recovery on a slow machine.
+   */
   private static final Duration WHOLE_AGAIN = Duration.ofMinutes(3);
 
-  /** What a node that has lost its replicas copies in a second, under load, on two processors. */
+  /**
+   * The rate at which a node copies lost replicas, under load on two CPU cores.
+   */
   private static final long COPIED_BYTES_PER_SECOND = 4L << 20;
 
   private static final Duration ANSWER = Duration.ofSeconds(5);
@@ -73,7 +77,7 @@ public final class ChaosCluster implements AutoCloseable {
           machine.namespaces() ? BridgeNetwork.open(runId, leftovers) : new LoopbackNetwork();
       ChaosCluster cluster =
           new ChaosCluster(directory, runId, options, machine, leftovers, network, journal);
-      // However the prover ends, short of a kill -9: what it has made goes.
+      // Clean up on any exit except SIGKILL.
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::abandon));
       for (int id = 1; id <= options.nodes(); id++) {
         cluster.addNode(id, false);
@@ -90,9 +94,8 @@ public final class ChaosCluster implements AutoCloseable {
   }
 
   /**
-   * Makes the place of one more node, which is told to join.
-   *
-   * @param join false only for the nodes that a cluster begins with
+   * Creates a node's network and disk without starting it.
+   * @param join false only for the initial nodes
    */
   public synchronized ChaosNode addNode(int id, boolean join) throws IOException {
     highestId = Math.max(highestId, id);
@@ -130,7 +133,9 @@ public final class ChaosCluster implements AutoCloseable {
     return new ImageDisk(image, home.resolve("disk"), options.diskMib(), leftovers, device);
   }
 
-  /** Ends a node for good, and forgets it. */
+  /**
+   * Stops and removes a node permanently.
+   */
   public synchronized void removeNode(int id) throws IOException {
     ChaosNode node = nodes.remove(id);
     if (node != null) {
@@ -138,7 +143,9 @@ public final class ChaosCluster implements AutoCloseable {
     }
   }
 
-  /** Writes the configuration with the nodes of the moment. */
+  /**
+   * Writes the configuration for the current nodes.
+   */
   public synchronized void writeConfig() throws IOException {
     StringBuilder yaml = new StringBuilder();
     yaml.append("cluster: ").append(clusterId()).append('\n');
@@ -184,7 +191,9 @@ public final class ChaosCluster implements AutoCloseable {
     return node;
   }
 
-  /** An id that no node has had: a cluster does not take one twice. */
+  /**
+   * Returns an unused id. A cluster never accepts an id twice.
+   */
   public synchronized int freshNodeId() {
     return highestId + 1;
   }
@@ -244,7 +253,9 @@ public final class ChaosCluster implements AutoCloseable {
         .toList();
   }
 
-  /** A client's settings, with short timeouts. */
+  /**
+   * Opens an admin client with a short timeout.
+   */
   public Admin admin() {
     return Admin.open(client().requestTimeout(ANSWER).build());
   }
@@ -260,7 +271,9 @@ public final class ChaosCluster implements AutoCloseable {
     return security == null ? config : security.asAdmin(config);
   }
 
-  /** All processes that have ended, of nodes that are still there. */
+  /**
+   * Returns all process exits of the current nodes.
+   */
   public List<NodeExit> exits() {
     List<NodeExit> all = new ArrayList<>();
     nodes().forEach(node -> all.addAll(node.exits()));
@@ -268,8 +281,7 @@ public final class ChaosCluster implements AutoCloseable {
   }
 
   /**
-   * As {@link #awaitHealthy}, for as long as it may take after a fault: a node that has lost a
-   * replica copies all of it.
+   * Calls {@link #awaitHealthy} with a timeout that lets a node copy all its replicas.
    */
   public Duration awaitWhole() throws IOException {
     long mostBytes = 0;
@@ -280,10 +292,9 @@ public final class ChaosCluster implements AutoCloseable {
   }
 
   /**
-   * Waits until every node answers, every raft group has a leader, and all replicas have caught up.
-   *
-   * @return how long it took
-   * @throws IOException when it has not come to that in time; says what is amiss
+   * Waits until every node responds, every Raft group has a leader, and all replicas have caught up.
+   * @return the time waited
+   * @throws IOException on timeout, with the remaining problems
    */
   public Duration awaitHealthy(Duration limit) throws IOException {
     long begin = System.nanoTime();
@@ -310,8 +321,7 @@ public final class ChaosCluster implements AutoCloseable {
   }
 
   /**
-   * Deletes what nodes have set aside because it was damaged, as it is left to the operator. The
-   * cluster is whole, so that nobody needs it.
+   * Deletes quarantined files, as an operator would. The cluster must have recovered.
    */
   public void deleteSetAside() throws IOException {
     for (ChaosNode node : nodes()) {

@@ -33,7 +33,7 @@ public final class ChaosNode implements AutoCloseable {
   private boolean closed;
   private boolean disturbed;
   private @Nullable Process process;
-  private @Nullable Process ended; // while it was disturbed
+  private @Nullable Process ended; // exited while an exit was expected
   private long startedAtNanos;
 
   /** Starts one process of the node. */
@@ -77,12 +77,16 @@ public final class ChaosNode implements AutoCloseable {
     return disk;
   }
 
-  /** What the process has written to its standard output and error. */
+  /**
+   * Returns the file with the process's standard output and error.
+   */
   public Path log() {
     return log;
   }
 
-  /** Every end of a process of this node, oldest first. */
+  /**
+   * Returns all exits of this node, oldest first.
+   */
   public List<NodeExit> exits() {
     return List.copyOf(exits);
   }
@@ -93,7 +97,9 @@ public final class ChaosNode implements AutoCloseable {
     notifyAll();
   }
 
-  /** The process of the moment; null when there is none. */
+  /**
+   * Returns the running process, or null.
+   */
   public synchronized @Nullable Process process() {
     return process != null && process.isAlive() ? process : null;
   }
@@ -107,12 +113,16 @@ public final class ChaosNode implements AutoCloseable {
     return startedAtNanos;
   }
 
-  /** From now on an end of the process is put down to what is being done to it. */
+  /**
+   * Attributes further exits to the active fault.
+   */
   public synchronized void disturb() {
     disturbed = true;
   }
 
-  /** From now on an end is the node's own, but that of a process that has ended already. */
+  /**
+   * Treats further exits as unexpected, except that of a process that is already dead.
+   */
   public synchronized void leaveAlone() {
     disturbed = false;
     ended = process() == null ? process : null;
@@ -131,7 +141,9 @@ public final class ChaosNode implements AutoCloseable {
     }
   }
 
-  /** Ends the process in good order, and keeps the node down until {@link #start}. */
+  /**
+   * Stops the process gracefully, and keeps the node down until {@link #start}.
+   */
   public void stopAndHold() throws IOException {
     Process leaving;
     synchronized (this) {
@@ -170,12 +182,16 @@ public final class ChaosNode implements AutoCloseable {
     }
   }
 
-  /** How long the log is; what comes later is after now. */
+  /**
+   * Returns the log's current length, for {@link #logSince}.
+   */
   public long logPosition() throws IOException {
     return Files.exists(log) ? Files.size(log) : 0;
   }
 
-  /** What the node has logged since an earlier {@link #logPosition}. */
+  /**
+   * Returns the text logged since an earlier {@link #logPosition}.
+   */
   public String logSince(long position) throws IOException {
     try (InputStream in = Files.newInputStream(log)) {
       in.skipNBytes(position);
@@ -183,7 +199,9 @@ public final class ChaosNode implements AutoCloseable {
     }
   }
 
-  /** Lets go of the node: nothing starts it any more. */
+  /**
+   * Stops supervising the node, so that it is never restarted.
+   */
   synchronized void abandon() {
     closed = true;
     wanted = false;
@@ -229,7 +247,9 @@ public final class ChaosNode implements AutoCloseable {
     }
   }
 
-  /** False when there is nothing more to do. */
+  /**
+   * Waits until the node should run. Returns false once it is closed.
+   */
   private synchronized boolean awaitWanted() throws InterruptedException {
     while (!wanted && !closed) {
       wait();

@@ -1,6 +1,8 @@
 package dev.funes.chaos.cluster;
 
-/** Hears what happens to the cluster. Called by many threads. */
+/**
+ * Receives progress messages about the cluster. Must be thread-safe.
+ */
 @FunctionalInterface
 public interface ClusterJournal {
   void say(String line);

@@ -8,18 +8,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How a cluster is made.
- *
- * @param funes the command {@code funes} of the distribution under test
- * @param nodes how many begin, with ids from 1
- * @param nodesMax how many there may ever be, those included
- * @param raftGroups data raft groups; 0 in a cluster that gets those of a backup
- * @param diskMib size of each node's file system
- * @param settings further lines of the configuration file, by key
- * @param environment for each node process, beside the prover's own; {home} stands for the
- *     directory of the node in the run's directory
- * @param classPathFront what is put in front of the class path of the nodes; normally nothing
- * @param features what the cluster has beyond the minimum
+ * The configuration of a cluster under test.
+ * @param funes the distribution's launcher
+ * @param nodes the initial node count; ids start at 1
+ * @param nodesMax the maximum node count
+ * @param raftGroups the number of data Raft groups; 0 to use those of a backup
+ * @param diskMib the size of each node's file system
+ * @param settings additional configuration entries
+ * @param environment variables added for each node process; {home} expands to the node's directory
+ * @param classPathFront entries prepended to the nodes' class path; normally empty
+ * @param features the enabled optional parts
  */
 public record ClusterOptions(
     Path funes,
@@ -55,9 +53,7 @@ public record ClusterOptions(
   }
 
   /**
-   * Three nodes and three raft groups. Checkpoints are made often and the Raft log is kept short,
-   * so that a short run meets them; and some batches are written directly into their segments,
-   * which by default only large ones are.
+   * Returns three nodes and three Raft groups. Checkpoints are frequent and the direct append threshold is low, so that a short run exercises checkpoints, log purges and direct appends.
    */
   public static ClusterOptions of(Path funes) {
     Map<String, String> settings = new LinkedHashMap<>();

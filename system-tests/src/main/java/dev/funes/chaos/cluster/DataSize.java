@@ -9,7 +9,9 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** How much a directory has, while files come and go in it. */
+/**
+ * Measures a directory's size while files are being created and deleted.
+ */
 public final class DataSize extends SimpleFileVisitor<Path> {
 
   private final Predicate<Path> counted;
@@ -19,7 +21,9 @@ public final class DataSize extends SimpleFileVisitor<Path> {
     this.counted = counted;
   }
 
-  /** Of all files below the directory; 0 when it is not there. */
+  /**
+   * Returns the total size of all files below the directory; 0 if it does not exist.
+   */
   static long of(Path directory) throws IOException {
     return of(directory, _ -> true);
   }
@@ -39,7 +43,7 @@ public final class DataSize extends SimpleFileVisitor<Path> {
 
   @Override
   public FileVisitResult visitFileFailed(Path file, IOException e) {
-    return FileVisitResult.CONTINUE; // It is gone.
+    return FileVisitResult.CONTINUE; // Deleted meanwhile.
   }
 
   @Override

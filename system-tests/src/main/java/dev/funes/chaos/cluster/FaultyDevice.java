@@ -8,9 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk image behind a program that can fail what reaches it: to the kernel, a device with errors.
- * nbdkit serves the image with its error filter, and nbdfuse shows that as a file. For one thread
- * at a time.
+ * A block device with injectable write errors. nbdkit serves a disk image through its error filter, and nbdfuse exposes that as a file. Not thread-safe.
  */
 public final class FaultyDevice {
   private static final List<Path> NEEDED =
@@ -27,8 +25,8 @@ public final class FaultyDevice {
   private @Nullable Process process;
 
   /**
-   * @param image that is served; it may not be there yet
-   * @param home where the device keeps its own files
+   * @param image the image to serve, which need not exist yet
+   * @param home the directory for the device's own files
    */
   FaultyDevice(Path image, Path home, RunLeftovers leftovers) {
     this.image = image;
@@ -38,7 +36,9 @@ public final class FaultyDevice {
     this.leftovers = leftovers;
   }
 
-  /** Whether this machine has what it takes. */
+  /**
+   * Returns whether nbdkit, nbdfuse and FUSE are installed.
+   */
   static boolean isAvailable() {
     return NEEDED.stream().allMatch(Files::exists);
   }
@@ -80,7 +80,9 @@ public final class FaultyDevice {
     throw new IOException("nbdfuse does not serve " + image + ": " + Files.readString(log));
   }
 
-  /** Nothing is mounted from it any more. */
+  /**
+   * Stops the device. Its file system must be unmounted.
+   */
   void stop() throws IOException {
     Process running = process;
     process = null;
@@ -96,7 +98,9 @@ public final class FaultyDevice {
     }
   }
 
-  /** From now on every write to the device fails, or none. */
+  /**
+   * Switches the failure of all writes on or off.
+   */
   public void failWrites(boolean fail) throws IOException {
     if (fail) {
       Files.writeString(trigger, "");

@@ -8,8 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ext4 file system in a file: it can be full, lose its power, or turn read-only, and nobody else
- * notices. For one thread at a time.
+ * An ext4 image that can fill up, lose power or turn read-only without affecting the host. Not thread-safe.
  */
 public final class ImageDisk implements NodeDisk {
   private static final long BLOCK_BYTES = 4_096;
@@ -26,7 +25,7 @@ public final class ImageDisk implements NodeDisk {
   }
 
   /**
-   * @param device that stands between image and file system; null: none
+   * @param device the layer between image and file system, or null
    */
   ImageDisk(
       Path image, Path mount, int sizeMib, RunLeftovers leftovers, @Nullable FaultyDevice device) {
@@ -57,7 +56,7 @@ public final class ImageDisk implements NodeDisk {
     format();
     Files.createDirectories(mount);
     if (device != null) {
-      device.start(); // noted before the mount, so that it is taken away after it
+      device.start(); // registered before the mount, so that it is cleaned up after it
     }
     leftovers.mount(mount);
     mountImage();
@@ -71,30 +70,34 @@ public final class ImageDisk implements NodeDisk {
   }
 
   /**
-   * What is not forced is lost, from this moment on: the file system stops, and nothing of its
-   * caches reaches the image. The node on it finds that every write fails; kill it, then call
-   * {@link #powerOn}.
+   * Shuts the file system down without flushing, which loses all unsynced data. The node's writes then fail. Kill it, then call {@link #powerOn}.
    */
   public void powerOff() throws IOException {
     NativeCalls.shutDownFileSystem(mount);
   }
 
-  /** Mounts it as after a crash, from what the image has. The node must be gone. */
+  /**
+   * Remounts the image as after a crash. The node must have exited.
+   */
   public void powerOn() throws IOException {
     unmount();
     mountImage();
   }
 
-  /** The kernel gives the file system up as after an error: everything but reading fails. */
+  /**
+   * Aborts the file system as after an I/O error, so that only reads succeed.
+   */
   public void turnReadOnly() throws IOException {
     Shell.must("mount", "-o", "remount,abort", mount.toString());
   }
 
-  /** Heals what {@link #turnReadOnly} or an error of the device did. The node must be gone. */
+  /**
+   * Repairs the file system after {@link #turnReadOnly} or a device error. The node must have exited.
+   */
   public void repair() throws IOException {
     unmount();
     if (device != null) {
-      device.stop(); // what it has cached is not what is there after the repair
+      device.stop(); // its cache would be stale after the repair
     }
     // 1: errors were corrected.
     Shell.Output checked = Shell.run("e2fsck", "-p", image.toString());
@@ -109,7 +112,9 @@ public final class ImageDisk implements NodeDisk {
     return Files.getFileStore(mount).getUsableSpace();
   }
 
-  /** Takes space until no more than that is left, or nothing more can be had. */
+  /**
+   * Allocates space until at most {@code leftBytes} are free or allocation fails.
+   */
   public void fill(long leftBytes) throws IOException {
     Files.createDirectories(filler());
     long step = freeBytes() - leftBytes;
@@ -117,13 +122,15 @@ public final class ImageDisk implements NodeDisk {
       long take = Math.min(step, freeBytes() - leftBytes);
       Path file = filler().resolve(Integer.toString(i));
       if (!Shell.run("fallocate", "-l", Long.toString(take), file.toString()).ok()) {
-        // Some of what is free goes into the file system's own tables.
+        // File system metadata takes part of the free space.
         step = step * 7 / 8;
       }
     }
   }
 
-  /** Gives back what {@link #fill} took. */
+  /**
+   * Frees the space that {@link #fill} allocated.
+   */
   public void unfill() throws IOException {
     Shell.must("rm", "-rf", filler().toString());
   }
@@ -133,7 +140,7 @@ public final class ImageDisk implements NodeDisk {
   }
 
   private void unmount() throws IOException {
-    // What the killed node had open is closed a moment after it is gone.
+    // A killed node's files are closed shortly after its exit.
     for (int attempt = 0; ; attempt++) {
       Shell.Output output = Shell.run("umount", mount.toString());
       if (output.ok()) {
@@ -157,7 +164,7 @@ public final class ImageDisk implements NodeDisk {
     }
     Shell.must("rm", "-f", image.toString());
     Shell.must("truncate", "-s", sizeMib + "M", image.toString());
-    // No blocks kept for root, which the nodes run as: full has to mean full.
+    // Reserve no blocks for root, because the nodes run as root.
     Shell.must(
         List.of("mkfs.ext4", "-qF", "-m0", "-E", "lazy_itable_init=1", image.toString()), "");
   }

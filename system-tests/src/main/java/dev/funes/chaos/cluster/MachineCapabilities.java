@@ -7,11 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What this machine lets a run do.
- *
- * @param namespaces every node can have a network of its own
- * @param images every node can have a file system of its own
- * @param lacks why not, a line each
+ * The kinds of isolation that this machine supports.
+ * @param namespaces whether each node can have a network namespace
+ * @param images whether each node can have a disk image
+ * @param lacks the reasons for missing capabilities
  */
 public record MachineCapabilities(boolean namespaces, boolean images, List<String> lacks) {
   public MachineCapabilities {
@@ -23,7 +22,9 @@ public record MachineCapabilities(boolean namespaces, boolean images, List<Strin
     return new MachineCapabilities(false, false, List.of("--plain was given"));
   }
 
-  /** Tries what is needed, and takes it away again. */
+  /**
+   * Tests each capability and cleans up afterwards.
+   */
   public static MachineCapabilities probe(Path directory, String runId) throws IOException {
     List<String> lacks = new ArrayList<>();
     if (!Shell.run("id", "-u").text().strip().equals("0")) {

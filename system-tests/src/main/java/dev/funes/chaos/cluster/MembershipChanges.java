@@ -21,8 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Changes which nodes a cluster has, as an operator would: asks whichever node answers, again and
- * again until one has done it. All of it may be done twice.
+ * Changes cluster membership through the admin API. Every request is idempotent, and is retried on all running nodes until one succeeds.
  */
 public final class MembershipChanges {
   private static final long CALL_SECONDS = 15;
@@ -34,7 +33,9 @@ public final class MembershipChanges {
     this.cluster = cluster;
   }
 
-  /** Lets a node in that was started with {@code --join}. */
+  /**
+   * Adds a node that was started with {@code --join}.
+   */
   public void add(ChaosNode node) throws IOException {
     call(
         "add node " + node.id(),
@@ -43,7 +44,9 @@ public final class MembershipChanges {
         });
   }
 
-  /** Puts a node that was started with {@code --join} in the place of one that is gone. */
+  /**
+   * Replaces a lost node with one that was started with {@code --join}.
+   */
   public void replace(int gone, ChaosNode successor) throws IOException {
     call(
         "replace node " + gone,
@@ -66,7 +69,9 @@ public final class MembershipChanges {
         });
   }
 
-  /** Forgets a node that has nothing any more. */
+  /**
+   * Removes a drained node.
+   */
   public void remove(int nodeId) throws IOException {
     call(
         "remove node " + nodeId,
@@ -75,7 +80,9 @@ public final class MembershipChanges {
         });
   }
 
-  /** Spreads the raft groups. */
+  /**
+   * Rebalances the Raft groups.
+   */
   public void balance() throws IOException {
     call(
         "balance",
@@ -84,7 +91,9 @@ public final class MembershipChanges {
         });
   }
 
-  /** Waits until everything has moved that is to move. */
+  /**
+   * Waits until all replica moves have finished.
+   */
   public void awaitMoved(Duration limit) throws IOException {
     await(
         "the moves to finish",
@@ -92,7 +101,9 @@ public final class MembershipChanges {
         answer -> answer.getMovesLeft() == 0 && !answer.getBalancing());
   }
 
-  /** Waits until a node is not known any more. */
+  /**
+   * Waits until the cluster lists a node as retired.
+   */
   public void awaitRetired(int nodeId, Duration limit) throws IOException {
     await(
         "node " + nodeId + " to be retired",

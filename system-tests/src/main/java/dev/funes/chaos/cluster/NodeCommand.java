@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How a node process is started, from the distribution's own launcher. */
+/**
+ * Starts node processes with the distribution's launcher.
+ */
 public final class NodeCommand {
   // Small: three of them and the load share a machine.
   private static final String JVM_FLAGS = "-Xmx320m -XX:MaxDirectMemorySize=256m";
@@ -49,7 +51,9 @@ public final class NodeCommand {
     return String.valueOf(log.getParent());
   }
 
-  /** The launcher's flags come before these, so this class path stands in for its own. */
+  /**
+   * Returns a class path flag that overrides the launcher's, which comes first.
+   */
   private static String classPath(ClusterOptions options) throws IOException {
     if (options.classPathFront().isEmpty()) {
       return "";

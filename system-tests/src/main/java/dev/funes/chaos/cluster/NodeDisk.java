@@ -3,7 +3,9 @@ package dev.funes.chaos.cluster;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Where a node keeps its data. */
+/**
+ * A node's storage.
+ */
 public sealed interface NodeDisk permits PlainDisk, ImageDisk {
 
   /** The node's data directory; it may not be there yet. */
@@ -12,6 +14,8 @@ public sealed interface NodeDisk permits PlainDisk, ImageDisk {
   /** Makes it ready for the node's first start. */
   void open() throws IOException;
 
-  /** Takes everything away that the node has written, as if the disk had been replaced. */
+  /**
+   * Deletes all data, as if the disk had been replaced.
+   */
   void wipe() throws IOException;
 }

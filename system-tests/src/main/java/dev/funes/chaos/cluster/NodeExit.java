@@ -1,10 +1,9 @@
 package dev.funes.chaos.cluster;
 
 /**
- * A node process that has ended.
- *
- * @param nanoTime when, by {@link System#nanoTime}
- * @param code 128 + the number of the signal when one ended it
- * @param expected whether the prover had done something to the node that may end it
+ * The exit of a node process.
+ * @param nanoTime its {@link System#nanoTime}
+ * @param code the exit code; 128 plus the signal number if it was killed
+ * @param expected whether the harness may have caused it
  */
 public record NodeExit(int nodeId, long nanoTime, int code, boolean expected) {}

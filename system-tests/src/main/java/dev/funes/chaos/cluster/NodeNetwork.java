@@ -3,13 +3,19 @@ package dev.funes.chaos.cluster;
 import java.io.IOException;
 import java.util.List;
 
-/** How the nodes reach each other, and the prover them. */
+/**
+ * The network between the nodes and the harness.
+ */
 public sealed interface NodeNetwork permits LoopbackNetwork, BridgeNetwork {
 
-  /** Makes the place of one more node. */
+  /**
+   * Allocates an address for a new node.
+   */
   NodeAddress add(int nodeId) throws IOException;
 
-  /** What a command begins with that is to run where the node does. */
+  /**
+   * Returns the prefix that runs a command in the node's network.
+   */
   List<String> prefix(int nodeId);
 
   /**

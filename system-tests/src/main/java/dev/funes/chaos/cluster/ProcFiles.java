@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What Linux tells of processes and mounts under /proc. */
+/**
+ * Reads process and mount information from /proc.
+ */
 public final class ProcFiles {
   private static final int STATE = 0;
   private static final int START_TIME = 19;
@@ -13,7 +15,7 @@ public final class ProcFiles {
   private ProcFiles() {}
 
   /**
-   * When a process began, in ticks since the machine did; "0" when there is none of that number.
+   * Returns a process's start time in ticks since boot; "0" if it has exited.
    */
   static String startTicks(long pid) {
     List<String> fields = fieldsOf(pid);
@@ -32,7 +34,9 @@ public final class ProcFiles {
         .anyMatch(line -> line.split(" ", 3)[1].equals(path.toString()));
   }
 
-  /** From the state on: what is before it may contain blanks. */
+  /**
+   * Returns the fields from the state onwards. The process name before them may contain spaces.
+   */
   private static List<String> fieldsOf(long pid) {
     try {
       String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));

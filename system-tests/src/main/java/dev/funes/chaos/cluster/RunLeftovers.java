@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a run has made outside of its directory: processes, mounts, namespaces, links, cgroups. Each
- * is written down in a file before it is made, so that it can be taken away even when the prover
- * itself was killed. Thread-safe.
+ * Tracks a run's resources outside its directory: processes, mounts, namespaces, links and cgroups. They are registered in a file, where possible before they are created, so that they can be removed even if the harness is killed. Thread-safe.
  */
 public final class RunLeftovers implements AutoCloseable {
   private static final Path REGISTRY =
@@ -34,7 +32,7 @@ public final class RunLeftovers implements AutoCloseable {
   }
 
   /**
-   * A process that is about to be waited for; only it, and no later one of that number, is ended.
+   * Registers a process with its start time, so that cleanup never kills a reused pid.
    */
   public void process(long pid) throws IOException {
     add("process", pid + " " + ProcFiles.startTicks(pid));
@@ -61,7 +59,9 @@ public final class RunLeftovers implements AutoCloseable {
         file, kind + " " + what + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 
-  /** Takes everything away, newest first. What cannot be taken away stays listed, and is said. */
+  /**
+   * Removes all resources, newest first. Failures are printed and stay registered.
+   */
   @Override
   public synchronized void close() {
     for (String failure : undo(file)) {
@@ -70,9 +70,8 @@ public final class RunLeftovers implements AutoCloseable {
   }
 
   /**
-   * Takes away what runs have left whose process is gone.
-   *
-   * @return a line for each run
+   * Cleans up after runs whose process has exited.
+   * @return a status line for each run
    */
   public static List<String> cleanAll() throws IOException {
     List<String> said = new ArrayList<>();
@@ -156,7 +155,9 @@ public final class RunLeftovers implements AutoCloseable {
     }
   }
 
-  /** Its processes go back to where all others are. */
+  /**
+   * Moves a cgroup's processes to its parent, then deletes it.
+   */
   public static void removeCgroup(Path cgroup) throws IOException {
     if (!Files.isDirectory(cgroup)) {
       return;

@@ -114,7 +114,9 @@ public final class SecuritySetup {
     return directory.resolve("security/node-" + nodeId + ".key");
   }
 
-  /** The profile is kept in the run's directory, apart from those of whoever runs the harness. */
+  /**
+   * Runs a command with a profile in the run's directory, separate from the user's profiles.
+   */
   private void funes(String input, String... arguments) throws IOException {
     List<String> command = new ArrayList<>();
     command.addAll(

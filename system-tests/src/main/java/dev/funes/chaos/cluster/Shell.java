@@ -9,11 +9,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the commands of the system that faults are made of. Bounded: none may take a minute. */
+/**
+ * Runs system commands with a one-minute timeout.
+ */
 public final class Shell {
   private static final int SECONDS_MAX = 60;
 
-  /** What a command said on both channels, and its exit code. */
+  /**
+   * A command's exit code and its combined standard output and error.
+   */
   public record Output(int code, String text) {
     public boolean ok() {
       return code == 0;
@@ -22,7 +26,9 @@ public final class Shell {
 
   private Shell() {}
 
-  /** Runs a command to its end; a code other than 0 is an exception that quotes what it said. */
+  /**
+   * Runs a command. A non-zero exit code throws an exception that includes the output.
+   */
   public static String must(String... command) throws IOException {
     return must(List.of(command), "");
   }
@@ -38,7 +44,9 @@ public final class Shell {
     return output.text();
   }
 
-  /** Runs a command to its end, whatever its code. */
+  /**
+   * Runs a command and accepts any exit code.
+   */
   public static Output run(String... command) throws IOException {
     return run(List.of(command), "");
   }
@@ -56,7 +64,7 @@ public final class Shell {
       try (OutputStream in = process.getOutputStream()) {
         in.write(input.getBytes(StandardCharsets.UTF_8));
       } catch (IOException e) {
-        // It has ended without reading; its code tells the rest.
+        // It exited without reading its input; the exit code reports any failure.
       }
       if (!process.waitFor(SECONDS_MAX, TimeUnit.SECONDS)) {
         process.destroyForcibly();
@@ -72,7 +80,9 @@ public final class Shell {
     }
   }
 
-  /** Waits; the only way in which the prover lets time pass. */
+  /**
+   * Sleeps, and converts an interrupt into an I/O exception.
+   */
   public static void pause(long millis) throws InterruptedIOException {
     try {
       Thread.sleep(millis);

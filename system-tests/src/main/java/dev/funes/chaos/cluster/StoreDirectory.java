@@ -24,7 +24,9 @@ public final class StoreDirectory {
     return store;
   }
 
-  /** What the nodes are configured with. */
+  /**
+   * Returns the path in the nodes' configuration.
+   */
   public Path path() {
     return home.resolve("store");
   }

@@ -20,8 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The clock on the wall of one node jumps by up to an hour, and back. Its nodes are started with
- * {@link #environment}.
+ * Shifts one node's wall clock by up to an hour, then restores it. Nodes must be started with {@link #environment}.
  */
 public record ClockJump(String name) implements Fault {
   private static final List<Path> LIBRARIES =
@@ -34,7 +33,9 @@ public record ClockJump(String name) implements Fault {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
 
-  /** What nodes have to be started with; empty when the machine has no libfaketime. */
+  /**
+   * Returns the nodes' environment variables; empty if libfaketime is missing.
+   */
   public static Map<String, String> environment() {
     return LIBRARIES.stream()
         .filter(Files::exists)
@@ -46,14 +47,14 @@ public record ClockJump(String name) implements Fault {
                     library.toString(),
                     "FAKETIME_TIMESTAMP_FILE",
                     "{home}/clock",
-                    // Without it every look at the clock would read the file: hundreds of
-                    // thousands a second.
+                    // Otherwise every clock call reads the file, hundreds of thousands of times a
+                    // second.
                     CACHE_SECONDS,
                     "1",
-                    // Time that passes goes on as it does: no clock of a machine jumps in that.
+                    // Real monotonic clocks do not jump.
                     "FAKETIME_DONT_FAKE_MONOTONIC",
                     "1",
-                    // Or every timed wait of a JVM ends at once, and all its timers spin.
+                    // Otherwise the JVM's timed waits return at once and its timers spin.
                     "FAKETIME_FORCE_MONOTONIC_FIX",
                     "0"))
         .orElse(Map.of());
@@ -92,7 +93,9 @@ public record ClockJump(String name) implements Fault {
     return new FaultEvidence("the node logged a time that was off by " + off + " s");
   }
 
-  /** A JVM that gets SIGQUIT prints its threads, and before them the time. */
+  /**
+   * Measures the clock offset from the timestamp of a SIGQUIT thread dump.
+   */
   private static long secondsOff(ChaosNode node) throws IOException {
     long from = node.logPosition();
     node.signal("QUIT");

@@ -19,20 +19,23 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Damages one file of one node while the node is down. The node has to notice when it starts, or
- * reads, or looks through its files, has to say so, and to become whole by itself.
+ * Corrupts one file of a stopped node. The node must detect this at startup, on a read or in a scrub, report it, and repair itself.
  */
 public record CorruptionFault(FileKind kind, FileCorruption damage) implements Fault {
   private static final int NOTICE_SECONDS_MAX = 45;
 
-  /** A node looks through all its segments, and their indexes, a minute after its start. */
+  /**
+   * A node scrubs all segments and indexes a minute after it starts.
+   */
   private static final int SCRUB_SECONDS_MAX = 300;
 
   private static final String SCRUBBED = "scrub finished: ";
   private static final int KILLS_MAX = 5;
   private static final long YOUNG_MILLIS = 5_000;
 
-  /** How a node reports damage, in whatever words, in a line of its log. */
+  /**
+   * Matches any log line that reports corruption.
+   */
   private static final Pattern REPORT =
       Pattern.compile(
           "(?im)^(?!.*scrub (started|finished: 0)).*\\b(damage\\w*|corrupt\\w*|rebuil\\w*|quarantin\\w*|set aside|rejoin\\w*|checksum|repair\\w*"
@@ -89,9 +92,7 @@ public record CorruptionFault(FileKind kind, FileCorruption damage) implements F
   }
 
   /**
-   * The files of this kind. Without the first file of a Raft log when one is to go: the log begins
-   * later then, as after every purge, and what a checkpoint covers is not needed. Without the last
-   * one when it was just begun: that the entries of the last second are gone goes unnoticed.
+   * Lists the files that may be corrupted. The first file of a Raft log is never deleted, because that looks like a normal purge. A newly created last file is also excluded, because the loss of the last second's entries is not detected.
    */
   private List<Path> candidates(ChaosNode node) throws IOException {
     List<Path> files = new ArrayList<>(kind.find(node.disk().data()));
@@ -116,7 +117,9 @@ public record CorruptionFault(FileKind kind, FileCorruption damage) implements F
         .toList();
   }
 
-  /** Of the first third of its partition, which retention may take before anybody looks at it. */
+  /**
+   * Returns whether a file is in its partition's first third, which retention may delete unread.
+   */
   private static boolean isNextToGo(Path file, List<Path> all) {
     List<Path> ofPartition =
         all.stream().filter(other -> Objects.equals(other.getParent(), file.getParent())).toList();
@@ -132,7 +135,9 @@ public record CorruptionFault(FileKind kind, FileCorruption damage) implements F
     }
   }
 
-  /** Of {@code log_FIRST-LAST}. */
+  /**
+   * Parses FIRST from {@code log_FIRST-LAST}.
+   */
   private static long firstEntry(Path file) {
     String name = String.valueOf(file.getFileName());
     return Long.parseLong(name.substring("log_".length(), name.indexOf('-')));
@@ -151,7 +156,9 @@ public record CorruptionFault(FileKind kind, FileCorruption damage) implements F
     throw new NoEvidenceException("no node has a file of kind " + kind.text());
   }
 
-  /** Kills the node in a moment in which it has a file of this kind; many come and go. */
+  /**
+   * Kills the node while it has a file of this kind. Many files are short-lived.
+   */
   private void killWithFile(ChaosNode node, FaultContext stage) throws IOException {
     for (int attempt = 0; attempt < KILLS_MAX; attempt++) {
       node.killAndHold();
@@ -191,8 +198,7 @@ public record CorruptionFault(FileKind kind, FileCorruption damage) implements F
   }
 
   /**
-   * The Raft log that has all that is in the file, when it is whole; null for files that are not
-   * made of one alone.
+   * Returns the Raft log that, if complete, can rebuild the file; null if no log alone can.
    */
   private @Nullable Path raftLogBeside(Path data, Path file, FaultContext stage) {
     return switch (kind) {
@@ -206,7 +212,9 @@ public record CorruptionFault(FileKind kind, FileCorruption damage) implements F
     return raftLog != null && new RaftLogFiles(raftLog).firstStartIndex() == 0;
   }
 
-  /** Old files of a Raft log that a checkpoint covers go at the start, whatever is in them. */
+  /**
+   * Startup deletes Raft log files that a checkpoint covers, regardless of their content.
+   */
   private boolean isDropped(Path file, String news) {
     String raftGroup = String.valueOf(file.getName(file.getNameCount() - 3));
     return kind == FileKind.RAFT_LOG
@@ -215,7 +223,9 @@ public record CorruptionFault(FileKind kind, FileCorruption damage) implements F
         && news.contains(raftGroup);
   }
 
-  /** What is after a checkpoint is written again from the Raft log, whatever was there. */
+  /**
+   * Replaying the Raft log overwrites all data after the checkpoint.
+   */
   private boolean isWrittenAnew(Path file, byte[] before) throws IOException {
     if (kind != FileKind.SEGMENT && kind != FileKind.INDEX) {
       return false;

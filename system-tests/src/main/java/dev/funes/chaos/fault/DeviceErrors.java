@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The block device below one node's file system fails every write. What the kernel makes of that is
- * what a node meets when a disk dies: a force fails once, and the next one may not. The node has to
- * end; the device is healed and the file system repaired while it is down.
+ * Fails every write to one node's block device. The kernel behaves as with a dying disk: one fsync fails, and the next may succeed. The node must exit. The device and file system are repaired while it is down.
  */
 public record DeviceErrors(String name) implements Fault {
   private static final long END_MILLIS_MAX = 60_000;
@@ -54,7 +52,9 @@ public record DeviceErrors(String name) implements Fault {
         "%d writes to the device failed; the node exited after %d ms".formatted(failed, millis));
   }
 
-  /** How long it took; -1: it did not end. */
+  /**
+   * Returns the milliseconds until the node exited, or -1 on timeout.
+   */
   private static long awaitEnd(ChaosNode victim, int exits) throws IOException {
     long begin = System.nanoTime();
     while (true) {

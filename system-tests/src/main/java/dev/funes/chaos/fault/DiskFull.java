@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes the free space of file systems, and gives it back.
- *
- * @param nodes how many at the same time; {@link Integer#MAX_VALUE} for all
- * @param leftMib what is left: nothing, or less than the nodes want to keep free
+ * Fills file systems temporarily.
+ * @param nodes how many at once; {@link Integer#MAX_VALUE} for all
+ * @param leftMib the space left free: zero, or less than the nodes' reserve
  */
 public record DiskFull(String name, int nodes, int leftMib) implements Fault {
-  /** What the node itself may free again while the disk is full: purged files. */
+  /**
+   * Allows for files that the node purges while the disk is full.
+   */
   private static final long SLACK_BYTES = 48L << 20;
 
   @Override
@@ -27,7 +28,7 @@ public record DiskFull(String name, int nodes, int leftMib) implements Fault {
   public FaultEvidence inflict(FaultContext stage) throws IOException {
     List<ChaosNode> running = stage.shuffled();
     List<ChaosNode> victims = running.subList(0, Math.min(nodes, running.size()));
-    // Nobody may write while one disk is nearly full.
+    // One nearly full disk blocks all writes.
     stage.begin(name, victims, FaultImpact.MAJORITY);
     long free = 0;
     long millis;

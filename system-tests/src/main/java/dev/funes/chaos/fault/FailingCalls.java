@@ -13,16 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Calls of one node on its files fail, or take long. A node one of whose writes or forces has
- * failed has to end at once.
- *
- * @param rules one of them is chosen
- * @param ends whether a node that meets it has to end
+ * Fails or delays one node's file system calls. A node must exit immediately after a failed write or fsync.
+ * @param rules the rules, of which one is chosen at random
+ * @param ends whether the node must exit
  */
 public record FailingCalls(String name, List<ShimRule> rules, boolean ends) implements Fault {
   private static final long FIRED_MILLIS_MAX = 20_000;
 
-  /** What is promised of a failed force: the node stops within a second. */
+  /**
+   * A node is guaranteed to stop within a second of a failed fsync.
+   */
   private static final long END_MILLIS_MAX = 1_000;
 
   /** Long enough to tell "late" from "never". */
@@ -32,7 +32,9 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
     rules = List.copyOf(rules);
   }
 
-  /** What nodes have to be started with; empty when the library cannot be built here. */
+  /**
+   * Returns the nodes' environment variables; empty if the library cannot be built.
+   */
   public static Map<String, String> environment() {
     Map<String, String> environment = new HashMap<>();
     try {

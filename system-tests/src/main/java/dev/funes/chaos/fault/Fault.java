@@ -4,26 +4,32 @@ import dev.funes.chaos.cluster.ChaosCluster;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Something that happens to a cluster. */
+/**
+ * A fault that can be injected into a cluster.
+ */
 public interface Fault {
 
-  /** A few words with hyphens, for lists and histories. */
+  /**
+   * Returns the hyphenated name used in listings and histories.
+   */
   String name();
 
-  /** Why it cannot be inflicted on this cluster, on this machine; empty when it can. */
+  /**
+   * Returns why this cluster or machine does not support the fault; empty if it does.
+   */
   Optional<String> whyNot(ChaosCluster cluster);
 
-  /** Whether the processes of its targets may end by it; when not, an end is a violation. */
+  /**
+   * Returns whether the target processes may exit. If not, an exit is a violation.
+   */
   default boolean endsProcesses() {
     return true;
   }
 
   /**
-   * Inflicts it, holds it for a while, and heals it; what remains to do the cluster has to do by
-   * itself. Every choice comes from the stage's random numbers.
-   *
-   * @throws NoEvidenceException when it did not take effect
-   * @throws IOException when it could not be inflicted or healed
+   * Injects the fault, holds it and heals it. The cluster must then recover unaided. All choices use the context's random generator.
+   * @throws NoEvidenceException if it did not take effect
+   * @throws IOException if it could not be injected or healed
    */
   FaultEvidence inflict(FaultContext stage) throws IOException;
 }

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 
-/** What a fault works with. For one thread. */
+/**
+ * Gives faults access to the cluster and the history. Not thread-safe.
+ */
 public final class FaultContext {
   private final ChaosCluster cluster;
   private final RandomGenerator random;
@@ -27,8 +29,8 @@ public final class FaultContext {
   private boolean endsProcesses = true;
 
   /**
-   * @param random decides everything that is left to chance
-   * @param holdMillisMax how long a fault that lasts may last
+   * @param random the source of all random choices
+   * @param holdMillisMax the maximum time for which a fault is held
    */
   public FaultContext(
       ChaosCluster cluster,
@@ -53,12 +55,10 @@ public final class FaultContext {
     return random;
   }
 
-  /** Marks in the history of the run. */
   public NemesisLog history() {
     return history;
   }
 
-  /** Who has to hear of nodes that come and go. */
   MembershipListener members() {
     return members;
   }
@@ -83,7 +83,9 @@ public final class FaultContext {
     cluster.removeNode(id);
   }
 
-  /** The network that can be cut; only for faults that have made sure of it. */
+  /**
+   * Returns the bridge network. The fault must have it as a prerequisite.
+   */
   BridgeNetwork bridge() throws IOException {
     if (cluster.network() instanceof BridgeNetwork bridge) {
       return bridge;
@@ -91,7 +93,9 @@ public final class FaultContext {
     throw new IOException("the nodes have no network namespaces");
   }
 
-  /** The nodes that run, in an order left to chance. */
+  /**
+   * Returns the running nodes in random order.
+   */
   List<ChaosNode> shuffled() throws IOException {
     List<ChaosNode> running = new ArrayList<>(cluster.nodes());
     running.removeIf(node -> !node.runs());
@@ -102,12 +106,16 @@ public final class FaultContext {
     return running;
   }
 
-  /** Whether the next fault may end the processes of its targets. */
+  /**
+   * Sets whether the targets of the next fault may exit.
+   */
   public void expectEnds(boolean expected) {
     endsProcesses = expected;
   }
 
-  /** Says and notes that a fault begins now; each fault calls it once, before it does anything. */
+  /**
+   * Logs and records the start of a fault. Each fault calls it once, before injection.
+   */
   void begin(String name, List<ChaosNode> targets, FaultImpact impact) {
     List<String> names = targets.stream().map(node -> "node " + node.id()).toList();
     if (endsProcesses) {
@@ -117,7 +125,9 @@ public final class FaultContext {
     open = history.begin(name, names, impact);
   }
 
-  /** Notes that the fault has been taken back. Does nothing when none has begun. */
+  /**
+   * Records that the active fault, if any, has been healed.
+   */
   public void end(String evidence) {
     if (open >= 0) {
       history.end(open, evidence);
@@ -125,12 +135,16 @@ public final class FaultContext {
     }
   }
 
-  /** How long a fault is to last: from a fifth of the longest time to all of it. */
+  /**
+   * Picks a duration between a fifth of the maximum and the maximum.
+   */
   long holdMillis() {
     return random.nextLong(Math.max(1, holdMillisMax / 5), holdMillisMax + 1);
   }
 
-  /** Lets a fault last. */
+  /**
+   * Sleeps for {@link #holdMillis} and returns that duration.
+   */
   long hold() throws IOException {
     long millis = holdMillis();
     Shell.pause(millis);

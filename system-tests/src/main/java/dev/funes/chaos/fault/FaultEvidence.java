@@ -1,8 +1,7 @@
 package dev.funes.chaos.fault;
 
 /**
- * What shows that a fault took effect, as seen from outside of the node.
- *
- * @param text such as "rules met 120 packets"
+ * Proof that a fault took effect, observed from outside the node.
+ * @param text such as "120 packets dropped in 900 ms"
  */
 public record FaultEvidence(String text) {}

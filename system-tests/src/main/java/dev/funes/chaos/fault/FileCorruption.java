@@ -7,14 +7,18 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.random.RandomGenerator;
 
-/** What happens to a file that nobody wrote to. */
+/**
+ * The ways to corrupt a file.
+ */
 public enum FileCorruption {
-  /** One bit is another one. */
+  /**
+   * Flips one bit.
+   */
   FLIP {
     @Override
     String inflict(Path file, RandomGenerator random) throws IOException {
       try (RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw")) {
-        // What is near the end may not have been trusted anyway, and files may end in zeros.
+        // Avoid the tail, which recovery may discard anyway or which may be zero padding.
         long position = used(opened) * random.nextInt(5, 60) / 100;
         int bit = random.nextInt(Byte.SIZE);
         opened.seek(position);
@@ -25,7 +29,6 @@ public enum FileCorruption {
       }
     }
   },
-  /** The end is missing. */
   TRUNCATE {
     @Override
     String inflict(Path file, RandomGenerator random) throws IOException {
@@ -37,7 +40,6 @@ public enum FileCorruption {
       }
     }
   },
-  /** The file is missing. */
   DELETE {
     @Override
     String inflict(Path file, RandomGenerator random) throws IOException {
@@ -45,7 +47,9 @@ public enum FileCorruption {
       return "deleted";
     }
   },
-  /** A block of it is zeros. */
+  /**
+   * Zeroes one block.
+   */
   ZERO {
     @Override
     String inflict(Path file, RandomGenerator random) throws IOException {
@@ -59,14 +63,18 @@ public enum FileCorruption {
     }
   };
 
-  /** Returns what was done, in words. */
+  /**
+   * Corrupts the file and returns a description of the change.
+   */
   abstract String inflict(Path file, RandomGenerator random) throws IOException;
 
   String text() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Up to the last byte that is not zero: files are filled up with those. */
+  /**
+   * Returns the length without trailing zero padding.
+   */
   private static long used(RandomAccessFile file) throws IOException {
     byte[] content = new byte[(int) Math.min(file.length(), 64 << 20)];
     file.seek(0);

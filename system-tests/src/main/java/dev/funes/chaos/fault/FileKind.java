@@ -10,26 +10,40 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The kinds of files that a node keeps, by where they lie in its data directory. */
+/**
+ * The kinds of files in a node's data directory, recognized by path.
+ */
 public enum FileKind {
   /**
    * Record batches. Not of compacted or tiered topics, whose files are gone before a node reads
    * them.
    */
   SEGMENT("groups/\\d+/partitions/(?![^/]*-(?:compacted|tiered)-)[^/]+/\\d+\\.log"),
-  /** Where record batches are in a segment; can be made again. */
+  /**
+   * A segment's index, which can be rebuilt.
+   */
   INDEX("groups/\\d+/partitions/(?![^/]*-(?:compacted|tiered)-)[^/]+/\\d+\\.index"),
-  /** Files of a Raft log that nothing more is written to. */
+  /**
+   * A closed Raft log file.
+   */
   RAFT_LOG("raft/[0-9a-f-]+/current/log_\\d+-\\d+"),
-  /** The file of a Raft log that is written to. */
+  /**
+   * The open Raft log file.
+   */
   RAFT_LOG_END("raft/[0-9a-f-]+/current/log_inprogress_\\d+"),
   /** Term and vote. */
   RAFT_META("raft/[0-9a-f-]+/current/raft-meta"),
-  /** How far a Raft log was applied. */
+  /**
+   * The applied index of a Raft log.
+   */
   APPLIED_MARK("raft/[0-9a-f-]+/applied"),
-  /** Who the replicas of a raft group are. */
+  /**
+   * The membership of a Raft group.
+   */
   RAFT_CONFIGURATION("raft/[0-9a-f-]+/current/raft-meta\\.conf"),
-  /** What belongs to a checkpoint. */
+  /**
+   * A checkpoint's manifest.
+   */
   MANIFEST("groups/\\d+/checkpoints/\\d+/manifest"),
   /** A table of RocksDB, in a checkpoint. */
   STATE_TABLE("groups/\\d+/checkpoints/\\d+/state/\\d+\\.sst"),
@@ -37,7 +51,9 @@ public enum FileKind {
   STATE_MANIFEST("groups/\\d+/checkpoints/\\d+/state/MANIFEST-\\d+"),
   /** A snapshot of the metadata. */
   METADATA_SNAPSHOT("groups/0/metadata"),
-  /** Whose data directory it is, or whose Raft logs. */
+  /**
+   * Identifies the owner of the data directory or the Raft logs.
+   */
   NODE_JSON("(raft/)?node\\.json(\\.copy)?");
 
   private static final Pattern CHECKPOINT = Pattern.compile("(groups/\\d+/checkpoints)/(\\d+)/.*");
@@ -50,14 +66,15 @@ public enum FileKind {
     this.path = Pattern.compile(path);
   }
 
-  /** With hyphens. */
+  /**
+   * Returns the hyphenated name.
+   */
   String text() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /**
-   * All files of this kind that have something in them, in the order of their names. Of checkpoints
-   * only the newest of each raft group: a node looks at no other.
+   * Lists the non-empty files of this kind by name. Includes only each Raft group's newest checkpoint, because a node reads no other.
    */
   List<Path> find(Path data) throws IOException {
     try (Stream<Path> files = Files.walk(data)) {
@@ -69,7 +86,7 @@ public enum FileKind {
           .sorted()
           .toList();
     } catch (UncheckedIOException e) {
-      return List.of(); // a directory went while the running node was looked at; ask again
+      return List.of(); // the running node deleted a directory; the caller retries
     }
   }
 

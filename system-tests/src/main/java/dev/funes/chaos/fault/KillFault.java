@@ -30,7 +30,7 @@ public record KillFault(String name, int nodes) implements Fault {
         name,
         victims,
         2 * victims.size() < running.size() ? FaultImpact.MINORITY : FaultImpact.MAJORITY);
-    // All at once: whoever waits for the first to be gone gives the others time.
+    // Signal all first: waiting for one exit would give the other nodes time to react.
     Map<ChaosNode, Integer> exits = new LinkedHashMap<>();
     List<Long> pids = new ArrayList<>();
     for (ChaosNode victim : victims) {

@@ -14,12 +14,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A library in front of libc in one process, which makes its calls on files fail or take longer,
- * and tells which it hit. A process has it when it was started with {@link #environment}; the rules
- * can be changed while it runs.
- *
- * <p>It shows what a node does about an error. It cannot show what the kernel does to the pages:
- * that needs a real device. For one thread.
+ * An LD_PRELOAD library that fails or delays a process's file system calls and logs the affected calls. Start the process with {@link #environment}. Rules can change while it runs.
+ * 
+ * <p>It tests a node's error handling. Testing the effect of errors on the page cache needs a real device. Not thread-safe.
  */
 public final class LibcShim {
   private static final String SOURCE = "funes-shim.c";
@@ -54,7 +51,9 @@ public final class LibcShim {
     return new LibcShim(library, directory.toAbsolutePath());
   }
 
-  /** What the process needs in its environment. */
+  /**
+   * Returns the environment variables that load the library.
+   */
   public Map<String, String> environment() {
     return Map.of(
         "LD_PRELOAD", library.toString(),
@@ -64,8 +63,7 @@ public final class LibcShim {
   }
 
   /**
-   * Replaces the rules; the counts of the new ones begin at 0. The process obeys from its next
-   * call.
+   * Replaces the rules and resets their counters, effective from the process's next call.
    */
   public void rules(ShimRule... rules) throws IOException {
     StringBuilder lines = new StringBuilder();
@@ -77,7 +75,9 @@ public final class LibcShim {
     Files.move(next, control, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** No call is hit any more. */
+  /**
+   * Removes all rules.
+   */
   public void clear() throws IOException {
     rules();
   }
@@ -87,7 +87,7 @@ public final class LibcShim {
     List<Fired> all = new ArrayList<>();
     if (Files.exists(fired)) {
       String text = Files.readString(fired);
-      // a line that is being written is not there yet
+      // Skip a partially written last line.
       for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
         all.add(Fired.parse(line));
       }
@@ -96,11 +96,8 @@ public final class LibcShim {
   }
 
   /**
-   * When a process was alive for certain, the last time, since 1970: of one that has ended, to some
-   * milliseconds, when it ended. The process itself notes it, so it does not count how late the end
-   * is seen.
-   *
-   * @throws IOException when no JVM with this id had the library
+   * Returns when a process was last alive, in epoch milliseconds. The process records this itself, so it gives the exit time to a few milliseconds, however late the exit is observed.
+   * @throws IOException if no JVM with this pid loaded the library
    */
   public long lastAliveMillis(long pid) throws IOException {
     return Long.parseLong(Files.readString(alive.resolveSibling("shim.alive." + pid)).strip());
@@ -179,14 +176,9 @@ public final class LibcShim {
   }
 
   /**
-   * A call that was hit.
-   *
-   * @param atMillis when, since 1970
-   * @param pid in which process
-   * @param operation its name
-   * @param error what it failed with; see {@link ShimRule}
-   * @param delayMillis how long it was held
-   * @param path of the file
+   * A call that a rule affected.
+   * @param atMillis the time, in epoch milliseconds
+   * @param error the injected error; see {@link ShimRule}
    */
   public record Fired(
       long atMillis, long pid, String operation, int error, int delayMillis, String path) {

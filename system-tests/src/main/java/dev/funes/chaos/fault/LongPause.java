@@ -9,14 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stops a node process with SIGSTOP for more than a minute. Everybody has gone on without it, and
- * when it goes on it has to end by itself.
+ * Pauses a node with SIGSTOP for more than a minute. The cluster continues without it, and the node must exit when it resumes.
  */
 public record LongPause(String name) implements Fault {
   private static final long STILL_MILLIS_MIN = 62_000;
   private static final long STILL_MILLIS_MAX = 70_000;
 
-  /** Of a node that stopped itself. */
+  /**
+   * The exit code of a node that stops itself.
+   */
   private static final int EXIT_CODE = 70;
 
   private static final long END_MILLIS_MAX = 20_000;

@@ -2,7 +2,9 @@ package dev.funes.chaos.fault;
 
 import dev.funes.chaos.cluster.ChaosNode;
 
-/** Hears which nodes come and go, so that the load can follow. */
+/**
+ * Notifies the workload of nodes that join or leave.
+ */
 public interface MembershipListener {
   void joined(ChaosNode node);
 

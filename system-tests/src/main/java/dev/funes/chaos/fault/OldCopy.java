@@ -16,21 +16,22 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node keeps is replaced by an older copy of itself: the node is killed, a copy is made, the
- * node works for a while, is killed again, and gets the copy back. It has to notice, or to make up
- * for it from its Raft log, and to be whole by itself.
- *
- * <p>The Raft log and {@code raft-meta} are left as they are: a voter that forgets is what no
- * promise covers.
+ * Rolls a node's files back to an older copy. The node is killed for the copy, runs for a while, and is killed again for the rollback. It must recover unaided, by detecting the rollback or replaying its Raft log.
+ * 
+ * <p>The Raft log and {@code raft-meta} are untouched, because no guarantee covers a voter that loses them silently.
  */
 public record OldCopy(What what) implements Fault {
   private static final long AGE_MILLIS_MIN = 8_000;
 
-  /** What goes back in time. */
+  /**
+   * The files to roll back.
+   */
   public enum What {
     /** One segment. */
     SEGMENT(FileKind.SEGMENT),
-    /** All of what the raft groups keep beside their Raft logs, indexes and metadata included. */
+    /**
+     * All Raft group state except the Raft logs, including indexes and metadata.
+     */
     STATE(null);
 
     private final @Nullable FileKind kind;
@@ -39,7 +40,9 @@ public record OldCopy(What what) implements Fault {
       this.kind = kind;
     }
 
-    /** What to copy, relative to the data directory; none when the node has nothing of it yet. */
+    /**
+     * Lists the existing paths to copy, relative to the data directory.
+     */
     private List<Path> paths(Path data) throws IOException {
       if (kind == null) {
         return Files.isDirectory(data.resolve("groups")) ? List.of(Path.of("groups")) : List.of();
@@ -94,7 +97,9 @@ public record OldCopy(What what) implements Fault {
     }
   }
 
-  /** One of those that are there still and have changed. */
+  /**
+   * Restores one path that still exists and has changed.
+   */
   private static Path putBack(List<Path> paths, Path data, Path copies, FaultContext stage)
       throws IOException {
     List<Path> order = new ArrayList<>(paths);

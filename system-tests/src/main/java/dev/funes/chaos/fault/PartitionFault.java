@@ -13,17 +13,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Drops all packets between some nodes. Clients reach every node all the time, or so they can. */
+/**
+ * Drops all packets between some nodes. Only {@link Cut#ISOLATED} affects clients' connections.
+ */
 public record PartitionFault(Cut cut) implements Fault {
   private static final int FLAPS = 6;
 
-  /** Who does not hear whom. */
+  /**
+   * The shape of the network partition.
+   */
   public enum Cut {
-    /** One node and the others do not hear each other. */
+    /**
+     * One node is cut off from the others in both directions.
+     */
     SYMMETRIC,
-    /** The others do not hear one node, or it does not hear them. */
+    /**
+     * One node is cut off from the others in one direction.
+     */
     ONE_WAY,
-    /** Two nodes do not hear each other; the third hears both. */
+    /**
+     * Two nodes cannot reach each other; the third reaches both.
+     */
     BRIDGE,
     /** As symmetric, on and off. */
     FLAPPING,
@@ -51,7 +61,7 @@ public record PartitionFault(Cut cut) implements Fault {
     BridgeNetwork bridge = stage.bridge();
     List<ChaosNode> nodes = stage.shuffled();
     Map<Integer, List<String>> rules = rules(stage, bridge, nodes);
-    // For how long writes stand still behind a link that comes and goes is not promised.
+    // There is no guaranteed bound on write stalls while a link flaps.
     FaultImpact impact = cut == Cut.FLAPPING ? FaultImpact.MAJORITY : FaultImpact.MINORITY;
     stage.begin(name(), nodes.subList(0, cut == Cut.BRIDGE ? 2 : 1), impact);
     long packets = 0;

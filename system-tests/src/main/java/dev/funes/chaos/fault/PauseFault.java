@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Stops a node process with SIGSTOP for a while. It does not notice until it goes on. */
+/**
+ * Pauses a node temporarily with SIGSTOP.
+ */
 public record PauseFault(String name) implements Fault {
   @Override
   public Optional<String> whyNot(ChaosCluster cluster) {

@@ -12,11 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Nodes lose what they have not forced: their file systems stop, the processes are killed, and the
- * file systems are mounted again from what had reached the image.
- *
- * @param nodes how many at the same time; {@link Integer#MAX_VALUE} for all
- * @param pauses whether the others stand still meanwhile, one after the other
+ * Discards the nodes' unsynced data: shuts down their file systems, kills the processes, and remounts the disk images.
+ * @param nodes how many at once; {@link Integer#MAX_VALUE} for all
+ * @param pauses whether the other nodes are paused in turn meanwhile
  */
 public record PowerLoss(String name, int nodes, boolean pauses) implements Fault {
   @Override
@@ -41,7 +39,7 @@ public record PowerLoss(String name, int nodes, boolean pauses) implements Fault
     if (pauses) {
       standStill(stage, others.getFirst());
     }
-    // All at once, or one would go on while another is down already.
+    // Power all off first, so that no node keeps writing while another is down.
     for (int i = 0; i < victims.size(); i++) {
       canaries.get(i).writeUnforced();
       disk(victims.get(i)).powerOff();

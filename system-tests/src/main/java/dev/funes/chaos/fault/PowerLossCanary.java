@@ -8,13 +8,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A file that tells whether a power loss was one: what was forced must survive it, what was not
- * must not.
+ * A file that validates a simulated power loss: only its fsynced part may survive.
  */
 final class PowerLossCanary {
   /**
-   * A whole block, so that what is not forced comes into a new one: ext4 notes at once that a file
-   * has become longer within a block, and whatever is forced next takes that along.
+   * A full block, so that the unsynced part starts a new one. Within a block, ext4 records the new length immediately, and any later fsync persists it.
    */
   private static final int BYTES = 4096;
 
@@ -24,7 +22,9 @@ final class PowerLossCanary {
     this.file = file;
   }
 
-  /** Writes the part that is forced, together with the directory. */
+  /**
+   * Writes the first part, and fsyncs the file and its directory.
+   */
   static PowerLossCanary place(Path directory) throws IOException {
     Path file = directory.resolve("canary");
     Files.deleteIfExists(file);
@@ -38,14 +38,18 @@ final class PowerLossCanary {
     return new PowerLossCanary(file);
   }
 
-  /** Writes a part that is not forced, just before the power goes. */
+  /**
+   * Appends the unsynced part, just before the power loss.
+   */
   void writeUnforced() throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.APPEND)) {
       channel.write(ByteBuffer.allocate(BYTES));
     }
   }
 
-  /** After the power loss. */
+  /**
+   * Verifies the file after the power loss.
+   */
   void examine() throws IOException {
     if (!Files.exists(file)) {
       throw new NoEvidenceException(file + " was fsynced but is missing");

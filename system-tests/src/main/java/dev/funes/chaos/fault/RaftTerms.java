@@ -11,19 +11,25 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The terms that a node has on its disk: they may never go back, or it could vote twice. */
+/**
+ * Checks that a node's persisted terms never decrease, which would let it vote twice.
+ */
 final class RaftTerms {
   /** A term that was written so long ago has been acted upon, so it must be durable. */
   private static final long SETTLED_MILLIS = 1_000;
 
   private RaftTerms() {}
 
-  /** By raft group; only those that were written a while ago. */
+  /**
+   * Returns the terms older than {@link #SETTLED_MILLIS}, by Raft group.
+   */
   static Map<String, Long> settled(Path data) throws IOException {
     return read(data, System.currentTimeMillis() - SETTLED_MILLIS);
   }
 
-  /** Notes a violation when a term is less than it was. */
+  /**
+   * Records a violation for each term that has decreased.
+   */
   static void compare(FaultContext stage, ChaosNode node, Map<String, Long> before)
       throws IOException {
     Map<String, Long> after = read(node.disk().data(), Long.MAX_VALUE);

@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The kernel gives up the file system of a running node, as after an error of the device: it is
- * read-only from then on. The node has to end; it is repaired while the node is down.
+ * Makes a running node's file system read-only, as the kernel does after a device error. The node must exit. The file system is repaired while it is down.
  */
 public record ReadOnlyDisk(String name) implements Fault {
   private static final long END_MILLIS_MAX = 30_000;
@@ -56,7 +55,9 @@ public record ReadOnlyDisk(String name) implements Fault {
     }
   }
 
-  /** A node that cannot write may not stay half alive. */
+  /**
+   * Waits for the node to exit, and records a violation on timeout.
+   */
   private static long awaitEnd(FaultContext stage, ChaosNode victim, int exits) throws IOException {
     long begin = System.nanoTime();
     long millis = 0;

@@ -13,8 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node loses its disk. Its old id with an empty disk has to be refused; a node under a new id
- * takes its place.
+ * Wipes a node's disk. The node must be rejected under its old id, and is replaced by one with a new id.
  */
 public record ReplaceNode(String name) implements Fault {
   private static final Duration REPLACED = Duration.ofMinutes(5);
@@ -58,7 +57,9 @@ public record ReplaceNode(String name) implements Fault {
             .formatted(victim.id(), refusal, id));
   }
 
-  /** What a node with an empty disk says under an id that had data; empty when it starts. */
+  /**
+   * Starts the wiped node and returns its rejection message; empty if there is none.
+   */
   private static String refusal(ChaosNode victim) throws IOException {
     long from = victim.logPosition();
     int exits = victim.exits().size();

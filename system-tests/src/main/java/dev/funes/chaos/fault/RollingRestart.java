@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Ends and starts all nodes in good order, each when the one before is back. */
+/**
+ * Restarts each node gracefully, waiting for the cluster to recover in between.
+ */
 public record RollingRestart(String name) implements Fault {
   private static final Duration BACK = Duration.ofMinutes(3);
 

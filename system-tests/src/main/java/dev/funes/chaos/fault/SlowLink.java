@@ -12,8 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A narrow link to one node: packets wait in front of it for up to a second, and more of them are
- * dropped.
+ * Limits the bandwidth to one node. Packets queue for up to a second, and the excess is dropped.
  */
 public record SlowLink(String name) implements Fault {
   private static final Pattern OVER_LIMIT = Pattern.compile("overlimits (\\d+)");

@@ -12,7 +12,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One node gets a tenth of a processor. Needs the cgroup controller "cpu" of version 1. */
+/**
+ * Limits one node to a tenth of a CPU core. Needs the cgroup v1 "cpu" controller.
+ */
 public record SlowNode(String name) implements Fault {
   private static final Path CONTROLLER = Path.of("/sys/fs/cgroup/cpu");
   private static final Pattern THROTTLED = Pattern.compile("nr_throttled (\\d+)");

@@ -1,14 +1,12 @@
 package dev.funes.chaos.history;
 
 /**
- * What the checks of availability and resources allow.
- *
- * @param quietGapMillis between two acknowledged writes of the workload while no fault is at work
- *     and none was in the last {@code recoveryMillis}
- * @param faultGapMillis the same while a fault is at work that leaves a majority, or soon after
- * @param recoveryMillis from the end of a fault until the first acknowledged write
- * @param growthPercent by how much a node's heap, descriptors and threads may grow over the run
- * @param healSeconds how long after the last fault the nodes may take to become quiescent
+ * The limits of the availability and resource checks.
+ * @param quietGapMillis the longest write stall if no fault was active in the last {@code recoveryMillis}
+ * @param faultGapMillis the longest stall during or soon after a fault that leaves a majority
+ * @param recoveryMillis the time from the end of a fault to the first acknowledged write
+ * @param growthPercent the allowed growth of a node's heap, descriptors and threads
+ * @param healSeconds the time from the last fault until the nodes must be quiescent
  */
 public record CheckLimits(
     long quietGapMillis,
@@ -16,6 +14,5 @@ public record CheckLimits(
     long recoveryMillis,
     int growthPercent,
     int healSeconds) {
-  /** What is meant when a scenario says nothing else. */
   public static final CheckLimits DEFAULTS = new CheckLimits(5_000, 10_000, 30_000, 10, 120);
 }

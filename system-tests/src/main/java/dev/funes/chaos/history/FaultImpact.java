@@ -1,11 +1,19 @@
 package dev.funes.chaos.history;
 
-/** What a fault leaves of the service, for the check of availability. */
+/**
+ * A fault's expected effect on availability.
+ */
 public enum FaultImpact {
-  /** Every partition goes on as if nothing were: within the quiet gap. */
+  /**
+   * No effect: the stall limit of a healthy cluster applies.
+   */
   NONE,
-  /** A majority is left: every partition goes on after a change of leader. */
+  /**
+   * A majority remains, so every partition continues after a leader change.
+   */
   MINORITY,
-  /** No majority is left, or nobody may write: nothing is expected until the fault is over. */
+  /**
+   * Quorum is lost or writes are blocked, so no progress is expected until the fault ends.
+   */
   MAJORITY
 }

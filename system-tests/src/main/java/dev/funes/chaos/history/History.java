@@ -10,10 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * All that happened in a run, in the order in which it began.
- *
- * @param info what the run is about
- * @param ops what happened
+ * The description of a run and all its operations, ordered by start time.
  */
 public record History(RunInfo info, List<Op> ops) {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -25,7 +22,9 @@ public record History(RunInfo info, List<Op> ops) {
     ops = List.copyOf(sorted);
   }
 
-  /** Writes {@code run.json}: the first thing of a history. */
+  /**
+   * Starts a history by writing {@code run.json}.
+   */
   public static void begin(Path dir, RunInfo info) {
     try {
       Files.createDirectories(dir);
@@ -36,9 +35,8 @@ public record History(RunInfo info, List<Op> ops) {
   }
 
   /**
-   * Reads a history. A last line that was cut off by the end of the prover is left out.
-   *
-   * @throws IOException also when a line is not what a history has, naming file and line
+   * Reads a history. Ignores a last line that was truncated when the harness exited.
+   * @throws IOException also for a malformed line, naming the file and line
    */
   public static History load(Path dir) throws IOException {
     Path file = dir.resolve(INFO_FILE);
@@ -49,12 +47,16 @@ public record History(RunInfo info, List<Op> ops) {
     return new History(info, HistoryFiles.read(dir));
   }
 
-  /** Those of one kind, in order. */
+  /**
+   * Returns the operations of one type, in order.
+   */
   public <T extends Op> List<T> all(Class<T> kind) {
     return ops.stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 
-  /** The same run with other happenings, for the tests of the checks. */
+  /**
+   * Returns the same run with other operations, for testing the checks.
+   */
   public History with(List<Op> others) {
     return new History(info, others);
   }

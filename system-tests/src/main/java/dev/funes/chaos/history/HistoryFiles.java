@@ -41,7 +41,7 @@ final class HistoryFiles {
           reader.line(line);
         } catch (IOException | IllegalArgumentException e) {
           if (next == null) {
-            break; // cut off in the middle
+            break; // the last line is truncated
           }
           throw new IOException("%s line %d: %s".formatted(name, number, e.getMessage()), e);
         }

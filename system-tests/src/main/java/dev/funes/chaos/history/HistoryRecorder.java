@@ -13,8 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes the history of one process: {@code <process>.jsonl}, a JSON object a line, each with the
- * system when {@link #line} returns. Any thread uses it.
+ * Writes one process's history to {@code <process>.jsonl}, one JSON object per line. Each is flushed to the operating system before {@link #line} returns. Thread-safe.
  */
 public final class HistoryRecorder implements Closeable {
   private static final JsonFactory JSON = new JsonFactory();
@@ -36,7 +35,9 @@ public final class HistoryRecorder implements Closeable {
     this.out = out;
   }
 
-  /** Opens the history of a process, which must not be there yet. */
+  /**
+   * Creates a process's history file, which must not exist.
+   */
   public static HistoryRecorder open(Path dir, String process, RunClock clock) {
     try {
       Files.createDirectories(dir);
@@ -59,12 +60,16 @@ public final class HistoryRecorder implements Closeable {
     return clock;
   }
 
-  /** A number for an operation, to tell its lines apart from others of this process. */
+  /**
+   * Returns an operation id that is unique within this process.
+   */
   public long nextId() {
     return ids.incrementAndGet();
   }
 
-  /** Writes a line that happened now; returns when that was. */
+  /**
+   * Writes a line with the current time, and returns that time.
+   */
   public long line(String op, String phase, Fields fields) {
     synchronized (this) {
       long now = clock.nanos();

@@ -5,8 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Notes the faults of a run, its marks, and what the nodes use: {@code nemesis.jsonl}. Any thread
- * uses it.
+ * Records faults, marks and resource samples in {@code nemesis.jsonl}. Thread-safe.
  */
 public final class NemesisLog implements Closeable {
   private final HistoryRecorder out;
@@ -15,16 +14,17 @@ public final class NemesisLog implements Closeable {
     this.out = out;
   }
 
-  /** Opens it; the history must not have one yet. */
+  /**
+   * Creates the file, which must not exist.
+   */
   public static NemesisLog open(Path dir, RunClock clock) {
     return new NemesisLog(HistoryRecorder.open(dir, "nemesis", clock));
   }
 
   /**
-   * Notes that a fault begins, before it is done.
-   *
-   * @param targets what it hits: "node 2", say
-   * @return its number, for {@link #end}
+   * Records the start of a fault, before it is injected.
+   * @param targets such as "node 2"
+   * @return the id to pass to {@link #end}
    */
   public long begin(String name, List<String> targets, FaultImpact impact) {
     long id = out.nextId();
@@ -45,9 +45,8 @@ public final class NemesisLog implements Closeable {
   }
 
   /**
-   * Notes that what the fault did has been taken back (the node runs again, the network is whole).
-   *
-   * @param evidence that it was real; empty turns the run red
+   * Records that a fault has been healed.
+   * @param evidence proof that it took effect; an empty string fails the run
    */
   public void end(long id, String evidence) {
     out.line(
@@ -60,22 +59,21 @@ public final class NemesisLog implements Closeable {
   }
 
   /**
-   * Notes a moment of the run. The checks know:
-   *
+   * Records a run-wide event. The checks recognize:
    * <ul>
-   *   <li>{@code load}: the workload runs from now on; {@code unload}: it does not any more
-   *   <li>{@code healed}: the last fault is over; {@code quiescent}: all nodes have applied the
-   *       same; {@code stuck}: they did not get there (turns the run red)
-   *   <li>{@code rot}: damage was done to a file, {@code detected}: the node has reported one; the
-   *       detail begins with the same word, the id of the damage
-   *   <li>{@code red}: the run itself saw something that must not be; the detail says what
+   * <li>{@code load}, {@code unload}: the workload starts or stops
+   * <li>{@code healed}: the last fault has ended; {@code quiescent}: all nodes have applied the same entries; {@code stuck}: they have not, which fails the run
+   * <li>{@code rot}: a file was corrupted; {@code detected}: the node reported it. Both details start with the id of the corruption
+   * <li>{@code red}: the harness saw a violation, which the detail describes
    * </ul>
    */
   public void mark(String name, String detail) {
     out.line("mark", name, json -> json.writeStringField("detail", detail));
   }
 
-  /** Notes what a node uses now; the time in the sample does not count. */
+  /**
+   * Records a resource sample with the current time instead of its own.
+   */
   public void sample(Op.Sample sample) {
     out.line(
         "sample",

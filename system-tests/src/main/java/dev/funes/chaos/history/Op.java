@@ -3,8 +3,7 @@ package dev.funes.chaos.history;
 import java.util.List;
 
 /**
- * One thing that happened in a run. Times are nanoseconds since the run began ({@link RunClock});
- * an end that nobody saw is {@link #NEVER}.
+ * An operation or event of a run. Times are nanoseconds since the run began ({@link RunClock}).
  */
 public sealed interface Op
     permits WorkloadEvent,
@@ -20,7 +19,9 @@ public sealed interface Op
         Op.Sample,
         Op.Replica,
         Op.Files {
-  /** The end of what was never answered. */
+  /**
+   * The end time of an operation whose completion was never observed.
+   */
   long NEVER = Long.MAX_VALUE;
 
   /** When it began. */
@@ -30,13 +31,11 @@ public sealed interface Op
   long endedNanos();
 
   /**
-   * Records that a producer sent to one partition, with sequences that follow each other; when it
-   * was done, they lie at offsets that follow each other.
-   *
-   * @param part the number of the partition
-   * @param producer and epoch: who wrote; sequences rise from 0 for each partition
-   * @param firstOffset of an {@link OpOutcome#OK}; else -1
-   * @param error what it ended with; empty when nothing
+   * A send of records with consecutive sequence numbers to one partition. If it succeeded, their offsets are consecutive too.
+   * @param part the partition number
+   * @param producer identifies the writer, with the epoch; sequences start at 0 in each partition
+   * @param firstOffset -1 unless the outcome is {@link OpOutcome#OK}
+   * @param error empty if there was none
    */
   record Write(
       String process,
@@ -52,29 +51,31 @@ public sealed interface Op
       String error)
       implements Op {}
 
-  /** Who reads. */
+  /**
+   * The kind of reader.
+   */
   enum Reader {
     /** A reader without a group. */
     FREE,
     /** A member of a consumer group. */
     GROUP,
-    /** The last reading of a run, when all is healed. */
+    /**
+     * The final read, after all faults have healed.
+     */
     FINAL
   }
 
   /**
-   * A piece of one partition that was read.
-   *
-   * @param node that was read from, its own replica; 0: whichever
-   * @param group of a member; else empty
-   * @param fromOffset where it read
-   * @param nextOffset where the next read goes on
-   * @param endOffset where the partition ended as the node saw it; -1: not told
-   * @param runs of the records: offset, key ({@link RecordKey}), count, for records at offsets and
-   *     with sequences that follow each other
-   * @param bad the records that are not what anybody wrote
+   * A read of a range of one partition.
+   * @param node the node whose local replica was read; 0 for any
+   * @param group the reader's consumer group, or empty
+   * @param fromOffset the start of this read
+   * @param nextOffset the start of the next read
+   * @param endOffset the end offset that the node reported, or -1
+   * @param runs triples of offset, {@link RecordKey} and count, each for records with consecutive offsets and sequences
+   * @param bad the records that match no write
    */
-  @SuppressWarnings("ArrayRecordComponent") // A carrier; nobody compares reads.
+  @SuppressWarnings("ArrayRecordComponent") // Reads are never compared for equality.
   record Read(
       String process,
       long invokedNanos,
@@ -90,14 +91,20 @@ public sealed interface Op
       List<BadRecord> bad)
       implements Op {}
 
-  /** A record whose content is damaged or foreign. */
+  /**
+   * A record that is corrupt or does not belong here.
+   */
   record BadRecord(long offset, String problem) {}
 
-  /** The end of a partition, asked at a node, which asks the leader. */
+  /**
+   * An end offset request to a node, which consults the leader.
+   */
   record End(String process, long invokedNanos, long endedNanos, int node, int part, long endOffset)
       implements Op {}
 
-  /** An offset that a member of a consumer group stored. */
+  /**
+   * An offset commit by a group member.
+   */
   record Commit(
       String process,
       long invokedNanos,
@@ -111,12 +118,16 @@ public sealed interface Op
       String error)
       implements Op {}
 
-  /** The stored offset of a consumer group, as it was read; -1: there was none. */
+  /**
+   * A read of a group's committed offset, which is -1 if there was none.
+   */
   record Committed(
       String process, long invokedNanos, long endedNanos, String group, int part, long offset)
       implements Op {}
 
-  /** An operator moved the stored offset of a consumer group. */
+  /**
+   * An operator's reset of a group's committed offset.
+   */
   record Reset(
       String process,
       long invokedNanos,
@@ -127,13 +138,21 @@ public sealed interface Op
       long offset)
       implements Op {}
 
-  /** What becomes of the ownership of a partition. */
+  /**
+   * A change of partition ownership.
+   */
   enum Change {
-    /** A member begins to read it. */
+    /**
+     * The member starts reading the partition.
+     */
     GAINED,
-    /** A member has let go of it; others may have it from now on. */
+    /**
+     * The member has released the partition, so it may be reassigned.
+     */
     RELEASED,
-    /** It was taken from a member, who did not know. */
+    /**
+     * The partition was revoked without the member's knowledge.
+     */
     LOST
   }
 
@@ -155,10 +174,9 @@ public sealed interface Op
   }
 
   /**
-   * A fault, from its beginning to its end.
-   *
-   * @param targets what it hit: "node 2", say
-   * @param evidence that it was real; empty when there is none, which is a red of its own
+   * A fault, from injection to healing.
+   * @param targets such as "node 2"
+   * @param evidence proof that it took effect; an empty string fails the run
    */
   record Fault(
       long id,
@@ -170,7 +188,9 @@ public sealed interface Op
       String evidence)
       implements Op {}
 
-  /** What happened to the run as a whole: "load", "healed", "quiescent", "stuck", "detected". */
+  /**
+   * A run-wide event; see {@link NemesisLog#mark}.
+   */
   record Mark(long invokedNanos, String name, String detail) implements Op {
     @Override
     public long endedNanos() {
@@ -179,15 +199,12 @@ public sealed interface Op
   }
 
   /**
-   * What a node's process used.
-   *
-   * @param heapBytes after a full collection when the node was at rest, else as it was just then;
-   *     -1: not known, as are the others
-   * @param nativeBytes memory of its own beside the heap: buffers, threads, code, libraries
-   * @param settled true when the node was at rest: the cluster was whole, and its heap was
-   *     collected
-   * @param pid of the process; another one is another life. 0: not told
-   * @param extraDiskBytes of the topics of the extra workloads, which diskBytes leaves out
+   * The resource usage of a node's process. Unknown amounts are -1.
+   * @param heapBytes measured after a full GC if {@code settled}
+   * @param nativeBytes off-heap memory: buffers, threads, code and libraries
+   * @param settled true if the cluster was healthy and a full GC preceded the sample
+   * @param pid changes with each restart; 0 if unknown
+   * @param extraDiskBytes the size of the extra workloads' topics, which diskBytes excludes
    */
   record Sample(
       long invokedNanos,
@@ -232,13 +249,11 @@ public sealed interface Op
   }
 
   /**
-   * What a replica holds.
-   *
-   * @param source "fetch" from the running node, or "files" when it was stopped
-   * @param sha256 of offset and bytes of every batch from the start offset to the end offset
-   * @param bytes of all these batches; -1: not told
-   * @param pieces the same in pieces of some offsets, so that replicas that begin at different
-   *     offsets can be compared where both have something; none in old histories
+   * A digest of a replica.
+   * @param source "fetch" for a running node, "files" for a stopped one
+   * @param sha256 covers the offset and bytes of every batch from the start offset to the end offset
+   * @param bytes the total size of these batches, or -1
+   * @param pieces digests of chunks, for comparing replicas with different start offsets; empty in old histories
    */
   record Replica(
       long invokedNanos,
@@ -262,18 +277,21 @@ public sealed interface Op
   }
 
   /**
-   * The batches of a replica whose base offsets lie between two multiples of {@link #OFFSETS}.
-   *
-   * @param firstOffset of the first of them
-   * @param endOffset behind the last of them
-   * @param sha256 of them all, in hexadecimal
+   * A chunk of a replica: the batches with base offsets between two multiples of {@link #OFFSETS}.
+   * @param firstOffset the base offset of the first batch
+   * @param endOffset the offset after the last batch
+   * @param sha256 their digest, in hexadecimal
    */
   record Piece(long firstOffset, long endOffset, String sha256) {
-    /** How many offsets belong to a piece. */
+    /**
+     * The number of offsets per chunk.
+     */
     public static final int OFFSETS = 500;
   }
 
-  /** What a check of a stopped node's files said. */
+  /**
+   * The result of verifying a stopped node's files.
+   */
   record Files(long invokedNanos, int node, boolean clean, String report) implements Op {
     @Override
     public long endedNanos() {

@@ -2,11 +2,17 @@ package dev.funes.chaos.history;
 
 /** How an operation ended, as far as the client can know. */
 public enum OpOutcome {
-  /** It was done. */
+  /**
+   * The operation took effect.
+   */
   OK("ok"),
-  /** It was surely not done, and never will be. */
+  /**
+   * The operation did not take effect and never will.
+   */
   FAIL("fail"),
-  /** It may have been done, or be done yet. */
+  /**
+   * The operation may have taken effect, or still may.
+   */
   UNKNOWN("info");
 
   private final String phase;
@@ -15,7 +21,9 @@ public enum OpOutcome {
     this.phase = phase;
   }
 
-  /** As it stands in a history. */
+  /**
+   * Returns the name used in history files.
+   */
   public String phase() {
     return phase;
   }

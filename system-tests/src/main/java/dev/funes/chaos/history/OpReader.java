@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Makes operations of the lines of one process. */
+/**
+ * Parses one process's history lines into operations.
+ */
 final class OpReader {
   private final String process;
   private final Consumer<Op> found;
@@ -74,7 +76,9 @@ final class OpReader {
     }
   }
 
-  /** What was never answered. */
+  /**
+   * Emits the operations that never completed.
+   */
   void end() {
     writes.values().forEach(writing -> writing.unanswered(process, found));
     commits.values().forEach(line -> commit(line, null));
@@ -104,7 +108,9 @@ final class OpReader {
     return end == null ? OpOutcome.UNKNOWN : end.outcome();
   }
 
-  /** What ends without being known is not over: it may be done at any later time. */
+  /**
+   * An operation with an unknown outcome never ends: it may take effect at any later time.
+   */
   private static long endedNanos(@Nullable HistoryLine end) {
     return end == null || end.outcome() == OpOutcome.UNKNOWN ? Op.NEVER : end.t();
   }
@@ -209,7 +215,9 @@ final class OpReader {
     }
   }
 
-  /** A write of which some records are not answered yet. */
+  /**
+   * A write with records that still await a response.
+   */
   private static final class Writing {
     private final HistoryLine begun;
     private final List<long[]> answered = new ArrayList<>(); // sequence, count

@@ -1,8 +1,7 @@
 package dev.funes.chaos.history;
 
 /**
- * A record's identity within its partition as one number: producer (15 bits), its epoch (8 bits)
- * and sequence (40 bits). Keys of sequences that follow each other follow each other.
+ * Packs a record's identity within its partition into a long: producer (15 bits), epoch (8 bits) and sequence (40 bits). Consecutive sequences have consecutive keys.
  */
 public final class RecordKey {
   /** The largest sequence. */
@@ -46,7 +45,9 @@ public final class RecordKey {
     return (int) (key >>> 40);
   }
 
-  /** For people. */
+  /**
+   * Formats a key for display.
+   */
   public static String text(long key) {
     return "producer " + producer(key) + "." + epoch(key) + " seq " + seq(key);
   }

@@ -5,11 +5,9 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * The value of a record of the workload: who wrote it, filler that follows from that, and a
- * checksum. So a reader can tell by itself whether it is what was written.
- *
- * <p>Layout, big-endian: run id u32, producer u32, epoch u16, partition u16, sequence u64, length
- * of the filler u32, filler, CRC-32C of all before it u32.
+ * A self-validating record value: the writer's identity, padding derived from it, and a checksum.
+ * 
+ * <p>Layout, big-endian: run id u32, producer u32, epoch u16, partition u16, sequence u64, padding length u32, padding, CRC-32C of the preceding bytes u32.
  */
 public record RecordValue(int runId, int producer, int epoch, int part, long seq) {
   private static final int HEAD_BYTES = 24;
@@ -18,7 +16,9 @@ public record RecordValue(int runId, int producer, int epoch, int part, long seq
   /** The smallest value. */
   public static final int BYTES_MIN = HEAD_BYTES + CRC_BYTES;
 
-  /** What a value was read as. */
+  /**
+   * The result of parsing a value.
+   */
   public sealed interface Parsed {
     record Good(RecordValue value) implements Parsed {}
 
@@ -26,9 +26,8 @@ public record RecordValue(int runId, int producer, int epoch, int part, long seq
   }
 
   /**
-   * The bytes of the value.
-   *
-   * @param bytes how many, from {@link #BYTES_MIN}
+   * Encodes the value.
+   * @param bytes the total size, at least {@link #BYTES_MIN}
    */
   public byte[] encode(int bytes) {
     if (bytes < BYTES_MIN) {

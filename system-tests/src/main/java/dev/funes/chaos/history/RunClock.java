@@ -1,9 +1,7 @@
 package dev.funes.chaos.history;
 
 /**
- * The time of a run, the same for all its processes: nanoseconds since it began, by the monotonic
- * clock of this machine. So what ended before something else began is known for certain. Any thread
- * uses it.
+ * The monotonic clock that all clients of a run share, so that the real-time order of operations is exact. Thread-safe.
  */
 public final class RunClock {
   private final long originNanos = System.nanoTime();
@@ -21,7 +19,9 @@ public final class RunClock {
     return System.nanoTime() - originNanos;
   }
 
-  /** When the run began, by the clock on the wall: milliseconds since 1970-01-01 UTC. */
+  /**
+   * Returns the wall-clock start of the run, in epoch milliseconds.
+   */
   public long originMillis() {
     return originMillis;
   }

@@ -8,17 +8,16 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What a run is about; {@code run.json} of its history.
- *
- * @param runId in every record that it writes, so that records of another run are told apart
- * @param seed repeats the run
- * @param name of the scenario
- * @param startedMillis since 1970-01-01 UTC
+ * The description of a run, stored as {@code run.json}.
+ * @param runId written into every record, to detect records of other runs
+ * @param seed the random seed
+ * @param name the scenario
+ * @param startedMillis the start, in epoch milliseconds
  * @param topics in the order that numbers the partitions
- * @param idempotent the ids of the producers whose sends are de-duplicated
+ * @param idempotent the ids of the idempotent producers
  * @param kafka the Kafka clients
- * @param limits what the checks allow
- * @param repeat the command that repeats it
+ * @param limits the limits of the checks
+ * @param repeat the command that repeats the run
  */
 public record RunInfo(
     int runId,
@@ -51,18 +50,20 @@ public record RunInfo(
 
   /**
    * A topic that the run writes to.
-   *
-   * @param segmentBytes of its segments; 0: the default
-   * @param retentionBytes of a partition that are kept at least, before the oldest segments go; 0:
-   *     all is kept
+   * @param segmentBytes the segment size; 0 for the default
+   * @param retentionBytes the minimum size retained per partition; 0 for unlimited
    */
   public record TopicPlan(String name, int partitions, long segmentBytes, long retentionBytes) {
-    /** A topic that keeps all. */
+    /**
+     * Returns a topic with unlimited retention.
+     */
     public static TopicPlan of(String name, int partitions, long segmentBytes) {
       return new TopicPlan(name, partitions, segmentBytes, 0);
     }
 
-    /** The same, of which only so much is kept. */
+    /**
+     * Returns a copy with this retention size.
+     */
     public TopicPlan keeping(long bytes) {
       return new TopicPlan(name, partitions, segmentBytes, bytes);
     }
@@ -85,7 +86,9 @@ public record RunInfo(
     return partitions().get(part).partition();
   }
 
-  /** All partitions; their place in the list is the number by which histories name them. */
+  /**
+   * Returns all partitions. Histories identify a partition by its index in this list.
+   */
   public List<TopicPartition> partitions() {
     List<TopicPartition> all = new ArrayList<>();
     for (TopicPlan topic : topics) {
@@ -96,7 +99,9 @@ public record RunInfo(
     return List.copyOf(all);
   }
 
-  /** The partition with this number, for people. */
+  /**
+   * Returns a partition's display name.
+   */
   public String partitionName(int part) {
     List<TopicPartition> all = partitions();
     return part >= 0 && part < all.size() ? all.get(part).toString() : "partition " + part;

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Notes what one process of the workload does. Any thread uses it. */
+/**
+ * Records the operations of one workload process. Thread-safe.
+ */
 public final class WorkLog implements Closeable {
   private final HistoryRecorder out;
 
@@ -14,7 +16,9 @@ public final class WorkLog implements Closeable {
     this.out = out;
   }
 
-  /** Opens the history of a process, which must not be there yet. */
+  /**
+   * Creates a process's history file, which must not exist.
+   */
   public static WorkLog open(Path dir, String process, RunClock clock) {
     return new WorkLog(HistoryRecorder.open(dir, process, clock));
   }
@@ -28,7 +32,9 @@ public final class WorkLog implements Closeable {
     return out.clock().nanos();
   }
 
-  /** Notes a write before it is sent; returns its number. */
+  /**
+   * Records a write before it is sent, and returns its id.
+   */
   public long writing(int part, int producer, int epoch, long firstSeq, int count) {
     long id = out.nextId();
     out.line(
@@ -45,7 +51,9 @@ public final class WorkLog implements Closeable {
     return id;
   }
 
-  /** Notes that these records of a write are in the log, at offsets that follow each other. */
+  /**
+   * Records that part or all of a write was acknowledged, at consecutive offsets.
+   */
   public void written(long id, long firstSeq, int count, long firstOffset) {
     out.line(
         "write",
@@ -58,7 +66,9 @@ public final class WorkLog implements Closeable {
         });
   }
 
-  /** Notes how these records of a write ended, when they are not known to be in the log. */
+  /**
+   * Records a failed or unknown outcome for part or all of a write.
+   */
   public void notWritten(long id, OpOutcome outcome, long firstSeq, int count, String error) {
     out.line(
         "write",
@@ -71,7 +81,9 @@ public final class WorkLog implements Closeable {
         });
   }
 
-  /** Notes what was read. Its times count, but not the end: that is now. */
+  /**
+   * Records a read, with the current time as its end.
+   */
   public void read(Op.Read read) {
     out.line(
         "read",
@@ -121,7 +133,9 @@ public final class WorkLog implements Closeable {
     }
   }
 
-  /** Notes where a partition ends, as a node said when it was asked at that time. */
+  /**
+   * Records the end offset that a node reported.
+   */
   public void end(long invokedNanos, int node, int part, long endOffset) {
     out.line(
         "end",
@@ -134,7 +148,9 @@ public final class WorkLog implements Closeable {
         });
   }
 
-  /** Notes a commit before it is sent; returns its number. */
+  /**
+   * Records a commit before it is sent, and returns its id.
+   */
   public long committing(String group, String member, long generation, int part, long offset) {
     long id = out.nextId();
     out.line(
@@ -151,7 +167,9 @@ public final class WorkLog implements Closeable {
     return id;
   }
 
-  /** Notes how a commit ended. */
+  /**
+   * Records a commit's outcome.
+   */
   public void committed(long id, OpOutcome outcome, String error) {
     ended("commit", id, outcome, error);
   }
@@ -166,7 +184,9 @@ public final class WorkLog implements Closeable {
         });
   }
 
-  /** Notes the stored offset of a consumer group, asked at that time; -1: there was none. */
+  /**
+   * Records a read of a group's committed offset, which is -1 if there was none.
+   */
   public void stored(long invokedNanos, String group, int part, long offset) {
     out.line(
         "committed",
@@ -179,7 +199,9 @@ public final class WorkLog implements Closeable {
         });
   }
 
-  /** Notes a reset of a stored offset before it is asked for; returns its number. */
+  /**
+   * Records an offset reset before it is sent, and returns its id.
+   */
   public long resetting(String group, int part, long offset) {
     long id = out.nextId();
     out.line(
@@ -194,12 +216,16 @@ public final class WorkLog implements Closeable {
     return id;
   }
 
-  /** Notes how a reset ended. */
+  /**
+   * Records a reset's outcome.
+   */
   public void reset(long id, OpOutcome outcome, String error) {
     ended("reset", id, outcome, error);
   }
 
-  /** Notes that a member takes or leaves a partition, now. */
+  /**
+   * Records a change of partition ownership.
+   */
   public void ownership(
       Op.Change change, String group, String member, long generation, int part, long position) {
     out.line(
@@ -214,7 +240,9 @@ public final class WorkLog implements Closeable {
         });
   }
 
-  /** Notes what a replica holds; the time in it does not count. */
+  /**
+   * Records a replica's digest with the current time instead of its own.
+   */
   public void replica(Op.Replica replica) {
     out.line(
         "replica",
@@ -238,7 +266,9 @@ public final class WorkLog implements Closeable {
         });
   }
 
-  /** Notes what a check of a stopped node's files said. */
+  /**
+   * Records the result of verifying a stopped node's files.
+   */
   public void files(int node, boolean clean, String report) {
     out.line(
         "files",
@@ -249,7 +279,9 @@ public final class WorkLog implements Closeable {
         });
   }
 
-  /** Notes something that turns the run red by itself. */
+  /**
+   * Records a violation, which fails the run.
+   */
   public void red(String what) {
     out.line("mark", "red", json -> json.writeStringField("detail", what));
   }

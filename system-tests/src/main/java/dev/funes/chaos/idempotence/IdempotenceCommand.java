@@ -155,7 +155,7 @@ public final class IdempotenceCommand implements Callable<Integer> {
         return count;
       }
     } catch (ArithmeticException | NumberFormatException e) {
-      // told below
+      // reported below
     }
     throw new ParameterException(
         spec.commandLine(), "--sends: '" + text + "' is not a positive number such as 10M");

@@ -4,12 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What came of all sends.
- *
- * @param acknowledged records
- * @param unknown records that their producers gave up, or heard a failure of
- * @param replicas of partitions that were read
- * @param duplicates and the following: in all replicas together
+ * The result of an idempotence run. Violations are summed over all replicas.
+ * @param acknowledged the number of acknowledged records
+ * @param unknown the number of records whose send failed or timed out
+ * @param replicas the number of replicas read
  */
 record IdempotenceResult(
     long acknowledged,
@@ -42,7 +40,7 @@ record IdempotenceResult(
 
   boolean isGreen() {
     return acknowledged > 0
-        && unknown == 0 // the client sends again until it knows
+        && unknown == 0 // the client must retry until it succeeds
         && replicas > 0
         && duplicates + lost + outOfOrder + moved + damaged == 0;
   }

@@ -19,8 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * Sends records through {@link UnsureAcks}, while somebody may restart the nodes, and then reads
- * every replica past the proxy.
+ * Sends records through {@link UnsureAcks}, possibly during node restarts, then reads every replica directly.
  */
 final class IdempotenceRun {
   private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(60);
@@ -64,11 +63,10 @@ final class IdempotenceRun {
   }
 
   /**
-   * Sends everything; returns when all sends are settled.
-   *
-   * @param underWayMax records of a partition that a producer has under way
-   * @param requestTimeout of the producers: how soon they send again
-   * @param progress hears how it goes, every few seconds
+   * Sends all records and waits for their results.
+   * @param underWayMax the limit of records in flight per producer and partition
+   * @param requestTimeout the time after which a producer retries
+   * @param progress receives a status line every few seconds
    */
   void send(UnsureAcks acks, int underWayMax, Duration requestTimeout, Consumer<String> progress)
       throws InterruptedException {
@@ -148,9 +146,8 @@ final class IdempotenceRun {
   }
 
   /**
-   * Reads every replica from its node, and counts. All nodes run, and have applied everything.
-   *
-   * @param progress hears of every partition that was read
+   * Reads and tallies every replica. All nodes must be running and caught up.
+   * @param progress receives a status line per partition
    */
   IdempotenceResult count(Consumer<String> progress) {
     List<ReplicaTally> tallies = new ArrayList<>();

@@ -15,9 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Gives the lead of one raft group after the other to another replica, as {@code funes cluster
- * transfer-leader} does, until it is stopped. A batch that was sent to the old leader is sent again
- * to the new one, which has to know it.
+ * Periodically transfers a Raft group's leadership, like {@code funes cluster transfer-leader}. The new leader must recognize retries of batches that were sent to the old one.
  */
 final class LeadMoves implements AutoCloseable {
   private static final Duration ANSWER = Duration.ofSeconds(10);
@@ -44,12 +42,16 @@ final class LeadMoves implements AutoCloseable {
     thread.start();
   }
 
-  /** How many were asked for; some come to nothing because a node is down. */
+  /**
+   * Returns the number of requested transfers. Some fail because a node is down.
+   */
   int asked() {
     return asked.get();
   }
 
-  /** How many were seen: another node led than before, and it was the one that was to. */
+  /**
+   * Returns the number of transfers after which the target was seen as leader.
+   */
   int seen() {
     return seen.get();
   }
@@ -66,11 +68,11 @@ final class LeadMoves implements AutoCloseable {
         try {
           move(admin);
         } catch (FunesException e) {
-          // A node is down, or nobody leads just now: the next one may work.
+          // A node is down or there is no leader; the next transfer may succeed.
         }
       }
     } catch (InterruptedException e) {
-      // It is over.
+      // Closed.
     } catch (RuntimeException e) {
       journal.accept("leadership transfers stopped: " + e);
     }

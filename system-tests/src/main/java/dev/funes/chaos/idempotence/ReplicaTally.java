@@ -6,7 +6,9 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Compares one replica of a partition with what the producers heard. One thread uses it. */
+/**
+ * Compares one replica with the producers' acknowledgements. Not thread-safe.
+ */
 final class ReplicaTally {
   private static final int FINDINGS_MAX = 10;
 
@@ -40,7 +42,9 @@ final class ReplicaTally {
     }
   }
 
-  /** Takes the record at an offset; they come in their order. */
+  /**
+   * Checks the next record, in offset order.
+   */
   void record(long offset, byte @Nullable [] bytes) {
     records++;
     if (bytes == null
@@ -63,7 +67,7 @@ final class ReplicaTally {
     seen[producer].set(seq);
     long acknowledged = ledgers[producer].offset(seq);
     if (acknowledged < 0) {
-      return; // its producer does not know, so it may lie anywhere
+      return; // an unacknowledged record may be at any offset
     }
     if (acknowledged != offset) {
       moved++;
@@ -81,7 +85,9 @@ final class ReplicaTally {
     highest[producer] = Math.max(highest[producer], seq);
   }
 
-  /** When all records have come. */
+  /**
+   * Counts the lost records. Call it after the last record.
+   */
   void end() {
     for (int producer = 0; producer < ledgers.length; producer++) {
       int sent = ledgers[producer].sent();
@@ -119,7 +125,9 @@ final class ReplicaTally {
     return outOfOrder;
   }
 
-  /** Records that lie elsewhere than they were acknowledged. */
+  /**
+   * Returns the number of records that are not at their acknowledged offset.
+   */
   long moved() {
     return moved;
   }

@@ -9,7 +9,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** Takes one node after the other down, half of them without a word, until it is stopped. */
+/**
+ * Restarts random nodes one at a time, half of them with SIGKILL.
+ */
 final class RestartLoop implements AutoCloseable {
   private static final Duration HEALTHY = Duration.ofMinutes(3);
   private static final long DOWN_MILLIS_MAX = 10_000;
@@ -34,7 +36,6 @@ final class RestartLoop implements AutoCloseable {
     thread.start();
   }
 
-  /** How many there were. */
   int count() {
     return count.get();
   }
@@ -46,7 +47,7 @@ final class RestartLoop implements AutoCloseable {
         restart();
       }
     } catch (InterruptedException e) {
-      // It is over; the node that was down is started by whoever ends this.
+      // Interrupted by close(), which starts any node that is down.
     } catch (IOException e) {
       journal.accept("node restarts stopped: " + e.getMessage());
     }

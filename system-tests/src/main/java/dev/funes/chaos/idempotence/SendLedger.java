@@ -2,7 +2,9 @@ package dev.funes.chaos.idempotence;
 
 import java.util.Arrays;
 
-/** What one producer heard of its sends to one partition, by sequence. Thread-safe. */
+/**
+ * The results of one producer's sends to one partition, by sequence. Thread-safe.
+ */
 final class SendLedger {
   private static final long NOTHING = -1;
   private static final long FAILED = -2;
@@ -31,7 +33,9 @@ final class SendLedger {
     return sent;
   }
 
-  /** Where it was acknowledged; negative when it was not. */
+  /**
+   * Returns the acknowledged offset; negative if there is none.
+   */
   synchronized long offset(int seq) {
     return offsets[seq];
   }

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /** One producer, and its share of the sends. */
 final class SendLoop {
-  private static final int BATCH_BYTES = 4 << 10; // what waits for others grows beyond that
+  private static final int BATCH_BYTES = 4 << 10; // queued batches may grow beyond this
   private static final int VALUE_BYTES = 32;
   private static final Duration DELIVERY_TIMEOUT = Duration.ofMinutes(15);
   private static final Duration LINGER = Duration.ofMillis(20);
@@ -51,11 +51,9 @@ final class SendLoop {
   }
 
   /**
-   * Sends that many records, and returns when all are settled.
-   *
-   * @param underWayMax records of one partition at most: few make small batches, so that many
-   *     acknowledgements go wrong
-   * @param requestTimeout after which a lost acknowledgement is noticed
+   * Sends {@code count} records and waits for their results.
+   * @param underWayMax the limit of records in flight per partition; a low one makes smaller batches and so more faults
+   * @param requestTimeout the time to detect a lost acknowledgement
    */
   void run(List<ServerAddress> servers, long count, int underWayMax, Duration requestTimeout) {
     ClientConfig config =
@@ -76,7 +74,9 @@ final class SendLoop {
     }
   }
 
-  /** One that has room; waits until there is one. */
+  /**
+   * Waits for a partition that is below its in-flight limit.
+   */
   private int partition(int underWayMax) {
     while (true) {
       for (int i = 0; i < TRIES_MAX; i++) {

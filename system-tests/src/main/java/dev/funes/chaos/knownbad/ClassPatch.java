@@ -12,18 +12,16 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
- * A method of a class of the distribution that is to do something else.
- *
- * @param jarPrefix how the name of the jar begins
- * @param className with slashes
- * @param method all methods of that name are changed
- * @param change what becomes of their code
+ * A bytecode patch for a method of the distribution.
+ * @param jarPrefix the start of the jar's name
+ * @param className the internal name, with slashes
+ * @param method the method name; all overloads are patched
+ * @param change transforms their code
  */
 record ClassPatch(String jarPrefix, String className, String method, CodeTransform change) {
 
   /**
-   * Writes the changed class below a directory that can stand in front of a class path.
-   *
+   * Writes the patched class to a directory that can be prepended to a class path.
    * @param lib the distribution's jars
    */
   void write(Path lib, Path front) throws IOException {

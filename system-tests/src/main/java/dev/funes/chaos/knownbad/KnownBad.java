@@ -14,11 +14,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Builds that are known to break a promise. They are made of the distribution under test, by a few
- * changed classes in front of its class path: the product has no switch for any of it.
+ * Builds that deliberately violate a guarantee. Each prepends patched classes to the class path of the distribution under test, so the product needs no switches for them.
  */
 public enum KnownBad {
-  /** Ratis' unsafe flush: an entry counts before its force has ended; and that on a slow disk. */
+  /**
+   * Enables Ratis' unsafe flush, which counts an entry before its fsync ends, and slows fsync.
+   */
   UNSAFE_FLUSH(
       "a Raft log entry is acknowledged before it is fsynced",
       "C1",
@@ -33,13 +34,17 @@ public enum KnownBad {
               "org/apache/ratis/server/raftlog/segmented/BufferedWriteChannel",
               "force",
               KnownBad::forceLater))),
-  /** Every batch is taken for one that comes next, even if it was there before. */
+  /**
+   * Accepts every batch as the next in sequence, even a duplicate.
+   */
   NO_DEDUPLICATION(
       "a batch that is sent twice is appended twice",
       "C2",
       List.of(
           new ClassPatch("log-core-", "dev/funes/state/ProducerState", "judge", new AlwaysNext()))),
-  /** A file that replaces another is forced, its directory is not, as in Ratis' own class. */
+  /**
+   * Fsyncs a replacement file but not its directory, as unpatched Ratis does.
+   */
   NO_DIRECTORY_FORCE(
       "the directory of the term and vote file is not fsynced",
       "term",
@@ -62,7 +67,7 @@ public enum KnownBad {
   private final String text;
   private final String expectedRed;
 
-  @SuppressWarnings("ImmutableEnumChecker") // What List.of has made.
+  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
   private final List<ClassPatch> patches;
 
   KnownBad(String text, String expectedRed, List<ClassPatch> patches) {
@@ -71,7 +76,9 @@ public enum KnownBad {
     this.patches = patches;
   }
 
-  /** What is wrong with it. */
+  /**
+   * Describes the defect.
+   */
   public String text() {
     return text;
   }
@@ -81,17 +88,18 @@ public enum KnownBad {
     return expectedRed;
   }
 
-  /** The name as it is typed. */
+  /**
+   * Returns the command-line name.
+   */
   public String command() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /**
-   * Makes the build.
-   *
-   * @param funes the launcher of the distribution
-   * @param front a directory that is written to
-   * @return what belongs in front of the class path
+   * Writes the patched classes.
+   * @param funes the distribution's launcher
+   * @param front the output directory
+   * @return the entry to prepend to the class path
    */
   public Path write(Path funes, Path front) throws IOException {
     Path lib = funes.toRealPath().resolve("../../lib").normalize();
@@ -111,7 +119,9 @@ public enum KnownBad {
     builder.with(element);
   }
 
-  /** Before every call of force(boolean) comes a while, so that a power loss hits it. */
+  /**
+   * Sleeps before each force(boolean) call, to widen the window for a power loss.
+   */
   private static void forceLater(CodeBuilder builder, CodeElement element) {
     if (element instanceof InvokeInstruction invoke && invoke.name().equalsString("force")) {
       builder

@@ -5,13 +5,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a power loss left of the last term, with the build under test and with a bad one.
- *
- * @param written the last term that was said to be written
+ * The terms that survive a power loss with the build under test and with a known-bad build.
+ * @param written the last term reported as written
  */
 public record TermLoss(int written, int good, int bad) {
 
-  /** Takes the power away from both. */
+  /**
+   * Simulates a power loss with each build.
+   */
   public static TermLoss compare(Path funes, KnownBad build, Path directory) throws IOException {
     Path front = build.write(funes, directory.resolve("front"));
     return new TermLoss(

@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Whether a term that a node has been told is written is there after a power loss. */
+/**
+ * Tests whether a term that was reported as written survives a power loss.
+ */
 final class TermProbe {
   private static final int DISK_MIB = 16;
   private static final int START_MILLIS_MAX = 60_000;
@@ -20,10 +22,9 @@ final class TermProbe {
   private TermProbe() {}
 
   /**
-   * Writes terms, takes the power away, and looks.
-   *
-   * @param front what stands in front of the distribution's class path; may be empty
-   * @return the term that is on the disk
+   * Writes terms and simulates a power loss.
+   * @param front entries prepended to the distribution's class path; may be empty
+   * @return the term left on disk
    */
   static int termAfterPowerLoss(Path funes, List<Path> front, Path directory) throws IOException {
     Files.createDirectories(directory);

@@ -6,8 +6,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Runs with the class path of a node: writes one term after the other with the class that Ratis
- * writes {@code raft-meta} with, and says which it has written. Then it waits to be killed.
+ * Writes successive terms with the class that Ratis uses for {@code raft-meta}, prints each, and waits to be killed. Runs with a node's class path.
  */
 final class TermWriter {
   static final int TERMS = 20;

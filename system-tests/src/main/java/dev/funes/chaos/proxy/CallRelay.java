@@ -72,7 +72,7 @@ final class CallRelay implements ProxyBehavior.Wire {
     try {
       var _ = route.timer().schedule(action, millis, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException closed) {
-      // The proxy is gone, and with it whatever it still held.
+      // The proxy is closed, so delayed messages are dropped.
     }
   }
 
@@ -176,7 +176,9 @@ final class CallRelay implements ProxyBehavior.Wire {
     }
   }
 
-  /** An answer that nobody gets. */
+  /**
+   * Discards responses.
+   */
   private static final class Unheard implements StreamObserver<ProduceResponse> {
     @Override
     public void onNext(ProduceResponse response) {}

@@ -20,11 +20,15 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The lies that checks must see: most are told at random, this often of a hundred. */
+/**
+ * Protocol violations that the checks must detect. Most affect a random percentage of messages.
+ */
 public final class KnownLies {
   private KnownLies() {}
 
-  /** A lie that is told now and then. */
+  /**
+   * A violation that is injected at random.
+   */
   private abstract static class Sometimes extends ProxyBehavior {
     private final SplittableRandom random;
     private final int percent;
@@ -52,7 +56,9 @@ public final class KnownLies {
     }
   }
 
-  /** Says that records are written, and does not pass them on. */
+  /**
+   * Acknowledges records without forwarding them.
+   */
   public static ProxyBehavior acknowledgesWithoutForwarding(long seed, int percent) {
     return new Sometimes(seed, percent) {
       private final Map<String, Long> ends = new ConcurrentHashMap<>();
@@ -76,7 +82,9 @@ public final class KnownLies {
     };
   }
 
-  /** Passes records on without what tells a repetition, some of them twice. */
+  /**
+   * Strips producer ids and sequences, and forwards some batches twice.
+   */
   public static ProxyBehavior doublesWithoutDeduplication(long seed, int percent) {
     return new Sometimes(seed, percent) {
       @Override
@@ -94,7 +102,9 @@ public final class KnownLies {
     };
   }
 
-  /** Answers where a partition ends with what it heard long ago. */
+  /**
+   * Responds with stale end offsets.
+   */
   public static ProxyBehavior repeatsOldEnds(long seed, int percent) {
     return new Sometimes(seed, percent) {
       private final Map<Message, Message> old = new ConcurrentHashMap<>();
@@ -123,7 +133,9 @@ public final class KnownLies {
     };
   }
 
-  /** Says that a partition ends one record later than it does. */
+  /**
+   * Reports end offsets that are one too high.
+   */
   public static ProxyBehavior endsTooFar(long seed, int percent) {
     return new Sometimes(seed, percent) {
       @Override
@@ -142,7 +154,9 @@ public final class KnownLies {
     };
   }
 
-  /** Keeps pieces of what is read. */
+  /**
+   * Drops the first batch of a fetch response.
+   */
   public static ProxyBehavior cutsFetches(long seed, int percent) {
     return new Sometimes(seed, percent) {
       @Override
@@ -150,7 +164,7 @@ public final class KnownLies {
         if (response instanceof FetchResponse fetch && fetch.hasBatches()) {
           List<RecordBatch> batches = RecordBatch.split(fetch.getBatches().asReadOnlyByteBuffer());
           if (isTime()) {
-            if (batches.size() > 1) { // else all of it is kept
+            if (batches.size() > 1) { // otherwise the entire response is dropped
               ByteBuffer rest = fetch.getBatches().asReadOnlyByteBuffer();
               rest.position(batches.getFirst().sizeBytes());
               wire.toClient(fetch.toBuilder().setBatches(ByteString.copyFrom(rest)).build());
@@ -163,7 +177,9 @@ public final class KnownLies {
     };
   }
 
-  /** Changes a bit of what is read. */
+  /**
+   * Flips a bit in a fetch response.
+   */
   public static ProxyBehavior changesBits(long seed, int percent) {
     return new Sometimes(seed, percent) {
       @Override
@@ -180,8 +196,7 @@ public final class KnownLies {
   }
 
   /**
-   * Says that offsets of a consumer group are stored, and does not pass them on: none after the
-   * first ones, else the next that is passed on would cover up what was lost.
+   * Acknowledges commits without forwarding them. It drops all after the first {@code honest}, because a later forwarded commit would hide the loss.
    */
   public static ProxyBehavior losesCommitsAfter(int honest) {
     return new ProxyBehavior() {

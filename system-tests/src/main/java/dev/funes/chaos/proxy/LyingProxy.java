@@ -27,9 +27,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A proxy before each node of a cluster, on loopback. It passes on every call of the API, and does
- * with the messages what its {@link ProxyBehavior} say. Where a node names another one, it puts
- * that one's proxy. Thread-safe.
+ * A loopback proxy in front of each node. It forwards API calls through a {@link ProxyBehavior}, and replaces node addresses in responses with those of their proxies. Thread-safe.
  */
 public final class LyingProxy implements AutoCloseable {
   private static final int MESSAGE_BYTES_MAX = 72 << 20;
@@ -118,7 +116,9 @@ public final class LyingProxy implements AutoCloseable {
     return List.copyOf(addresses);
   }
 
-  /** Cuts everything that is under way. */
+  /**
+   * Cancels all calls in flight.
+   */
   @Override
   public void close() {
     servers.forEach(Server::shutdownNow);

@@ -12,9 +12,13 @@ import io.grpc.protobuf.StatusProto;
 import java.util.List;
 import java.util.Map;
 
-/** Puts the proxies' addresses in the place of the nodes', so that no client finds a way around. */
+/**
+ * Replaces node addresses with proxy addresses, so that clients cannot bypass the proxies.
+ */
 final class ProxyAddresses {
-  /** Those of nodes, with those of their proxies. */
+  /**
+   * Maps each node's address to its proxy's.
+   */
   private final Map<NodeAddress, NodeAddress> proxies;
 
   ProxyAddresses(Map<NodeAddress, NodeAddress> proxies) {

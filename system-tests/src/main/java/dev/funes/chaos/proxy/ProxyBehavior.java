@@ -3,11 +3,12 @@ package dev.funes.chaos.proxy;
 import com.google.protobuf.Message;
 
 /**
- * What a proxy does with the messages that pass it. This one is honest; others override what they
- * lie about. Any number of calls use one at the same time.
+ * Handles the messages that pass through a proxy. This class forwards them unchanged; subclasses inject faults. Must be thread-safe.
  */
 public class ProxyBehavior {
-  /** One call through the proxy. What is sent after its end goes nowhere. Any thread uses it. */
+  /**
+   * One proxied call. Messages sent after it ends are dropped. Thread-safe.
+   */
   public interface Wire {
     /** The method, as {@code LogService/Produce}. */
     String method();
@@ -16,24 +17,34 @@ public class ProxyBehavior {
 
     void toClient(Message response);
 
-    /** Does something later, even when the call is over by then. */
+    /**
+     * Schedules an action, which runs even if the call has ended.
+     */
     void later(long millis, Runnable action);
 
-    /** Sends a Produce request on a stream of its own, and lets nobody hear the answer. */
+    /**
+     * Sends a Produce request on a separate stream and discards the response.
+     */
     void toNodeApart(Message request);
   }
 
-  /** A client has sent this. */
+  /**
+   * Handles a client's message.
+   */
   public void request(Wire wire, Message request) {
     wire.toNode(request);
   }
 
-  /** The node has sent this. */
+  /**
+   * Handles a node's message.
+   */
   public void response(Wire wire, Message response) {
     wire.toClient(response);
   }
 
-  /** How often it lied. */
+  /**
+   * Returns the number of injected faults.
+   */
   public long count() {
     return 0;
   }

@@ -3,7 +3,9 @@ package dev.funes.chaos.proxy;
 import io.grpc.Channel;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** What the calls to one node have in common. */
+/**
+ * The shared state of the calls to one node.
+ */
 record ProxyRoute(
     Channel channel,
     ProxyBehavior lies,

@@ -7,7 +7,9 @@ import dev.funes.proto.v1.RecordList;
 import dev.funes.record.LogRecord;
 import dev.funes.record.RecordBatch;
 
-/** Takes producer and sequence from a batch: what a client without de-duplication would send. */
+/**
+ * Removes a batch's producer id and sequence, which disables deduplication.
+ */
 final class SequenceStripper {
   private SequenceStripper() {}
 

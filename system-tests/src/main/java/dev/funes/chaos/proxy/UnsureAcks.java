@@ -7,16 +7,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A bad network between producers and nodes, no lie: of so many acknowledgements one is lost, one
- * request comes twice, and of one either the acknowledgement or the request itself is late, some by
- * more than a minute. What is sent once must be in the log once all the same.
+ * Simulates an unreliable network for producers. It drops acknowledgements, duplicates requests and delays both, some by more than a minute. Each record must still be stored exactly once.
  */
 public final class UnsureAcks extends ProxyBehavior {
   private static final long DELAY_MILLIS_MIN = 50;
   private static final long DELAY_MILLIS_MAX = 3_000;
   private static final long LONG_DELAY_MILLIS_MIN = 61_000;
   private static final long LONG_DELAY_MILLIS_MAX = 90_000;
-  private static final int LONG_OF = 5; // delays, one is long
+  private static final int LONG_OF = 5; // one in this many delays is long
   private static final long AGAIN_MILLIS_MAX = 2_000;
 
   private final SplittableRandom random;
@@ -28,9 +26,8 @@ public final class UnsureAcks extends ProxyBehavior {
   private final AtomicLong delayedLong = new AtomicLong();
 
   /**
-   * @param of one of so many goes wrong in each way; 100: 1 %
-   * @param deduplication false takes producer ids and sequences from all batches, as a build
-   *     without de-duplication would: to see that then a run is red
+   * @param of each kind of fault affects one in this many requests
+   * @param deduplication false strips producer ids and sequences, to show that the run then fails
    */
   public UnsureAcks(long seed, int of, boolean deduplication) {
     this.random = new SplittableRandom(seed);
@@ -66,7 +63,7 @@ public final class UnsureAcks extends ProxyBehavior {
     ProduceRequest sent = deduplication ? produce : SequenceStripper.of(produce);
     if (oneIn(2 * of)) {
       wire.later(delay(), () -> wire.toNodeApart(sent));
-      return; // the client hears nothing, and sends it again
+      return; // the client times out and retries
     }
     wire.toNode(sent);
     if (oneIn(of)) {
@@ -93,7 +90,9 @@ public final class UnsureAcks extends ProxyBehavior {
     return lost.get() + doubled.get() + delayed.get();
   }
 
-  /** For people: how much of what was done. */
+  /**
+   * Summarizes the injected faults.
+   */
   public String text() {
     return "%d acknowledgements dropped, %d requests duplicated, %d delayed, %d of them for over a minute"
         .formatted(lost.get(), doubled.get(), delayed.get(), delayedLong.get());

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Configures and starts the extra workloads of a run. For one thread. */
+/** Configures and starts the extra workloads of a run. Not thread-safe. */
 final class ExtraWorkloads implements AutoCloseable {
   private final Set<OptionalWorkload> chosen;
   private final List<ExtraWorkload> started = new ArrayList<>();

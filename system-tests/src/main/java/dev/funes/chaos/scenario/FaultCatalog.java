@@ -71,7 +71,7 @@ final class FaultCatalog {
               true),
           new FailingCalls(
               "read-fails",
-              // A read of a segment that fails is damage, which is repaired while the node goes on.
+              // A failed segment read counts as corruption, which a node repairs without exiting.
               List.of(new ShimRule("reads", ShimRule.EIO, 0, 0, 0, 200, "/state/")),
               true),
           new FailingCalls("slow-force", List.of(ShimRule.delay("syncs", 300, "/data/")), false));

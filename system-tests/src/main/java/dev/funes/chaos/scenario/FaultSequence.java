@@ -22,8 +22,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 
 /**
- * Inflicts one fault after the other, each on a cluster that is whole. What must not be is marked
- * in the history. For one thread.
+ * Injects faults one at a time, each into a recovered cluster, and records violations in the history. Not thread-safe.
  */
 final class FaultSequence {
   private static final long GAP_MILLIS_MIN = 300;
@@ -41,7 +40,7 @@ final class FaultSequence {
   private int inflicted;
 
   /**
-   * @param whole is run after each fault, when the cluster is whole again
+   * @param whole runs after the cluster has recovered from each fault
    */
   FaultSequence(
       Scenario scenario,
@@ -80,9 +79,8 @@ final class FaultSequence {
   }
 
   /**
-   * Goes on until there were enough faults, or the time is over.
-   *
-   * @throws IOException when the cluster is not whole again in time: nothing more can be shown then
+   * Injects faults until the count or the duration is reached.
+   * @throws IOException if the cluster does not recover in time
    */
   void run(int faults, Duration duration) throws IOException {
     if (possible.isEmpty()) {
@@ -92,7 +90,7 @@ final class FaultSequence {
     int count = scenario.inOrder() ? Math.min(faults, possible.size()) : faults;
     long begin = System.nanoTime();
     for (int i = 0; i < count && System.nanoTime() - begin < duration.toNanos(); i++) {
-      // Of its own for each: what one of them draws does not depend on how long another took.
+      // A generator per fault keeps its choices independent of earlier faults' timing.
       SplittableRandom random = new SplittableRandom(mix(seed, i));
       Fault fault = choose(i);
       Shell.pause(GAP_MILLIS_MIN + random.nextLong(scenario.gapMillisMax() + 1));
@@ -102,7 +100,9 @@ final class FaultSequence {
     exits.look();
   }
 
-  /** By chance, but each as often as any other: a new order in every round. */
+  /**
+   * Picks the next fault. Random scenarios shuffle each round, so all are equally frequent.
+   */
   private Fault choose(int number) {
     if (scenario.inOrder()) {
       return possible.get(number);
@@ -112,7 +112,9 @@ final class FaultSequence {
     return round.get(number % possible.size());
   }
 
-  /** Seeds that are near to each other would draw alike. */
+  /**
+   * Scrambles the seed, because nearby seeds would give similar sequences.
+   */
   private static long mix(long seed, int number) {
     long mixed = (seed + 1) * 0x9E3779B97F4A7C15L + number * 0xBF58476D1CE4E5B9L;
     return (mixed ^ (mixed >>> 29)) * 0x94D049BB133111EBL;

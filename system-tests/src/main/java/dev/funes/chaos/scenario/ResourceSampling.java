@@ -9,12 +9,16 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Notes every ten seconds what each node uses, and on demand what it uses at rest. */
+/**
+ * Samples each node's resource usage every ten seconds, and on demand between faults.
+ */
 final class ResourceSampling implements AutoCloseable {
   private static final long EVERY_MILLIS = 10_000;
   private static final long AT_REST_NANOS_MIN = TimeUnit.SECONDS.toNanos(60);
 
-  /** A JVM that has only begun may take a question for an order to end. */
+  /**
+   * The attach signal can terminate a JVM that has just started.
+   */
   private static final long YOUNG_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   private static final int STEADY_SAMPLES = 7;
@@ -46,13 +50,12 @@ final class ResourceSampling implements AutoCloseable {
         sample(false);
       }
     } catch (InterruptedException e) {
-      // It is over.
+      // Closed.
     }
   }
 
   /**
-   * The cluster is whole: what nodes use is what they need. Heaps are collected for it, so not more
-   * than once a minute.
+   * Samples a recovered cluster, at most once a minute because it triggers a full GC.
    */
   void atRest() {
     long now = System.nanoTime();
@@ -61,7 +64,9 @@ final class ResourceSampling implements AutoCloseable {
     }
   }
 
-  /** The same in any case. */
+  /**
+   * Like {@link #atRest}, without the rate limit.
+   */
   void atRestNow() {
     sample(true);
     atRestNanos = System.nanoTime() | 1;

@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** Tells what happens in a run, with the time since its begin, on the screen and in a file. */
+/**
+ * Logs a run's progress with the elapsed time, to standard output and a file.
+ */
 final class RunJournal implements ClusterJournal, AutoCloseable {
   private final long beginNanos = System.nanoTime();
   private final PrintWriter file;

@@ -7,15 +7,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A run that was asked for.
- *
+ * The parameters of a run.
  * @param extras the workloads that run beside the scenario's
- * @param faults how many; {@link Integer#MAX_VALUE} for as many as the time allows
- * @param duration how long faults are inflicted
- * @param plain true: loopback and plain directories, whatever the machine could do
- * @param keepData true: the disks of the nodes are kept in any case
- * @param front what is put in front of the class path of the nodes
- * @param repeat the command that does the same again
+ * @param faults the fault count; {@link Integer#MAX_VALUE} for as many as the time allows
+ * @param duration how long faults are injected
+ * @param plain whether to use loopback and plain directories regardless of the machine
+ * @param keepData whether to keep the nodes' disks even if the run passes
+ * @param front entries prepended to the nodes' class path
+ * @param repeat the command that repeats the run
  */
 record RunPlan(
     Scenario scenario,

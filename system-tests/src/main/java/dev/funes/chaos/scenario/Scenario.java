@@ -11,15 +11,14 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Faults that belong together, and the load and cluster that they are inflicted on.
- *
- * @param text what it shows, for people
- * @param faults what is chosen from; one that stands there twice is chosen twice as often
- * @param inOrder true: one after the other; false: by chance
- * @param faultCount how many are inflicted when neither number nor time is asked for
- * @param holdMillisMax how long a fault that lasts may last
- * @param gapMillisMax how long the cluster is left alone after it is whole again
- * @param options what its cluster needs
+ * A set of related faults, with a workload and a cluster configuration.
+ * @param text the description
+ * @param faults the candidates; one that is listed twice is chosen twice as often
+ * @param inOrder true for list order, false for random order
+ * @param faultCount the default if neither a count nor a duration is given
+ * @param holdMillisMax the maximum time for which a fault is held
+ * @param gapMillisMax the maximum random delay between recovery and the next fault
+ * @param options adjusts the cluster's options
  */
 public record Scenario(
     String name,

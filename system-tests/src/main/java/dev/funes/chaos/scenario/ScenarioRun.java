@@ -41,7 +41,9 @@ final class ScenarioRun {
   private static final long LAST_LOAD_MILLIS = 2_000;
   private static final Duration READ_MAX = Duration.ofMinutes(10);
 
-  /** When a node did not catch up: the run is red anyway, and the checks still say of what kind. */
+  /**
+   * Shorter because the run has already failed; the reads only help to classify the failure.
+   */
   private static final Duration READ_MAX_WHEN_STUCK = Duration.ofMinutes(1);
 
   private final RunPlan plan;
@@ -276,7 +278,9 @@ final class ScenarioRun {
     return report;
   }
 
-  /** Of a run that was green nobody wants to look into them. */
+  /**
+   * Deletes the data of a run that passed.
+   */
   private void removeDisks() throws IOException {
     for (String name : List.of("cluster/objects", "cluster/restored")) {
       Shell.run("rm", "-rf", "--one-file-system", plan.directory().resolve(name).toString());

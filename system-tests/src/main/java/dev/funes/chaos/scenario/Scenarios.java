@@ -46,7 +46,9 @@ import java.util.function.UnaryOperator;
 final class Scenarios {
   private static final CheckLimits LIMITS = CheckLimits.DEFAULTS;
 
-  /** Where two cores build and test beside it: whether writes go on at all, not how soon. */
+  /**
+   * For two cores shared with a build: checks that writes resume, not how quickly.
+   */
   private static final CheckLimits SLOW_MACHINE = new CheckLimits(20_000, 30_000, 60_000, 50, 180);
 
   private static final Map<String, Scenario> ALL_SCENARIOS = make();
@@ -304,14 +306,15 @@ final class Scenarios {
         .withSetting("direct-append-bytes", Integer.toString(BulkLoad.BATCH_BYTES_MIN));
   }
 
-  /** For dozens of faults: the load keeps everything, a megabyte a second. */
+  /**
+   * Sizes the disks for dozens of faults. The load retains about a megabyte a second.
+   */
   private static ClusterOptions withRoom(ClusterOptions options) {
     return options.withDiskMib(4_096);
   }
 
   /**
-   * For processes that live through a run: the entries of the Raft logs that are kept, which are in
-   * memory, reach their bound in two minutes, so before C13 looks.
+   * For processes that live through a run. The retained Raft entries use memory, and this makes them reach their limit in two minutes, before C13's first window.
    */
   private static ClusterOptions withRoomAndShortRaftLogs(ClusterOptions options) {
     return withShortRaftLogs(withRoom(options));
@@ -328,7 +331,9 @@ final class Scenarios {
         .withSetting("checkpoint-millis", "1000");
   }
 
-  /** For an hour and more: what is on the disks has to level off, and soon. */
+  /**
+   * For runs of an hour or more, in which disk usage must level off early.
+   */
   private static ClusterOptions keepingLittle(ClusterOptions options) {
     return withShortRaftLogs(options).withEnvironment(ClockJump.environment());
   }

@@ -7,7 +7,9 @@ import dev.funes.chaos.history.NemesisLog;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Marks in the history every end of a node that nothing was done to. For one thread. */
+/**
+ * Records a violation for each node exit that the harness did not cause. Not thread-safe.
+ */
 final class UnexpectedExits {
   private final ChaosCluster cluster;
   private final ClusterJournal journal;
@@ -20,7 +22,9 @@ final class UnexpectedExits {
     this.history = history;
   }
 
-  /** Marks what is new since the last look. */
+  /**
+   * Records the unexpected exits since the last call.
+   */
   void look() {
     for (NodeExit exit : cluster.exits()) {
       if (seen.add(exit) && !exit.expected()) {

@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Draws a run: what was written and read, how long it took, the faults, and the violations. */
+/**
+ * Charts a run's throughput, latency, faults and violations.
+ */
 public final class Timeline {
   private static final String STYLE =
       """
@@ -27,7 +29,9 @@ public final class Timeline {
 
   private Timeline() {}
 
-  /** Writes one HTML file that needs nothing else. */
+  /**
+   * Writes a self-contained HTML file.
+   */
   public static void write(History history, CheckReport report, Path file) {
     try {
       Files.writeString(file, html(history, report));

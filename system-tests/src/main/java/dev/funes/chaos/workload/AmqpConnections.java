@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Connects one AMQP client, and declares the workload's exchange and queue once. For one thread.
+ * Connects one AMQP client, and declares the workload's exchange and queue once. Not thread-safe.
  */
 final class AmqpConnections {
   static final String EXCHANGE = "chaos-exchange";

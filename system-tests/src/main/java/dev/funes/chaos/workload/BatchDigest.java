@@ -8,13 +8,15 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** SHA-256 of batches as they lie in the log, offsets included: of all, and of pieces. */
+/**
+ * Computes the SHA-256 of stored batches, including their offsets, in total and per chunk.
+ */
 final class BatchDigest {
   private final MessageDigest whole = sha256();
   private final MessageDigest piece = sha256();
   private final List<Op.Piece> pieces = new ArrayList<>();
   private long bytes;
-  private long pieceFirst = -1; // -1: no piece is begun
+  private long pieceFirst = -1; // -1 if no chunk is open
   private long pieceEnd;
 
   private static MessageDigest sha256() {
@@ -25,7 +27,6 @@ final class BatchDigest {
     }
   }
 
-  /** Takes the next batch. */
   void update(RecordBatch batch) {
     long base = batch.baseOffset();
     if (pieceFirst >= 0 && base / Op.Piece.OFFSETS != pieceFirst / Op.Piece.OFFSETS) {
@@ -43,7 +44,9 @@ final class BatchDigest {
     pieceFirst = -1;
   }
 
-  /** What a replica holds that was read to its end. */
+  /**
+   * Returns the digest of a replica that was read to its end.
+   */
   Op.Replica fetched(int node, int part, long startOffset, long endOffset) {
     if (pieceFirst >= 0) {
       endPiece();

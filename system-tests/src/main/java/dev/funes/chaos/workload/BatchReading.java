@@ -6,14 +6,15 @@ import dev.funes.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
-/** Reads batches as they lie in the log. */
+/**
+ * Decodes stored batches for the history.
+ */
 final class BatchReading {
   private BatchReading() {}
 
   /**
-   * Notes the records of some batches, from the note's position on.
-   *
-   * @param each hears of every batch that is whole
+   * Adds the batches' records from the note's position onwards.
+   * @param each receives every complete batch
    */
   static void note(ByteBuffer batches, ReadNote note, Consumer<RecordBatch> each) {
     int position = batches.position();

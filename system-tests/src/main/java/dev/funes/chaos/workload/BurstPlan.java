@@ -5,8 +5,7 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
 /**
- * What an idempotent producer sends, and how fast. A burst is a run of records for one partition.
- * Used by one thread.
+ * Determines what an idempotent producer sends, and how fast. A burst is a run of records for one partition. Not thread-safe.
  */
 interface BurstPlan {
 

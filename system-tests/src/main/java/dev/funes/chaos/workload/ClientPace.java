@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Keeps one client at a rate of records or bytes. After a stall it makes up for one second at most.
- * Used by one thread.
+ * Not thread-safe.
  */
 final class ClientPace {
   private static final long BEHIND_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);

@@ -11,11 +11,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Asks one node again and again where partitions end. */
+/**
+ * Polls one node for end offsets.
+ */
 final class EndWatcher extends WorkloadClient {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
   private static final int ANSWER_SECONDS_MAX = 5;
-  private static final int PARTITIONS_MAX = 6; // in one question
+  private static final int PARTITIONS_MAX = 6; // per request
 
   private final WorkloadContext shared;
   private final NodeAddress node;
@@ -69,7 +71,7 @@ final class EndWatcher extends WorkloadClient {
               });
     } catch (StatusRuntimeException e) {
       reportIfFatal(e);
-      LockSupport.parkNanos(PAUSE_NANOS); // it said nothing
+      LockSupport.parkNanos(PAUSE_NANOS); // no result to record
     }
   }
 }

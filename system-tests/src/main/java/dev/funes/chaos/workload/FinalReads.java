@@ -22,7 +22,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** The last reading of a run: everything, from every replica, and the files of stopped nodes. */
+/**
+ * Performs the final reads of a run: every replica in full, and the files of the stopped nodes.
+ */
 public final class FinalReads {
   private static final int TRIES_MAX = 30;
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -47,11 +49,8 @@ public final class FinalReads {
   }
 
   /**
-   * Reads every partition from the start from each node that has a replica of it, from that alone,
-   * and notes records and digests. All nodes run and are quiescent. What cannot be read turns the
-   * run red.
-   *
-   * @param patience for each replica: one that lacks entries may answer nothing
+   * Reads every replica in full from its own node, and adds its records and digests to the history. All nodes must be running and quiescent. An unreadable replica fails the run.
+   * @param patience the timeout per replica, because one that lacks entries may never respond
    */
   public static void fromNodes(
       List<NodeAddress> nodes,
@@ -84,12 +83,9 @@ public final class FinalReads {
   }
 
   /**
-   * Checks the data directories of stopped nodes with {@code funes verify}, and notes what it says.
-   *
-   * <p>What they hold is noted, too, to compare it between the nodes.
-   *
+   * Runs {@code funes verify} on the stopped nodes' data, and records the results and replica digests.
    * @param funes the launcher
-   * @param data by node id
+   * @param data the data directories by node id
    * @param others gets the partitions that are not in {@code info}
    */
   public static void fromFiles(
@@ -154,7 +150,7 @@ public final class FinalReads {
           }
           case END_REACHED -> {
             if (next == fromOffset) {
-              // An empty one was read, too.
+              // Record the read of an empty partition too.
               log.read(
                   new ReadNote(info.runId(), part, fromOffset)
                       .done(log.process(), begun, Op.Reader.FINAL, node.nodeId(), "", -1));
@@ -165,7 +161,7 @@ public final class FinalReads {
           case OUT_OF_RANGE -> {
             long start = response.getLogStartOffset();
             return start > fromOffset
-                ? read(node, partition, part, start, until) // retention has taken what was before
+                ? read(node, partition, part, start, until) // retention deleted the prefix
                 : "offset %d is out of range, and the log starts at %d"
                     .formatted(fromOffset, start);
           }

@@ -13,8 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 
 /**
- * A producer as a program has it: sends with de-duplication, repeated by the client until they are
- * known to be done. Now and then it is closed, and its next epoch opened.
+ * An idempotent producer, whose client library retries sends until they succeed. At random intervals it is closed and reopened with the next epoch.
  */
 final class IdempotentWriter extends WorkloadClient {
   private static final long LIFE_MILLIS_MIN = 30_000;
@@ -104,7 +103,9 @@ final class IdempotentWriter extends WorkloadClient {
                 });
   }
 
-  /** Notes the ends of a burst, in pieces that ended alike and lie next to each other. */
+  /**
+   * Records a burst's results, merging adjacent records with the same outcome.
+   */
   private void note(long id, int part, long first, List<CompletableFuture<Long>> sent) {
     int from = 0;
     while (from < sent.size()) {

@@ -12,9 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Diagnostic commands to another JVM, as {@code jcmd} sends them. The first one to a process goes
- * through jcmd, which makes the process listen; after that its socket is spoken to, because to
- * start a JVM for every look at another costs more than what is looked at.
+ * Sends diagnostic commands to another JVM. The first goes through {@code jcmd}, which starts the attach listener. Later ones use its socket directly, because starting a JVM per sample is too expensive.
  */
 final class JvmCommands {
   private static final int JCMD_SECONDS_MAX = 20;
@@ -23,7 +21,9 @@ final class JvmCommands {
 
   private JvmCommands() {}
 
-  /** What the process answers; empty when it does not, because it stands still, say. */
+  /**
+   * Returns the output; empty if the process does not respond, for example while paused.
+   */
   static String run(long pid, String command) {
     try {
       Path socket = Path.of(System.getProperty("java.io.tmpdir"), ".java_pid" + pid);

@@ -5,7 +5,7 @@ import dev.funes.client.TopicPartition;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 
-/** A read-committed consumer of all partitions of the keyed workloads. One thread uses it. */
+/** A read-committed consumer of all partitions of the keyed workloads. Not thread-safe. */
 interface KeyedCursor extends AutoCloseable {
   /** How long a poll waits for records. */
   Duration POLL = Duration.ofMillis(200);

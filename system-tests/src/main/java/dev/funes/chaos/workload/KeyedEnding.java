@@ -27,7 +27,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at the cluster after the writers have stopped, to tell when it has nothing left to do. */
+/**
+ * Detects when transactions, copying and compaction have finished after the writers stop.
+ */
 final class KeyedEnding implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

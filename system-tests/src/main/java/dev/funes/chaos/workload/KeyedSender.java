@@ -3,7 +3,7 @@ package dev.funes.chaos.workload;
 import dev.funes.client.TopicPartition;
 import java.util.concurrent.CompletableFuture;
 
-/** A producer of keyed records. One thread uses it. */
+/** A producer of keyed records. Not thread-safe. */
 interface KeyedSender extends AutoCloseable {
   /** Completes with the record's offset. */
   CompletableFuture<Long> send(TopicPartition partition, KeyedRecord record);

@@ -14,8 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Follows the replicas of one node, whether they lead or not: what a reader without a group gets
- * there, batch for batch. After a break it goes on where it was.
+ * Tails one node's replicas, leaders and followers alike, without a consumer group. After a disconnect it resumes at its last position.
  */
 final class NodeReader extends WorkloadClient {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
@@ -47,7 +46,9 @@ final class NodeReader extends WorkloadClient {
     }
   }
 
-  /** As a node that passes a request on asks: so the answer comes from its own replica. */
+  /**
+   * Marks the fetch as forwarded, so that the node serves it from its local replicas.
+   */
   private FetchRequest request() {
     FetchRequest.Builder request = FetchRequest.newBuilder().setFollow(true).setForwarded(true);
     for (int part = 0; part < positions.length; part++) {
@@ -65,7 +66,9 @@ final class NodeReader extends WorkloadClient {
     return request.build();
   }
 
-  /** What the node sends, on the network's thread. */
+  /**
+   * Handles responses on a gRPC thread.
+   */
   private final class Responses implements ClientResponseObserver<FetchRequest, FetchResponse> {
     private volatile boolean ended;
     private volatile long troubleNanos;
@@ -105,7 +108,7 @@ final class NodeReader extends WorkloadClient {
         return;
       }
       if (!response.hasBatches()) {
-        // Not here (any more), or not yet: asked again in a while, with all the others.
+        // The node does not have this replica now. Restart the fetch after a delay.
         troubleNanos = troubleNanos == 0 ? System.nanoTime() | 1 : troubleNanos;
         return;
       }
@@ -124,7 +127,9 @@ final class NodeReader extends WorkloadClient {
       }
     }
 
-    /** Retention has taken what would have been next: that is noted as a read of nothing. */
+    /**
+     * Skips to the log start, and records the range that retention deleted as an empty read.
+     */
     private void goOnAtStart(int part, long now, FetchResponse response) {
       synchronized (positions) {
         long start = response.getLogStartOffset();
@@ -135,7 +140,7 @@ final class NodeReader extends WorkloadClient {
           log.read(note.done(name(), now, Op.Reader.FREE, node.nodeId(), "", -1));
         }
       }
-      ended = true; // nothing more comes of this partition: it is asked for again, with all others
+      ended = true; // this partition's stream has ended, so restart the fetch
     }
 
     @Override

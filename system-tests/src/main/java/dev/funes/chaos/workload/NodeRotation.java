@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 
 /**
  * Chooses the node of a client whose protocol does not find leaders. After an error or a timeout,
- * the client moves to the next node. For one thread.
+ * the client moves to the next node. Not thread-safe.
  */
 final class NodeRotation {
   /** As for the Kafka clients. With a longer one, C12 would measure the timeout itself. */

@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Has {@code funes verify} look at what a stopped node left on its disk. */
+/**
+ * Runs {@code funes verify} on a stopped node's files.
+ */
 final class OfflineFiles {
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -30,7 +32,7 @@ final class OfflineFiles {
       Map<TopicPartition, Integer> numbers,
       WorkLog log,
       FinalReads.Verified others) {
-    // What a node has set aside because it was damaged is kept beside it, and damaged it is.
+    // Verify only this directory: the quarantined files beside it are known to be corrupt.
     String groups = data.resolve("groups").toString();
     String every = Integer.toString(Op.Piece.OFFSETS);
     try {

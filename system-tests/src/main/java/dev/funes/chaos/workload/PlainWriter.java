@@ -20,8 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A program that speaks the API by hand, without a producer id: it sends plain records once, to
- * whichever node, and does not repeat what it heard nothing of.
+ * A raw gRPC producer without a producer id. It sends each record once, to a random node, and never retries.
  */
 final class PlainWriter extends WorkloadClient {
   private static final int BURST_RECORDS_MAX = 4;
@@ -63,7 +62,9 @@ final class PlainWriter extends WorkloadClient {
     giveUp("no response", Long.MAX_VALUE);
   }
 
-  /** One stream to one node, until it breaks or has been long enough. */
+  /**
+   * Sends on one stream until it breaks or reaches its request limit.
+   */
   private void stream() {
     NodeAddress node = shared.nodes.get(random.nextInt(shared.nodes.size()));
     shared.channels.hurry(node);
@@ -79,7 +80,7 @@ final class PlainWriter extends WorkloadClient {
       send(requests);
     }
     if (answers.broken == null) {
-      requests.onCompleted(); // what is under way is still answered
+      requests.onCompleted(); // requests in flight still get responses
     } else {
       giveUp(answers.broken, Long.MAX_VALUE);
     }
@@ -132,7 +133,9 @@ final class PlainWriter extends WorkloadClient {
     log.notWritten(sent.id, outcome, sent.firstSeq, sent.count, error);
   }
 
-  /** What a node says, on the network's thread. */
+  /**
+   * Handles responses on a gRPC thread.
+   */
   private final class Answers implements StreamObserver<ProduceResponse> {
     private volatile @Nullable String broken;
 
@@ -140,7 +143,7 @@ final class PlainWriter extends WorkloadClient {
     public void onNext(ProduceResponse response) {
       Sent sent = underWay.remove(response.getCorrelationId());
       if (sent == null) {
-        return; // too late: it has been noted as unknown
+        return; // already recorded as unknown
       }
       if (response.hasAppended()) {
         log.written(sent.id, sent.firstSeq, sent.count, response.getAppended().getBaseOffset());

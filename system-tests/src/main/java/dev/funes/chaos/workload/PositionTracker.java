@@ -10,7 +10,7 @@ import java.util.Map;
 
 /**
  * Polls a consumer, records what it returns, and tracks the next offset that each partition should
- * deliver. Used by one thread.
+ * deliver. Not thread-safe.
  */
 final class PositionTracker {
   private static final Duration POLL = Duration.ofMillis(500);

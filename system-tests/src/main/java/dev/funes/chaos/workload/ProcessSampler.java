@@ -13,7 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Looks at what the process of a node uses, from outside. Linux; elsewhere nothing is known. */
+/**
+ * Samples a node's resource usage from outside its process. Needs Linux.
+ */
 public final class ProcessSampler {
   private static final Pattern HEAP = Pattern.compile("committed (\\d+)K, used (\\d+)K");
   private static final Pattern TOPIC = Pattern.compile("/partitions/([^/]+)-\\d+\\.\\d+/");
@@ -22,13 +24,10 @@ public final class ProcessSampler {
   private ProcessSampler() {}
 
   /**
-   * Notes what a node uses now.
-   *
-   * @param pid of its process
+   * Records a node's current resource usage.
    * @param data its data directory
    * @param extraTopics the topics whose disk use is recorded separately
-   * @param settled true: the node is at rest, so this is compared with other samples of that kind,
-   *     and its heap is collected first
+   * @param settled true between faults; a full GC then precedes the sample, to make such samples comparable
    */
   public static void sample(
       NemesisLog log, int node, long pid, Path data, Set<String> extraTopics, boolean settled) {
@@ -56,7 +55,9 @@ public final class ProcessSampler {
     }
   }
 
-  /** Without mapped files, which are the page cache's. */
+  /**
+   * Excludes mapped files, which belong to the page cache.
+   */
   private static long nativeBytes(Path status, Heap heap) {
     if (heap.committedBytes < 0) {
       return UNKNOWN;
@@ -88,7 +89,9 @@ public final class ProcessSampler {
 
   private record Heap(long committedBytes, long usedBytes) {}
 
-  /** What is used is what is live after a full collection. */
+  /**
+   * Reads the heap usage, optionally after a full GC so that only live objects count.
+   */
   private static Heap heap(long pid, boolean collect) {
     if (collect) {
       var _ = JvmCommands.run(pid, "GC.run");

@@ -13,7 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** What the clients of the queue workload share. Thread-safe. */
+/**
+ * The shared state of the queue workload's clients. Thread-safe.
+ */
 final class QueueRun {
   /** Short, because an abandoned record holds up its key for this long. */
   static final Duration LEASE = Duration.ofSeconds(5);

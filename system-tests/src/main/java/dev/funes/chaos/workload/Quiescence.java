@@ -12,17 +12,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Waits until all replicas have applied the same, and nothing moves any more. */
+/**
+ * Waits until all replicas have the same, stable applied index.
+ */
 public final class Quiescence {
   private static final long PAUSE_MILLIS = 2_000;
 
   private Quiescence() {}
 
   /**
-   * Waits until twice, two seconds apart, every node answered, every raft group had a leader, and
-   * all replicas had applied the same.
-   *
-   * @return empty, or what was still wrong after that time
+   * Waits for two polls, two seconds apart, in which every node responds, every Raft group has a leader, and its replicas have the same unchanged applied index.
+   * @return empty, or the remaining problem on timeout
    */
   public static String await(List<NodeAddress> nodes, ClientAccess access, int secondsMax) {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(secondsMax);

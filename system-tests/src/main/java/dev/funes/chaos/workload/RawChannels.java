@@ -8,7 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Channels to nodes for those who speak the API by hand. Thread-safe. */
+/**
+ * Caches a channel per node for raw gRPC clients. Thread-safe.
+ */
 final class RawChannels implements AutoCloseable {
   private static final int MESSAGE_BYTES_MAX = 72 << 20;
   private static final int KEEP_ALIVE_SECONDS = 20;
@@ -34,7 +36,9 @@ final class RawChannels implements AutoCloseable {
         .build();
   }
 
-  /** Tries at once again to connect, instead of after gRPC's own pause. */
+  /**
+   * Reconnects immediately instead of after gRPC's backoff.
+   */
   synchronized void hurry(NodeAddress node) {
     ManagedChannel channel = open.get(node);
     if (channel != null) {

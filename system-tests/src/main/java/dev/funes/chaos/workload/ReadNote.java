@@ -7,7 +7,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers what one read returned of one partition. One thread uses it. */
+/**
+ * Collects the records of one read of one partition. Not thread-safe.
+ */
 final class ReadNote {
   private final int runId;
   private final int part;
@@ -17,9 +19,6 @@ final class ReadNote {
   private int length;
   private long nextOffset;
 
-  /**
-   * @param fromOffset where it reads
-   */
   ReadNote(int runId, int part, long fromOffset) {
     this.runId = runId;
     this.part = part;
@@ -35,7 +34,9 @@ final class ReadNote {
     return length == 0 && bad.isEmpty();
   }
 
-  /** Takes a record. */
+  /**
+   * Validates and adds a record.
+   */
   void add(long offset, byte @Nullable [] value) {
     nextOffset = offset + 1;
     if (value == null) {
@@ -72,18 +73,24 @@ final class ReadNote {
     runs[length++] = 1;
   }
 
-  /** Takes a record that cannot be read. */
+  /**
+   * Adds a corrupt record.
+   */
   void damaged(long offset, String problem) {
     bad.add(new Op.BadRecord(offset, problem));
     nextOffset = Math.max(nextOffset, offset + 1);
   }
 
-  /** Goes on behind what could not be read. */
+  /**
+   * Skips an unreadable or deleted range.
+   */
   void skipTo(long offset) {
     nextOffset = Math.max(nextOffset, offset);
   }
 
-  /** The read, as it goes into a history. */
+  /**
+   * Builds the history entry.
+   */
   Op.Read done(
       String process, long invokedNanos, Op.Reader reader, int node, String group, long endOffset) {
     return new Op.Read(

@@ -14,7 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Reads whole partitions from one node, from its own replicas. One thread at a time uses it. */
+/**
+ * Reads entire partitions from one node's local replicas. Not thread-safe.
+ */
 public final class ReplicaReads implements AutoCloseable {
   private static final int TRIES_MAX = 60;
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -28,7 +30,9 @@ public final class ReplicaReads implements AutoCloseable {
     void record(long offset, byte @Nullable [] value);
   }
 
-  /** One reading; where it has come to. */
+  /**
+   * The progress of one read.
+   */
   private static final class Reading {
     long next;
     String problem = "";
@@ -36,9 +40,8 @@ public final class ReplicaReads implements AutoCloseable {
   }
 
   /**
-   * Reads from the start to the end; a break is gone on from.
-   *
-   * @throws IllegalStateException when the node does not let it, for a minute
+   * Reads a partition from start to end, resuming after errors.
+   * @throws IllegalStateException after a minute of retries
    */
   public void read(NodeAddress node, TopicPartition partition, Reader reader) {
     Reading reading = new Reading();

@@ -18,7 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads committed records from the replicas of chosen nodes: pieces during a run, all at its end.
+ * Reads committed records from specific replicas: ranges during a run, everything at its end.
  */
 final class ReplicaScanner extends KeyedClient {
   static final String NAME = "keyed-scanner";

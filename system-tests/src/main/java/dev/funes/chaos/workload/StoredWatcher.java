@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Looks again and again how far the consumer groups have stored that they are. */
+/**
+ * Polls the consumer groups' committed offsets.
+ */
 final class StoredWatcher extends WorkloadClient {
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long NONE = -1;
@@ -39,13 +41,13 @@ final class StoredWatcher extends WorkloadClient {
     try {
       Map<TopicPartition, Long> stored = new HashMap<>();
       admin.committedOffsets(group).forEach(each -> stored.put(each.partition(), each.offset()));
-      // One that has vanished went back as well.
+      // Record missing offsets too: one that disappears has moved backwards.
       shared.numbers.forEach(
           (partition, part) ->
               log.stored(invoked, group, part, stored.getOrDefault(partition, NONE)));
     } catch (FunesException e) {
       reportIfFatal(e);
-      LockSupport.parkNanos(PAUSE_NANOS); // nobody knew
+      LockSupport.parkNanos(PAUSE_NANOS); // no result to record
     }
   }
 }

@@ -16,8 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The clients of a run: they write, read and commit until they are stopped, and note all of it. One
- * thread at a time uses it.
+ * The clients of a run, which write, read and commit until stopped and record every operation. Not thread-safe.
  */
 public final class Workload implements AutoCloseable {
   private static final Duration CREATE_TIMEOUT = Duration.ofSeconds(60);
@@ -34,13 +33,11 @@ public final class Workload implements AutoCloseable {
   }
 
   /**
-   * Makes the topics and starts the clients. {@code run.json} must be there ({@link
-   * dev.funes.chaos.history.History#begin}), with the topics of the settings.
-   *
-   * @param nodes that clients are told of, and that are read from
+   * Creates the topics and starts the clients. {@code run.json} must exist ({@link dev.funes.chaos.history.History#begin}) and list the topics of the settings.
+   * @param nodes the bootstrap nodes, whose replicas are also read
    * @param kafkaServers the current {@code bootstrap.servers}; used only with a Kafka load
-   * @param dir where the history goes
-   * @throws FunesException when the topics cannot be made within a minute
+   * @param dir the history directory
+   * @throws FunesException if the topics cannot be created within a minute
    */
   public static Workload start(
       List<NodeAddress> nodes,
@@ -160,7 +157,9 @@ public final class Workload implements AutoCloseable {
     watcher.start();
   }
 
-  /** Tells new clients of this node, too, and reads from its replicas from now on. */
+  /**
+   * Adds a node to the bootstrap list, and starts reading its replicas.
+   */
   public void addNode(NodeAddress node) {
     shared.nodes.add(node);
     added++;
@@ -169,7 +168,9 @@ public final class Workload implements AutoCloseable {
     }
   }
 
-  /** Does not tell clients of this node any more; who reads from it finds nobody. */
+  /**
+   * Removes a node from the bootstrap list. Its readers keep retrying until the workload stops.
+   */
   public void removeNode(int nodeId) {
     shared.nodes.removeIf(node -> node.nodeId() == nodeId);
   }
@@ -190,10 +191,8 @@ public final class Workload implements AutoCloseable {
   }
 
   /**
-   * Lets what is under way end, for the delivery timeout and a minute at most, then stops readers,
-   * too. Kafka consumers first get time to catch up, which C0 requires of them.
-   *
-   * @throws IllegalStateException when a client does not stop: what it writes is not known
+   * Stops the writers, allowing the delivery timeout plus a minute for sends in flight, and then the readers. Kafka consumers first get time to catch up, which C0 requires of them.
+   * @throws IllegalStateException if a client does not stop, which leaves its writes unknown
    */
   public void stop() {
     try {

@@ -5,13 +5,17 @@ import dev.funes.proto.v1.ErrorCode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One process of the workload: a thread that goes on until it is told to stop. */
+/**
+ * One process of the history: a client thread that runs until it is stopped.
+ */
 abstract class WorkloadClient {
   private static final Logger LOG = LoggerFactory.getLogger(WorkloadClient.class);
 
   private static final long RECOVERY_PAUSE_MILLIS = 500;
 
-  /** What it does. Closed when it has ended. */
+  /**
+   * The client's history, closed when its thread exits.
+   */
   final WorkLog log;
 
   private final Thread thread;
@@ -44,7 +48,9 @@ abstract class WorkloadClient {
     stopped = true;
   }
 
-  /** Waits for its end. False: it goes on after that time. */
+  /**
+   * Waits for the thread to exit. Returns false on timeout.
+   */
   final boolean await(long millis) throws InterruptedException {
     thread.join(Math.max(1, millis));
     return !thread.isAlive();
@@ -92,6 +98,8 @@ abstract class WorkloadClient {
     }
   }
 
-  /** Works until it is stopped. Whoever ends earlier, or by an exception, turns the run red. */
+  /**
+   * Runs until stopped. Returning earlier or throwing fails the run.
+   */
   abstract void run() throws InterruptedException;
 }

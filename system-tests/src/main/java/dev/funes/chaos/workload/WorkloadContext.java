@@ -14,7 +14,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/** What the processes of a workload have in common. Thread-safe. */
+/**
+ * The shared state of a workload's clients. Thread-safe.
+ */
 final class WorkloadContext {
   final WorkloadSettings settings;
   final RunInfo info;
@@ -33,7 +35,9 @@ final class WorkloadContext {
   final KafkaLag kafkaLag;
   final List<String> groups = new CopyOnWriteArrayList<>();
 
-  /** Set once the producers have stopped. Consumers then catch up without disturbing themselves. */
+  /**
+   * Set once the producers have stopped. Consumers then catch up without stalling or leaving.
+   */
   volatile boolean draining;
 
   WorkloadContext(

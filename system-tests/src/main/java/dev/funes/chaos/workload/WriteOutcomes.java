@@ -9,10 +9,7 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a failure says about a write. The list of those that say "surely not done" is closed, and
- * short: a node that does not lead, has no room or does not answer may have passed the write on, or
- * an earlier try may have got through. To note a failure where the truth is unknown is the usual
- * mistake of checkers. No error of a Kafka client counts as certain, because it retries internally.
+ * Classifies write errors. Only a few prove that a write failed: a node that is not the leader, is out of capacity or does not respond may have forwarded it, or an earlier attempt may have succeeded. Recording such an outcome as a failure would cause false violations. No error of a Kafka client counts as certain, because it retries internally.
  */
 final class WriteOutcomes {
   private WriteOutcomes() {}
@@ -33,7 +30,9 @@ final class WriteOutcomes {
     };
   }
 
-  /** The same for who speaks the API by hand, and sends once. */
+  /**
+   * Classifies the error of a raw gRPC request that was sent once.
+   */
   static OpOutcome of(dev.funes.proto.v1.ErrorCode code) {
     return switch (code) {
       case INVALID_ARGUMENT, RECORD_TOO_LARGE, BATCH_TOO_LARGE, CORRUPT_BATCH -> OpOutcome.FAIL;

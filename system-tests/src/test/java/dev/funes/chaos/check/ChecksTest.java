@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The checks see what is wrong, and only that. -Dfunes.seed repeats; -Dfunes.histories is how many.
+ * The checks find violations, without false positives. -Dfunes.seed repeats a run, and -Dfunes.histories sets the number of histories.
  */
 @Tag("slow")
 final class ChecksTest {

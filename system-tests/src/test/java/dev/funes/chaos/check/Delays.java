@@ -5,7 +5,9 @@ import dev.funes.chaos.history.Op;
 import dev.funes.chaos.history.WorkloadEvent;
 import java.util.function.LongUnaryOperator;
 
-/** Moves the later part of a history further back in time. */
+/**
+ * Delays everything after a given time in a history.
+ */
 final class Delays {
   private Delays() {}
 

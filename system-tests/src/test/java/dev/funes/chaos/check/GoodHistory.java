@@ -16,8 +16,7 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
 /**
- * A random history of a log that does all it promises: a simulation, event by event, of producers,
- * readers, watchers and a consumer group on partitions that are plain lists.
+ * Generates a random correct history by simulating producers, readers, watchers and a consumer group on in-memory partitions.
  */
 final class GoodHistory {
   static final int PARTS = 2;
@@ -119,7 +118,8 @@ final class GoodHistory {
           long invoked = now;
           int count = random.nextInt(1, 5);
           long first = seqs.merge(List.of(producer, part), (long) count, Long::sum) - count;
-          int fate = producer < IDEMPOTENT ? 19 : random.nextInt(20); // who repeats, gets there
+          // an idempotent producer always succeeds
+          int fate = producer < IDEMPOTENT ? 19 : random.nextInt(20);
           OpOutcome outcome =
               fate > 2 ? OpOutcome.OK : fate > 0 ? OpOutcome.UNKNOWN : OpOutcome.FAIL;
           boolean appended = outcome == OpOutcome.OK || (outcome == OpOutcome.UNKNOWN && fate == 1);
@@ -241,7 +241,9 @@ final class GoodHistory {
     ops.add(new Op.Ownership("m" + member, now, change, GROUP, "m" + member, 1, part, position));
   }
 
-  /** A member reads and stores, until it lets go of the partition or loses it. */
+  /**
+   * Simulates a member that reads and commits until it releases or loses the partition.
+   */
   private void serve(int member, int part, long begin) {
     at(
         begin,
@@ -316,7 +318,7 @@ final class GoodHistory {
 
   private void finish(long end) {
     ops.add(new Op.Mark(end, "unload", ""));
-    boolean cut = random.nextBoolean(); // whether retention has taken something
+    boolean cut = random.nextBoolean(); // whether retention has deleted records
     int sizeMin = logs.stream().mapToInt(List::size).min().orElseThrow();
     retentionBytes = cut ? RECORD_BYTES * Math.max(1, sizeMin / 4) : 0;
     for (int part = 0; part < PARTS; part++) {
@@ -330,7 +332,9 @@ final class GoodHistory {
     }
   }
 
-  /** What is left of a log at the end: in files, some of which begin earlier, and over the wire. */
+  /**
+   * Adds the final replicas, as served and in files. Some files start at an earlier offset.
+   */
   private void replicas(int part, long start, long end) {
     long size = logs.get(part).size();
     for (int node = 1; node <= NODES; node++) {
@@ -352,7 +356,7 @@ final class GoodHistory {
       ops.add(replica(end + 31, node, part, "files", random.nextLong(start + 1)));
     }
     if (start > 0) {
-      // One who had not read what was taken goes on where the log begins now.
+      // A reader that retention has overtaken resumes at the log start.
       Op.Reader reader = Op.Reader.FREE;
       ops.add(
           new Op.Read(

@@ -10,7 +10,9 @@ import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Mutators of what shows only in time: what nodes use, and what retention leaves. */
+/**
+ * Mutators for resource usage and retention, which matter only in long runs.
+ */
 final class LongRunMutators {
   private static final long SECOND_NANOS = 1_000_000_000L;
   private static final long HOUR_SECONDS = 3_600;
@@ -50,7 +52,9 @@ final class LongRunMutators {
         });
   }
 
-  /** Where all is kept for ever, disks do fill. */
+  /**
+   * Needs retention, without which disk growth is expected.
+   */
   private static @Nullable History diskFills(History good, SplittableRandom random) {
     return keepsAll(good) ? null : grow(good, random, 3, 1);
   }
@@ -59,7 +63,9 @@ final class LongRunMutators {
     return good.info().topics().getFirst().retentionBytes() == 0;
   }
 
-  /** Both of its lives grow; at the end the second is no larger than the first was early on. */
+  /**
+   * Both processes leak, but the second ends no larger than the first was early on.
+   */
   private static History restarted(History good, SplittableRandom random) {
     int node = random.nextInt(1, GoodHistory.NODES + 1);
     long restart = 2_600;

@@ -10,7 +10,9 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** What mutators are made of. */
+/**
+ * Helpers for mutators.
+ */
 final class Mutations {
   private Mutations() {}
 
@@ -20,7 +22,7 @@ final class Mutations {
     return good.with(ops);
   }
 
-  @SuppressWarnings("ReferenceEquality") // Just this one, and not its equals.
+  @SuppressWarnings("ReferenceEquality") // Replaces an operation by identity, not equality.
   static History replace(History good, Op old, Op... others) {
     List<Op> ops = new ArrayList<>(good.ops());
     ops.removeIf(op -> op == old);
@@ -50,7 +52,9 @@ final class Mutations {
         random);
   }
 
-  /** Behind all that happened under load, and before the last reading. */
+  /**
+   * Returns a time between the end of the load and the final reads.
+   */
   static long afterLoad(History good) {
     return good.all(Op.Mark.class).stream()
             .filter(mark -> mark.name().equals("unload"))
@@ -65,7 +69,9 @@ final class Mutations {
     return log == null ? 0 : log.endOffset;
   }
 
-  /** Where retention has moved the start to. */
+  /**
+   * Returns the log start offset.
+   */
   static long start(History good, int part) {
     FinalLogs.Log log = FinalLogs.of(good).longest(part);
     return log == null ? 0 : log.startOffset;
@@ -129,7 +135,9 @@ final class Mutations {
         write.error());
   }
 
-  /** A piece of a write, at an offset of its own. */
+  /**
+   * Returns part of a write, with its own offset.
+   */
   static Op.Write piece(Op.Write write, long firstSeq, int count, long firstOffset) {
     return new Op.Write(
         write.process(),

@@ -5,11 +5,10 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a good history wrong in one way.
- *
- * @param name what is wrong then
- * @param check the one check that must see it
- * @param change null when the history has no place for it
+ * Injects one violation into a correct history.
+ * @param name describes the violation
+ * @param check the one check that must detect it
+ * @param change returns null if it does not apply to the history
  */
 record Mutator(String name, String check, Change change) {
   /** Changes a history. */

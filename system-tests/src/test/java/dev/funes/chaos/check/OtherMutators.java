@@ -22,7 +22,9 @@ import java.util.SplittableRandom;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Mutators of what is not about single records: the run, groups, replicas, time and resources. */
+/**
+ * Mutators for run validity, groups, replicas, timing and resources.
+ */
 final class OtherMutators {
   private static final long SECOND_NANOS = 1_000_000_000L;
   private static final long MINUTE_NANOS = 60 * SECOND_NANOS;
@@ -94,7 +96,9 @@ final class OtherMutators {
     return without(good, op -> op instanceof Op.End);
   }
 
-  /** He asked once, while the log was empty; all else began two minutes later. */
+  /**
+   * The only end offset request comes two minutes before everything else.
+   */
   private static History endsFellSilent(History good, SplittableRandom random) {
     return plus(
         Delays.after(noEnds(good, random), 10, 2 * MINUTE_NANOS), new Op.End("e1", 1, 2, 1, 0, 0));
@@ -222,7 +226,9 @@ final class OtherMutators {
         : replace(good, replica, other(replica, replica.endOffset() - 1, replica.sha256()));
   }
 
-  /** In the last piece, which all have as a whole when it begins behind their starts. */
+  /**
+   * Changes the last chunk, which is compared if it begins after every replica's start.
+   */
   private static @Nullable History otherFiles(History good, SplittableRandom random) {
     Op.Replica replica = any(good, Op.Replica.class, each -> each.source().equals("files"), random);
     if (replica == null || replica.pieces().isEmpty()) {
@@ -266,7 +272,9 @@ final class OtherMutators {
         replica.pieces());
   }
 
-  /** At the end another offset is found stored than the last that was. */
+  /**
+   * Makes the final committed offset differ from the last commit.
+   */
   private static @Nullable History stored(History good, LongUnaryOperator found) {
     Op.Commit last = null;
     for (Op op : good.ops()) {
@@ -298,7 +306,9 @@ final class OtherMutators {
     return stored(good, offset -> offset - 1);
   }
 
-  /** All that comes behind the beginning of one write is a minute later. */
+  /**
+   * Delays everything after the start of one write by a minute.
+   */
   private static @Nullable History gap(History good, SplittableRandom random) {
     Op.Write write = any(good, Op.Write.class, each -> each.outcome() == OpOutcome.OK, random);
     return write == null ? null : Delays.after(good, write.invokedNanos(), MINUTE_NANOS);
@@ -319,7 +329,9 @@ final class OtherMutators {
         good, new Op.Write("p0", 1, Op.NEVER, OpOutcome.UNKNOWN, part, 0, 9, 0, 1, -1, "TIMEOUT"));
   }
 
-  /** A majority is lost for a moment; four seconds later all is well, and then not. */
+  /**
+   * Quorum is lost briefly. Writes succeed four seconds later, and then stall.
+   */
   private static @Nullable History gapAfterwards(History good, SplittableRandom random) {
     Op.Write first = any(good, Op.Write.class, each -> each.outcome() == OpOutcome.OK, random);
     if (first == null) {
@@ -350,7 +362,9 @@ final class OtherMutators {
                         && each.endedNanos() < later.invokedNanos());
   }
 
-  /** Each of a hundred kills falls into the same pause, which one of them may cause. */
+  /**
+   * A hundred kills overlap one stall that would be acceptable for a single kill.
+   */
   private static @Nullable History slowAfterKills(History good, SplittableRandom random) {
     Op.Write write = any(good, Op.Write.class, each -> each.outcome() == OpOutcome.OK, random);
     if (write == null) {

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A device that fails makes forces fail, and is whole again afterwards. Root only. */
+/**
+ * A failing device makes fsync fail, and can be repaired afterwards. Root only.
+ */
 @Tag("slow")
 final class FaultyDeviceTest {
   @TempDir Path directory;

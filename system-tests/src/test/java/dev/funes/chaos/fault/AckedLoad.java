@@ -50,12 +50,16 @@ final class AckedLoad implements AutoCloseable {
     this.thread = Thread.ofPlatform().daemon().name("load").start(this::run);
   }
 
-  /** Until it is closed. */
+  /**
+   * Sends until closed.
+   */
   static AckedLoad start(ClientConfig config, String topic, int recordBytes) {
     return new AckedLoad(config, topic, recordBytes, Integer.MAX_VALUE);
   }
 
-  /** So many, however quick the machine is. */
+  /**
+   * Sends at most {@code recordsMax} records, regardless of the machine's speed.
+   */
   static AckedLoad startUpTo(int recordsMax, ClientConfig config, String topic, int recordBytes) {
     return new AckedLoad(config, topic, recordBytes, recordsMax);
   }
@@ -105,12 +109,16 @@ final class AckedLoad implements AutoCloseable {
     await().atMost(Duration.ofSeconds(60)).until(() -> acked.size() >= before + records);
   }
 
-  /** All that it may send is acknowledged. */
+  /**
+   * Waits until all records are acknowledged.
+   */
   void awaitAll() {
     await().atMost(Duration.ofSeconds(60)).until(() -> acked.size() == recordsMax);
   }
 
-  /** Everything that was acknowledged is there, where it was said to be. */
+  /**
+   * Asserts that every acknowledged record is at its acknowledged offset.
+   */
   void assertAllIsThere() {
     Map<Long, String> expected = new HashMap<>(acked);
     Map<Long, String> found = new HashMap<>();

@@ -17,20 +17,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A node whose disk refuses one call stops at once, acknowledges nothing after it, and has
- * everything that it acknowledged before when it is started again.
+ * After a failed disk call, a node stops at once and acknowledges nothing more. After a restart it has every acknowledged record.
  */
 @Tag("slow")
 class FailedForceTest {
   private static final int EXIT_STATUS = 70;
   private static final int START_FAILED = 1;
 
-  /** From the answer of the call that failed to the last moment of the process. */
+  /**
+   * Measured from the return of the failed call to the process's exit.
+   */
   private static final long STOP_MILLIS_MAX = 1_000;
 
   private static final int ENOUGH = 100;
 
-  /** Long enough for the answers that are on their way when the call begins. */
+  /**
+   * Long enough for responses in flight to arrive.
+   */
   private static final int HELD_MILLIS = 2_000;
 
   @TempDir Path directory;

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every damage is one, and hits what was written and not the zeros after it. */
+/**
+ * Every kind of corruption changes the written data, not the zero padding after it.
+ */
 class FileCorruptionTest {
   private static final int WRITTEN = 1_000;
 
@@ -46,7 +48,7 @@ class FileCorruptionTest {
     byte[] bytes = new byte[WRITTEN];
     new Random(seed).nextBytes(bytes);
     for (int i = 0; i < WRITTEN; i++) {
-      bytes[i] |= 1; // no zeros, which Damage.ZERO would leave as they are
+      bytes[i] |= 1; // no zeros, which ZERO would leave unchanged
     }
     return bytes;
   }

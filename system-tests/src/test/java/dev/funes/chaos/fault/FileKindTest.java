@@ -9,7 +9,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files of a data directory are told apart by where they lie. */
+/**
+ * The files of a data directory are classified by path.
+ */
 class FileKindTest {
   @TempDir Path data;
 
@@ -49,7 +51,7 @@ class FileKindTest {
       Path checkpoint = Files.createDirectories(data.resolve("groups").resolve(path));
       Files.writeString(checkpoint.resolve("manifest"), "something");
     }
-    Files.createDirectories(data.resolve("groups/1/checkpoints/15")); // not whole yet
+    Files.createDirectories(data.resolve("groups/1/checkpoints/15")); // incomplete
 
     assertThat(FileKind.MANIFEST.find(data))
         .extracting(file -> data.relativize(file).toString())

@@ -88,7 +88,9 @@ class KilledCopyTest {
     }
   }
 
-  /** Whoever was away needs a checkpoint then: that of the metadata is never so long. */
+  /**
+   * After a purge, a lagging node needs a checkpoint. The metadata log is too short for one.
+   */
   private static boolean hasForgottenItsBeginning(Path raft) throws IOException {
     try (Stream<Path> groups = Files.list(raft)) {
       for (Path group : groups.filter(each -> Files.exists(each.resolve("current"))).toList()) {

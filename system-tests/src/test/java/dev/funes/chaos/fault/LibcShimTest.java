@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each kind of call of a JVM on its files can be hit, counted, and left alone again. */
+/**
+ * The shim can fail, count and restore each kind of file system call of a JVM.
+ */
 @Tag("slow")
 class LibcShimTest {
   @TempDir Path directory;
@@ -116,7 +118,7 @@ class LibcShimTest {
     command.addAll(List.of(calls));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().putAll(shim.environment());
-    builder.environment().put("LC_ALL", "C"); // the words of the errors
+    builder.environment().put("LC_ALL", "C"); // fixes the language of error messages
     Process process = builder.start();
     try (BufferedReader reader = process.inputReader()) {
       List<String> lines = reader.lines().toList();
@@ -125,7 +127,9 @@ class LibcShimTest {
     }
   }
 
-  /** The process: makes the calls that it is told to, and says how each ended. */
+  /**
+   * The child process, which makes the requested calls and prints their results.
+   */
   static final class Writer {
     static final int BYTES = 4096;
 

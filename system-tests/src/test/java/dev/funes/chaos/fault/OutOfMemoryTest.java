@@ -12,13 +12,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that has no heap left ends by itself, and has everything when it is started again. */
+/**
+ * A node that exhausts its heap exits, and loses no data.
+ */
 @Tag("slow")
 class OutOfMemoryTest {
-  /** Of a JVM with {@code -XX:+ExitOnOutOfMemoryError}, which the launcher sets. */
+  /**
+   * The exit code of {@code -XX:+ExitOnOutOfMemoryError}, which the launcher sets.
+   */
   private static final int NO_HEAP = 3;
 
-  /** Of a node that sees in time that there is nothing left. */
+  /**
+   * The exit code of a node that detects heap exhaustion itself.
+   */
   private static final int STOPPED_ITSELF = 70;
 
   private static final int END_SECONDS_MAX = 120;

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What was not forced is lost with the power, and its evidence can be missing. Root only. */
+/**
+ * A power loss discards unsynced data, and the canary detects when it does not. Root only.
+ */
 @Tag("slow")
 class PowerLossTest {
   @TempDir Path directory;
@@ -37,7 +39,7 @@ class PowerLossTest {
       ImageDisk disk = disk(leftovers);
       PowerLossCanary canary = PowerLossCanary.place(disk.mount());
       canary.writeUnforced();
-      disk.powerOn(); // unmounted in good order, so all was written
+      disk.powerOn(); // a clean unmount flushes everything
 
       assertThatThrownBy(canary::examine).isInstanceOf(NoEvidenceException.class);
     }

@@ -42,7 +42,7 @@ public final class RealNodes implements AutoCloseable {
       throws IOException {
     this.kafkaPorts = kafkaPorts;
     this.directory = directory;
-    // Every node has the same file; which directory is whose is told by links.
+    // All nodes share one configuration, so links select their data directories.
     for (int i = 0; i < data.size(); i++) {
       Files.createSymbolicLink(directory.resolve("data-" + (i + 1)), data.get(i));
     }
@@ -123,7 +123,9 @@ public final class RealNodes implements AutoCloseable {
     process(node).destroyForcibly().waitFor();
   }
 
-  /** Ends it in good order. */
+  /**
+   * Stops a node gracefully.
+   */
   void stop(int node) throws InterruptedException {
     process(node).destroy();
     if (!process(node).waitFor(60, TimeUnit.SECONDS)) {
@@ -152,7 +154,9 @@ public final class RealNodes implements AutoCloseable {
     return found;
   }
 
-  /** Of nodes that do not run. */
+  /**
+   * Both nodes must be stopped.
+   */
   void assertSameSegments(int one, int other) throws IOException {
     SortedMap<String, Path> expected = segments(one);
     SortedMap<String, Path> found = segments(other);
@@ -196,7 +200,9 @@ public final class RealNodes implements AutoCloseable {
     }
   }
 
-  /** All replicas have applied the same, while nobody writes. */
+  /**
+   * Waits until all replicas have the same applied index. Writes must have stopped.
+   */
   void awaitEqual() {
     try (Admin admin = Admin.open(clients().build())) {
       await()
@@ -215,7 +221,9 @@ public final class RealNodes implements AutoCloseable {
     }
   }
 
-  /** What a node wrote, to be shown when a test fails. */
+  /**
+   * Returns the end of a node's log, for failure messages.
+   */
   String tail(int node) throws IOException {
     List<String> lines = Files.readAllLines(log(node));
     return String.join("\n", lines.subList(Math.max(0, lines.size() - 30), lines.size()));

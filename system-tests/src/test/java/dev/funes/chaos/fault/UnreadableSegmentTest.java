@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A sector that the disk cannot read is found at the start, and the node goes on without it. */
+/**
+ * A node detects an unreadable sector at startup and keeps running.
+ */
 @Tag("slow")
 class UnreadableSegmentTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -46,7 +48,7 @@ class UnreadableSegmentTest {
       await().atMost(PATIENCE).until(() -> Files.exists(checkpoints));
       nodes.stop(3);
 
-      // Once more, because what is behind the bytes that are asked for need not be readable.
+      // Fail twice, because the node tolerates an error beyond the requested bytes.
       shim.rules(new ShimRule("reads", ShimRule.EIO, 0, 0, 2, 1_000, "/partitions/"));
       nodes.start(3, shim.environment());
       nodes.awaitHealthy();

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Sends over a bad network: with de-duplication all is well, and without it that shows. */
+/**
+ * Sends over an unreliable network pass with deduplication and fail without it.
+ */
 @Tag("slow")
 final class IdempotenceRunTest {
   private static final long SEED = Long.getLong("funes.seed", 3);

@@ -6,7 +6,9 @@ import dev.funes.chaos.history.RecordValue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The count of what came of idempotent sends sees each kind of violation. */
+/**
+ * The tally detects each kind of violation.
+ */
 final class ReplicaTallyTest {
   private static final int RUN = 5;
 

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whether they are caught is for {@code funes-chaos known-bad} to show; here they can be made. */
+/**
+ * The builds can be created. {@code funes-chaos known-bad} tests that they are caught.
+ */
 class KnownBadTest {
 
   @TempDir private Path directory;

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What cannot be run is refused in one line, before anything is made. */
+/**
+ * Invalid arguments are rejected with one line, before anything is created.
+ */
 class RunCommandTest {
   @TempDir Path directory;
   private final StringWriter errors = new StringWriter();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Clients, a proxy and a real cluster: when the proxy lies, the run is red, whatever it lies about.
+ * Every violation that a proxy injects between clients and a real cluster fails the run.
  */
 @Tag("slow")
 final class LiesTest {
@@ -80,7 +80,9 @@ final class LiesTest {
     return run(topic, lies, LIES_MIN).red();
   }
 
-  /** Works through the proxy until it has lied a few times; reads past it at the end. */
+  /**
+   * Runs through the proxy until it has injected enough faults. The final reads bypass it.
+   */
   private CheckReport run(String topic, ProxyBehavior lies, long liesMin) throws IOException {
     List<NodeAddress> nodes = Runs.nodes(cluster);
     WorkloadSettings settings = Runs.settings(topic);

@@ -11,7 +11,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever of the workload ends too early turns the run red. */
+/**
+ * A client that exits early fails the run.
+ */
 final class WorkloadClientTest {
   private static final long PATIENCE_MILLIS = 30_000;
 
