@@ -1,6 +1,4 @@
-/**
- * The entry point of the fault-injection harness {@code funes-chaos}.
- */
+/** The entry point of the fault-injection harness {@code funes-chaos}. */
 @NullMarked
 package dev.funes.chaos;
 

@@ -65,14 +65,14 @@ final class ChaosCommandsTest {
   }
 
   @Test
-  void whatIsNoHistoryIsRefused() {
+  void rejectsADirectoryWithoutAHistory() {
     assertThat(run(new CheckCommand(), dir.toString())).isEqualTo(ExitCodes.RUN_FAILED);
     assertThat(err.toString()).contains("is not a history: it has no run.json");
     assertThat(Files.exists(dir.resolve("report.json"))).isFalse();
   }
 
   @Test
-  void badNumbersOfSendsAreRefused() {
+  void rejectsInvalidSendCounts() {
     for (String sends : List.of("0", "-1", "many", "1G", "99999999999999M")) {
       assertThat(run(new IdempotenceCommand(), "--sends", sends))
           .as(sends)

@@ -15,7 +15,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * C12: writes keep being acknowledged. Limits each partition's longest stall without a fault, during one and after one. No send of an idempotent producer may fail. Native and Kafka producers are measured separately, so that neither hides a stall of the other. So is each writer of an extra workload.
+ * C12: writes keep being acknowledged. Limits each partition's longest stall without a fault,
+ * during one and after one. No send of an idempotent producer may fail. Native and Kafka producers
+ * are measured separately, so that neither hides a stall of the other. So is each writer of an
+ * extra workload.
  */
 final class AvailabilityCheck implements Check {
   /** An acknowledgement this soon after the loss of a majority may have been sent before it. */
@@ -56,10 +59,10 @@ final class AvailabilityCheck implements Check {
     KafkaPlan kafka = history.info().kafka();
     List<Gap> gaps = gaps(history, write -> !kafka.performed(write));
     for (Gap gap : gaps) {
-      judge(gap, "", faults, history, verdict);
+      evaluate(gap, "", faults, history, verdict);
     }
     for (Gap gap : gaps(history, kafka::performed)) {
-      judge(gap, "Kafka: ", faults, history, verdict);
+      evaluate(gap, "Kafka: ", faults, history, verdict);
     }
     verdict.count("waits", gaps.size());
     ExtraWriters.progress(history)
@@ -67,7 +70,7 @@ final class AvailabilityCheck implements Check {
             (writer, times) -> {
               for (int i = 1; i < times.size(); i++) {
                 long before = times.get(i - 1);
-                judge(
+                evaluate(
                     new Gap(writer, before, before, times.get(i)),
                     "extra workloads: ",
                     faults,
@@ -75,19 +78,19 @@ final class AvailabilityCheck implements Check {
                     verdict);
               }
             });
-    takeovers("fault", _ -> true, gaps, faults, verdict);
+    reportFailovers("fault", _ -> true, gaps, faults, verdict);
     long afterKills =
-        takeovers("kill", fault -> fault.name().startsWith("kill"), gaps, faults, verdict);
+        reportFailovers("kill", fault -> fault.name().startsWith("kill"), gaps, faults, verdict);
     if (afterKills > KILL_GAP_MILLIS) {
       verdict.red(
           "the p99 write stall after a kill was %d ms; the limit is %d ms"
               .formatted(afterKills, KILL_GAP_MILLIS));
     }
-    failed(history, verdict);
+    checkFailedSends(history, verdict);
     return verdict.done("waits");
   }
 
-  private static void failed(History history, Verdict.Builder verdict) {
+  private static void checkFailedSends(History history, Verdict.Builder verdict) {
     for (Op.Write write : history.all(Op.Write.class)) {
       if (write.outcome() != OpOutcome.OK
           && history.info().idempotent().contains(write.producer())) {
@@ -101,9 +104,7 @@ final class AvailabilityCheck implements Check {
     }
   }
 
-  /**
-   * Returns the wait for each acknowledgement, counted at most from the previous one.
-   */
+  /** Returns the wait for each acknowledgement, counted at most from the previous one. */
   private static List<Gap> gaps(History history, Predicate<Op.Write> wanted) {
     long stop = Op.NEVER;
     Map<Integer, List<Op.Write>> parts = new HashMap<>();
@@ -129,14 +130,12 @@ final class AvailabilityCheck implements Check {
         gaps.add(new Gap(name, before, Math.max(before, waitingSince[i]), ended));
         before = ended;
       }
-      unanswered(name, part.getValue(), before, stop, gaps);
+      addFinalGap(name, part.getValue(), before, stop, gaps);
     }
     return gaps;
   }
 
-  /**
-   * Returns, for each acknowledgement, the send time of the oldest write still in flight.
-   */
+  /** Returns, for each acknowledgement, the send time of the oldest write still in flight. */
   private static long[] waitingSince(List<Op.Write> done) {
     long[] since = new long[done.size()];
     long oldest = Long.MAX_VALUE;
@@ -147,10 +146,8 @@ final class AvailabilityCheck implements Check {
     return since;
   }
 
-  /**
-   * Adds a gap for writes that followed the last acknowledgement and never got one.
-   */
-  private static void unanswered(
+  /** Adds a gap for writes that followed the last acknowledgement and never got one. */
+  private static void addFinalGap(
       String part, List<Op.Write> writes, long lastNanos, long stop, List<Gap> gaps) {
     if (stop == Op.NEVER) {
       return;
@@ -163,7 +160,7 @@ final class AvailabilityCheck implements Check {
     }
   }
 
-  private static void judge(
+  private static void evaluate(
       Gap gap, String prefix, List<Op.Fault> faults, History history, Verdict.Builder verdict) {
     CheckLimits limits = history.info().limits();
     long recoveryNanos = TimeUnit.MILLISECONDS.toNanos(limits.recoveryMillis());
@@ -177,11 +174,11 @@ final class AvailabilityCheck implements Check {
             fault.impact() == FaultImpact.MAJORITY
                 && (until == Op.NEVER
                     || gap.acknowledgedNanos() < fault.endedNanos() + NOTICED_NANOS);
-        FaultImpact felt =
+        FaultImpact effective =
             fault.impact() == FaultImpact.MAJORITY && !waitsForMajority
                 ? FaultImpact.MINORITY
                 : fault.impact();
-        impact = impact.compareTo(felt) >= 0 ? impact : felt;
+        impact = impact.compareTo(effective) >= 0 ? impact : effective;
         if (waitsForMajority) {
           majorityEnd = Math.max(majorityEnd, until);
         }
@@ -220,9 +217,10 @@ final class AvailabilityCheck implements Check {
 
   /**
    * Reports the longest stall that overlaps each fault that leaves a majority.
+   *
    * @return the p99 of these stalls in milliseconds, or 0 if there were too few faults
    */
-  private static long takeovers(
+  private static long reportFailovers(
       String name,
       Predicate<Op.Fault> wanted,
       List<Gap> gaps,

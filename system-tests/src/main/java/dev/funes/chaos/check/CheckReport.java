@@ -25,9 +25,7 @@ public record CheckReport(List<Verdict> verdicts) {
     return verdicts.stream().filter(verdict -> !verdict.green()).map(Verdict::check).toList();
   }
 
-  /**
-   * Formats one line per check, followed by its notes and findings.
-   */
+  /** Formats one line per check, followed by its notes and findings. */
   public String text() {
     StringBuilder text = new StringBuilder();
     for (Verdict verdict : verdicts) {

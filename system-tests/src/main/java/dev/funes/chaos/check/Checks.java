@@ -9,9 +9,7 @@ public record Checks(List<Check> checks) {
     checks = List.copyOf(checks);
   }
 
-  /**
-   * Returns all checks, ordered by id.
-   */
+  /** Returns all checks, ordered by id. */
   public static Checks all() {
     return new Checks(
         List.of(
@@ -45,9 +43,7 @@ public record Checks(List<Check> checks) {
             new BackupsRestore()));
   }
 
-  /**
-   * Runs the applicable checks in sequence.
-   */
+  /** Runs the applicable checks in sequence. */
   public CheckReport run(History history) {
     return new CheckReport(
         checks.stream()

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * C11: a group's committed offset never moves backwards unless an operator resets it, and never exceeds the highest commit. Without a committed offset, a member starts at the log start.
+ * C11: a group's committed offset never moves backwards unless an operator resets it, and never
+ * exceeds the highest commit. Without a committed offset, a member starts at the log start.
  */
 final class CommitsKept implements Check {
   private record Place(String group, int part) {}
@@ -36,7 +37,7 @@ final class CommitsKept implements Check {
       Place place =
           switch (op) {
             case Op.Commit commit -> new Place(commit.group(), commit.part());
-            case Op.Committed stored -> new Place(stored.group(), stored.part());
+            case Op.Committed committed -> new Place(committed.group(), committed.part());
             case Op.Reset reset -> new Place(reset.group(), reset.part());
             case Op.Ownership own when own.change() == Op.Change.GAINED ->
                 new Place(own.group(), own.part());
@@ -67,7 +68,7 @@ final class CommitsKept implements Check {
     private final long logStart;
     private final Verdict.Builder verdict;
     private final IdentityHashMap<Op, Long> floors = new IdentityHashMap<>();
-    private long stored = -1; // lower bound of the committed offset
+    private long committed = -1; // lower bound of the committed offset
     private long highest; // upper bound of the committed offset
     private long resetOverNanos = Long.MIN_VALUE; // the reset may undo earlier commits
 
@@ -87,7 +88,7 @@ final class CommitsKept implements Check {
         if (event.op instanceof Op.Reset reset && event.begins) {
           reset(reset);
         } else if (event.begins) {
-          floors.put(event.op, stored);
+          floors.put(event.op, committed);
           if (event.op instanceof Op.Commit commit && commit.outcome() != OpOutcome.FAIL) {
             highest = Math.max(highest, commit.offset());
           }
@@ -100,7 +101,7 @@ final class CommitsKept implements Check {
 
     private void reset(Op.Reset reset) {
       if (reset.outcome() != OpOutcome.FAIL) {
-        stored = -1;
+        committed = -1;
         highest = Math.max(highest, reset.offset());
         resetOverNanos = Math.max(resetOverNanos, reset.endedNanos());
       }
@@ -112,7 +113,7 @@ final class CommitsKept implements Check {
           verdict.count("commits", 1);
           compare(commit, commit.offset(), "a member committed offset");
           if (commit.invokedNanos() > resetOverNanos) {
-            stored = Math.max(stored, commit.offset());
+            committed = Math.max(committed, commit.offset());
           }
         }
         case Op.Committed read -> {

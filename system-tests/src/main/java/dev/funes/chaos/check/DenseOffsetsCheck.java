@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * C5: offsets have no gaps, and readers neither skip nor repeat any. A log starts at 0 unless retention has advanced its start, which must leave at least the topic's retention size. A reader that is behind the log start may skip to it.
+ * C5: offsets have no gaps, and readers neither skip nor repeat any. A log starts at 0 unless
+ * retention has advanced its start, which must leave at least the topic's retention size. A reader
+ * that is behind the log start may skip to it.
  */
 final class DenseOffsetsCheck implements Check {
   /** A reader of a partition. */
@@ -29,11 +31,11 @@ final class DenseOffsetsCheck implements Check {
     Verdict.Builder verdict = new Verdict.Builder(this);
     FinalLogs logs = FinalLogs.of(history);
     for (int part : logs.parts()) {
-      logs.replicas(part).forEach(log -> holes(log, part, history, verdict));
+      logs.replicas(part).forEach(log -> checkGaps(log, part, history, verdict));
     }
-    history.all(Op.Replica.class).forEach(replica -> kept(replica, history, verdict));
+    history.all(Op.Replica.class).forEach(replica -> checkRetention(replica, history, verdict));
     Map<Position, Long> positions = new HashMap<>();
-    for (Op op : ReadQueries.asNoted(history)) {
+    for (Op op : ReadQueries.inRecordedOrder(history)) {
       switch (op) {
         case Op.Ownership own when own.change() == Op.Change.GAINED ->
             positions.put(new Position(own.process(), own.part()), own.position());
@@ -46,7 +48,8 @@ final class DenseOffsetsCheck implements Check {
     return verdict.require("offsets").done("reads");
   }
 
-  private static void holes(FinalLogs.Log log, int part, History history, Verdict.Builder verdict) {
+  private static void checkGaps(
+      FinalLogs.Log log, int part, History history, Verdict.Builder verdict) {
     verdict.count("offsets", log.endOffset - log.startOffset);
     if (log.startOffset > 0) {
       verdict.count("logs that retention has cut", 1);
@@ -65,10 +68,8 @@ final class DenseOffsetsCheck implements Check {
     }
   }
 
-  /**
-   * Checks that retention has left at least the topic's retention size.
-   */
-  private static void kept(Op.Replica replica, History history, Verdict.Builder verdict) {
+  /** Checks that retention has left at least the topic's retention size. */
+  private static void checkRetention(Op.Replica replica, History history, Verdict.Builder verdict) {
     long least = history.info().topicOf(replica.part()).retentionBytes();
     if (replica.startOffset() > 0 && replica.bytes() >= 0 && replica.bytes() < least) {
       verdict.red(
@@ -83,10 +84,8 @@ final class DenseOffsetsCheck implements Check {
     }
   }
 
-  /**
-   * Returns the start offset to assume for a log without a final read, which C0 reports.
-   */
-  private static long unread(int part, History history) {
+  /** Returns the start offset to assume for a log without a final read, which C0 reports. */
+  private static long assumedStart(int part, History history) {
     return history.info().topicOf(part).retentionBytes() > 0 ? Long.MAX_VALUE : 0;
   }
 
@@ -111,8 +110,8 @@ final class DenseOffsetsCheck implements Check {
     }
     FinalLogs.Log log = logs.longest(read.part());
     boolean overtaken = read.runs().length == 0; // an empty read records the log start
-    long start = log == null ? unread(read.part(), history) : log.startOffset;
-    long taken = overtaken ? start : 0; // retention eventually got this far
+    long start = log == null ? assumedStart(read.part(), history) : log.startOffset;
+    long deletedBelow = overtaken ? start : 0; // retention eventually got this far
     Set<Long> bad = new HashSet<>();
     read.bad().forEach(each -> bad.add(each.offset()));
     long[] next = {read.fromOffset()};
@@ -122,7 +121,7 @@ final class DenseOffsetsCheck implements Check {
           while (bad.contains(next[0])) {
             next[0]++;
           }
-          if (offset > next[0] && offset <= taken) {
+          if (offset > next[0] && offset <= deletedBelow) {
             verdict.count("readers overtaken by retention", 1);
           } else if (offset != next[0]) {
             jumped(read, next[0], offset, history, verdict);
@@ -132,7 +131,7 @@ final class DenseOffsetsCheck implements Check {
     while (bad.contains(next[0])) {
       next[0]++;
     }
-    if (read.nextOffset() > next[0] && read.nextOffset() <= taken) {
+    if (read.nextOffset() > next[0] && read.nextOffset() <= deletedBelow) {
       verdict.count("readers overtaken by retention", 1);
     } else if (next[0] != read.nextOffset()) {
       jumped(read, next[0], read.nextOffset(), history, verdict);

@@ -1,8 +1,6 @@
 package dev.funes.chaos.check;
 
-/**
- * The exit codes of {@code funes-chaos}.
- */
+/** The exit codes of {@code funes-chaos}. */
 public final class ExitCodes {
   /** Every check is green. */
   public static final int GREEN = 0;
@@ -13,9 +11,7 @@ public final class ExitCodes {
   /** Wrong usage. */
   public static final int USAGE = 2;
 
-  /**
-   * The run itself failed, so there is no verdict.
-   */
+  /** The run itself failed, so there is no verdict. */
   public static final int RUN_FAILED = 3;
 
   private ExitCodes() {}

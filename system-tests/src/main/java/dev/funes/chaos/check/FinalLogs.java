@@ -8,17 +8,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The log of every replica of every partition, as returned by the final reads of a run.
- */
+/** The log of every replica of every partition, as returned by the final reads of a run. */
 final class FinalLogs {
-  /**
-   * Placeholder key of a corrupt record.
-   */
-  static final long DAMAGED = -2;
+  /** Placeholder key of a corrupt record. */
+  static final long CORRUPT = -2;
 
   /**
-   * One replica's record keys by offset. Offsets that retention deleted before the final read are filled in from earlier reads, and count as corrupt if those disagree.
+   * One replica's record keys by offset. Offsets that retention deleted before the final read are
+   * filled in from earlier reads, and count as corrupt if those disagree.
    */
   static final class Log {
     final int node;
@@ -34,7 +31,7 @@ final class FinalLogs {
       startOffset = Math.min(startOffset, read.fromOffset());
       endOffset = Math.max(endOffset, read.nextOffset());
       ReadQueries.forEach(read, keys::set);
-      read.bad().forEach(bad -> keys.set(bad.offset(), DAMAGED));
+      read.bad().forEach(bad -> keys.set(bad.offset(), CORRUPT));
     }
 
     private void addSeen(Op.Read read) {
@@ -44,16 +41,14 @@ final class FinalLogs {
             (offset, key) -> {
               if (offset < startOffset) {
                 long known = keys.at(offset);
-                keys.set(offset, known == LongColumn.NONE || known == key ? key : DAMAGED);
+                keys.set(offset, known == LongColumn.NONE || known == key ? key : CORRUPT);
               }
             });
       }
     }
 
-    /**
-     * Returns whether retention has deleted an offset.
-     */
-    boolean isTaken(long offset) {
+    /** Returns whether retention has deleted an offset. */
+    boolean isDeleted(long offset) {
       return offset < startOffset;
     }
   }
@@ -91,17 +86,13 @@ final class FinalLogs {
     return replicas == null ? List.of() : replicas.values();
   }
 
-  /**
-   * Returns a partition's log start offset, or 0 if it was not read.
-   */
+  /** Returns a partition's log start offset, or 0 if it was not read. */
   long startOffset(int part) {
     Log log = longest(part);
     return log == null ? 0 : log.startOffset;
   }
 
-  /**
-   * Returns the longest replica, or null if none was read.
-   */
+  /** Returns the longest replica, or null if none was read. */
   @Nullable Log longest(int part) {
     Log longest = null;
     for (Log log : replicas(part)) {

@@ -12,13 +12,16 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * C7: a consumer group receives every record below its committed offset, and a partition has one owner at a time. A member releases a partition before another gets it, and cannot commit for a partition that it has lost.
+ * C7: a consumer group receives every record below its committed offset, and a partition has one
+ * owner at a time. A member releases a partition before another gets it, and cannot commit for a
+ * partition that it has lost.
  */
 final class GroupDelivery implements Check {
   private record Place(String group, int part) {}
 
   /**
    * A period in which a member owned a partition.
+   *
    * @param generation the group generation of the assignment; never decreases
    */
   private record Tenure(
@@ -42,7 +45,7 @@ final class GroupDelivery implements Check {
     tenures.forEach((place, list) -> overlaps(place, list, history, verdict));
     for (Op op : history.ops()) {
       if (op instanceof Op.Commit commit && commit.outcome() == OpOutcome.OK) {
-        stranger(commit, tenures, history, verdict);
+        checkCommitOwner(commit, tenures, history, verdict);
       }
     }
     return verdict.require("commits").done("tenures");
@@ -76,18 +79,18 @@ final class GroupDelivery implements Check {
     FinalLogs logs = FinalLogs.of(history);
     furthest.forEach(
         (place, commit) -> {
-          long taken = logs.startOffset(place.part());
+          long logStart = logs.startOffset(place.part());
           long covered = 0;
-          for (Map.Entry<Long, Long> piece : read.getOrDefault(place, new TreeMap<>()).entrySet()) {
-            long from = piece.getKey();
+          for (Map.Entry<Long, Long> range : read.getOrDefault(place, new TreeMap<>()).entrySet()) {
+            long from = range.getKey();
             // A member without a committed offset starts after what retention has deleted.
-            boolean goesOn =
+            boolean contiguous =
                 from <= covered
-                    || (from <= taken && begun.getOrDefault(place, Set.of()).contains(from));
-            if (!goesOn) {
+                    || (from <= logStart && begun.getOrDefault(place, Set.of()).contains(from));
+            if (!contiguous) {
               break;
             }
-            covered = Math.max(covered, piece.getValue());
+            covered = Math.max(covered, range.getValue());
           }
           if (covered < commit.offset()) {
             verdict.red(
@@ -146,7 +149,9 @@ final class GroupDelivery implements Check {
   }
 
   /**
-   * Checks that no tenure starts within a released one. For a lost tenure only the start is known. Older generations are exempt: a paused member may learn of an assignment that it has already lost, but then cannot commit.
+   * Checks that no tenure starts within a released one. For a lost tenure only the start is known.
+   * Older generations are exempt: a paused member may learn of an assignment that it has already
+   * lost, but then cannot commit.
    */
   private static void overlaps(
       Place place, List<Tenure> tenures, History history, Verdict.Builder verdict) {
@@ -173,10 +178,8 @@ final class GroupDelivery implements Check {
     }
   }
 
-  /**
-   * Reports an accepted commit that started after another member was assigned the partition.
-   */
-  private static void stranger(
+  /** Reports an accepted commit that started after another member was assigned the partition. */
+  private static void checkCommitOwner(
       Op.Commit commit,
       Map<Place, List<Tenure>> tenures,
       History history,

@@ -6,7 +6,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * C9: every record read is byte for byte what was sent, injected corruption is detected, and the files of the stopped nodes are intact.
+ * C9: every record read is byte for byte what was sent, injected corruption is detected, and the
+ * files of the stopped nodes are intact.
  */
 final class IntactRecordsCheck implements Check {
   @Override

@@ -2,9 +2,7 @@ package dev.funes.chaos.check;
 
 import dev.funes.chaos.history.RecordKey;
 
-/**
- * Formats record keys and their placeholders for findings.
- */
+/** Formats record keys and their placeholders for findings. */
 final class KeyLabels {
   private KeyLabels() {}
 
@@ -12,6 +10,6 @@ final class KeyLabels {
     if (key == LongColumn.NONE) {
       return "nothing";
     }
-    return key == FinalLogs.DAMAGED ? "a corrupt record" : RecordKey.text(key);
+    return key == FinalLogs.CORRUPT ? "a corrupt record" : RecordKey.text(key);
   }
 }

@@ -22,9 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * The facts that a history proves about the records and transactions of its {@link KeyedOp}s.
- */
+/** The facts that a history proves about the records and transactions of its {@link KeyedOp}s. */
 final class KeyedFacts {
   /** Whether a record is part of the log for read-committed readers. */
   enum Fate {

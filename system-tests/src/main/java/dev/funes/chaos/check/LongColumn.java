@@ -13,9 +13,7 @@ final class LongColumn {
     Arrays.fill(values, NONE);
   }
 
-  /**
-   * Returns the last offset that has a value, plus one.
-   */
+  /** Returns the last offset that has a value, plus one. */
   long end() {
     return end;
   }

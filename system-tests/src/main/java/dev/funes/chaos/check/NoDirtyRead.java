@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * C6: every record that was read is also in the final log, and no read returns a record that was never sent or was rejected.
+ * C6: every record that was read is also in the final log, and no read returns a record that was
+ * never sent or was rejected.
  */
 final class NoDirtyRead implements Check {
   private record Writer(int part, int writer) {}
@@ -31,7 +32,7 @@ final class NoDirtyRead implements Check {
   public Verdict run(History history) {
     Verdict.Builder verdict = new Verdict.Builder(this);
     Map<Writer, Long> sent = new HashMap<>(); // each writer's next sequence number
-    Set<Place> refused = new HashSet<>();
+    Set<Place> rejected = new HashSet<>();
     for (Op op : history.ops()) {
       if (op instanceof Op.Write write) {
         long key = RecordKey.of(write.producer(), write.epoch(), write.firstSeq());
@@ -41,7 +42,7 @@ final class NoDirtyRead implements Check {
             Math::max);
         if (write.outcome() == OpOutcome.FAIL) {
           for (int i = 0; i < write.count(); i++) {
-            refused.add(new Place(write.part(), key + i));
+            rejected.add(new Place(write.part(), key + i));
           }
         }
       }
@@ -50,17 +51,17 @@ final class NoDirtyRead implements Check {
     for (Op op : history.ops()) {
       if (op instanceof Op.Read read) {
         verdict.count("records read", ReadQueries.count(read));
-        look(read, logs, sent, refused, history, verdict);
+        checkRead(read, logs, sent, rejected, history, verdict);
       }
     }
     return verdict.require("reads with a final log").done("records read");
   }
 
-  private static void look(
+  private static void checkRead(
       Op.Read read,
       FinalLogs logs,
       Map<Writer, Long> sent,
-      Set<Place> refused,
+      Set<Place> rejected,
       History history,
       Verdict.Builder verdict) {
     FinalLogs.Log last = logs.longest(read.part());
@@ -68,14 +69,14 @@ final class NoDirtyRead implements Check {
     ReadQueries.forEach(
         read,
         (offset, key) -> {
-          if (last != null && !last.isTaken(offset) && last.keys.at(offset) == LongColumn.NONE) {
+          if (last != null && !last.isDeleted(offset) && last.keys.at(offset) == LongColumn.NONE) {
             red(read, offset, key, "is missing from the final log", history, verdict);
           }
           long end = sent.getOrDefault(new Writer(read.part(), RecordKey.writer(key)), 0L);
           if (RecordKey.seq(key) >= end) {
             red(read, offset, key, "was never sent", history, verdict);
           }
-          if (refused.contains(new Place(read.part(), key))) {
+          if (rejected.contains(new Place(read.part(), key))) {
             red(read, offset, key, "was rejected when it was sent", history, verdict);
           }
         });

@@ -25,13 +25,13 @@ final class NoDuplicates implements Check {
     for (int part : logs.parts()) {
       FinalLogs.Log log = logs.longest(part);
       if (log != null) {
-        look(log, part, idempotent, history, verdict);
+        checkLog(log, part, idempotent, history, verdict);
       }
     }
     return verdict.count("duplicates", 0).done("records");
   }
 
-  private static void look(
+  private static void checkLog(
       FinalLogs.Log log,
       int part,
       Set<Integer> idempotent,

@@ -5,9 +5,7 @@ import dev.funes.chaos.history.Op;
 import dev.funes.chaos.history.OpOutcome;
 import dev.funes.chaos.history.RecordKey;
 
-/**
- * C1: at the end, every replica has each acknowledged record at its acknowledged offset.
- */
+/** C1: at the end, every replica has each acknowledged record at its acknowledged offset. */
 final class NothingLost implements Check {
   @Override
   public String name() {
@@ -40,8 +38,8 @@ final class NothingLost implements Check {
     for (int i = 0; i < write.count(); i++) {
       long offset = write.firstOffset() + i;
       long found = log.keys.at(offset);
-      verdict.count("copies compared", log.isTaken(offset) ? 0 : 1);
-      if (log.isTaken(offset)) {
+      verdict.count("copies compared", log.isDeleted(offset) ? 0 : 1);
+      if (log.isDeleted(offset)) {
         // C3 compares earlier reads of this offset.
         verdict.count("taken by retention", 1);
         verdict.count("taken by retention before it was read", found == LongColumn.NONE ? 1 : 0);

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * C4: a partition stores the acknowledged records of an idempotent producer in send order. Records with an unknown outcome may be anywhere; late ones are only counted.
+ * C4: a partition stores the acknowledged records of an idempotent producer in send order. Records
+ * with an unknown outcome may be anywhere; late ones are only counted.
  */
 final class ProducerOrder implements Check {
   @Override
@@ -32,7 +33,7 @@ final class ProducerOrder implements Check {
     for (int part : logs.parts()) {
       FinalLogs.Log log = logs.longest(part);
       if (log != null) {
-        look(log, idempotent, unknown.getOrDefault(part, Set.of()), part, history, verdict);
+        checkLog(log, idempotent, unknown.getOrDefault(part, Set.of()), part, history, verdict);
       }
     }
     return verdict.count("out of order", 0).done("records");
@@ -52,7 +53,7 @@ final class ProducerOrder implements Check {
     return unknown;
   }
 
-  private static void look(
+  private static void checkLog(
       FinalLogs.Log log,
       Set<Integer> idempotent,
       Set<Long> unknown,

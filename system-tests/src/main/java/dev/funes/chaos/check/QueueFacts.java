@@ -17,9 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/**
- * The events of the queue workload, grouped by record.
- */
+/** The events of the queue workload, grouped by record. */
 final class QueueFacts {
   /** The events of one record, each kind in the order of time. */
   static final class Life {

@@ -6,15 +6,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * Helpers for inspecting recorded reads.
- */
+/** Helpers for inspecting recorded reads. */
 final class ReadQueries {
   private ReadQueries() {}
 
-  /**
-   * Receives each record of a read.
-   */
+  /** Receives each record of a read. */
   @FunctionalInterface
   interface Visitor {
     void accept(long offset, long key);
@@ -29,9 +25,7 @@ final class ReadQueries {
     }
   }
 
-  /**
-   * Counts the records of a read.
-   */
+  /** Counts the records of a read. */
   static long count(Op.Read read) {
     long count = 0;
     for (int i = 2; i < read.runs().length; i += 3) {
@@ -40,10 +34,8 @@ final class ReadQueries {
     return count;
   }
 
-  /**
-   * Returns the reads and ownership changes in the order in which they were recorded.
-   */
-  static List<Op> asNoted(History history) {
+  /** Returns the reads and ownership changes in the order in which they were recorded. */
+  static List<Op> inRecordedOrder(History history) {
     List<Op> noted = new ArrayList<>();
     for (Op op : history.ops()) {
       if (op instanceof Op.Read || op instanceof Op.Ownership) {

@@ -12,9 +12,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * C8: each partition is linearizable. A write that starts after an acknowledgement gets a higher offset. An end offset covers every write acknowledged before the request, covers none sent after the response, and never decreases.
- * 
- * <p>Offsets give a total order, so the check is exact and needs no search: it sweeps once over the start and end times of all operations.
+ * C8: each partition is linearizable. A write that starts after an acknowledgement gets a higher
+ * offset. An end offset covers every write acknowledged before the request, covers none sent after
+ * the response, and never decreases.
+ *
+ * <p>Offsets give a total order, so the check is exact and needs no search: it sweeps once over the
+ * start and end times of all operations.
  */
 final class RealTimeOrder implements Check {
   @Override
@@ -96,7 +99,7 @@ final class RealTimeOrder implements Check {
       for (Event event : events) {
         switch (event.op) {
           case Op.Write write -> write(write, event.begins);
-          case Op.End asked -> end(asked, event.begins);
+          case Op.End request -> end(request, event.begins);
           case Op.Read read -> read(read, event.begins);
           default -> {}
         }
@@ -122,44 +125,42 @@ final class RealTimeOrder implements Check {
       written = Math.max(written, write.firstOffset() + write.count() - 1);
     }
 
-    private void end(Op.End asked, boolean begins) {
+    private void end(Op.End request, boolean begins) {
       if (begins) {
-        floors.put(asked, Math.max(written + 1, end));
+        floors.put(request, Math.max(written + 1, end));
         return;
       }
       verdict.count("ends", 1);
-      long floor = floors.getOrDefault(asked, 0L);
-      if (asked.endOffset() < floor) {
+      long floor = floors.getOrDefault(request, 0L);
+      if (request.endOffset() < floor) {
         verdict.red(
-            asked.invokedNanos(),
+            request.invokedNanos(),
             "node %d reported that %s ends at offset %d, but it had already reached %d"
-                .formatted(asked.node(), partition, asked.endOffset(), floor));
+                .formatted(request.node(), partition, request.endOffset(), floor));
       }
-      beyond(asked.node(), asked.endOffset(), asked.endedNanos());
-      end = Math.max(end, asked.endOffset());
+      checkAlreadySent(request.node(), request.endOffset(), request.endedNanos());
+      end = Math.max(end, request.endOffset());
     }
 
     private void read(Op.Read read, boolean begins) {
       if (!begins) {
-        beyond(read.node(), read.endOffset(), read.endedNanos());
+        checkAlreadySent(read.node(), read.endOffset(), read.endedNanos());
         end = Math.max(end, read.nextOffset());
       }
     }
 
-    /**
-     * Checks that the last record below an end offset was sent before that offset was reported.
-     */
-    private void beyond(int node, long endOffset, long toldNanos) {
+    /** Checks that the last record below an end offset was sent before that offset was reported. */
+    private void checkAlreadySent(int node, long endOffset, long reportedNanos) {
       if (endOffset <= 0 || log == null) {
         return;
       }
       long last = log.keys.at(endOffset - 1);
-      if (last == LongColumn.NONE && log.isTaken(endOffset - 1)) {
+      if (last == LongColumn.NONE && log.isDeleted(endOffset - 1)) {
         return; // deleted before any client read it
       }
-      if (last == LongColumn.NONE || invoked.getOrDefault(last, Long.MIN_VALUE) > toldNanos) {
+      if (last == LongColumn.NONE || invoked.getOrDefault(last, Long.MIN_VALUE) > reportedNanos) {
         verdict.red(
-            toldNanos,
+            reportedNanos,
             "node %d reported that %s ends at offset %d before the last of those records was sent"
                 .formatted(node, partition, endOffset));
       }

@@ -9,9 +9,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * C10: at the end, a partition's replicas are byte-identical, both as served by running nodes and in the files of stopped nodes.
- * 
- * <p>All have the same end offset, and served logs also have the same start offset. Files may start at different offsets because nodes roll segments independently, so only their common chunks are compared.
+ * C10: at the end, a partition's replicas are byte-identical, both as served by running nodes and
+ * in the files of stopped nodes.
+ *
+ * <p>All have the same end offset, and served logs also have the same start offset. Files may start
+ * at different offsets because nodes roll segments independently, so only their common chunks are
+ * compared.
  */
 final class ReplicasEqual implements Check {
   private static final String SERVED = "fetch";
@@ -83,9 +86,7 @@ final class ReplicasEqual implements Check {
     }
   }
 
-  /**
-   * Indexes the chunks, except those that begin before the common start and may be incomplete.
-   */
+  /** Indexes the chunks, except those that begin before the common start and may be incomplete. */
   private static Map<Long, Op.Piece> byNumber(List<Op.Piece> pieces, long from) {
     Map<Long, Op.Piece> map = new HashMap<>();
     for (Op.Piece piece : pieces) {

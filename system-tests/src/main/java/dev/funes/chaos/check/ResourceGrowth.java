@@ -5,12 +5,15 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Compares resource usage in two time windows. A fixed slack keeps small absolute changes from counting as growth.
+ * Compares resource usage in two time windows. A fixed slack keeps small absolute changes from
+ * counting as growth.
+ *
  * @param percent the allowed growth of each resource
- * @param diskBytesKept the total retention size, below which disk usage is not compared; {@link #WITHOUT_END} if a topic has no retention
+ * @param diskBytesKept the total retention size, below which disk usage is not compared; {@link
+ *     #UNLIMITED} if a topic has no retention
  */
 record ResourceGrowth(int percent, long diskBytesKept, Verdict.Builder verdict) {
-  static final long WITHOUT_END = Long.MAX_VALUE;
+  static final long UNLIMITED = Long.MAX_VALUE;
 
   private static final long HEAP_SLACK_BYTES = 16L << 20;
   private static final long NATIVE_SLACK_BYTES = 64L << 20;
@@ -18,7 +21,7 @@ record ResourceGrowth(int percent, long diskBytesKept, Verdict.Builder verdict) 
   private static final long DESCRIPTORS_SLACK = 32;
   private static final long THREADS_SLACK = 16;
 
-  void judge(String what, List<Op.Sample> before, List<Op.Sample> after, boolean isLong) {
+  void evaluate(String what, List<Op.Sample> before, List<Op.Sample> after, boolean isLong) {
     int slack = isLong ? 1 : 2; // a short run includes the warm-up
     int heapSlack = isLong ? 1 : 4;
     StringBuilder note = new StringBuilder(what).append(':');
@@ -68,6 +71,7 @@ record ResourceGrowth(int percent, long diskBytesKept, Verdict.Builder verdict) 
 
   /**
    * A measured resource.
+   *
    * @param shift converts bytes to the unit in the name
    */
   private record Amount(String name, int shift, long slack) {

@@ -15,12 +15,21 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * C13: the nodes' resource usage does not grow during a run.
- * 
- * <p>For a node sampled for at least ten minutes, two windows are compared, each a sixth of that time. The first starts after a quarter, to skip the warm-up, and the second ends with the run. Each process that lived as long is also evaluated separately, so that restarts cannot hide a leak. Heap and disk usage fluctuate, so a window's minimum is used; for native memory, descriptors and threads, its median. A node's windows exclude the first 30 seconds of each process.
- * 
- * <p>Shorter runs compare up to three of the first and the last samples taken between faults, without disk and native memory. Disk usage is compared only if every topic has a retention size and their total has been reached; until then it has to grow.
- * 
- * <p>A scale-out changes how many replicas each node has, so only later samples are compared. The topics of the extra workloads keep their records, so their final size is limited by what was sent instead.
+ *
+ * <p>For a node sampled for at least ten minutes, two windows are compared, each a sixth of that
+ * time. The first starts after a quarter, to skip the warm-up, and the second ends with the run.
+ * Each process that lived as long is also evaluated separately, so that restarts cannot hide a
+ * leak. Heap and disk usage fluctuate, so a window's minimum is used; for native memory,
+ * descriptors and threads, its median. A node's windows exclude the first 30 seconds of each
+ * process.
+ *
+ * <p>Shorter runs compare up to three of the first and the last samples taken between faults,
+ * without disk and native memory. Disk usage is compared only if every topic has a retention size
+ * and their total has been reached; until then it has to grow.
+ *
+ * <p>A scale-out changes how many replicas each node has, so only later samples are compared. The
+ * topics of the extra workloads keep their records, so their final size is limited by what was sent
+ * instead.
  */
 final class ResourceLeakCheck implements Check {
   private static final long LONG_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -71,7 +80,7 @@ final class ResourceLeakCheck implements Check {
             history.info().limits().growthPercent(),
             diskBytesKept(history.info().topics()),
             verdict);
-    nodes.forEach((node, samples) -> judge(node, samples, growth, verdict));
+    nodes.forEach((node, samples) -> evaluate(node, samples, growth, verdict));
     if (scaledNanos != Long.MIN_VALUE) {
       String steady = "nodes with a steady phase after the scale-out";
       verdict
@@ -116,11 +125,11 @@ final class ResourceLeakCheck implements Check {
 
   private static long diskBytesKept(List<RunInfo.TopicPlan> topics) {
     return topics.stream().anyMatch(topic -> topic.retentionBytes() == 0)
-        ? ResourceGrowth.WITHOUT_END
+        ? ResourceGrowth.UNLIMITED
         : topics.stream().mapToLong(topic -> topic.retentionBytes() * topic.partitions()).sum();
   }
 
-  private static void judge(
+  private static void evaluate(
       int node, List<Op.Sample> samples, ResourceGrowth growth, Verdict.Builder verdict) {
     String name = "node " + node;
     Map<Long, List<Op.Sample>> processes = new TreeMap<>();
@@ -140,7 +149,7 @@ final class ResourceLeakCheck implements Check {
       if (settled.size() >= 2) {
         verdict.count("nodes compared", 1);
         int few = Math.max(1, Math.min(3, settled.size() / 2));
-        growth.judge(
+        growth.evaluate(
             name + ", between faults",
             settled.subList(0, few),
             settled.subList(settled.size() - few, settled.size()),
@@ -162,7 +171,9 @@ final class ResourceLeakCheck implements Check {
   }
 
   /**
-   * Compares the two windows. Returns false if one has no sample, as when all its processes had just started.
+   * Compares the two windows. Returns false if one has no sample, as when all its processes had
+   * just started.
+   *
    * @param all the samples that define the time span
    * @param counted the samples to compare
    */
@@ -177,7 +188,7 @@ final class ResourceLeakCheck implements Check {
     if (early.isEmpty() || late.isEmpty()) {
       return false;
     }
-    growth.judge(
+    growth.evaluate(
         "%s, %d to %d s compared with %d to %d s"
             .formatted(
                 name, seconds(first), seconds(first + width), seconds(end - width), seconds(end)),

@@ -9,20 +9,20 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * C0: the run is valid, without which the other checks prove nothing. Writes were acknowledged, every fault left evidence, the nodes became quiescent, every replica had a final read, and all observers stayed active.
+ * C0: the run is valid, without which the other checks prove nothing. Writes were acknowledged,
+ * every fault left evidence, the nodes became quiescent, every replica had a final read, and all
+ * observers stayed active.
  */
 final class RunHealth implements Check {
   private static final String READS = "replica reads";
   private static final String DELIVERIES = "deliveries to consumer groups";
   private static final String ENDS = "end offset requests";
   private static final String COMMITS = "offset commits";
-  private static final String LOOKS = "committed offset requests";
+  private static final String OFFSET_FETCHES = "committed offset requests";
 
   private static final int REPLICAS = 3;
 
-  /**
-   * An observer that is silent for longer than this before the load ends counts as stopped.
-   */
+  /** An observer that is silent for longer than this before the load ends counts as stopped. */
   private static final long SILENT_NANOS_MAX = TimeUnit.SECONDS.toNanos(90);
 
   @Override
@@ -67,12 +67,10 @@ final class RunHealth implements Check {
     return verdict.count("partitions", parts).done("acknowledged");
   }
 
-  /**
-   * Checks that every kind of observation continued until shortly before the load ended.
-   */
+  /** Checks that every kind of observation continued until shortly before the load ended. */
   private static void watchers(History history, Verdict.Builder verdict) {
     Map<String, Long> latest = new TreeMap<>();
-    List.of(READS, DELIVERIES, ENDS, COMMITS, LOOKS).forEach(kind -> latest.put(kind, 0L));
+    List.of(READS, DELIVERIES, ENDS, COMMITS, OFFSET_FETCHES).forEach(kind -> latest.put(kind, 0L));
     long unload = 0;
     for (Op op : history.ops()) {
       if (history.info().kafka().performed(op)) {
@@ -84,7 +82,7 @@ final class RunHealth implements Check {
             case Op.Read read when read.reader() == Op.Reader.GROUP -> DELIVERIES;
             case Op.End _ -> ENDS;
             case Op.Commit commit when commit.outcome() == OpOutcome.OK -> COMMITS;
-            case Op.Committed _ -> LOOKS;
+            case Op.Committed _ -> OFFSET_FETCHES;
             default -> "";
           };
       if (!kind.isEmpty()) {

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 
 /**
  * The result of a check.
+ *
  * @param check the check's id
  * @param title the checked guarantee
  * @param green true if it was evaluated and found no violation
@@ -23,19 +24,16 @@ public record Verdict(
     List<String> notes,
     List<Finding> findings,
     long findingCount) {
-  /**
-   * The maximum number of violations that are described.
-   */
+  /** The maximum number of violations that are described. */
   public static final int FINDINGS_MAX = 10;
 
   /**
    * A violation.
+   *
    * @param atNanos its time since the start of the run, or {@link #NO_TIME}
    */
   public record Finding(String text, long atNanos) {
-    /**
-     * Marks a violation that has no specific time.
-     */
+    /** Marks a violation that has no specific time. */
     public static final long NO_TIME = -1;
   }
 
@@ -50,9 +48,7 @@ public record Verdict(
     return green ? "green" : findingCount > 0 ? "RED" : "NOT EVALUATED";
   }
 
-  /**
-   * Collects a check's findings. Not thread-safe.
-   */
+  /** Collects a check's findings. Not thread-safe. */
   static final class Builder {
     private final Check check;
     private final Map<String, Long> numbers = new TreeMap<>();

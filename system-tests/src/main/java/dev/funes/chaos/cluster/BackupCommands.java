@@ -36,7 +36,7 @@ public record BackupCommands(ChaosCluster source, StoreDirectory store) {
           "--store",
           store.path().toString());
       restored.startAll();
-      restored.awaitWhole();
+      restored.awaitRecovered();
       return reader.apply(restored.client());
     }
   }

@@ -10,7 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Puts each node in its own network namespace, on a bridge shared with the harness. Rules in the receiver's namespace drop packets.
+ * Puts each node in its own network namespace, on a bridge shared with the harness. Rules in the
+ * receiver's namespace drop packets.
  */
 public final class BridgeNetwork implements NodeNetwork {
   private static final int PORT = 7070;
@@ -43,9 +44,7 @@ public final class BridgeNetwork implements NodeNetwork {
     return new BridgeNetwork(runId, subnet, leftovers);
   }
 
-  /**
-   * Finds a subnet that no concurrent run uses.
-   */
+  /** Finds a subnet that no concurrent run uses. */
   private static int freeSubnet(String runId) throws IOException {
     String taken = Shell.must("ip", "-4", "addr", "show");
     int subnet = SUBNET_MIN + Math.floorMod(runId.hashCode(), SUBNET_MAX - SUBNET_MIN);
@@ -91,9 +90,7 @@ public final class BridgeNetwork implements NodeNetwork {
     return List.of("nsenter", "--net=/run/netns/" + namespace(nodeId), "--");
   }
 
-  /**
-   * Returns the bridge end of the node's veth pair.
-   */
+  /** Returns the bridge end of the node's veth pair. */
   public String veth(int nodeId) {
     return "fc" + runId + "v" + nodeId;
   }
@@ -102,16 +99,12 @@ public final class BridgeNetwork implements NodeNetwork {
     return "10.77." + subnet + "." + (10 + nodeId);
   }
 
-  /**
-   * Returns the address of the harness and all its clients.
-   */
-  public String proverHost() {
+  /** Returns the address of the harness and all its clients. */
+  public String harnessHost() {
     return "10.77." + subnet + ".1";
   }
 
-  /**
-   * Replaces a node's input rules, such as {@code ip saddr 10.77.20.11 counter drop}.
-   */
+  /** Replaces a node's input rules, such as {@code ip saddr 10.77.20.11 counter drop}. */
   public void rules(int nodeId, List<String> rules) throws IOException {
     heal(nodeId);
     StringBuilder script = new StringBuilder();
@@ -124,9 +117,7 @@ public final class BridgeNetwork implements NodeNetwork {
     in(nodeId, List.of("nft", "-f", "-"), script.toString());
   }
 
-  /**
-   * Counts the packets that a node's rules have matched.
-   */
+  /** Counts the packets that a node's rules have matched. */
   public long packets(int nodeId) throws IOException {
     Matcher matcher =
         PACKETS.matcher(in(nodeId, List.of("nft", "list", "table", "inet", "chaos"), ""));
@@ -137,9 +128,7 @@ public final class BridgeNetwork implements NodeNetwork {
     return packets;
   }
 
-  /**
-   * Removes a node's rules.
-   */
+  /** Removes a node's rules. */
   public void heal(int nodeId) throws IOException {
     // Add the table first: adding is idempotent, but deleting a missing table fails.
     in(nodeId, List.of("nft", "-f", "-"), "add table inet chaos\ndelete table inet chaos\n");

@@ -18,21 +18,15 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The nodes with their networks and disks. Closing it removes all but the run's directory.
- */
+/** The nodes with their networks and disks. Closing it removes all but the run's directory. */
 public final class ChaosCluster implements AutoCloseable {
-  /**
-   * Allows for crash recovery on a slow machine.
-   */
-  private static final Duration WHOLE_AGAIN = Duration.ofMinutes(3);
+  /** Allows for crash recovery on a slow machine. */
+  private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(3);
 
-  /**
-   * The rate at which a node copies lost replicas, under load on two CPU cores.
-   */
+  /** The rate at which a node copies lost replicas, under load on two CPU cores. */
   private static final long COPIED_BYTES_PER_SECOND = 4L << 20;
 
-  private static final Duration ANSWER = Duration.ofSeconds(5);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
   private final Path directory;
   private final String runId;
@@ -95,6 +89,7 @@ public final class ChaosCluster implements AutoCloseable {
 
   /**
    * Creates a node's network and disk without starting it.
+   *
    * @param join false only for the initial nodes
    */
   public synchronized ChaosNode addNode(int id, boolean join) throws IOException {
@@ -133,9 +128,7 @@ public final class ChaosCluster implements AutoCloseable {
     return new ImageDisk(image, home.resolve("disk"), options.diskMib(), leftovers, device);
   }
 
-  /**
-   * Stops and removes a node permanently.
-   */
+  /** Stops and removes a node permanently. */
   public synchronized void removeNode(int id) throws IOException {
     ChaosNode node = nodes.remove(id);
     if (node != null) {
@@ -143,9 +136,7 @@ public final class ChaosCluster implements AutoCloseable {
     }
   }
 
-  /**
-   * Writes the configuration for the current nodes.
-   */
+  /** Writes the configuration for the current nodes. */
   public synchronized void writeConfig() throws IOException {
     StringBuilder yaml = new StringBuilder();
     yaml.append("cluster: ").append(clusterId()).append('\n');
@@ -191,9 +182,7 @@ public final class ChaosCluster implements AutoCloseable {
     return node;
   }
 
-  /**
-   * Returns an unused id. A cluster never accepts an id twice.
-   */
+  /** Returns an unused id. A cluster never accepts an id twice. */
   public synchronized int freshNodeId() {
     return highestId + 1;
   }
@@ -253,11 +242,9 @@ public final class ChaosCluster implements AutoCloseable {
         .toList();
   }
 
-  /**
-   * Opens an admin client with a short timeout.
-   */
+  /** Opens an admin client with a short timeout. */
   public Admin admin() {
-    return Admin.open(client().requestTimeout(ANSWER).build());
+    return Admin.open(client().requestTimeout(REQUEST_TIMEOUT).build());
   }
 
   /** As {@link #admin}, with the default timeouts. */
@@ -271,28 +258,26 @@ public final class ChaosCluster implements AutoCloseable {
     return security == null ? config : security.asAdmin(config);
   }
 
-  /**
-   * Returns all process exits of the current nodes.
-   */
+  /** Returns all process exits of the current nodes. */
   public List<NodeExit> exits() {
     List<NodeExit> all = new ArrayList<>();
     nodes().forEach(node -> all.addAll(node.exits()));
     return all;
   }
 
-  /**
-   * Calls {@link #awaitHealthy} with a timeout that lets a node copy all its replicas.
-   */
-  public Duration awaitWhole() throws IOException {
+  /** Calls {@link #awaitHealthy} with a timeout that lets a node copy all its replicas. */
+  public Duration awaitRecovered() throws IOException {
     long mostBytes = 0;
     for (ChaosNode node : nodes()) {
       mostBytes = Math.max(mostBytes, DataSize.of(node.disk().data()));
     }
-    return awaitHealthy(WHOLE_AGAIN.plusSeconds(mostBytes / COPIED_BYTES_PER_SECOND));
+    return awaitHealthy(RECOVERY_TIMEOUT.plusSeconds(mostBytes / COPIED_BYTES_PER_SECOND));
   }
 
   /**
-   * Waits until every node responds, every Raft group has a leader, and all replicas have caught up.
+   * Waits until every node responds, every Raft group has a leader, and all replicas have caught
+   * up.
+   *
    * @return the time waited
    * @throws IOException on timeout, with the remaining problems
    */
@@ -320,10 +305,8 @@ public final class ChaosCluster implements AutoCloseable {
         "the cluster did not recover within " + limit.toSeconds() + " s: " + last);
   }
 
-  /**
-   * Deletes quarantined files, as an operator would. The cluster must have recovered.
-   */
-  public void deleteSetAside() throws IOException {
+  /** Deletes quarantined files, as an operator would. The cluster must have recovered. */
+  public void deleteQuarantined() throws IOException {
     for (ChaosNode node : nodes()) {
       Path data = node.disk().data();
       Shell.must("rm", "-rf", "" + data.resolve("set-aside"), "" + data.resolve("raft/set-aside"));

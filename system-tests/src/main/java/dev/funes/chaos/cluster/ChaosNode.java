@@ -31,7 +31,7 @@ public final class ChaosNode implements AutoCloseable {
   // Guarded by this.
   private boolean wanted;
   private boolean closed;
-  private boolean disturbed;
+  private boolean exitExpected;
   private @Nullable Process process;
   private @Nullable Process ended; // exited while an exit was expected
   private long startedAtNanos;
@@ -77,16 +77,12 @@ public final class ChaosNode implements AutoCloseable {
     return disk;
   }
 
-  /**
-   * Returns the file with the process's standard output and error.
-   */
+  /** Returns the file with the process's standard output and error. */
   public Path log() {
     return log;
   }
 
-  /**
-   * Returns all exits of this node, oldest first.
-   */
+  /** Returns all exits of this node, oldest first. */
   public List<NodeExit> exits() {
     return List.copyOf(exits);
   }
@@ -97,9 +93,7 @@ public final class ChaosNode implements AutoCloseable {
     notifyAll();
   }
 
-  /**
-   * Returns the running process, or null.
-   */
+  /** Returns the running process, or null. */
   public synchronized @Nullable Process process() {
     return process != null && process.isAlive() ? process : null;
   }
@@ -113,18 +107,14 @@ public final class ChaosNode implements AutoCloseable {
     return startedAtNanos;
   }
 
-  /**
-   * Attributes further exits to the active fault.
-   */
-  public synchronized void disturb() {
-    disturbed = true;
+  /** Attributes further exits to the active fault. */
+  public synchronized void expectExit() {
+    exitExpected = true;
   }
 
-  /**
-   * Treats further exits as unexpected, except that of a process that is already dead.
-   */
-  public synchronized void leaveAlone() {
-    disturbed = false;
+  /** Treats further exits as unexpected, except that of a process that is already dead. */
+  public synchronized void expectNoExit() {
+    exitExpected = false;
     ended = process() == null ? process : null;
   }
 
@@ -137,13 +127,11 @@ public final class ChaosNode implements AutoCloseable {
     }
     if (victim != null) {
       Shell.run("kill", "-KILL", Long.toString(victim.pid()));
-      awaitEnd(victim);
+      awaitExit(victim);
     }
   }
 
-  /**
-   * Stops the process gracefully, and keeps the node down until {@link #start}.
-   */
+  /** Stops the process gracefully, and keeps the node down until {@link #start}. */
   public void stopAndHold() throws IOException {
     Process leaving;
     synchronized (this) {
@@ -152,7 +140,7 @@ public final class ChaosNode implements AutoCloseable {
     }
     if (leaving != null) {
       Shell.run("kill", "-TERM", Long.toString(leaving.pid()));
-      awaitEnd(leaving);
+      awaitExit(leaving);
     }
   }
 
@@ -171,7 +159,7 @@ public final class ChaosNode implements AutoCloseable {
     return now;
   }
 
-  private void awaitEnd(Process victim) throws IOException {
+  private void awaitExit(Process victim) throws IOException {
     try {
       if (!victim.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
         throw new IOException("node " + id + " did not exit within " + STOP_SECONDS + " s");
@@ -182,16 +170,12 @@ public final class ChaosNode implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the log's current length, for {@link #logSince}.
-   */
+  /** Returns the log's current length, for {@link #logSince}. */
   public long logPosition() throws IOException {
     return Files.exists(log) ? Files.size(log) : 0;
   }
 
-  /**
-   * Returns the text logged since an earlier {@link #logPosition}.
-   */
+  /** Returns the text logged since an earlier {@link #logPosition}. */
   public String logSince(long position) throws IOException {
     try (InputStream in = Files.newInputStream(log)) {
       in.skipNBytes(position);
@@ -199,9 +183,7 @@ public final class ChaosNode implements AutoCloseable {
     }
   }
 
-  /**
-   * Stops supervising the node, so that it is never restarted.
-   */
+  /** Stops supervising the node, so that it is never restarted. */
   synchronized void abandon() {
     closed = true;
     wanted = false;
@@ -234,7 +216,7 @@ public final class ChaosNode implements AutoCloseable {
         int code = started.waitFor();
         boolean expected;
         synchronized (this) {
-          expected = disturbed || !wanted || closed || started.equals(ended);
+          expected = exitExpected || !wanted || closed || started.equals(ended);
         }
         exits.add(new NodeExit(id, System.nanoTime(), code, expected));
         journal.say("node " + id + " (pid " + started.pid() + ") exited with code " + code);
@@ -247,9 +229,7 @@ public final class ChaosNode implements AutoCloseable {
     }
   }
 
-  /**
-   * Waits until the node should run. Returns false once it is closed.
-   */
+  /** Waits until the node should run. Returns false once it is closed. */
   private synchronized boolean awaitWanted() throws InterruptedException {
     while (!wanted && !closed) {
       wait();

@@ -9,6 +9,7 @@ import java.util.Set;
 
 /**
  * The configuration of a cluster under test.
+ *
  * @param funes the distribution's launcher
  * @param nodes the initial node count; ids start at 1
  * @param nodesMax the maximum node count
@@ -53,7 +54,8 @@ public record ClusterOptions(
   }
 
   /**
-   * Returns three nodes and three Raft groups. Checkpoints are frequent and the direct append threshold is low, so that a short run exercises checkpoints, log purges and direct appends.
+   * Returns three nodes and three Raft groups. Checkpoints are frequent and the direct append
+   * threshold is low, so that a short run exercises checkpoints, log purges and direct appends.
    */
   public static ClusterOptions of(Path funes) {
     Map<String, String> settings = new LinkedHashMap<>();

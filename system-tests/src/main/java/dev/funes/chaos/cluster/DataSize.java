@@ -9,9 +9,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Measures a directory's size while files are being created and deleted.
- */
+/** Measures a directory's size while files are being created and deleted. */
 public final class DataSize extends SimpleFileVisitor<Path> {
 
   private final Predicate<Path> counted;
@@ -21,9 +19,7 @@ public final class DataSize extends SimpleFileVisitor<Path> {
     this.counted = counted;
   }
 
-  /**
-   * Returns the total size of all files below the directory; 0 if it does not exist.
-   */
+  /** Returns the total size of all files below the directory; 0 if it does not exist. */
   static long of(Path directory) throws IOException {
     return of(directory, _ -> true);
   }

@@ -8,7 +8,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A block device with injectable write errors. nbdkit serves a disk image through its error filter, and nbdfuse exposes that as a file. Not thread-safe.
+ * A block device with injectable write errors. nbdkit serves a disk image through its error filter,
+ * and nbdfuse exposes that as a file. Not thread-safe.
  */
 public final class FaultyDevice {
   private static final List<Path> NEEDED =
@@ -36,9 +37,7 @@ public final class FaultyDevice {
     this.leftovers = leftovers;
   }
 
-  /**
-   * Returns whether nbdkit, nbdfuse and FUSE are installed.
-   */
+  /** Returns whether nbdkit, nbdfuse and FUSE are installed. */
   static boolean isAvailable() {
     return NEEDED.stream().allMatch(Files::exists);
   }
@@ -80,9 +79,7 @@ public final class FaultyDevice {
     throw new IOException("nbdfuse does not serve " + image + ": " + Files.readString(log));
   }
 
-  /**
-   * Stops the device. Its file system must be unmounted.
-   */
+  /** Stops the device. Its file system must be unmounted. */
   void stop() throws IOException {
     Process running = process;
     process = null;
@@ -98,9 +95,7 @@ public final class FaultyDevice {
     }
   }
 
-  /**
-   * Switches the failure of all writes on or off.
-   */
+  /** Switches the failure of all writes on or off. */
   public void failWrites(boolean fail) throws IOException {
     if (fail) {
       Files.writeString(trigger, "");

@@ -8,7 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ext4 image that can fill up, lose power or turn read-only without affecting the host. Not thread-safe.
+ * An ext4 image that can fill up, lose power or turn read-only without affecting the host. Not
+ * thread-safe.
  */
 public final class ImageDisk implements NodeDisk {
   private static final long BLOCK_BYTES = 4_096;
@@ -70,29 +71,27 @@ public final class ImageDisk implements NodeDisk {
   }
 
   /**
-   * Shuts the file system down without flushing, which loses all unsynced data. The node's writes then fail. Kill it, then call {@link #powerOn}.
+   * Shuts the file system down without flushing, which loses all unsynced data. The node's writes
+   * then fail. Kill it, then call {@link #powerOn}.
    */
   public void powerOff() throws IOException {
     NativeCalls.shutDownFileSystem(mount);
   }
 
-  /**
-   * Remounts the image as after a crash. The node must have exited.
-   */
+  /** Remounts the image as after a crash. The node must have exited. */
   public void powerOn() throws IOException {
     unmount();
     mountImage();
   }
 
-  /**
-   * Aborts the file system as after an I/O error, so that only reads succeed.
-   */
+  /** Aborts the file system as after an I/O error, so that only reads succeed. */
   public void turnReadOnly() throws IOException {
     Shell.must("mount", "-o", "remount,abort", mount.toString());
   }
 
   /**
-   * Repairs the file system after {@link #turnReadOnly} or a device error. The node must have exited.
+   * Repairs the file system after {@link #turnReadOnly} or a device error. The node must have
+   * exited.
    */
   public void repair() throws IOException {
     unmount();
@@ -112,9 +111,7 @@ public final class ImageDisk implements NodeDisk {
     return Files.getFileStore(mount).getUsableSpace();
   }
 
-  /**
-   * Allocates space until at most {@code leftBytes} are free or allocation fails.
-   */
+  /** Allocates space until at most {@code leftBytes} are free or allocation fails. */
   public void fill(long leftBytes) throws IOException {
     Files.createDirectories(filler());
     long step = freeBytes() - leftBytes;
@@ -128,9 +125,7 @@ public final class ImageDisk implements NodeDisk {
     }
   }
 
-  /**
-   * Frees the space that {@link #fill} allocated.
-   */
+  /** Frees the space that {@link #fill} allocated. */
   public void unfill() throws IOException {
     Shell.must("rm", "-rf", filler().toString());
   }

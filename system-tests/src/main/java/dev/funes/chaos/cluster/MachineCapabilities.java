@@ -8,6 +8,7 @@ import java.util.List;
 
 /**
  * The kinds of isolation that this machine supports.
+ *
  * @param namespaces whether each node can have a network namespace
  * @param images whether each node can have a disk image
  * @param lacks the reasons for missing capabilities
@@ -22,9 +23,7 @@ public record MachineCapabilities(boolean namespaces, boolean images, List<Strin
     return new MachineCapabilities(false, false, List.of("--plain was given"));
   }
 
-  /**
-   * Tests each capability and cleans up afterwards.
-   */
+  /** Tests each capability and cleans up afterwards. */
   public static MachineCapabilities probe(Path directory, String runId) throws IOException {
     List<String> lacks = new ArrayList<>();
     if (!Shell.run("id", "-u").text().strip().equals("0")) {

@@ -21,7 +21,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Changes cluster membership through the admin API. Every request is idempotent, and is retried on all running nodes until one succeeds.
+ * Changes cluster membership through the admin API. Every request is idempotent, and is retried on
+ * all running nodes until one succeeds.
  */
 public final class MembershipChanges {
   private static final long CALL_SECONDS = 15;
@@ -33,9 +34,7 @@ public final class MembershipChanges {
     this.cluster = cluster;
   }
 
-  /**
-   * Adds a node that was started with {@code --join}.
-   */
+  /** Adds a node that was started with {@code --join}. */
   public void add(ChaosNode node) throws IOException {
     call(
         "add node " + node.id(),
@@ -44,9 +43,7 @@ public final class MembershipChanges {
         });
   }
 
-  /**
-   * Replaces a lost node with one that was started with {@code --join}.
-   */
+  /** Replaces a lost node with one that was started with {@code --join}. */
   public void replace(int gone, ChaosNode successor) throws IOException {
     call(
         "replace node " + gone,
@@ -69,9 +66,7 @@ public final class MembershipChanges {
         });
   }
 
-  /**
-   * Removes a drained node.
-   */
+  /** Removes a drained node. */
   public void remove(int nodeId) throws IOException {
     call(
         "remove node " + nodeId,
@@ -80,9 +75,7 @@ public final class MembershipChanges {
         });
   }
 
-  /**
-   * Rebalances the Raft groups.
-   */
+  /** Rebalances the Raft groups. */
   public void balance() throws IOException {
     call(
         "balance",
@@ -91,24 +84,20 @@ public final class MembershipChanges {
         });
   }
 
-  /**
-   * Waits until all replica moves have finished.
-   */
+  /** Waits until all replica moves have finished. */
   public void awaitMoved(Duration limit) throws IOException {
     await(
         "the moves to finish",
         limit,
-        answer -> answer.getMovesLeft() == 0 && !answer.getBalancing());
+        response -> response.getMovesLeft() == 0 && !response.getBalancing());
   }
 
-  /**
-   * Waits until the cluster lists a node as retired.
-   */
+  /** Waits until the cluster lists a node as retired. */
   public void awaitRetired(int nodeId, Duration limit) throws IOException {
     await(
         "node " + nodeId + " to be retired",
         limit,
-        answer -> answer.getRetiredNodesList().contains(nodeId));
+        response -> response.getRetiredNodesList().contains(nodeId));
   }
 
   private void await(String what, Duration limit, Predicate<DescribeClusterResponse> wanted)
@@ -116,14 +105,14 @@ public final class MembershipChanges {
     long begin = System.nanoTime();
     String last = "no response";
     while (System.nanoTime() - begin < limit.toNanos()) {
-      DescribeClusterResponse[] answer = new DescribeClusterResponse[1];
+      DescribeClusterResponse[] response = new DescribeClusterResponse[1];
       call(
           "describe",
-          stub -> answer[0] = stub.describeCluster(DescribeClusterRequest.getDefaultInstance()));
-      if (wanted.test(answer[0])) {
+          stub -> response[0] = stub.describeCluster(DescribeClusterRequest.getDefaultInstance()));
+      if (wanted.test(response[0])) {
         return;
       }
-      last = answer[0].getMovesLeft() + " moves left, " + answer[0].getProblemsList();
+      last = response[0].getMovesLeft() + " moves left, " + response[0].getProblemsList();
       Shell.pause(500);
     }
     throw new IOException("waited %d s for %s: %s".formatted(limit.toSeconds(), what, last));

@@ -9,9 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Starts node processes with the distribution's launcher.
- */
+/** Starts node processes with the distribution's launcher. */
 public final class NodeCommand {
   // Small: three of them and the load share a machine.
   private static final String JVM_FLAGS = "-Xmx320m -XX:MaxDirectMemorySize=256m";
@@ -51,9 +49,7 @@ public final class NodeCommand {
     return String.valueOf(log.getParent());
   }
 
-  /**
-   * Returns a class path flag that overrides the launcher's, which comes first.
-   */
+  /** Returns a class path flag that overrides the launcher's, which comes first. */
   private static String classPath(ClusterOptions options) throws IOException {
     if (options.classPathFront().isEmpty()) {
       return "";

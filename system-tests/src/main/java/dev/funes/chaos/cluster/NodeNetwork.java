@@ -3,19 +3,13 @@ package dev.funes.chaos.cluster;
 import java.io.IOException;
 import java.util.List;
 
-/**
- * The network between the nodes and the harness.
- */
+/** The network between the nodes and the harness. */
 public sealed interface NodeNetwork permits LoopbackNetwork, BridgeNetwork {
 
-  /**
-   * Allocates an address for a new node.
-   */
+  /** Allocates an address for a new node. */
   NodeAddress add(int nodeId) throws IOException;
 
-  /**
-   * Returns the prefix that runs a command in the node's network.
-   */
+  /** Returns the prefix that runs a command in the node's network. */
   List<String> prefix(int nodeId);
 
   /**

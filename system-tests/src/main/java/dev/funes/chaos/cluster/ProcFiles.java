@@ -5,18 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Reads process and mount information from /proc.
- */
+/** Reads process and mount information from /proc. */
 public final class ProcFiles {
   private static final int STATE = 0;
   private static final int START_TIME = 19;
 
   private ProcFiles() {}
 
-  /**
-   * Returns a process's start time in ticks since boot; "0" if it has exited.
-   */
+  /** Returns a process's start time in ticks since boot; "0" if it has exited. */
   static String startTicks(long pid) {
     List<String> fields = fieldsOf(pid);
     return fields.isEmpty() || fields.get(STATE).equals("Z") ? "0" : fields.get(START_TIME);
@@ -34,9 +30,7 @@ public final class ProcFiles {
         .anyMatch(line -> line.split(" ", 3)[1].equals(path.toString()));
   }
 
-  /**
-   * Returns the fields from the state onwards. The process name before them may contain spaces.
-   */
+  /** Returns the fields from the state onwards. The process name before them may contain spaces. */
   private static List<String> fieldsOf(long pid) {
     try {
       String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));

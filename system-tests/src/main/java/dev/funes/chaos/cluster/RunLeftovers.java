@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Tracks a run's resources outside its directory: processes, mounts, namespaces, links and cgroups. They are registered in a file, where possible before they are created, so that they can be removed even if the harness is killed. Thread-safe.
+ * Tracks a run's resources outside its directory: processes, mounts, namespaces, links and cgroups.
+ * They are registered in a file, where possible before they are created, so that they can be
+ * removed even if the harness is killed. Thread-safe.
  */
 public final class RunLeftovers implements AutoCloseable {
   private static final Path REGISTRY =
@@ -31,9 +33,7 @@ public final class RunLeftovers implements AutoCloseable {
     return leftovers;
   }
 
-  /**
-   * Registers a process with its start time, so that cleanup never kills a reused pid.
-   */
+  /** Registers a process with its start time, so that cleanup never kills a reused pid. */
   public void process(long pid) throws IOException {
     add("process", pid + " " + ProcFiles.startTicks(pid));
   }
@@ -59,9 +59,7 @@ public final class RunLeftovers implements AutoCloseable {
         file, kind + " " + what + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 
-  /**
-   * Removes all resources, newest first. Failures are printed and stay registered.
-   */
+  /** Removes all resources, newest first. Failures are printed and stay registered. */
   @Override
   public synchronized void close() {
     for (String failure : undo(file)) {
@@ -71,25 +69,27 @@ public final class RunLeftovers implements AutoCloseable {
 
   /**
    * Cleans up after runs whose process has exited.
+   *
    * @return a status line for each run
    */
   public static List<String> cleanAll() throws IOException {
-    List<String> said = new ArrayList<>();
+    List<String> results = new ArrayList<>();
     if (!Files.isDirectory(REGISTRY)) {
-      return said;
+      return results;
     }
     try (Stream<Path> files = Files.list(REGISTRY)) {
       for (Path file : files.sorted().toList()) {
         String run = "run " + file.getFileName();
         if (ownerLives(file)) {
-          said.add(run + ": still running, skipped");
+          results.add(run + ": still running, skipped");
           continue;
         }
         List<String> failures = undo(file);
-        said.add(failures.isEmpty() ? run + ": cleaned" : run + ": could not remove: " + failures);
+        results.add(
+            failures.isEmpty() ? run + ": cleaned" : run + ": could not remove: " + failures);
       }
     }
-    return said;
+    return results;
   }
 
   private static boolean ownerLives(Path file) throws IOException {
@@ -130,7 +130,7 @@ public final class RunLeftovers implements AutoCloseable {
       case "process" -> {
         if (lives(what)) {
           Shell.run("kill", "-9", pidOf(what));
-          awaitEnd(what);
+          awaitExit(what);
         }
       }
       case "mount" -> {
@@ -155,9 +155,7 @@ public final class RunLeftovers implements AutoCloseable {
     }
   }
 
-  /**
-   * Moves a cgroup's processes to its parent, then deletes it.
-   */
+  /** Moves a cgroup's processes to its parent, then deletes it. */
   public static void removeCgroup(Path cgroup) throws IOException {
     if (!Files.isDirectory(cgroup)) {
       return;
@@ -174,7 +172,7 @@ public final class RunLeftovers implements AutoCloseable {
         && ticks.equals(ProcFiles.startTicks(Long.parseLong(pidOf(pidAndTicks))));
   }
 
-  private static void awaitEnd(String pidAndTicks) throws IOException {
+  private static void awaitExit(String pidAndTicks) throws IOException {
     for (int i = 0; i < 100 && lives(pidAndTicks); i++) {
       Shell.pause(50);
     }

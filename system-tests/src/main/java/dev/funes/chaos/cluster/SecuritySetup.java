@@ -114,9 +114,7 @@ public final class SecuritySetup {
     return directory.resolve("security/node-" + nodeId + ".key");
   }
 
-  /**
-   * Runs a command with a profile in the run's directory, separate from the user's profiles.
-   */
+  /** Runs a command with a profile in the run's directory, separate from the user's profiles. */
   private void funes(String input, String... arguments) throws IOException {
     List<String> command = new ArrayList<>();
     command.addAll(

@@ -9,15 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Runs system commands with a one-minute timeout.
- */
+/** Runs system commands with a one-minute timeout. */
 public final class Shell {
   private static final int SECONDS_MAX = 60;
 
-  /**
-   * A command's exit code and its combined standard output and error.
-   */
+  /** A command's exit code and its combined standard output and error. */
   public record Output(int code, String text) {
     public boolean ok() {
       return code == 0;
@@ -26,9 +22,7 @@ public final class Shell {
 
   private Shell() {}
 
-  /**
-   * Runs a command. A non-zero exit code throws an exception that includes the output.
-   */
+  /** Runs a command. A non-zero exit code throws an exception that includes the output. */
   public static String must(String... command) throws IOException {
     return must(List.of(command), "");
   }
@@ -44,9 +38,7 @@ public final class Shell {
     return output.text();
   }
 
-  /**
-   * Runs a command and accepts any exit code.
-   */
+  /** Runs a command and accepts any exit code. */
   public static Output run(String... command) throws IOException {
     return run(List.of(command), "");
   }
@@ -54,12 +46,12 @@ public final class Shell {
   /** The same with something on its standard input. */
   public static Output run(List<String> command, String input) throws IOException {
     // A file, not a pipe: a child that lives on would keep a pipe open for ever.
-    Path said = Files.createTempFile("funes-chaos", ".out");
+    Path outputFile = Files.createTempFile("funes-chaos", ".out");
     try {
       Process process =
           new ProcessBuilder(command)
               .redirectErrorStream(true)
-              .redirectOutput(said.toFile())
+              .redirectOutput(outputFile.toFile())
               .start();
       try (OutputStream in = process.getOutputStream()) {
         in.write(input.getBytes(StandardCharsets.UTF_8));
@@ -71,18 +63,16 @@ public final class Shell {
         throw new IOException(
             String.join(" ", command) + ": timed out after " + SECONDS_MAX + " s");
       }
-      return new Output(process.exitValue(), Files.readString(said, StandardCharsets.UTF_8));
+      return new Output(process.exitValue(), Files.readString(outputFile, StandardCharsets.UTF_8));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException(String.join(" ", command));
     } finally {
-      Files.deleteIfExists(said);
+      Files.deleteIfExists(outputFile);
     }
   }
 
-  /**
-   * Sleeps, and converts an interrupt into an I/O exception.
-   */
+  /** Sleeps, and converts an interrupt into an I/O exception. */
   public static void pause(long millis) throws InterruptedIOException {
     try {
       Thread.sleep(millis);

@@ -24,9 +24,7 @@ public final class StoreDirectory {
     return store;
   }
 
-  /**
-   * Returns the path in the nodes' configuration.
-   */
+  /** Returns the path in the nodes' configuration. */
   public Path path() {
     return home.resolve("store");
   }

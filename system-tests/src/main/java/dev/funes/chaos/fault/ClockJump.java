@@ -20,7 +20,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Shifts one node's wall clock by up to an hour, then restores it. Nodes must be started with {@link #environment}.
+ * Shifts one node's wall clock by up to an hour, then restores it. Nodes must be started with
+ * {@link #environment}.
  */
 public record ClockJump(String name) implements Fault {
   private static final List<Path> LIBRARIES =
@@ -33,9 +34,7 @@ public record ClockJump(String name) implements Fault {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
 
-  /**
-   * Returns the nodes' environment variables; empty if libfaketime is missing.
-   */
+  /** Returns the nodes' environment variables; empty if libfaketime is missing. */
   public static Map<String, String> environment() {
     return LIBRARIES.stream()
         .filter(Files::exists)
@@ -61,7 +60,7 @@ public record ClockJump(String name) implements Fault {
   }
 
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return cluster.options().environment().containsKey(CACHE_SECONDS)
         ? Optional.empty()
         : Optional.of("libfaketime is not installed");
@@ -73,15 +72,15 @@ public record ClockJump(String name) implements Fault {
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    ChaosNode victim = stage.shuffled().getFirst();
-    int seconds = stage.random().nextInt(600, 3_600) * (stage.random().nextBoolean() ? 1 : -1);
-    stage.begin(name + (seconds > 0 ? "+" : "") + seconds, List.of(victim), FaultImpact.MINORITY);
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    ChaosNode victim = context.shuffled().getFirst();
+    int seconds = context.random().nextInt(600, 3_600) * (context.random().nextBoolean() ? 1 : -1);
+    context.begin(name + (seconds > 0 ? "+" : "") + seconds, List.of(victim), FaultImpact.MINORITY);
     Path clock = victim.log().resolveSibling("clock");
     long off;
     try {
       Files.writeString(clock, (seconds > 0 ? "+" : "") + seconds);
-      stage.hold();
+      context.hold();
       off = secondsOff(victim);
     } finally {
       Files.writeString(clock, "+0");
@@ -93,20 +92,19 @@ public record ClockJump(String name) implements Fault {
     return new FaultEvidence("the node logged a time that was off by " + off + " s");
   }
 
-  /**
-   * Measures the clock offset from the timestamp of a SIGQUIT thread dump.
-   */
+  /** Measures the clock offset from the timestamp of a SIGQUIT thread dump. */
   private static long secondsOff(ChaosNode node) throws IOException {
     long from = node.logPosition();
     node.signal("QUIT");
     for (int attempt = 0; attempt < 100; attempt++) {
       Shell.pause(100);
       byte[] all = Files.readAllBytes(node.log());
-      String news = new String(all, (int) from, all.length - (int) from, StandardCharsets.UTF_8);
-      Matcher matcher = DUMP_TIME.matcher(news);
+      String newOutput =
+          new String(all, (int) from, all.length - (int) from, StandardCharsets.UTF_8);
+      Matcher matcher = DUMP_TIME.matcher(newOutput);
       if (matcher.find()) {
-        LocalDateTime told = LocalDateTime.parse(matcher.group(1), TIME);
-        return Duration.between(LocalDateTime.now(ZoneId.systemDefault()), told).toSeconds();
+        LocalDateTime logged = LocalDateTime.parse(matcher.group(1), TIME);
+        return Duration.between(LocalDateTime.now(ZoneId.systemDefault()), logged).toSeconds();
       }
     }
     throw new NoEvidenceException("the node did not log its time");

@@ -19,23 +19,20 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Corrupts one file of a stopped node. The node must detect this at startup, on a read or in a scrub, report it, and repair itself.
+ * Corrupts one file of a stopped node. The node must detect this at startup, on a read or in a
+ * scrub, report it, and repair itself.
  */
-public record CorruptionFault(FileKind kind, FileCorruption damage) implements Fault {
+public record CorruptionFault(FileKind kind, FileCorruption corruption) implements Fault {
   private static final int NOTICE_SECONDS_MAX = 45;
 
-  /**
-   * A node scrubs all segments and indexes a minute after it starts.
-   */
+  /** A node scrubs all segments and indexes a minute after it starts. */
   private static final int SCRUB_SECONDS_MAX = 300;
 
   private static final String SCRUBBED = "scrub finished: ";
   private static final int KILLS_MAX = 5;
   private static final long YOUNG_MILLIS = 5_000;
 
-  /**
-   * Matches any log line that reports corruption.
-   */
+  /** Matches any log line that reports corruption. */
   private static final Pattern REPORT =
       Pattern.compile(
           "(?im)^(?!.*scrub (started|finished: 0)).*\\b(damage\\w*|corrupt\\w*|rebuil\\w*|quarantin\\w*|set aside|rejoin\\w*|checksum|repair\\w*"
@@ -43,21 +40,21 @@ public record CorruptionFault(FileKind kind, FileCorruption damage) implements F
 
   @Override
   public String name() {
-    return "rot-" + kind.text() + "-" + damage.text();
+    return "rot-" + kind.text() + "-" + corruption.text();
   }
 
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return FaultPrerequisites.nothing();
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    ChaosNode node = choose(stage);
-    stage.begin(name(), List.of(node), FaultImpact.MINORITY);
-    killWithFile(node, stage);
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    ChaosNode node = choose(context);
+    context.begin(name(), List.of(node), FaultImpact.MINORITY);
+    killWithFile(node, context);
     long logged = node.logPosition();
-    String id = "rot-" + stage.random().nextInt(1_000_000);
+    String id = "rot-" + context.random().nextInt(1_000_000);
     Path file;
     String where;
     String done;
@@ -67,13 +64,13 @@ public record CorruptionFault(FileKind kind, FileCorruption damage) implements F
     try {
       List<Path> files = candidates(node);
       // One of the older ones, which a checkpoint covers.
-      file = files.get(stage.random().nextInt((files.size() + 1) / 2));
+      file = files.get(context.random().nextInt((files.size() + 1) / 2));
       where = "node " + node.id() + " " + node.disk().data().relativize(file);
-      needed = !beginsWithTheFirstEntry(raftLogBeside(node.disk().data(), file, stage));
+      needed = !beginsWithTheFirstEntry(raftLogBeside(node.disk().data(), file, context));
       before = content(file);
-      done = damage.inflict(file, stage.random());
+      done = corruption.inject(file, context.random());
       after = content(file);
-      stage.history().mark("rot", id + " " + where + ": " + done);
+      context.history().mark("rot", id + " " + where + ": " + done);
     } finally {
       node.start();
     }
@@ -81,18 +78,20 @@ public record CorruptionFault(FileKind kind, FileCorruption damage) implements F
       throw new NoEvidenceException(where + " is unchanged");
     }
     String report = awaitReport(node, logged, file, before);
-    if (report.isEmpty() && !needed && damage == FileCorruption.DELETE) {
+    if (report.isEmpty() && !needed && corruption == FileCorruption.DELETE) {
       report = "nothing; the file was not needed because the Raft log starts at the first entry";
     }
     if (!report.isEmpty()) {
-      stage.history().mark("detected", id + " " + report);
+      context.history().mark("detected", id + " " + report);
     }
-    stage.say("  the node reports: " + (report.isEmpty() ? "nothing" : report));
+    context.say("  the node reports: " + (report.isEmpty() ? "nothing" : report));
     return new FaultEvidence(where + ": " + done + "; the content changed");
   }
 
   /**
-   * Lists the files that may be corrupted. The first file of a Raft log is never deleted, because that looks like a normal purge. A newly created last file is also excluded, because the loss of the last second's entries is not detected.
+   * Lists the files that may be corrupted. The first file of a Raft log is never deleted, because
+   * that looks like a normal purge. A newly created last file is also excluded, because the loss of
+   * the last second's entries is not detected.
    */
   private List<Path> candidates(ChaosNode node) throws IOException {
     List<Path> files = new ArrayList<>(kind.find(node.disk().data()));
@@ -101,9 +100,9 @@ public record CorruptionFault(FileKind kind, FileCorruption damage) implements F
     }
     if (kind == FileKind.SEGMENT || kind == FileKind.INDEX) {
       List<Path> all = List.copyOf(files);
-      files.removeIf(file -> isNextToGo(file, all));
+      files.removeIf(file -> expiresSoon(file, all));
     }
-    if (kind != FileKind.RAFT_LOG || damage != FileCorruption.DELETE) {
+    if (kind != FileKind.RAFT_LOG || corruption != FileCorruption.DELETE) {
       return files;
     }
     return files.stream()
@@ -120,7 +119,7 @@ public record CorruptionFault(FileKind kind, FileCorruption damage) implements F
   /**
    * Returns whether a file is in its partition's first third, which retention may delete unread.
    */
-  private static boolean isNextToGo(Path file, List<Path> all) {
+  private static boolean expiresSoon(Path file, List<Path> all) {
     List<Path> ofPartition =
         all.stream().filter(other -> Objects.equals(other.getParent(), file.getParent())).toList();
     return 3 * ofPartition.indexOf(file) < ofPartition.size() - 2;
@@ -135,18 +134,16 @@ public record CorruptionFault(FileKind kind, FileCorruption damage) implements F
     }
   }
 
-  /**
-   * Parses FIRST from {@code log_FIRST-LAST}.
-   */
+  /** Parses FIRST from {@code log_FIRST-LAST}. */
   private static long firstEntry(Path file) {
     String name = String.valueOf(file.getFileName());
     return Long.parseLong(name.substring("log_".length(), name.indexOf('-')));
   }
 
   /** A running node that has a file of this kind. */
-  private ChaosNode choose(FaultContext stage) throws IOException {
+  private ChaosNode choose(FaultContext context) throws IOException {
     for (int attempt = 0; attempt < 60; attempt++) {
-      for (ChaosNode node : stage.shuffled()) {
+      for (ChaosNode node : context.shuffled()) {
         if (!candidates(node).isEmpty()) {
           return node;
         }
@@ -156,17 +153,15 @@ public record CorruptionFault(FileKind kind, FileCorruption damage) implements F
     throw new NoEvidenceException("no node has a file of kind " + kind.text());
   }
 
-  /**
-   * Kills the node while it has a file of this kind. Many files are short-lived.
-   */
-  private void killWithFile(ChaosNode node, FaultContext stage) throws IOException {
+  /** Kills the node while it has a file of this kind. Many files are short-lived. */
+  private void killWithFile(ChaosNode node, FaultContext context) throws IOException {
     for (int attempt = 0; attempt < KILLS_MAX; attempt++) {
       node.killAndHold();
       if (!candidates(node).isEmpty()) {
         return;
       }
       node.start();
-      stage.cluster().awaitWhole();
+      context.cluster().awaitRecovered();
     }
     throw new NoEvidenceException(
         "node %d was killed %d times and never had a file of kind %s"
@@ -178,18 +173,18 @@ public record CorruptionFault(FileKind kind, FileCorruption damage) implements F
     boolean scrubbed = kind == FileKind.SEGMENT || kind == FileKind.INDEX;
     int seconds = scrubbed ? SCRUB_SECONDS_MAX : NOTICE_SECONDS_MAX;
     for (int i = 0; i < seconds * 2; i++) {
-      String news = node.logSince(from);
-      Matcher matcher = REPORT.matcher(news);
+      String newOutput = node.logSince(from);
+      Matcher matcher = REPORT.matcher(newOutput);
       if (matcher.find()) {
         return matcher.group().strip();
       }
-      if (isDropped(file, news)) {
+      if (isDropped(file, newOutput)) {
         return "nothing; it did not need the file and deleted it";
       }
-      if (isWrittenAnew(file, before)) {
+      if (isRewritten(file, before)) {
         return "nothing; it ignored the file and rewrote it";
       }
-      if (scrubbed && news.contains(SCRUBBED)) {
+      if (scrubbed && newOutput.contains(SCRUBBED)) {
         return "";
       }
       Shell.pause(500);
@@ -197,13 +192,11 @@ public record CorruptionFault(FileKind kind, FileCorruption damage) implements F
     return "";
   }
 
-  /**
-   * Returns the Raft log that, if complete, can rebuild the file; null if no log alone can.
-   */
-  private @Nullable Path raftLogBeside(Path data, Path file, FaultContext stage) {
+  /** Returns the Raft log that, if complete, can rebuild the file; null if no log alone can. */
+  private @Nullable Path raftLogBeside(Path data, Path file, FaultContext context) {
     return switch (kind) {
       case RAFT_CONFIGURATION -> file.getParent();
-      case METADATA_SNAPSHOT -> RaftLogFiles.of(data, stage.cluster().clusterId(), 0).directory();
+      case METADATA_SNAPSHOT -> RaftLogFiles.of(data, context.cluster().clusterId(), 0).directory();
       default -> null;
     };
   }
@@ -212,21 +205,17 @@ public record CorruptionFault(FileKind kind, FileCorruption damage) implements F
     return raftLog != null && new RaftLogFiles(raftLog).firstStartIndex() == 0;
   }
 
-  /**
-   * Startup deletes Raft log files that a checkpoint covers, regardless of their content.
-   */
-  private boolean isDropped(Path file, String news) {
+  /** Startup deletes Raft log files that a checkpoint covers, regardless of their content. */
+  private boolean isDropped(Path file, String newOutput) {
     String raftGroup = String.valueOf(file.getName(file.getNameCount() - 3));
     return kind == FileKind.RAFT_LOG
         && !Files.exists(file)
-        && news.contains("files of the Raft log in ")
-        && news.contains(raftGroup);
+        && newOutput.contains("files of the Raft log in ")
+        && newOutput.contains(raftGroup);
   }
 
-  /**
-   * Replaying the Raft log overwrites all data after the checkpoint.
-   */
-  private boolean isWrittenAnew(Path file, byte[] before) throws IOException {
+  /** Replaying the Raft log overwrites all data after the checkpoint. */
+  private boolean isRewritten(Path file, byte[] before) throws IOException {
     if (kind != FileKind.SEGMENT && kind != FileKind.INDEX) {
       return false;
     }

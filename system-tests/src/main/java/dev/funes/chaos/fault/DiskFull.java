@@ -10,26 +10,25 @@ import java.util.Optional;
 
 /**
  * Fills file systems temporarily.
+ *
  * @param nodes how many at once; {@link Integer#MAX_VALUE} for all
  * @param leftMib the space left free: zero, or less than the nodes' reserve
  */
 public record DiskFull(String name, int nodes, int leftMib) implements Fault {
-  /**
-   * Allows for files that the node purges while the disk is full.
-   */
+  /** Allows for files that the node purges while the disk is full. */
   private static final long SLACK_BYTES = 48L << 20;
 
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return FaultPrerequisites.images(cluster);
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    List<ChaosNode> running = stage.shuffled();
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    List<ChaosNode> running = context.shuffled();
     List<ChaosNode> victims = running.subList(0, Math.min(nodes, running.size()));
     // One nearly full disk blocks all writes.
-    stage.begin(name, victims, FaultImpact.MAJORITY);
+    context.begin(name, victims, FaultImpact.MAJORITY);
     long free = 0;
     long millis;
     try {
@@ -37,7 +36,7 @@ public record DiskFull(String name, int nodes, int leftMib) implements Fault {
         disk(victim).fill((long) leftMib << 20);
         free = Math.max(free, disk(victim).freeBytes());
       }
-      millis = stage.hold();
+      millis = context.hold();
     } finally {
       for (ChaosNode victim : victims) {
         disk(victim).unfill();

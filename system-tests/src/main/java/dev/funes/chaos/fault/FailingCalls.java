@@ -13,17 +13,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Fails or delays one node's file system calls. A node must exit immediately after a failed write or fsync.
+ * Fails or delays one node's file system calls. A node must exit immediately after a failed write
+ * or fsync.
+ *
  * @param rules the rules, of which one is chosen at random
  * @param ends whether the node must exit
  */
 public record FailingCalls(String name, List<ShimRule> rules, boolean ends) implements Fault {
   private static final long FIRED_MILLIS_MAX = 20_000;
 
-  /**
-   * A node is guaranteed to stop within a second of a failed fsync.
-   */
-  private static final long END_MILLIS_MAX = 1_000;
+  /** A node is guaranteed to stop within a second of a failed fsync. */
+  private static final long EXIT_MILLIS_MAX = 1_000;
 
   /** Long enough to tell "late" from "never". */
   private static final long WATCH_MILLIS = 15_000;
@@ -32,9 +32,7 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
     rules = List.copyOf(rules);
   }
 
-  /**
-   * Returns the nodes' environment variables; empty if the library cannot be built.
-   */
+  /** Returns the nodes' environment variables; empty if the library cannot be built. */
   public static Map<String, String> environment() {
     Map<String, String> environment = new HashMap<>();
     try {
@@ -54,7 +52,7 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
   }
 
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return cluster.options().environment().containsKey("FUNES_SHIM_CONTROL")
         ? Optional.empty()
         : Optional.of("gcc is needed to build the LD_PRELOAD library");
@@ -66,10 +64,10 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    ChaosNode victim = stage.shuffled().getFirst();
-    ShimRule rule = rules.get(stage.random().nextInt(rules.size()));
-    stage.begin(name + " " + rule.line(), List.of(victim), FaultImpact.MINORITY);
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    ChaosNode victim = context.shuffled().getFirst();
+    ShimRule rule = rules.get(context.random().nextInt(rules.size()));
+    context.begin(name + " " + rule.line(), List.of(victim), FaultImpact.MINORITY);
     LibcShim shim = shim(victim);
     int exits = victim.exits().size();
     int firedBefore = shim.fired().size();
@@ -80,9 +78,9 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
       shim.rules(rule);
       first = awaitFired(shim, firedBefore);
       if (ends) {
-        ended = "; " + awaitEnd(stage, victim, exits, shim, first);
+        ended = "; " + awaitExit(context, victim, exits, shim, first);
       } else {
-        stage.hold();
+        context.hold();
       }
       count = shim.fired().size() - firedBefore;
     } finally {
@@ -104,8 +102,8 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
     throw new NoEvidenceException("no call was hit in " + FIRED_MILLIS_MAX + " ms");
   }
 
-  private static String awaitEnd(
-      FaultContext stage, ChaosNode victim, int exits, LibcShim shim, LibcShim.Fired first)
+  private static String awaitExit(
+      FaultContext context, ChaosNode victim, int exits, LibcShim shim, LibcShim.Fired first)
       throws IOException {
     while (System.currentTimeMillis() - first.atMillis() < WATCH_MILLIS) {
       if (victim.exits().size() > exits) {
@@ -113,15 +111,15 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
         String what =
             "node %d exited with code %d after %d ms"
                 .formatted(victim.id(), victim.exits().get(exits).code(), millis);
-        if (millis > END_MILLIS_MAX) {
-          stage.history().mark("red", what);
+        if (millis > EXIT_MILLIS_MAX) {
+          context.history().mark("red", what);
         }
         return what;
       }
       Shell.pause(10);
     }
     String what = "node " + victim.id() + " kept running after a failed call";
-    stage.history().mark("red", what);
+    context.history().mark("red", what);
     return what;
   }
 

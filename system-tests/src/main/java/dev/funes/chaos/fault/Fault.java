@@ -4,32 +4,26 @@ import dev.funes.chaos.cluster.ChaosCluster;
 import java.io.IOException;
 import java.util.Optional;
 
-/**
- * A fault that can be injected into a cluster.
- */
+/** A fault that can be injected into a cluster. */
 public interface Fault {
 
-  /**
-   * Returns the hyphenated name used in listings and histories.
-   */
+  /** Returns the hyphenated name used in listings and histories. */
   String name();
 
-  /**
-   * Returns why this cluster or machine does not support the fault; empty if it does.
-   */
-  Optional<String> whyNot(ChaosCluster cluster);
+  /** Returns why this cluster or machine does not support the fault; empty if it does. */
+  Optional<String> unsupportedReason(ChaosCluster cluster);
 
-  /**
-   * Returns whether the target processes may exit. If not, an exit is a violation.
-   */
+  /** Returns whether the target processes may exit. If not, an exit is a violation. */
   default boolean endsProcesses() {
     return true;
   }
 
   /**
-   * Injects the fault, holds it and heals it. The cluster must then recover unaided. All choices use the context's random generator.
+   * Injects the fault, holds it and heals it. The cluster must then recover unaided. All choices
+   * use the context's random generator.
+   *
    * @throws NoEvidenceException if it did not take effect
    * @throws IOException if it could not be injected or healed
    */
-  FaultEvidence inflict(FaultContext stage) throws IOException;
+  FaultEvidence inject(FaultContext context) throws IOException;
 }

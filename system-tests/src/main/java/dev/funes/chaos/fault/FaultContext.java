@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 
-/**
- * Gives faults access to the cluster and the history. Not thread-safe.
- */
+/** Gives faults access to the cluster and the history. Not thread-safe. */
 public final class FaultContext {
   private final ChaosCluster cluster;
   private final RandomGenerator random;
@@ -68,7 +66,7 @@ public final class FaultContext {
     ChaosNode node = cluster.addNode(cluster.freshNodeId(), true);
     cluster.writeConfig();
     if (endsProcesses) {
-      node.disturb();
+      node.expectExit();
     }
     node.start();
     new MembershipChanges(cluster).add(node);
@@ -83,9 +81,7 @@ public final class FaultContext {
     cluster.removeNode(id);
   }
 
-  /**
-   * Returns the bridge network. The fault must have it as a prerequisite.
-   */
+  /** Returns the bridge network. The fault must have it as a prerequisite. */
   BridgeNetwork bridge() throws IOException {
     if (cluster.network() instanceof BridgeNetwork bridge) {
       return bridge;
@@ -93,9 +89,7 @@ public final class FaultContext {
     throw new IOException("the nodes have no network namespaces");
   }
 
-  /**
-   * Returns the running nodes in random order.
-   */
+  /** Returns the running nodes in random order. */
   List<ChaosNode> shuffled() throws IOException {
     List<ChaosNode> running = new ArrayList<>(cluster.nodes());
     running.removeIf(node -> !node.runs());
@@ -106,28 +100,22 @@ public final class FaultContext {
     return running;
   }
 
-  /**
-   * Sets whether the targets of the next fault may exit.
-   */
-  public void expectEnds(boolean expected) {
+  /** Sets whether the targets of the next fault may exit. */
+  public void expectExits(boolean expected) {
     endsProcesses = expected;
   }
 
-  /**
-   * Logs and records the start of a fault. Each fault calls it once, before injection.
-   */
+  /** Logs and records the start of a fault. Each fault calls it once, before injection. */
   void begin(String name, List<ChaosNode> targets, FaultImpact impact) {
     List<String> names = targets.stream().map(node -> "node " + node.id()).toList();
     if (endsProcesses) {
-      targets.forEach(ChaosNode::disturb);
+      targets.forEach(ChaosNode::expectExit);
     }
     say(name + ": " + String.join(", ", names));
     open = history.begin(name, names, impact);
   }
 
-  /**
-   * Records that the active fault, if any, has been healed.
-   */
+  /** Records that the active fault, if any, has been healed. */
   public void end(String evidence) {
     if (open >= 0) {
       history.end(open, evidence);
@@ -135,16 +123,12 @@ public final class FaultContext {
     }
   }
 
-  /**
-   * Picks a duration between a fifth of the maximum and the maximum.
-   */
+  /** Picks a duration between a fifth of the maximum and the maximum. */
   long holdMillis() {
     return random.nextLong(Math.max(1, holdMillisMax / 5), holdMillisMax + 1);
   }
 
-  /**
-   * Sleeps for {@link #holdMillis} and returns that duration.
-   */
+  /** Sleeps for {@link #holdMillis} and returns that duration. */
   long hold() throws IOException {
     long millis = holdMillis();
     Shell.pause(millis);

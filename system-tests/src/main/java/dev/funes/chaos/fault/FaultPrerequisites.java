@@ -5,7 +5,7 @@ import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ImageDisk;
 import java.util.Optional;
 
-/** Reasons why a fault cannot be inflicted here. */
+/** Reasons why a fault cannot be injected here. */
 final class FaultPrerequisites {
   private FaultPrerequisites() {}
 

@@ -7,16 +7,12 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.random.RandomGenerator;
 
-/**
- * The ways to corrupt a file.
- */
+/** The ways to corrupt a file. */
 public enum FileCorruption {
-  /**
-   * Flips one bit.
-   */
+  /** Flips one bit. */
   FLIP {
     @Override
-    String inflict(Path file, RandomGenerator random) throws IOException {
+    String inject(Path file, RandomGenerator random) throws IOException {
       try (RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw")) {
         // Avoid the tail, which recovery may discard anyway or which may be zero padding.
         long position = used(opened) * random.nextInt(5, 60) / 100;
@@ -31,7 +27,7 @@ public enum FileCorruption {
   },
   TRUNCATE {
     @Override
-    String inflict(Path file, RandomGenerator random) throws IOException {
+    String inject(Path file, RandomGenerator random) throws IOException {
       try (RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw")) {
         long before = opened.length();
         long after = used(opened) * random.nextInt(5, 60) / 100;
@@ -42,17 +38,15 @@ public enum FileCorruption {
   },
   DELETE {
     @Override
-    String inflict(Path file, RandomGenerator random) throws IOException {
+    String inject(Path file, RandomGenerator random) throws IOException {
       Files.delete(file);
       return "deleted";
     }
   },
-  /**
-   * Zeroes one block.
-   */
+  /** Zeroes one block. */
   ZERO {
     @Override
-    String inflict(Path file, RandomGenerator random) throws IOException {
+    String inject(Path file, RandomGenerator random) throws IOException {
       try (RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw")) {
         long position = used(opened) * random.nextInt(5, 60) / 100;
         int bytes = (int) Math.min(512, Math.max(1, used(opened) - position));
@@ -63,18 +57,14 @@ public enum FileCorruption {
     }
   };
 
-  /**
-   * Corrupts the file and returns a description of the change.
-   */
-  abstract String inflict(Path file, RandomGenerator random) throws IOException;
+  /** Corrupts the file and returns a description of the change. */
+  abstract String inject(Path file, RandomGenerator random) throws IOException;
 
   String text() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /**
-   * Returns the length without trailing zero padding.
-   */
+  /** Returns the length without trailing zero padding. */
   private static long used(RandomAccessFile file) throws IOException {
     byte[] content = new byte[(int) Math.min(file.length(), 64 << 20)];
     file.seek(0);

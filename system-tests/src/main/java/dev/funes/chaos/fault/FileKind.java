@@ -10,40 +10,26 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The kinds of files in a node's data directory, recognized by path.
- */
+/** The kinds of files in a node's data directory, recognized by path. */
 public enum FileKind {
   /**
    * Record batches. Not of compacted or tiered topics, whose files are gone before a node reads
    * them.
    */
   SEGMENT("groups/\\d+/partitions/(?![^/]*-(?:compacted|tiered)-)[^/]+/\\d+\\.log"),
-  /**
-   * A segment's index, which can be rebuilt.
-   */
+  /** A segment's index, which can be rebuilt. */
   INDEX("groups/\\d+/partitions/(?![^/]*-(?:compacted|tiered)-)[^/]+/\\d+\\.index"),
-  /**
-   * A closed Raft log file.
-   */
+  /** A closed Raft log file. */
   RAFT_LOG("raft/[0-9a-f-]+/current/log_\\d+-\\d+"),
-  /**
-   * The open Raft log file.
-   */
+  /** The open Raft log file. */
   RAFT_LOG_END("raft/[0-9a-f-]+/current/log_inprogress_\\d+"),
   /** Term and vote. */
   RAFT_META("raft/[0-9a-f-]+/current/raft-meta"),
-  /**
-   * The applied index of a Raft log.
-   */
+  /** The applied index of a Raft log. */
   APPLIED_MARK("raft/[0-9a-f-]+/applied"),
-  /**
-   * The membership of a Raft group.
-   */
+  /** The membership of a Raft group. */
   RAFT_CONFIGURATION("raft/[0-9a-f-]+/current/raft-meta\\.conf"),
-  /**
-   * A checkpoint's manifest.
-   */
+  /** A checkpoint's manifest. */
   MANIFEST("groups/\\d+/checkpoints/\\d+/manifest"),
   /** A table of RocksDB, in a checkpoint. */
   STATE_TABLE("groups/\\d+/checkpoints/\\d+/state/\\d+\\.sst"),
@@ -51,14 +37,12 @@ public enum FileKind {
   STATE_MANIFEST("groups/\\d+/checkpoints/\\d+/state/MANIFEST-\\d+"),
   /** A snapshot of the metadata. */
   METADATA_SNAPSHOT("groups/0/metadata"),
-  /**
-   * Identifies the owner of the data directory or the Raft logs.
-   */
+  /** Identifies the owner of the data directory or the Raft logs. */
   NODE_JSON("(raft/)?node\\.json(\\.copy)?");
 
   private static final Pattern CHECKPOINT = Pattern.compile("(groups/\\d+/checkpoints)/(\\d+)/.*");
 
-  private static final Pattern WHOLE = Pattern.compile("\\d+");
+  private static final Pattern COMPLETE = Pattern.compile("\\d+");
 
   private final Pattern path;
 
@@ -66,15 +50,14 @@ public enum FileKind {
     this.path = Pattern.compile(path);
   }
 
-  /**
-   * Returns the hyphenated name.
-   */
+  /** Returns the hyphenated name. */
   String text() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /**
-   * Lists the non-empty files of this kind by name. Includes only each Raft group's newest checkpoint, because a node reads no other.
+   * Lists the non-empty files of this kind by name. Includes only each Raft group's newest
+   * checkpoint, because a node reads no other.
    */
   List<Path> find(Path data) throws IOException {
     try (Stream<Path> files = Files.walk(data)) {
@@ -100,7 +83,7 @@ public enum FileKind {
       return checkpoints
           .filter(each -> Files.exists(each.resolve("manifest")))
           .map(each -> String.valueOf(each.getFileName()))
-          .filter(name -> WHOLE.matcher(name).matches()) // 12.tmp is not done yet
+          .filter(name -> COMPLETE.matcher(name).matches()) // 12.tmp is not done yet
           .anyMatch(name -> Long.parseLong(name) > index);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

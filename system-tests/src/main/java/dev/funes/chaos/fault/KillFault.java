@@ -18,15 +18,15 @@ import java.util.Optional;
  */
 public record KillFault(String name, int nodes) implements Fault {
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return FaultPrerequisites.nothing();
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    List<ChaosNode> running = stage.shuffled();
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    List<ChaosNode> running = context.shuffled();
     List<ChaosNode> victims = running.subList(0, Math.min(nodes, running.size()));
-    stage.begin(
+    context.begin(
         name,
         victims,
         2 * victims.size() < running.size() ? FaultImpact.MINORITY : FaultImpact.MAJORITY);
@@ -38,13 +38,13 @@ public record KillFault(String name, int nodes) implements Fault {
       pids.add(victim.signal("KILL"));
     }
     for (Map.Entry<ChaosNode, Integer> each : exits.entrySet()) {
-      awaitEnd(each.getKey(), each.getValue());
-      each.getKey().leaveAlone();
+      awaitExit(each.getKey(), each.getValue());
+      each.getKey().expectNoExit();
     }
     return new FaultEvidence("killed: pids " + pids);
   }
 
-  private static void awaitEnd(ChaosNode victim, int exitsBefore) throws IOException {
+  private static void awaitExit(ChaosNode victim, int exitsBefore) throws IOException {
     for (int i = 0; victim.exits().size() == exitsBefore; i++) {
       if (i == 500) {
         throw new NoEvidenceException("node " + victim.id() + " is still running after SIGKILL");

@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An LD_PRELOAD library that fails or delays a process's file system calls and logs the affected calls. Start the process with {@link #environment}. Rules can change while it runs.
- * 
- * <p>It tests a node's error handling. Testing the effect of errors on the page cache needs a real device. Not thread-safe.
+ * An LD_PRELOAD library that fails or delays a process's file system calls and logs the affected
+ * calls. Start the process with {@link #environment}. Rules can change while it runs.
+ *
+ * <p>It tests a node's error handling. Testing the effect of errors on the page cache needs a real
+ * device. Not thread-safe.
  */
 public final class LibcShim {
   private static final String SOURCE = "funes-shim.c";
@@ -51,9 +53,7 @@ public final class LibcShim {
     return new LibcShim(library, directory.toAbsolutePath());
   }
 
-  /**
-   * Returns the environment variables that load the library.
-   */
+  /** Returns the environment variables that load the library. */
   public Map<String, String> environment() {
     return Map.of(
         "LD_PRELOAD", library.toString(),
@@ -62,9 +62,7 @@ public final class LibcShim {
         "FUNES_SHIM_ALIVE", alive.toString());
   }
 
-  /**
-   * Replaces the rules and resets their counters, effective from the process's next call.
-   */
+  /** Replaces the rules and resets their counters, effective from the process's next call. */
   public void rules(ShimRule... rules) throws IOException {
     StringBuilder lines = new StringBuilder();
     for (ShimRule rule : rules) {
@@ -75,9 +73,7 @@ public final class LibcShim {
     Files.move(next, control, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /**
-   * Removes all rules.
-   */
+  /** Removes all rules. */
   public void clear() throws IOException {
     rules();
   }
@@ -96,7 +92,9 @@ public final class LibcShim {
   }
 
   /**
-   * Returns when a process was last alive, in epoch milliseconds. The process records this itself, so it gives the exit time to a few milliseconds, however late the exit is observed.
+   * Returns when a process was last alive, in epoch milliseconds. The process records this itself,
+   * so it gives the exit time to a few milliseconds, however late the exit is observed.
+   *
    * @throws IOException if no JVM with this pid loaded the library
    */
   public long lastAliveMillis(long pid) throws IOException {
@@ -177,6 +175,7 @@ public final class LibcShim {
 
   /**
    * A call that a rule affected.
+   *
    * @param atMillis the time, in epoch milliseconds
    * @param error the injected error; see {@link ShimRule}
    */

@@ -16,22 +16,21 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rolls a node's files back to an older copy. The node is killed for the copy, runs for a while, and is killed again for the rollback. It must recover unaided, by detecting the rollback or replaying its Raft log.
- * 
- * <p>The Raft log and {@code raft-meta} are untouched, because no guarantee covers a voter that loses them silently.
+ * Rolls a node's files back to an older copy. The node is killed for the copy, runs for a while,
+ * and is killed again for the rollback. It must recover unaided, by detecting the rollback or
+ * replaying its Raft log.
+ *
+ * <p>The Raft log and {@code raft-meta} are untouched, because no guarantee covers a voter that
+ * loses them silently.
  */
 public record OldCopy(What what) implements Fault {
   private static final long AGE_MILLIS_MIN = 8_000;
 
-  /**
-   * The files to roll back.
-   */
+  /** The files to roll back. */
   public enum What {
     /** One segment. */
     SEGMENT(FileKind.SEGMENT),
-    /**
-     * All Raft group state except the Raft logs, including indexes and metadata.
-     */
+    /** All Raft group state except the Raft logs, including indexes and metadata. */
     STATE(null);
 
     private final @Nullable FileKind kind;
@@ -40,9 +39,7 @@ public record OldCopy(What what) implements Fault {
       this.kind = kind;
     }
 
-    /**
-     * Lists the existing paths to copy, relative to the data directory.
-     */
+    /** Lists the existing paths to copy, relative to the data directory. */
     private List<Path> paths(Path data) throws IOException {
       if (kind == null) {
         return Files.isDirectory(data.resolve("groups")) ? List.of(Path.of("groups")) : List.of();
@@ -59,16 +56,16 @@ public record OldCopy(What what) implements Fault {
   }
 
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return FaultPrerequisites.nothing();
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    ChaosNode node = stage.shuffled().getFirst();
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    ChaosNode node = context.shuffled().getFirst();
     Path data = node.disk().data();
     Path copies = node.log().resolveSibling("copies");
-    stage.begin(name(), List.of(node), FaultImpact.MINORITY);
+    context.begin(name(), List.of(node), FaultImpact.MINORITY);
     node.killAndHold();
     List<Path> paths;
     try {
@@ -83,11 +80,11 @@ public record OldCopy(What what) implements Fault {
       node.start();
     }
     long begin = System.nanoTime();
-    stage.cluster().awaitWhole();
-    Shell.pause(AGE_MILLIS_MIN + stage.holdMillis());
+    context.cluster().awaitRecovered();
+    Shell.pause(AGE_MILLIS_MIN + context.holdMillis());
     node.killAndHold();
     try {
-      Path old = putBack(paths, data, copies, stage);
+      Path old = putBack(paths, data, copies, context);
       return new FaultEvidence(
           "on node %d, %s was replaced by a copy from %d s earlier"
               .formatted(node.id(), old, (System.nanoTime() - begin) / 1_000_000_000L));
@@ -97,13 +94,11 @@ public record OldCopy(What what) implements Fault {
     }
   }
 
-  /**
-   * Restores one path that still exists and has changed.
-   */
-  private static Path putBack(List<Path> paths, Path data, Path copies, FaultContext stage)
+  /** Restores one path that still exists and has changed. */
+  private static Path putBack(List<Path> paths, Path data, Path copies, FaultContext context)
       throws IOException {
     List<Path> order = new ArrayList<>(paths);
-    Collections.shuffle(order, new Random(stage.random().nextLong()));
+    Collections.shuffle(order, new Random(context.random().nextLong()));
     for (Path path : order) {
       Path now = data.resolve(path);
       if (Files.exists(now)

@@ -15,7 +15,7 @@ public record PacketLoss(String name) implements Fault {
   private static final int PERCENT_MAX = 15;
 
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return FaultPrerequisites.networks(cluster);
   }
 
@@ -25,11 +25,11 @@ public record PacketLoss(String name) implements Fault {
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    BridgeNetwork bridge = stage.bridge();
-    List<ChaosNode> nodes = stage.shuffled();
-    int percent = stage.random().nextInt(PERCENT_MIN, PERCENT_MAX + 1);
-    stage.begin(name + "-" + percent + "-percent", nodes, FaultImpact.MINORITY);
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    BridgeNetwork bridge = context.bridge();
+    List<ChaosNode> nodes = context.shuffled();
+    int percent = context.random().nextInt(PERCENT_MIN, PERCENT_MAX + 1);
+    context.begin(name + "-" + percent + "-percent", nodes, FaultImpact.MINORITY);
     List<Integer> set = new ArrayList<>();
     long packets = 0;
     long millis;
@@ -40,7 +40,7 @@ public record PacketLoss(String name) implements Fault {
             node.id(),
             List.of("iifname eth0 numgen random mod 100 < " + percent + " counter drop"));
       }
-      millis = stage.hold();
+      millis = context.hold();
       for (int id : set) {
         packets += bridge.packets(id);
       }

@@ -13,27 +13,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Drops all packets between some nodes. Only {@link Cut#ISOLATED} affects clients' connections.
- */
+/** Drops all packets between some nodes. Only {@link Cut#ISOLATED} affects clients' connections. */
 public record PartitionFault(Cut cut) implements Fault {
   private static final int FLAPS = 6;
 
-  /**
-   * The shape of the network partition.
-   */
+  /** The shape of the network partition. */
   public enum Cut {
-    /**
-     * One node is cut off from the others in both directions.
-     */
+    /** One node is cut off from the others in both directions. */
     SYMMETRIC,
-    /**
-     * One node is cut off from the others in one direction.
-     */
+    /** One node is cut off from the others in one direction. */
     ONE_WAY,
-    /**
-     * Two nodes cannot reach each other; the third reaches both.
-     */
+    /** Two nodes cannot reach each other; the third reaches both. */
     BRIDGE,
     /** As symmetric, on and off. */
     FLAPPING,
@@ -47,7 +37,7 @@ public record PartitionFault(Cut cut) implements Fault {
   }
 
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return FaultPrerequisites.networks(cluster);
   }
 
@@ -57,13 +47,13 @@ public record PartitionFault(Cut cut) implements Fault {
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    BridgeNetwork bridge = stage.bridge();
-    List<ChaosNode> nodes = stage.shuffled();
-    Map<Integer, List<String>> rules = rules(stage, bridge, nodes);
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    BridgeNetwork bridge = context.bridge();
+    List<ChaosNode> nodes = context.shuffled();
+    Map<Integer, List<String>> rules = rules(context, bridge, nodes);
     // There is no guaranteed bound on write stalls while a link flaps.
     FaultImpact impact = cut == Cut.FLAPPING ? FaultImpact.MAJORITY : FaultImpact.MINORITY;
-    stage.begin(name(), nodes.subList(0, cut == Cut.BRIDGE ? 2 : 1), impact);
+    context.begin(name(), nodes.subList(0, cut == Cut.BRIDGE ? 2 : 1), impact);
     long packets = 0;
     long millis = 0;
     int times = cut == Cut.FLAPPING ? FLAPS : 1;
@@ -72,7 +62,7 @@ public record PartitionFault(Cut cut) implements Fault {
         for (Map.Entry<Integer, List<String>> each : rules.entrySet()) {
           bridge.rules(each.getKey(), each.getValue());
         }
-        long hold = stage.holdMillis() / times;
+        long hold = context.holdMillis() / times;
         Shell.pause(hold);
         millis += hold;
         for (int id : rules.keySet()) {
@@ -84,7 +74,7 @@ public record PartitionFault(Cut cut) implements Fault {
         }
       }
       if (times > 1) {
-        Shell.pause(stage.random().nextLong(100, 1_500));
+        Shell.pause(context.random().nextLong(100, 1_500));
       }
     }
     if (packets == 0) {
@@ -94,10 +84,10 @@ public record PartitionFault(Cut cut) implements Fault {
   }
 
   private Map<Integer, List<String>> rules(
-      FaultContext stage, BridgeNetwork bridge, List<ChaosNode> nodes) {
+      FaultContext context, BridgeNetwork bridge, List<ChaosNode> nodes) {
     Map<Integer, List<String>> rules = new TreeMap<>();
     int alone = nodes.getFirst().id();
-    boolean deaf = stage.random().nextBoolean();
+    boolean deaf = context.random().nextBoolean();
     List<ChaosNode> others = nodes.subList(1, cut == Cut.BRIDGE ? 2 : nodes.size());
     for (ChaosNode other : others) {
       if (cut != Cut.ONE_WAY || deaf) {
@@ -108,7 +98,7 @@ public record PartitionFault(Cut cut) implements Fault {
       }
     }
     if (cut == Cut.ISOLATED) {
-      drop(rules, alone, bridge.proverHost());
+      drop(rules, alone, bridge.harnessHost());
     }
     return rules;
   }

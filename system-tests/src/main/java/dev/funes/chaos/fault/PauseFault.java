@@ -8,12 +8,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Pauses a node temporarily with SIGSTOP.
- */
+/** Pauses a node temporarily with SIGSTOP. */
 public record PauseFault(String name) implements Fault {
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return FaultPrerequisites.nothing();
   }
 
@@ -23,14 +21,14 @@ public record PauseFault(String name) implements Fault {
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    ChaosNode victim = stage.shuffled().getFirst();
-    stage.begin(name, List.of(victim), FaultImpact.MINORITY);
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    ChaosNode victim = context.shuffled().getFirst();
+    context.begin(name, List.of(victim), FaultImpact.MINORITY);
     long pid = victim.signal("STOP");
     String state;
     long millis;
     try {
-      millis = stage.hold();
+      millis = context.hold();
       state = ProcFiles.state(pid);
     } finally {
       victim.signal("CONT");

@@ -39,7 +39,7 @@ public record PauseUntilCheckpoint(String name, String topic) implements Fault {
   private static final long STATUS_POLL_MILLIS = 200;
 
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return FaultPrerequisites.nothing();
   }
 
@@ -49,8 +49,8 @@ public record PauseUntilCheckpoint(String name, String topic) implements Fault {
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    ChaosCluster cluster = stage.cluster();
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    ChaosCluster cluster = context.cluster();
     PartitionDescription partition = describePartition(cluster);
     NodeAddress leader = partition.leader();
     if (leader == null) {
@@ -58,14 +58,14 @@ public record PauseUntilCheckpoint(String name, String topic) implements Fault {
     }
     int raftGroup = partition.raftGroup();
     ChaosNode follower =
-        stage.shuffled().stream()
+        context.shuffled().stream()
             .filter(node -> node.id() != leader.nodeId())
             .findFirst()
             .orElseThrow(() -> new IOException("no follower of " + topic + "-0 is running"));
     awaitPurge(raftLog(cluster, leader.nodeId(), raftGroup), FIRST_PURGE_MAX);
-    awaitNearlyFullFile(raftLog(cluster, follower.id(), raftGroup), stage.random());
+    awaitNearlyFullFile(raftLog(cluster, follower.id(), raftGroup), context.random());
 
-    stage.begin(name, List.of(follower), FaultImpact.MINORITY);
+    context.begin(name, List.of(follower), FaultImpact.MINORITY);
     long logPosition = follower.logPosition();
     long begin = System.nanoTime();
     follower.signal("STOP");

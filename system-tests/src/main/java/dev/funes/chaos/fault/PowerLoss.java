@@ -12,23 +12,25 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Discards the nodes' unsynced data: shuts down their file systems, kills the processes, and remounts the disk images.
+ * Discards the nodes' unsynced data: shuts down their file systems, kills the processes, and
+ * remounts the disk images.
+ *
  * @param nodes how many at once; {@link Integer#MAX_VALUE} for all
  * @param pauses whether the other nodes are paused in turn meanwhile
  */
 public record PowerLoss(String name, int nodes, boolean pauses) implements Fault {
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return FaultPrerequisites.images(cluster);
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    List<ChaosNode> running = stage.shuffled();
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    List<ChaosNode> running = context.shuffled();
     List<ChaosNode> victims = running.subList(0, Math.min(nodes, running.size()));
     List<ChaosNode> others = running.subList(victims.size(), running.size());
     boolean majorityLost = pauses || 2 * victims.size() >= running.size();
-    stage.begin(name, victims, majorityLost ? FaultImpact.MAJORITY : FaultImpact.MINORITY);
+    context.begin(name, victims, majorityLost ? FaultImpact.MAJORITY : FaultImpact.MINORITY);
 
     List<PowerLossCanary> canaries = new ArrayList<>();
     List<Map<String, Long>> terms = new ArrayList<>();
@@ -37,11 +39,11 @@ public record PowerLoss(String name, int nodes, boolean pauses) implements Fault
       terms.add(RaftTerms.settled(victim.disk().data()));
     }
     if (pauses) {
-      standStill(stage, others.getFirst());
+      pauseBriefly(context, others.getFirst());
     }
     // Power all off first, so that no node keeps writing while another is down.
     for (int i = 0; i < victims.size(); i++) {
-      canaries.get(i).writeUnforced();
+      canaries.get(i).writeUnsynced();
       disk(victims.get(i)).powerOff();
     }
     for (ChaosNode victim : victims) {
@@ -51,16 +53,16 @@ public record PowerLoss(String name, int nodes, boolean pauses) implements Fault
       disk(victim).powerOn();
     }
     for (int i = 0; i < victims.size(); i++) {
-      RaftTerms.compare(stage, victims.get(i), terms.get(i));
-      victims.get(i).leaveAlone();
+      RaftTerms.compare(context, victims.get(i), terms.get(i));
+      victims.get(i).expectNoExit();
       victims.get(i).start();
     }
     for (PowerLossCanary canary : canaries) {
-      canary.examine();
+      canary.verify();
     }
     if (pauses) {
       for (ChaosNode other : others) {
-        standStill(stage, other);
+        pauseBriefly(context, other);
       }
     }
     return new FaultEvidence(
@@ -68,9 +70,9 @@ public record PowerLoss(String name, int nodes, boolean pauses) implements Fault
             .formatted(victims.size(), terms.stream().mapToInt(Map::size).sum()));
   }
 
-  private static void standStill(FaultContext stage, ChaosNode node) throws IOException {
-    long millis = stage.random().nextLong(200, 2_500);
-    stage.say("node " + node.id() + " is paused for " + millis + " ms");
+  private static void pauseBriefly(FaultContext context, ChaosNode node) throws IOException {
+    long millis = context.random().nextLong(200, 2_500);
+    context.say("node " + node.id() + " is paused for " + millis + " ms");
     node.signal("STOP");
     try {
       Shell.pause(millis);

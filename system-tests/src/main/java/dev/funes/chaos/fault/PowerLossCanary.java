@@ -7,12 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/**
- * A file that validates a simulated power loss: only its fsynced part may survive.
- */
+/** A file that validates a simulated power loss: only its fsynced part may survive. */
 final class PowerLossCanary {
   /**
-   * A full block, so that the unsynced part starts a new one. Within a block, ext4 records the new length immediately, and any later fsync persists it.
+   * A full block, so that the unsynced part starts a new one. Within a block, ext4 records the new
+   * length immediately, and any later fsync persists it.
    */
   private static final int BYTES = 4096;
 
@@ -22,9 +21,7 @@ final class PowerLossCanary {
     this.file = file;
   }
 
-  /**
-   * Writes the first part, and fsyncs the file and its directory.
-   */
+  /** Writes the first part, and fsyncs the file and its directory. */
   static PowerLossCanary place(Path directory) throws IOException {
     Path file = directory.resolve("canary");
     Files.deleteIfExists(file);
@@ -38,19 +35,15 @@ final class PowerLossCanary {
     return new PowerLossCanary(file);
   }
 
-  /**
-   * Appends the unsynced part, just before the power loss.
-   */
-  void writeUnforced() throws IOException {
+  /** Appends the unsynced part, just before the power loss. */
+  void writeUnsynced() throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.APPEND)) {
       channel.write(ByteBuffer.allocate(BYTES));
     }
   }
 
-  /**
-   * Verifies the file after the power loss.
-   */
-  void examine() throws IOException {
+  /** Verifies the file after the power loss. */
+  void verify() throws IOException {
     if (!Files.exists(file)) {
       throw new NoEvidenceException(file + " was fsynced but is missing");
     }

@@ -11,26 +11,20 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * Checks that a node's persisted terms never decrease, which would let it vote twice.
- */
+/** Checks that a node's persisted terms never decrease, which would let it vote twice. */
 final class RaftTerms {
   /** A term that was written so long ago has been acted upon, so it must be durable. */
   private static final long SETTLED_MILLIS = 1_000;
 
   private RaftTerms() {}
 
-  /**
-   * Returns the terms older than {@link #SETTLED_MILLIS}, by Raft group.
-   */
+  /** Returns the terms older than {@link #SETTLED_MILLIS}, by Raft group. */
   static Map<String, Long> settled(Path data) throws IOException {
     return read(data, System.currentTimeMillis() - SETTLED_MILLIS);
   }
 
-  /**
-   * Records a violation for each term that has decreased.
-   */
-  static void compare(FaultContext stage, ChaosNode node, Map<String, Long> before)
+  /** Records a violation for each term that has decreased. */
+  static void compare(FaultContext context, ChaosNode node, Map<String, Long> before)
       throws IOException {
     Map<String, Long> after = read(node.disk().data(), Long.MAX_VALUE);
     before.forEach(
@@ -40,8 +34,8 @@ final class RaftTerms {
             String what =
                 "node %d, raft group %s: term %d before the power loss, %d after it"
                     .formatted(node.id(), raftGroup, term, now);
-            stage.say(what);
-            stage.history().mark("red", what);
+            context.say(what);
+            context.history().mark("red", what);
           }
         });
   }

@@ -12,41 +12,42 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes a running node's file system read-only, as the kernel does after a device error. The node must exit. The file system is repaired while it is down.
+ * Makes a running node's file system read-only, as the kernel does after a device error. The node
+ * must exit. The file system is repaired while it is down.
  */
 public record ReadOnlyDisk(String name) implements Fault {
-  private static final long END_MILLIS_MAX = 30_000;
+  private static final long EXIT_MILLIS_MAX = 30_000;
 
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return FaultPrerequisites.images(cluster);
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    ChaosNode victim = stage.shuffled().getFirst();
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    ChaosNode victim = context.shuffled().getFirst();
     ImageDisk disk = (ImageDisk) victim.disk();
-    stage.begin(name, List.of(victim), FaultImpact.MINORITY);
+    context.begin(name, List.of(victim), FaultImpact.MINORITY);
     int exits = victim.exits().size();
-    String refusal;
+    String rejection;
     long millis;
     try {
       disk.turnReadOnly();
-      refusal = refusal(disk.mount());
-      millis = awaitEnd(stage, victim, exits);
+      rejection = rejection(disk.mount());
+      millis = awaitExit(context, victim, exits);
     } finally {
       victim.killAndHold();
       disk.repair();
       victim.start();
     }
-    if (refusal.isEmpty()) {
+    if (rejection.isEmpty()) {
       throw new NoEvidenceException("the file system still accepts new files");
     }
     return new FaultEvidence(
-        "creating a file failed (" + refusal + "); the node exited after " + millis + " ms");
+        "creating a file failed (" + rejection + "); the node exited after " + millis + " ms");
   }
 
-  private static String refusal(Path mount) {
+  private static String rejection(Path mount) {
     try {
       Files.writeString(mount.resolve("probe"), "?");
       return "";
@@ -55,15 +56,14 @@ public record ReadOnlyDisk(String name) implements Fault {
     }
   }
 
-  /**
-   * Waits for the node to exit, and records a violation on timeout.
-   */
-  private static long awaitEnd(FaultContext stage, ChaosNode victim, int exits) throws IOException {
+  /** Waits for the node to exit, and records a violation on timeout. */
+  private static long awaitExit(FaultContext context, ChaosNode victim, int exits)
+      throws IOException {
     long begin = System.nanoTime();
     long millis = 0;
     while (victim.exits().size() == exits) {
-      if (millis > END_MILLIS_MAX) {
-        stage
+      if (millis > EXIT_MILLIS_MAX) {
+        context
             .history()
             .mark("red", "node %d kept running on a read-only disk".formatted(victim.id()));
         break;

@@ -13,62 +13,63 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Wipes a node's disk. The node must be rejected under its old id, and is replaced by one with a new id.
+ * Wipes a node's disk. The node must be rejected under its old id, and is replaced by one with a
+ * new id.
  */
 public record ReplaceNode(String name) implements Fault {
   private static final Duration REPLACED = Duration.ofMinutes(5);
-  private static final int REFUSED_SECONDS_MAX = 60;
+  private static final int REJECTION_SECONDS_MAX = 60;
 
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return FaultPrerequisites.nothing();
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    ChaosCluster cluster = stage.cluster();
-    ChaosNode victim = stage.shuffled().getFirst();
-    stage.begin(name, List.of(victim), FaultImpact.MINORITY);
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    ChaosCluster cluster = context.cluster();
+    ChaosNode victim = context.shuffled().getFirst();
+    context.begin(name, List.of(victim), FaultImpact.MINORITY);
     victim.killAndHold();
     victim.disk().wipe();
-    String refusal = refusal(victim);
+    String rejection = rejection(victim);
     victim.killAndHold();
 
     int id = cluster.freshNodeId();
     ChaosNode successor = cluster.addNode(id, true);
     cluster.writeConfig();
-    successor.disturb();
+    successor.expectExit();
     successor.start();
     MembershipChanges membership = new MembershipChanges(cluster);
     membership.replace(victim.id(), successor);
-    stage.say("  node " + id + " is replacing node " + victim.id());
+    context.say("  node " + id + " is replacing node " + victim.id());
     membership.awaitRetired(victim.id(), REPLACED);
     membership.awaitMoved(REPLACED);
     cluster.removeNode(victim.id());
     cluster.writeConfig();
-    stage.members().left(victim.id());
-    stage.members().joined(successor);
-    if (refusal.isEmpty()) {
+    context.members().left(victim.id());
+    context.members().joined(successor);
+    if (rejection.isEmpty()) {
       String what = "node %d was not rejected with an empty disk".formatted(victim.id());
-      stage.history().mark("red", what);
+      context.history().mark("red", what);
     }
     return new FaultEvidence(
         "node %d was wiped and then rejected (%s); node %d replaced it"
-            .formatted(victim.id(), refusal, id));
+            .formatted(victim.id(), rejection, id));
   }
 
-  /**
-   * Starts the wiped node and returns its rejection message; empty if there is none.
-   */
-  private static String refusal(ChaosNode victim) throws IOException {
+  /** Starts the wiped node and returns its rejection message; empty if there is none. */
+  private static String rejection(ChaosNode victim) throws IOException {
     long from = victim.logPosition();
     int exits = victim.exits().size();
     victim.start();
-    for (int i = 0; i < REFUSED_SECONDS_MAX * 10; i++) {
+    for (int i = 0; i < REJECTION_SECONDS_MAX * 10; i++) {
       if (victim.exits().size() > exits) {
         byte[] all = Files.readAllBytes(victim.log());
-        String news = new String(all, (int) from, all.length - (int) from, StandardCharsets.UTF_8);
-        return news.lines()
+        String newOutput =
+            new String(all, (int) from, all.length - (int) from, StandardCharsets.UTF_8);
+        return newOutput
+            .lines()
             .filter(line -> line.contains("replace-node"))
             .findFirst()
             .orElse("")

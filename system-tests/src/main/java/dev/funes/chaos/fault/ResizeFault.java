@@ -20,36 +20,36 @@ public record ResizeFault(String name, boolean kills) implements Fault {
   private static final int NODES = 2;
 
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return FaultPrerequisites.nothing();
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    ChaosCluster cluster = stage.cluster();
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    ChaosCluster cluster = context.cluster();
     MembershipChanges membership = new MembershipChanges(cluster);
-    List<ChaosNode> before = stage.shuffled();
-    stage.begin(name, before, FaultImpact.MINORITY);
+    List<ChaosNode> before = context.shuffled();
+    context.begin(name, before, FaultImpact.MINORITY);
     List<Integer> joined = new ArrayList<>();
     for (int i = 0; i < NODES; i++) {
-      joined.add(stage.join().id());
+      joined.add(context.join().id());
     }
-    stage.say("  nodes " + joined + " have joined");
+    context.say("  nodes " + joined + " have joined");
     membership.balance();
-    killOne(stage);
+    killOne(context);
     membership.awaitMoved(MOVED);
-    stage.say("  the raft groups are balanced over nodes " + cluster.nodeIds());
+    context.say("  the raft groups are balanced over nodes " + cluster.nodeIds());
 
     List<Integer> leaving = new ArrayList<>();
-    for (ChaosNode node : stage.shuffled().subList(0, NODES)) {
-      node.disturb();
+    for (ChaosNode node : context.shuffled().subList(0, NODES)) {
+      node.expectExit();
       leaving.add(node.id());
       membership.drain(node.id());
     }
-    killOne(stage);
+    killOne(context);
     membership.awaitMoved(MOVED);
     for (int id : leaving) {
-      stage.remove(id);
+      context.remove(id);
     }
     cluster.writeConfig();
     return new FaultEvidence(
@@ -57,11 +57,11 @@ public record ResizeFault(String name, boolean kills) implements Fault {
             .formatted(joined, leaving, cluster.nodeIds()));
   }
 
-  private void killOne(FaultContext stage) throws IOException {
+  private void killOne(FaultContext context) throws IOException {
     if (kills) {
-      ChaosNode victim = stage.shuffled().getFirst();
-      victim.disturb();
-      stage.say("  killing node " + victim.id() + " during the change");
+      ChaosNode victim = context.shuffled().getFirst();
+      victim.expectExit();
+      context.say("  killing node " + victim.id() + " during the change");
       victim.signal("KILL");
     }
   }

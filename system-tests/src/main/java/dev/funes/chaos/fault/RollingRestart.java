@@ -9,34 +9,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Restarts each node gracefully, waiting for the cluster to recover in between.
- */
+/** Restarts each node gracefully, waiting for the cluster to recover in between. */
 public record RollingRestart(String name) implements Fault {
   private static final Duration BACK = Duration.ofMinutes(3);
 
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return FaultPrerequisites.nothing();
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    List<ChaosNode> nodes = stage.shuffled();
-    stage.begin(name, nodes, FaultImpact.MINORITY);
-    List<String> said = new ArrayList<>();
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    List<ChaosNode> nodes = context.shuffled();
+    context.begin(name, nodes, FaultImpact.MINORITY);
+    List<String> results = new ArrayList<>();
     for (ChaosNode node : nodes) {
       int exits = node.exits().size();
       node.stopAndHold();
       node.start();
-      Duration back = stage.cluster().awaitHealthy(BACK);
+      Duration back = context.cluster().awaitHealthy(BACK);
       if (node.exits().size() != exits + 1) {
         throw new NoEvidenceException("node " + node.id() + " did not restart exactly once");
       }
-      said.add(
+      results.add(
           "node %d exited with code %d and was back after %d ms"
               .formatted(node.id(), node.exits().getLast().code(), back.toMillis()));
     }
-    return new FaultEvidence(String.join("; ", said));
+    return new FaultEvidence(String.join("; ", results));
   }
 }

@@ -22,7 +22,7 @@ public record ScaleOut(String name, int nodeCount) implements Fault {
   private static final int METADATA_VOTERS = 5;
 
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return FaultPrerequisites.nothing();
   }
 
@@ -32,21 +32,21 @@ public record ScaleOut(String name, int nodeCount) implements Fault {
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    ChaosCluster cluster = stage.cluster();
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    ChaosCluster cluster = context.cluster();
     MembershipChanges membership = new MembershipChanges(cluster);
     List<ChaosNode> before = List.copyOf(cluster.nodes());
-    stage.begin(name, before, FaultImpact.MINORITY);
+    context.begin(name, before, FaultImpact.MINORITY);
     while (cluster.nodes().size() < nodeCount) {
-      ChaosNode node = stage.join();
-      cluster.awaitWhole();
-      stage.say("  node " + node.id() + " has joined");
+      ChaosNode node = context.join();
+      cluster.awaitRecovered();
+      context.say("  node " + node.id() + " has joined");
     }
     membership.balance();
     membership.awaitMoved(MOVED);
-    cluster.awaitWhole();
+    cluster.awaitRecovered();
     String grown = describeGrown(cluster);
-    stage.say("  " + grown);
+    context.say("  " + grown);
     LateTopic topic = LateTopic.write(cluster, 2 * nodeCount);
 
     List<ChaosNode> leaving = List.copyOf(cluster.nodes()).subList(0, nodeCount - before.size());
@@ -58,9 +58,9 @@ public record ScaleOut(String name, int nodeCount) implements Fault {
       if (!node.exits().isEmpty()) {
         throw new IOException("node " + node.id() + " exited before it was removed");
       }
-      node.disturb();
-      stage.remove(node.id());
-      stage.say("  node " + node.id() + " has left");
+      node.expectExit();
+      context.remove(node.id());
+      context.say("  node " + node.id() + " has left");
     }
     cluster.writeConfig();
     return new FaultEvidence(

@@ -30,9 +30,7 @@ public record ShimRule(
   /** Read-only file system. */
   public static final int EROFS = 30;
 
-  /**
-   * The calls succeed after the delay.
-   */
+  /** The calls succeed after the delay. */
   public static final int DELAY_ONLY = 0;
 
   /** Half of the bytes are written, and the call fails with {@link #EIO}. */
@@ -62,16 +60,12 @@ public record ShimRule(
     return new ShimRule(operation, error, 0, 0, 0, 1000, pathPart);
   }
 
-  /**
-   * Fails one call only, like a kernel that has dropped the dirty pages.
-   */
+  /** Fails one call only, like a kernel that has dropped the dirty pages. */
   public static ShimRule failOnce(String operation, int error, String pathPart) {
     return new ShimRule(operation, error, 0, 0, 1, 1000, pathPart);
   }
 
-  /**
-   * Delays every call.
-   */
+  /** Delays every call. */
   public static ShimRule delay(String operation, int delayMillis, String pathPart) {
     return new ShimRule(operation, DELAY_ONLY, delayMillis, 0, 0, 1000, pathPart);
   }

@@ -18,7 +18,7 @@ public record SlowLink(String name) implements Fault {
   private static final Pattern OVER_LIMIT = Pattern.compile("overlimits (\\d+)");
 
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return FaultPrerequisites.networks(cluster);
   }
 
@@ -28,11 +28,11 @@ public record SlowLink(String name) implements Fault {
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    BridgeNetwork bridge = stage.bridge();
-    ChaosNode victim = stage.shuffled().getFirst();
-    int kilobits = stage.random().nextInt(200, 4_000);
-    stage.begin(name + "-" + kilobits + "-kbit", List.of(victim), FaultImpact.MINORITY);
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    BridgeNetwork bridge = context.bridge();
+    ChaosNode victim = context.shuffled().getFirst();
+    int kilobits = context.random().nextInt(200, 4_000);
+    context.begin(name + "-" + kilobits + "-kbit", List.of(victim), FaultImpact.MINORITY);
     String link = bridge.veth(victim.id());
     Shell.must(
         "tc",
@@ -51,7 +51,7 @@ public record SlowLink(String name) implements Fault {
     long waited;
     long millis;
     try {
-      millis = stage.hold();
+      millis = context.hold();
       Matcher matcher = OVER_LIMIT.matcher(Shell.must("tc", "-s", "qdisc", "show", "dev", link));
       waited = matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
     } finally {

@@ -12,16 +12,14 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Limits one node to a tenth of a CPU core. Needs the cgroup v1 "cpu" controller.
- */
+/** Limits one node to a tenth of a CPU core. Needs the cgroup v1 "cpu" controller. */
 public record SlowNode(String name) implements Fault {
   private static final Path CONTROLLER = Path.of("/sys/fs/cgroup/cpu");
   private static final Pattern THROTTLED = Pattern.compile("nr_throttled (\\d+)");
   private static final int QUOTA_MICROS = 10_000; // of 100,000
 
   @Override
-  public Optional<String> whyNot(ChaosCluster cluster) {
+  public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return Files.isWritable(CONTROLLER.resolve("cgroup.procs"))
         ? Optional.empty()
         : Optional.of(CONTROLLER + " is missing or not writable");
@@ -33,10 +31,10 @@ public record SlowNode(String name) implements Fault {
   }
 
   @Override
-  public FaultEvidence inflict(FaultContext stage) throws IOException {
-    ChaosCluster cluster = stage.cluster();
-    ChaosNode victim = stage.shuffled().getFirst();
-    stage.begin(name, List.of(victim), FaultImpact.MINORITY);
+  public FaultEvidence inject(FaultContext context) throws IOException {
+    ChaosCluster cluster = context.cluster();
+    ChaosNode victim = context.shuffled().getFirst();
+    context.begin(name, List.of(victim), FaultImpact.MINORITY);
     Path cgroup = CONTROLLER.resolve("fc" + cluster.runId() + "n" + victim.id());
     cluster.leftovers().cgroup(cgroup);
     long throttled;
@@ -49,7 +47,7 @@ public record SlowNode(String name) implements Fault {
         throw new IOException("node " + victim.id() + " is not running");
       }
       Files.writeString(cgroup.resolve("cgroup.procs"), Long.toString(process.pid()));
-      millis = stage.hold();
+      millis = context.hold();
       Matcher matcher = THROTTLED.matcher(Files.readString(cgroup.resolve("cpu.stat")));
       throttled = matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
     } finally {

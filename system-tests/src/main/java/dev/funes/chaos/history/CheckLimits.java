@@ -2,7 +2,9 @@ package dev.funes.chaos.history;
 
 /**
  * The limits of the availability and resource checks.
- * @param quietGapMillis the longest write stall if no fault was active in the last {@code recoveryMillis}
+ *
+ * @param quietGapMillis the longest write stall if no fault was active in the last {@code
+ *     recoveryMillis}
  * @param faultGapMillis the longest stall during or soon after a fault that leaves a majority
  * @param recoveryMillis the time from the end of a fault to the first acknowledged write
  * @param growthPercent the allowed growth of a node's heap, descriptors and threads

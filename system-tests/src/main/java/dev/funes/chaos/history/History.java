@@ -9,9 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * The description of a run and all its operations, ordered by start time.
- */
+/** The description of a run and all its operations, ordered by start time. */
 public record History(RunInfo info, List<Op> ops) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String INFO_FILE = "run.json";
@@ -22,9 +20,7 @@ public record History(RunInfo info, List<Op> ops) {
     ops = List.copyOf(sorted);
   }
 
-  /**
-   * Starts a history by writing {@code run.json}.
-   */
+  /** Starts a history by writing {@code run.json}. */
   public static void begin(Path dir, RunInfo info) {
     try {
       Files.createDirectories(dir);
@@ -36,6 +32,7 @@ public record History(RunInfo info, List<Op> ops) {
 
   /**
    * Reads a history. Ignores a last line that was truncated when the harness exited.
+   *
    * @throws IOException also for a malformed line, naming the file and line
    */
   public static History load(Path dir) throws IOException {
@@ -47,16 +44,12 @@ public record History(RunInfo info, List<Op> ops) {
     return new History(info, HistoryFiles.read(dir));
   }
 
-  /**
-   * Returns the operations of one type, in order.
-   */
+  /** Returns the operations of one type, in order. */
   public <T extends Op> List<T> all(Class<T> kind) {
     return ops.stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 
-  /**
-   * Returns the same run with other operations, for testing the checks.
-   */
+  /** Returns the same run with other operations, for testing the checks. */
   public History with(List<Op> others) {
     return new History(info, others);
   }

@@ -13,7 +13,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes one process's history to {@code <process>.jsonl}, one JSON object per line. Each is flushed to the operating system before {@link #line} returns. Thread-safe.
+ * Writes one process's history to {@code <process>.jsonl}, one JSON object per line. Each is
+ * flushed to the operating system before {@link #line} returns. Thread-safe.
  */
 public final class HistoryRecorder implements Closeable {
   private static final JsonFactory JSON = new JsonFactory();
@@ -35,9 +36,7 @@ public final class HistoryRecorder implements Closeable {
     this.out = out;
   }
 
-  /**
-   * Creates a process's history file, which must not exist.
-   */
+  /** Creates a process's history file, which must not exist. */
   public static HistoryRecorder open(Path dir, String process, RunClock clock) {
     try {
       Files.createDirectories(dir);
@@ -60,16 +59,12 @@ public final class HistoryRecorder implements Closeable {
     return clock;
   }
 
-  /**
-   * Returns an operation id that is unique within this process.
-   */
+  /** Returns an operation id that is unique within this process. */
   public long nextId() {
     return ids.incrementAndGet();
   }
 
-  /**
-   * Writes a line with the current time, and returns that time.
-   */
+  /** Writes a line with the current time, and returns that time. */
   public long line(String op, String phase, Fields fields) {
     synchronized (this) {
       long now = clock.nanos();

@@ -4,9 +4,7 @@ import java.io.Closeable;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Records faults, marks and resource samples in {@code nemesis.jsonl}. Thread-safe.
- */
+/** Records faults, marks and resource samples in {@code nemesis.jsonl}. Thread-safe. */
 public final class NemesisLog implements Closeable {
   private final HistoryRecorder out;
 
@@ -14,15 +12,14 @@ public final class NemesisLog implements Closeable {
     this.out = out;
   }
 
-  /**
-   * Creates the file, which must not exist.
-   */
+  /** Creates the file, which must not exist. */
   public static NemesisLog open(Path dir, RunClock clock) {
     return new NemesisLog(HistoryRecorder.open(dir, "nemesis", clock));
   }
 
   /**
    * Records the start of a fault, before it is injected.
+   *
    * @param targets such as "node 2"
    * @return the id to pass to {@link #end}
    */
@@ -46,6 +43,7 @@ public final class NemesisLog implements Closeable {
 
   /**
    * Records that a fault has been healed.
+   *
    * @param evidence proof that it took effect; an empty string fails the run
    */
   public void end(long id, String evidence) {
@@ -60,20 +58,21 @@ public final class NemesisLog implements Closeable {
 
   /**
    * Records a run-wide event. The checks recognize:
+   *
    * <ul>
-   * <li>{@code load}, {@code unload}: the workload starts or stops
-   * <li>{@code healed}: the last fault has ended; {@code quiescent}: all nodes have applied the same entries; {@code stuck}: they have not, which fails the run
-   * <li>{@code rot}: a file was corrupted; {@code detected}: the node reported it. Both details start with the id of the corruption
-   * <li>{@code red}: the harness saw a violation, which the detail describes
+   *   <li>{@code load}, {@code unload}: the workload starts or stops
+   *   <li>{@code healed}: the last fault has ended; {@code quiescent}: all nodes have applied the
+   *       same entries; {@code stuck}: they have not, which fails the run
+   *   <li>{@code rot}: a file was corrupted; {@code detected}: the node reported it. Both details
+   *       start with the id of the corruption
+   *   <li>{@code red}: the harness saw a violation, which the detail describes
    * </ul>
    */
   public void mark(String name, String detail) {
     out.line("mark", name, json -> json.writeStringField("detail", detail));
   }
 
-  /**
-   * Records a resource sample with the current time instead of its own.
-   */
+  /** Records a resource sample with the current time instead of its own. */
   public void sample(Op.Sample sample) {
     out.line(
         "sample",

@@ -2,9 +2,7 @@ package dev.funes.chaos.history;
 
 import java.util.List;
 
-/**
- * An operation or event of a run. Times are nanoseconds since the run began ({@link RunClock}).
- */
+/** An operation or event of a run. Times are nanoseconds since the run began ({@link RunClock}). */
 public sealed interface Op
     permits WorkloadEvent,
         Op.Write,
@@ -19,9 +17,7 @@ public sealed interface Op
         Op.Sample,
         Op.Replica,
         Op.Files {
-  /**
-   * The end time of an operation whose completion was never observed.
-   */
+  /** The end time of an operation whose completion was never observed. */
   long NEVER = Long.MAX_VALUE;
 
   /** When it began. */
@@ -31,7 +27,9 @@ public sealed interface Op
   long endedNanos();
 
   /**
-   * A send of records with consecutive sequence numbers to one partition. If it succeeded, their offsets are consecutive too.
+   * A send of records with consecutive sequence numbers to one partition. If it succeeded, their
+   * offsets are consecutive too.
+   *
    * @param part the partition number
    * @param producer identifies the writer, with the epoch; sequences start at 0 in each partition
    * @param firstOffset -1 unless the outcome is {@link OpOutcome#OK}
@@ -51,28 +49,26 @@ public sealed interface Op
       String error)
       implements Op {}
 
-  /**
-   * The kind of reader.
-   */
+  /** The kind of reader. */
   enum Reader {
     /** A reader without a group. */
     FREE,
     /** A member of a consumer group. */
     GROUP,
-    /**
-     * The final read, after all faults have healed.
-     */
+    /** The final read, after all faults have healed. */
     FINAL
   }
 
   /**
    * A read of a range of one partition.
+   *
    * @param node the node whose local replica was read; 0 for any
    * @param group the reader's consumer group, or empty
    * @param fromOffset the start of this read
    * @param nextOffset the start of the next read
    * @param endOffset the end offset that the node reported, or -1
-   * @param runs triples of offset, {@link RecordKey} and count, each for records with consecutive offsets and sequences
+   * @param runs triples of offset, {@link RecordKey} and count, each for records with consecutive
+   *     offsets and sequences
    * @param bad the records that match no write
    */
   @SuppressWarnings("ArrayRecordComponent") // Reads are never compared for equality.
@@ -91,20 +87,14 @@ public sealed interface Op
       List<BadRecord> bad)
       implements Op {}
 
-  /**
-   * A record that is corrupt or does not belong here.
-   */
+  /** A record that is corrupt or does not belong here. */
   record BadRecord(long offset, String problem) {}
 
-  /**
-   * An end offset request to a node, which consults the leader.
-   */
+  /** An end offset request to a node, which consults the leader. */
   record End(String process, long invokedNanos, long endedNanos, int node, int part, long endOffset)
       implements Op {}
 
-  /**
-   * An offset commit by a group member.
-   */
+  /** An offset commit by a group member. */
   record Commit(
       String process,
       long invokedNanos,
@@ -118,16 +108,12 @@ public sealed interface Op
       String error)
       implements Op {}
 
-  /**
-   * A read of a group's committed offset, which is -1 if there was none.
-   */
+  /** A read of a group's committed offset, which is -1 if there was none. */
   record Committed(
       String process, long invokedNanos, long endedNanos, String group, int part, long offset)
       implements Op {}
 
-  /**
-   * An operator's reset of a group's committed offset.
-   */
+  /** An operator's reset of a group's committed offset. */
   record Reset(
       String process,
       long invokedNanos,
@@ -138,21 +124,13 @@ public sealed interface Op
       long offset)
       implements Op {}
 
-  /**
-   * A change of partition ownership.
-   */
+  /** A change of partition ownership. */
   enum Change {
-    /**
-     * The member starts reading the partition.
-     */
+    /** The member starts reading the partition. */
     GAINED,
-    /**
-     * The member has released the partition, so it may be reassigned.
-     */
+    /** The member has released the partition, so it may be reassigned. */
     RELEASED,
-    /**
-     * The partition was revoked without the member's knowledge.
-     */
+    /** The partition was revoked without the member's knowledge. */
     LOST
   }
 
@@ -175,6 +153,7 @@ public sealed interface Op
 
   /**
    * A fault, from injection to healing.
+   *
    * @param targets such as "node 2"
    * @param evidence proof that it took effect; an empty string fails the run
    */
@@ -188,9 +167,7 @@ public sealed interface Op
       String evidence)
       implements Op {}
 
-  /**
-   * A run-wide event; see {@link NemesisLog#mark}.
-   */
+  /** A run-wide event; see {@link NemesisLog#mark}. */
   record Mark(long invokedNanos, String name, String detail) implements Op {
     @Override
     public long endedNanos() {
@@ -200,6 +177,7 @@ public sealed interface Op
 
   /**
    * The resource usage of a node's process. Unknown amounts are -1.
+   *
    * @param heapBytes measured after a full GC if {@code settled}
    * @param nativeBytes off-heap memory: buffers, threads, code and libraries
    * @param settled true if the cluster was healthy and a full GC preceded the sample
@@ -250,10 +228,13 @@ public sealed interface Op
 
   /**
    * A digest of a replica.
+   *
    * @param source "fetch" for a running node, "files" for a stopped one
-   * @param sha256 covers the offset and bytes of every batch from the start offset to the end offset
+   * @param sha256 covers the offset and bytes of every batch from the start offset to the end
+   *     offset
    * @param bytes the total size of these batches, or -1
-   * @param pieces digests of chunks, for comparing replicas with different start offsets; empty in old histories
+   * @param pieces digests of chunks, for comparing replicas with different start offsets; empty in
+   *     old histories
    */
   record Replica(
       long invokedNanos,
@@ -278,20 +259,17 @@ public sealed interface Op
 
   /**
    * A chunk of a replica: the batches with base offsets between two multiples of {@link #OFFSETS}.
+   *
    * @param firstOffset the base offset of the first batch
    * @param endOffset the offset after the last batch
    * @param sha256 their digest, in hexadecimal
    */
   record Piece(long firstOffset, long endOffset, String sha256) {
-    /**
-     * The number of offsets per chunk.
-     */
+    /** The number of offsets per chunk. */
     public static final int OFFSETS = 500;
   }
 
-  /**
-   * The result of verifying a stopped node's files.
-   */
+  /** The result of verifying a stopped node's files. */
   record Files(long invokedNanos, int node, boolean clean, String report) implements Op {
     @Override
     public long endedNanos() {

@@ -2,17 +2,11 @@ package dev.funes.chaos.history;
 
 /** How an operation ended, as far as the client can know. */
 public enum OpOutcome {
-  /**
-   * The operation took effect.
-   */
+  /** The operation took effect. */
   OK("ok"),
-  /**
-   * The operation did not take effect and never will.
-   */
+  /** The operation did not take effect and never will. */
   FAIL("fail"),
-  /**
-   * The operation may have taken effect, or still may.
-   */
+  /** The operation may have taken effect, or still may. */
   UNKNOWN("info");
 
   private final String phase;
@@ -21,9 +15,7 @@ public enum OpOutcome {
     this.phase = phase;
   }
 
-  /**
-   * Returns the name used in history files.
-   */
+  /** Returns the name used in history files. */
   public String phase() {
     return phase;
   }

@@ -8,9 +8,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Parses one process's history lines into operations.
- */
+/** Parses one process's history lines into operations. */
 final class OpReader {
   private final String process;
   private final Consumer<Op> found;
@@ -76,11 +74,9 @@ final class OpReader {
     }
   }
 
-  /**
-   * Emits the operations that never completed.
-   */
+  /** Emits the operations that never completed. */
   void end() {
-    writes.values().forEach(writing -> writing.unanswered(process, found));
+    writes.values().forEach(writing -> writing.emitIncomplete(process, found));
     commits.values().forEach(line -> commit(line, null));
     resets.values().forEach(line -> reset(line, null));
     faults.values().forEach(line -> fault(line, null));
@@ -108,9 +104,7 @@ final class OpReader {
     return end == null ? OpOutcome.UNKNOWN : end.outcome();
   }
 
-  /**
-   * An operation with an unknown outcome never ends: it may take effect at any later time.
-   */
+  /** An operation with an unknown outcome never ends: it may take effect at any later time. */
   private static long endedNanos(@Nullable HistoryLine end) {
     return end == null || end.outcome() == OpOutcome.UNKNOWN ? Op.NEVER : end.t();
   }
@@ -215,12 +209,10 @@ final class OpReader {
     }
   }
 
-  /**
-   * A write with records that still await a response.
-   */
+  /** A write with records that still await a response. */
   private static final class Writing {
     private final HistoryLine begun;
-    private final List<long[]> answered = new ArrayList<>(); // sequence, count
+    private final List<long[]> completed = new ArrayList<>(); // sequence, count
     private int left;
 
     Writing(HistoryLine begun) {
@@ -236,7 +228,7 @@ final class OpReader {
       OpOutcome outcome = end.outcome();
       long seq = end.number("seq");
       int count = end.integer("n");
-      answered.add(new long[] {seq, count});
+      completed.add(new long[] {seq, count});
       left -= count;
       long endedNanos = outcome == OpOutcome.UNKNOWN ? Op.NEVER : end.t();
       long offset = outcome == OpOutcome.OK ? end.number("off") : -1;
@@ -265,12 +257,12 @@ final class OpReader {
           error);
     }
 
-    void unanswered(String process, Consumer<Op> found) {
+    void emitIncomplete(String process, Consumer<Op> found) {
       long first = begun.number("seq");
       long end = first + begun.integer("n");
-      answered.sort((a, b) -> Long.compare(a[0], b[0]));
-      answered.add(new long[] {end, 0});
-      for (long[] each : answered) {
+      completed.sort((a, b) -> Long.compare(a[0], b[0]));
+      completed.add(new long[] {end, 0});
+      for (long[] each : completed) {
         if (each[0] > first) {
           int count = (int) (each[0] - first);
           found.accept(

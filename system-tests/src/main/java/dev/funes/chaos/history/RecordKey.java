@@ -1,7 +1,8 @@
 package dev.funes.chaos.history;
 
 /**
- * Packs a record's identity within its partition into a long: producer (15 bits), epoch (8 bits) and sequence (40 bits). Consecutive sequences have consecutive keys.
+ * Packs a record's identity within its partition into a long: producer (15 bits), epoch (8 bits)
+ * and sequence (40 bits). Consecutive sequences have consecutive keys.
  */
 public final class RecordKey {
   /** The largest sequence. */
@@ -45,9 +46,7 @@ public final class RecordKey {
     return (int) (key >>> 40);
   }
 
-  /**
-   * Formats a key for display.
-   */
+  /** Formats a key for display. */
   public static String text(long key) {
     return "producer " + producer(key) + "." + epoch(key) + " seq " + seq(key);
   }

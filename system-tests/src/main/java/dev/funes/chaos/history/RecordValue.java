@@ -6,8 +6,9 @@ import java.util.zip.CRC32C;
 
 /**
  * A self-validating record value: the writer's identity, padding derived from it, and a checksum.
- * 
- * <p>Layout, big-endian: run id u32, producer u32, epoch u16, partition u16, sequence u64, padding length u32, padding, CRC-32C of the preceding bytes u32.
+ *
+ * <p>Layout, big-endian: run id u32, producer u32, epoch u16, partition u16, sequence u64, padding
+ * length u32, padding, CRC-32C of the preceding bytes u32.
  */
 public record RecordValue(int runId, int producer, int epoch, int part, long seq) {
   private static final int HEAD_BYTES = 24;
@@ -16,9 +17,7 @@ public record RecordValue(int runId, int producer, int epoch, int part, long seq
   /** The smallest value. */
   public static final int BYTES_MIN = HEAD_BYTES + CRC_BYTES;
 
-  /**
-   * The result of parsing a value.
-   */
+  /** The result of parsing a value. */
   public sealed interface Parsed {
     record Good(RecordValue value) implements Parsed {}
 
@@ -27,6 +26,7 @@ public record RecordValue(int runId, int producer, int epoch, int part, long seq
 
   /**
    * Encodes the value.
+   *
    * @param bytes the total size, at least {@link #BYTES_MIN}
    */
   public byte[] encode(int bytes) {

@@ -1,7 +1,8 @@
 package dev.funes.chaos.history;
 
 /**
- * The monotonic clock that all clients of a run share, so that the real-time order of operations is exact. Thread-safe.
+ * The monotonic clock that all clients of a run share, so that the real-time order of operations is
+ * exact. Thread-safe.
  */
 public final class RunClock {
   private final long originNanos = System.nanoTime();
@@ -19,9 +20,7 @@ public final class RunClock {
     return System.nanoTime() - originNanos;
   }
 
-  /**
-   * Returns the wall-clock start of the run, in epoch milliseconds.
-   */
+  /** Returns the wall-clock start of the run, in epoch milliseconds. */
   public long originMillis() {
     return originMillis;
   }

@@ -9,6 +9,7 @@ import java.util.Objects;
 
 /**
  * The description of a run, stored as {@code run.json}.
+ *
  * @param runId written into every record, to detect records of other runs
  * @param seed the random seed
  * @param name the scenario
@@ -50,20 +51,17 @@ public record RunInfo(
 
   /**
    * A topic that the run writes to.
+   *
    * @param segmentBytes the segment size; 0 for the default
    * @param retentionBytes the minimum size retained per partition; 0 for unlimited
    */
   public record TopicPlan(String name, int partitions, long segmentBytes, long retentionBytes) {
-    /**
-     * Returns a topic with unlimited retention.
-     */
+    /** Returns a topic with unlimited retention. */
     public static TopicPlan of(String name, int partitions, long segmentBytes) {
       return new TopicPlan(name, partitions, segmentBytes, 0);
     }
 
-    /**
-     * Returns a copy with this retention size.
-     */
+    /** Returns a copy with this retention size. */
     public TopicPlan keeping(long bytes) {
       return new TopicPlan(name, partitions, segmentBytes, bytes);
     }
@@ -86,9 +84,7 @@ public record RunInfo(
     return partitions().get(part).partition();
   }
 
-  /**
-   * Returns all partitions. Histories identify a partition by its index in this list.
-   */
+  /** Returns all partitions. Histories identify a partition by its index in this list. */
   public List<TopicPartition> partitions() {
     List<TopicPartition> all = new ArrayList<>();
     for (TopicPlan topic : topics) {
@@ -99,9 +95,7 @@ public record RunInfo(
     return List.copyOf(all);
   }
 
-  /**
-   * Returns a partition's display name.
-   */
+  /** Returns a partition's display name. */
   public String partitionName(int part) {
     List<TopicPartition> all = partitions();
     return part >= 0 && part < all.size() ? all.get(part).toString() : "partition " + part;

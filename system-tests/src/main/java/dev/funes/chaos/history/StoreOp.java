@@ -58,9 +58,7 @@ public sealed interface StoreOp extends WorkloadEvent {
       List<Found> records,
       Map<String, Long> groupOffsets) {}
 
-  /**
-   * The contents of a cluster restored from a backup.
-   */
+  /** The contents of a cluster restored from a backup. */
   record Restored(long nanos, String backup, List<Contents> partitions) implements StoreOp {}
 
   /** A backup that was not restored has passed {@code funes backup verify}. */

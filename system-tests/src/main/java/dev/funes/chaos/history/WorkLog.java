@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Records the operations of one workload process. Thread-safe.
- */
+/** Records the operations of one workload process. Thread-safe. */
 public final class WorkLog implements Closeable {
   private final HistoryRecorder out;
 
@@ -16,9 +14,7 @@ public final class WorkLog implements Closeable {
     this.out = out;
   }
 
-  /**
-   * Creates a process's history file, which must not exist.
-   */
+  /** Creates a process's history file, which must not exist. */
   public static WorkLog open(Path dir, String process, RunClock clock) {
     return new WorkLog(HistoryRecorder.open(dir, process, clock));
   }
@@ -32,9 +28,7 @@ public final class WorkLog implements Closeable {
     return out.clock().nanos();
   }
 
-  /**
-   * Records a write before it is sent, and returns its id.
-   */
+  /** Records a write before it is sent, and returns its id. */
   public long writing(int part, int producer, int epoch, long firstSeq, int count) {
     long id = out.nextId();
     out.line(
@@ -51,9 +45,7 @@ public final class WorkLog implements Closeable {
     return id;
   }
 
-  /**
-   * Records that part or all of a write was acknowledged, at consecutive offsets.
-   */
+  /** Records that part or all of a write was acknowledged, at consecutive offsets. */
   public void written(long id, long firstSeq, int count, long firstOffset) {
     out.line(
         "write",
@@ -66,9 +58,7 @@ public final class WorkLog implements Closeable {
         });
   }
 
-  /**
-   * Records a failed or unknown outcome for part or all of a write.
-   */
+  /** Records a failed or unknown outcome for part or all of a write. */
   public void notWritten(long id, OpOutcome outcome, long firstSeq, int count, String error) {
     out.line(
         "write",
@@ -81,9 +71,7 @@ public final class WorkLog implements Closeable {
         });
   }
 
-  /**
-   * Records a read, with the current time as its end.
-   */
+  /** Records a read, with the current time as its end. */
   public void read(Op.Read read) {
     out.line(
         "read",
@@ -133,9 +121,7 @@ public final class WorkLog implements Closeable {
     }
   }
 
-  /**
-   * Records the end offset that a node reported.
-   */
+  /** Records the end offset that a node reported. */
   public void end(long invokedNanos, int node, int part, long endOffset) {
     out.line(
         "end",
@@ -148,9 +134,7 @@ public final class WorkLog implements Closeable {
         });
   }
 
-  /**
-   * Records a commit before it is sent, and returns its id.
-   */
+  /** Records a commit before it is sent, and returns its id. */
   public long committing(String group, String member, long generation, int part, long offset) {
     long id = out.nextId();
     out.line(
@@ -167,9 +151,7 @@ public final class WorkLog implements Closeable {
     return id;
   }
 
-  /**
-   * Records a commit's outcome.
-   */
+  /** Records a commit's outcome. */
   public void committed(long id, OpOutcome outcome, String error) {
     ended("commit", id, outcome, error);
   }
@@ -184,9 +166,7 @@ public final class WorkLog implements Closeable {
         });
   }
 
-  /**
-   * Records a read of a group's committed offset, which is -1 if there was none.
-   */
+  /** Records a read of a group's committed offset, which is -1 if there was none. */
   public void stored(long invokedNanos, String group, int part, long offset) {
     out.line(
         "committed",
@@ -199,9 +179,7 @@ public final class WorkLog implements Closeable {
         });
   }
 
-  /**
-   * Records an offset reset before it is sent, and returns its id.
-   */
+  /** Records an offset reset before it is sent, and returns its id. */
   public long resetting(String group, int part, long offset) {
     long id = out.nextId();
     out.line(
@@ -216,16 +194,12 @@ public final class WorkLog implements Closeable {
     return id;
   }
 
-  /**
-   * Records a reset's outcome.
-   */
+  /** Records a reset's outcome. */
   public void reset(long id, OpOutcome outcome, String error) {
     ended("reset", id, outcome, error);
   }
 
-  /**
-   * Records a change of partition ownership.
-   */
+  /** Records a change of partition ownership. */
   public void ownership(
       Op.Change change, String group, String member, long generation, int part, long position) {
     out.line(
@@ -240,9 +214,7 @@ public final class WorkLog implements Closeable {
         });
   }
 
-  /**
-   * Records a replica's digest with the current time instead of its own.
-   */
+  /** Records a replica's digest with the current time instead of its own. */
   public void replica(Op.Replica replica) {
     out.line(
         "replica",
@@ -266,9 +238,7 @@ public final class WorkLog implements Closeable {
         });
   }
 
-  /**
-   * Records the result of verifying a stopped node's files.
-   */
+  /** Records the result of verifying a stopped node's files. */
   public void files(int node, boolean clean, String report) {
     out.line(
         "files",
@@ -279,9 +249,7 @@ public final class WorkLog implements Closeable {
         });
   }
 
-  /**
-   * Records a violation, which fails the run.
-   */
+  /** Records a violation, which fails the run. */
   public void red(String what) {
     out.line("mark", "red", json -> json.writeStringField("detail", what));
   }

@@ -89,7 +89,7 @@ public final class IdempotenceCommand implements Callable<Integer> {
       description =
           "Maximum records in flight per producer and partition. A lower value makes smaller batches, so"
               + " more of them meet a fault and the run takes longer. Default: ${DEFAULT-VALUE}.")
-  private int underWay;
+  private int inFlight;
 
   @Option(
       names = "--restart-every",
@@ -116,7 +116,7 @@ public final class IdempotenceCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
     long count = count(sends);
-    if (producers < 1 || producers > PRODUCERS_MAX || partitions < 1 || underWay < 1) {
+    if (producers < 1 || producers > PRODUCERS_MAX || partitions < 1 || inFlight < 1) {
       throw new ParameterException(
           spec.commandLine(),
           "--producers must be 1 to 64, and --partitions and --under-way must be at least 1");
@@ -192,7 +192,7 @@ public final class IdempotenceCommand implements Callable<Integer> {
         if (moveSeconds > 0) {
           moves.start();
         }
-        run.send(acks, underWay, REQUEST_TIMEOUT, err::println);
+        run.send(acks, inFlight, REQUEST_TIMEOUT, err::println);
       }
       double seconds = (System.nanoTime() - begin) / 1e9;
       err.printf(

@@ -5,6 +5,7 @@ import java.util.List;
 
 /**
  * The result of an idempotence run. Violations are summed over all replicas.
+ *
  * @param acknowledged the number of acknowledged records
  * @param unknown the number of records whose send failed or timed out
  * @param replicas the number of replicas read
@@ -18,7 +19,7 @@ record IdempotenceResult(
     long lost,
     long outOfOrder,
     long moved,
-    long damaged,
+    long corrupt,
     List<String> findings) {
   private static final int FINDINGS_MAX = 10;
 
@@ -34,7 +35,7 @@ record IdempotenceResult(
         tallies.stream().mapToLong(ReplicaTally::lost).sum(),
         tallies.stream().mapToLong(ReplicaTally::outOfOrder).sum(),
         tallies.stream().mapToLong(ReplicaTally::moved).sum(),
-        tallies.stream().mapToLong(ReplicaTally::damaged).sum(),
+        tallies.stream().mapToLong(ReplicaTally::corrupt).sum(),
         findings.subList(0, Math.min(FINDINGS_MAX, findings.size())));
   }
 
@@ -42,7 +43,7 @@ record IdempotenceResult(
     return acknowledged > 0
         && unknown == 0 // the client must retry until it succeeds
         && replicas > 0
-        && duplicates + lost + outOfOrder + moved + damaged == 0;
+        && duplicates + lost + outOfOrder + moved + corrupt == 0;
   }
 
   String text() {
@@ -67,7 +68,7 @@ record IdempotenceResult(
                 lost,
                 outOfOrder,
                 moved,
-                damaged));
+                corrupt));
     findings.forEach(finding -> text.append("  ").append(finding).append(System.lineSeparator()));
     return text.toString();
   }

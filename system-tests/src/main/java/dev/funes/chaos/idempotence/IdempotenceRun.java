@@ -19,12 +19,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * Sends records through {@link UnsureAcks}, possibly during node restarts, then reads every replica directly.
+ * Sends records through {@link UnsureAcks}, possibly during node restarts, then reads every replica
+ * directly.
  */
 final class IdempotenceRun {
   private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(60);
   private static final long PROGRESS_MILLIS = 5_000;
-  private static final int FAILURES_TOLD_MAX = 10;
+  private static final int FAILURES_REPORTED_MAX = 10;
 
   private final List<NodeAddress> nodes;
   private final String topic;
@@ -64,18 +65,19 @@ final class IdempotenceRun {
 
   /**
    * Sends all records and waits for their results.
-   * @param underWayMax the limit of records in flight per producer and partition
+   *
+   * @param inFlightMax the limit of records in flight per producer and partition
    * @param requestTimeout the time after which a producer retries
    * @param progress receives a status line every few seconds
    */
-  void send(UnsureAcks acks, int underWayMax, Duration requestTimeout, Consumer<String> progress)
+  void send(UnsureAcks acks, int inFlightMax, Duration requestTimeout, Consumer<String> progress)
       throws InterruptedException {
     try (Admin admin = admin()) {
       admin.createTopic(topic, partitions, TopicSettings.DEFAULTS);
     }
     try (LyingProxy proxy = LyingProxy.before(nodes, acks)) {
       List<ServerAddress> servers = proxy.addresses().stream().map(NodeAddress::server).toList();
-      AtomicReference<RuntimeException> trouble = new AtomicReference<>();
+      AtomicReference<RuntimeException> threadFailure = new AtomicReference<>();
       List<Thread> threads = new ArrayList<>();
       for (int i = 0; i < ledgers.length; i++) {
         int number = i;
@@ -85,14 +87,14 @@ final class IdempotenceRun {
                 runId, number, topic, ledgers[i], seed, acknowledged, why -> failed(why, progress));
         Thread thread =
             new Thread(
-                () -> one.run(servers, share, underWayMax, requestTimeout), "sends-" + number);
+                () -> one.run(servers, share, inFlightMax, requestTimeout), "sends-" + number);
         thread.setUncaughtExceptionHandler(
-            (_, e) -> trouble.set(new IllegalStateException("a producer thread failed", e)));
+            (_, e) -> threadFailure.set(new IllegalStateException("a producer thread failed", e)));
         thread.start();
         threads.add(thread);
       }
       watch(threads, acks, progress);
-      RuntimeException failure = trouble.get();
+      RuntimeException failure = threadFailure.get();
       if (failure != null) {
         throw failure;
       }
@@ -100,7 +102,7 @@ final class IdempotenceRun {
   }
 
   private void failed(Throwable why, Consumer<String> progress) {
-    if (failed.incrementAndGet() <= FAILURES_TOLD_MAX) {
+    if (failed.incrementAndGet() <= FAILURES_REPORTED_MAX) {
       progress.accept("a send failed: " + why);
     }
   }
@@ -147,6 +149,7 @@ final class IdempotenceRun {
 
   /**
    * Reads and tallies every replica. All nodes must be running and caught up.
+   *
    * @param progress receives a status line per partition
    */
   IdempotenceResult count(Consumer<String> progress) {

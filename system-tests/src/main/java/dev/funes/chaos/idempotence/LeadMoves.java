@@ -15,12 +15,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Periodically transfers a Raft group's leadership, like {@code funes cluster transfer-leader}. The new leader must recognize retries of batches that were sent to the old one.
+ * Periodically transfers a Raft group's leadership, like {@code funes cluster transfer-leader}. The
+ * new leader must recognize retries of batches that were sent to the old one.
  */
 final class LeadMoves implements AutoCloseable {
-  private static final Duration ANSWER = Duration.ofSeconds(10);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
   private static final long SEEN_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
-  private static final long LOOK_MILLIS = 200;
+  private static final long POLL_MILLIS = 200;
   private static final long JOIN_MILLIS = 30_000;
 
   private final List<NodeAddress> nodes;
@@ -42,16 +43,12 @@ final class LeadMoves implements AutoCloseable {
     thread.start();
   }
 
-  /**
-   * Returns the number of requested transfers. Some fail because a node is down.
-   */
+  /** Returns the number of requested transfers. Some fail because a node is down. */
   int asked() {
     return asked.get();
   }
 
-  /**
-   * Returns the number of transfers after which the target was seen as leader.
-   */
+  /** Returns the number of transfers after which the target was seen as leader. */
   int seen() {
     return seen.get();
   }
@@ -60,7 +57,7 @@ final class LeadMoves implements AutoCloseable {
     ClientConfig config =
         ClientConfig.builder()
             .servers(nodes.stream().map(NodeAddress::server).toList())
-            .requestTimeout(ANSWER)
+            .requestTimeout(REQUEST_TIMEOUT)
             .build();
     try (Admin admin = Admin.open(config)) {
       while (true) {
@@ -107,7 +104,7 @@ final class LeadMoves implements AutoCloseable {
                 .formatted(group.raftGroup(), next, (System.nanoTime() - begin) / 1e9));
         return;
       }
-      Thread.sleep(LOOK_MILLIS);
+      Thread.sleep(POLL_MILLIS);
     }
   }
 

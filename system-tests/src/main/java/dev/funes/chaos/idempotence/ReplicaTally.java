@@ -6,9 +6,7 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Compares one replica with the producers' acknowledgements. Not thread-safe.
- */
+/** Compares one replica with the producers' acknowledgements. Not thread-safe. */
 final class ReplicaTally {
   private static final int FINDINGS_MAX = 10;
 
@@ -24,7 +22,7 @@ final class ReplicaTally {
   private long lost;
   private long outOfOrder;
   private long moved;
-  private long damaged;
+  private long corrupt;
 
   /**
    * @param ledgers of all producers for this partition
@@ -42,9 +40,7 @@ final class ReplicaTally {
     }
   }
 
-  /**
-   * Checks the next record, in offset order.
-   */
+  /** Checks the next record, in offset order. */
   void record(long offset, byte @Nullable [] bytes) {
     records++;
     if (bytes == null
@@ -53,7 +49,7 @@ final class ReplicaTally {
         || value.part() != partition
         || value.producer() >= ledgers.length
         || value.seq() >= ledgers[value.producer()].sent()) {
-      damaged++;
+      corrupt++;
       find(offset, "is not a record of this run");
       return;
     }
@@ -85,9 +81,7 @@ final class ReplicaTally {
     highest[producer] = Math.max(highest[producer], seq);
   }
 
-  /**
-   * Counts the lost records. Call it after the last record.
-   */
+  /** Counts the lost records. Call it after the last record. */
   void end() {
     for (int producer = 0; producer < ledgers.length; producer++) {
       int sent = ledgers[producer].sent();
@@ -125,15 +119,13 @@ final class ReplicaTally {
     return outOfOrder;
   }
 
-  /**
-   * Returns the number of records that are not at their acknowledged offset.
-   */
+  /** Returns the number of records that are not at their acknowledged offset. */
   long moved() {
     return moved;
   }
 
-  long damaged() {
-    return damaged;
+  long corrupt() {
+    return corrupt;
   }
 
   List<String> findings() {

@@ -9,9 +9,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/**
- * Restarts random nodes one at a time, half of them with SIGKILL.
- */
+/** Restarts random nodes one at a time, half of them with SIGKILL. */
 final class RestartLoop implements AutoCloseable {
   private static final Duration HEALTHY = Duration.ofMinutes(3);
   private static final long DOWN_MILLIS_MAX = 10_000;

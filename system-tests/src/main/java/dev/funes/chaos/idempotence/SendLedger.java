@@ -2,9 +2,7 @@ package dev.funes.chaos.idempotence;
 
 import java.util.Arrays;
 
-/**
- * The results of one producer's sends to one partition, by sequence. Thread-safe.
- */
+/** The results of one producer's sends to one partition, by sequence. Thread-safe. */
 final class SendLedger {
   private static final long NOTHING = -1;
   private static final long FAILED = -2;
@@ -33,9 +31,7 @@ final class SendLedger {
     return sent;
   }
 
-  /**
-   * Returns the acknowledged offset; negative if there is none.
-   */
+  /** Returns the acknowledged offset; negative if there is none. */
   synchronized long offset(int seq) {
     return offsets[seq];
   }

@@ -27,7 +27,7 @@ final class SendLoop {
   private final int number;
   private final String topic;
   private final SendLedger[] ledgers;
-  private final AtomicIntegerArray underWay;
+  private final AtomicIntegerArray inFlight;
   private final SplittableRandom random;
   private final AtomicLong acknowledged;
   private final Consumer<Throwable> failed;
@@ -44,7 +44,7 @@ final class SendLoop {
     this.number = number;
     this.topic = topic;
     this.ledgers = ledgers;
-    this.underWay = new AtomicIntegerArray(ledgers.length);
+    this.inFlight = new AtomicIntegerArray(ledgers.length);
     this.random = new SplittableRandom(seed * 53 + number);
     this.acknowledged = acknowledged;
     this.failed = failed;
@@ -52,10 +52,12 @@ final class SendLoop {
 
   /**
    * Sends {@code count} records and waits for their results.
-   * @param underWayMax the limit of records in flight per partition; a low one makes smaller batches and so more faults
+   *
+   * @param inFlightMax the limit of records in flight per partition; a low one makes smaller
+   *     batches and so more faults
    * @param requestTimeout the time to detect a lost acknowledgement
    */
-  void run(List<ServerAddress> servers, long count, int underWayMax, Duration requestTimeout) {
+  void run(List<ServerAddress> servers, long count, int inFlightMax, Duration requestTimeout) {
     ClientConfig config =
         ClientConfig.builder()
             .servers(servers)
@@ -68,20 +70,18 @@ final class SendLoop {
             .build();
     try (Producer producer = Producer.open(config)) {
       for (long i = 0; i < count; i++) {
-        send(producer, partition(underWayMax));
+        send(producer, partition(inFlightMax));
       }
       producer.flush();
     }
   }
 
-  /**
-   * Waits for a partition that is below its in-flight limit.
-   */
-  private int partition(int underWayMax) {
+  /** Waits for a partition that is below its in-flight limit. */
+  private int partition(int inFlightMax) {
     while (true) {
       for (int i = 0; i < TRIES_MAX; i++) {
         int partition = random.nextInt(ledgers.length);
-        if (underWay.get(partition) < underWayMax) {
+        if (inFlight.get(partition) < inFlightMax) {
           return partition;
         }
       }
@@ -92,14 +92,14 @@ final class SendLoop {
   private void send(Producer producer, int partition) {
     SendLedger ledger = ledgers[partition];
     int seq = ledger.send();
-    underWay.incrementAndGet(partition);
+    inFlight.incrementAndGet(partition);
     byte[] value = new RecordValue(runId, number, 0, partition, seq).encode(VALUE_BYTES);
     var _ =
         producer
             .send(new ProducerRecord(topic, partition, null, value, List.of(), ProducerRecord.NOW))
             .whenComplete(
                 (position, failure) -> {
-                  underWay.decrementAndGet(partition);
+                  inFlight.decrementAndGet(partition);
                   if (failure == null) {
                     ledger.acknowledged(seq, position.offset());
                     acknowledged.incrementAndGet();

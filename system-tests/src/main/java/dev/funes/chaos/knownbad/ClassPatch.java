@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * A bytecode patch for a method of the distribution.
+ *
  * @param jarPrefix the start of the jar's name
  * @param className the internal name, with slashes
  * @param method the method name; all overloads are patched
@@ -22,6 +23,7 @@ record ClassPatch(String jarPrefix, String className, String method, CodeTransfo
 
   /**
    * Writes the patched class to a directory that can be prepended to a class path.
+   *
    * @param lib the distribution's jars
    */
   void write(Path lib, Path front) throws IOException {

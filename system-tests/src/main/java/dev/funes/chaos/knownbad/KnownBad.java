@@ -14,12 +14,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Builds that deliberately violate a guarantee. Each prepends patched classes to the class path of the distribution under test, so the product needs no switches for them.
+ * Builds that deliberately violate a guarantee. Each prepends patched classes to the class path of
+ * the distribution under test, so the product needs no switches for them.
  */
 public enum KnownBad {
-  /**
-   * Enables Ratis' unsafe flush, which counts an entry before its fsync ends, and slows fsync.
-   */
+  /** Enables Ratis' unsafe flush, which counts an entry before its fsync ends, and slows fsync. */
   UNSAFE_FLUSH(
       "a Raft log entry is acknowledged before it is fsynced",
       "C1",
@@ -33,18 +32,14 @@ public enum KnownBad {
               "ratis-server-",
               "org/apache/ratis/server/raftlog/segmented/BufferedWriteChannel",
               "force",
-              KnownBad::forceLater))),
-  /**
-   * Accepts every batch as the next in sequence, even a duplicate.
-   */
+              KnownBad::delayFsync))),
+  /** Accepts every batch as the next in sequence, even a duplicate. */
   NO_DEDUPLICATION(
       "a batch that is sent twice is appended twice",
       "C2",
       List.of(
           new ClassPatch("log-core-", "dev/funes/state/ProducerState", "judge", new AlwaysNext()))),
-  /**
-   * Fsyncs a replacement file but not its directory, as unpatched Ratis does.
-   */
+  /** Fsyncs a replacement file but not its directory, as unpatched Ratis does. */
   NO_DIRECTORY_FORCE(
       "the directory of the term and vote file is not fsynced",
       "term",
@@ -53,16 +48,15 @@ public enum KnownBad {
               "ratis-common-",
               "org/apache/ratis/util/AtomicFileOutputStream",
               "forceDirectory",
-              KnownBad::forgetForce))),
+              KnownBad::skipFsync))),
   /** Large batches are in no Raft log, so without this fsync nothing makes them durable. */
   NO_DIRECT_FSYNC(
       "batches that are written directly to their segments are not fsynced",
       "C1",
       List.of(
-          new ClassPatch(
-              "log-core-", "dev/funes/log/DirectWriter", "force", KnownBad::forgetForce)));
+          new ClassPatch("log-core-", "dev/funes/log/DirectWriter", "force", KnownBad::skipFsync)));
 
-  private static final long FORCE_LATER_MILLIS = 400;
+  private static final long FSYNC_DELAY_MILLIS = 400;
 
   private final String text;
   private final String expectedRed;
@@ -76,9 +70,7 @@ public enum KnownBad {
     this.patches = patches;
   }
 
-  /**
-   * Describes the defect.
-   */
+  /** Describes the defect. */
   public String text() {
     return text;
   }
@@ -88,15 +80,14 @@ public enum KnownBad {
     return expectedRed;
   }
 
-  /**
-   * Returns the command-line name.
-   */
+  /** Returns the command-line name. */
   public String command() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /**
    * Writes the patched classes.
+   *
    * @param funes the distribution's launcher
    * @param front the output directory
    * @return the entry to prepend to the class path
@@ -119,13 +110,11 @@ public enum KnownBad {
     builder.with(element);
   }
 
-  /**
-   * Sleeps before each force(boolean) call, to widen the window for a power loss.
-   */
-  private static void forceLater(CodeBuilder builder, CodeElement element) {
+  /** Sleeps before each force(boolean) call, to widen the window for a power loss. */
+  private static void delayFsync(CodeBuilder builder, CodeElement element) {
     if (element instanceof InvokeInstruction invoke && invoke.name().equalsString("force")) {
       builder
-          .loadConstant(FORCE_LATER_MILLIS)
+          .loadConstant(FSYNC_DELAY_MILLIS)
           .invokestatic(
               ClassDesc.of("java.lang.Thread"),
               "sleep",
@@ -135,7 +124,7 @@ public enum KnownBad {
   }
 
   /** Every call of force(boolean) is left out. */
-  private static void forgetForce(CodeBuilder builder, CodeElement element) {
+  private static void skipFsync(CodeBuilder builder, CodeElement element) {
     if (element instanceof InvokeInstruction invoke && invoke.name().equalsString("force")) {
       builder.pop2();
       return;

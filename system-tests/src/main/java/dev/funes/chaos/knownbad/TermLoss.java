@@ -6,13 +6,12 @@ import java.util.List;
 
 /**
  * The terms that survive a power loss with the build under test and with a known-bad build.
+ *
  * @param written the last term reported as written
  */
 public record TermLoss(int written, int good, int bad) {
 
-  /**
-   * Simulates a power loss with each build.
-   */
+  /** Simulates a power loss with each build. */
   public static TermLoss compare(Path funes, KnownBad build, Path directory) throws IOException {
     Path front = build.write(funes, directory.resolve("front"));
     return new TermLoss(

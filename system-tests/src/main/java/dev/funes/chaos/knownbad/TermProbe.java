@@ -12,9 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Tests whether a term that was reported as written survives a power loss.
- */
+/** Tests whether a term that was reported as written survives a power loss. */
 final class TermProbe {
   private static final int DISK_MIB = 16;
   private static final int START_MILLIS_MAX = 60_000;
@@ -23,6 +21,7 @@ final class TermProbe {
 
   /**
    * Writes terms and simulates a power loss.
+   *
    * @param front entries prepended to the distribution's class path; may be empty
    * @return the term left on disk
    */
@@ -35,11 +34,11 @@ final class TermProbe {
               directory.resolve("disk.img"), directory.resolve("disk"), DISK_MIB, leftovers);
       disk.open();
       Path meta = disk.mount().resolve("raft-meta");
-      Path said = directory.resolve("writer.log");
-      Process writer = start(funes, front, meta, said);
+      Path outputFile = directory.resolve("writer.log");
+      Process writer = start(funes, front, meta, outputFile);
       leftovers.process(writer.pid());
       try {
-        awaitWritten(writer, said);
+        awaitWritten(writer, outputFile);
         disk.powerOff();
       } finally {
         writer.destroyForcibly().onExit().join();
@@ -51,7 +50,7 @@ final class TermProbe {
     }
   }
 
-  private static Process start(Path funes, List<Path> front, Path meta, Path said)
+  private static Process start(Path funes, List<Path> front, Path meta, Path outputFile)
       throws IOException {
     List<Path> path = new ArrayList<>(front);
     path.add(ownClasses());
@@ -65,18 +64,18 @@ final class TermProbe {
             TermWriter.class.getName(),
             meta.toString())
         .redirectErrorStream(true)
-        .redirectOutput(said.toFile())
+        .redirectOutput(outputFile.toFile())
         .start();
   }
 
-  private static void awaitWritten(Process writer, Path said) throws IOException {
+  private static void awaitWritten(Process writer, Path outputFile) throws IOException {
     for (int millis = 0; millis < START_MILLIS_MAX && writer.isAlive(); millis += 5) {
-      if (Files.readString(said).endsWith(TermWriter.TERMS + "\n")) {
+      if (Files.readString(outputFile).endsWith(TermWriter.TERMS + "\n")) {
         return;
       }
       Shell.pause(5);
     }
-    throw new IOException("the terms were not written: " + Files.readString(said));
+    throw new IOException("the terms were not written: " + Files.readString(outputFile));
   }
 
   private static Path ownClasses() throws IOException {

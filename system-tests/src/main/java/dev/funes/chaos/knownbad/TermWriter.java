@@ -6,7 +6,8 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Writes successive terms with the class that Ratis uses for {@code raft-meta}, prints each, and waits to be killed. Runs with a node's class path.
+ * Writes successive terms with the class that Ratis uses for {@code raft-meta}, prints each, and
+ * waits to be killed. Runs with a node's class path.
  */
 final class TermWriter {
   static final int TERMS = 20;

@@ -79,7 +79,7 @@ final class CallRelay implements ProxyBehavior.Wire {
   @Override
   public void toNodeApart(Message request) {
     StreamObserver<ProduceRequest> apart =
-        LogServiceGrpc.newStub(route.channel()).produce(new Unheard());
+        LogServiceGrpc.newStub(route.channel()).produce(new DiscardingObserver());
     apart.onNext((ProduceRequest) request);
     apart.onCompleted();
   }
@@ -176,10 +176,8 @@ final class CallRelay implements ProxyBehavior.Wire {
     }
   }
 
-  /**
-   * Discards responses.
-   */
-  private static final class Unheard implements StreamObserver<ProduceResponse> {
+  /** Discards responses. */
+  private static final class DiscardingObserver implements StreamObserver<ProduceResponse> {
     @Override
     public void onNext(ProduceResponse response) {}
 

@@ -20,15 +20,11 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Protocol violations that the checks must detect. Most affect a random percentage of messages.
- */
+/** Protocol violations that the checks must detect. Most affect a random percentage of messages. */
 public final class KnownLies {
   private KnownLies() {}
 
-  /**
-   * A violation that is injected at random.
-   */
+  /** A violation that is injected at random. */
   private abstract static class Sometimes extends ProxyBehavior {
     private final SplittableRandom random;
     private final int percent;
@@ -56,9 +52,7 @@ public final class KnownLies {
     }
   }
 
-  /**
-   * Acknowledges records without forwarding them.
-   */
+  /** Acknowledges records without forwarding them. */
   public static ProxyBehavior acknowledgesWithoutForwarding(long seed, int percent) {
     return new Sometimes(seed, percent) {
       private final Map<String, Long> ends = new ConcurrentHashMap<>();
@@ -82,9 +76,7 @@ public final class KnownLies {
     };
   }
 
-  /**
-   * Strips producer ids and sequences, and forwards some batches twice.
-   */
+  /** Strips producer ids and sequences, and forwards some batches twice. */
   public static ProxyBehavior doublesWithoutDeduplication(long seed, int percent) {
     return new Sometimes(seed, percent) {
       @Override
@@ -102,9 +94,7 @@ public final class KnownLies {
     };
   }
 
-  /**
-   * Responds with stale end offsets.
-   */
+  /** Responds with stale end offsets. */
   public static ProxyBehavior repeatsOldEnds(long seed, int percent) {
     return new Sometimes(seed, percent) {
       private final Map<Message, Message> old = new ConcurrentHashMap<>();
@@ -133,9 +123,7 @@ public final class KnownLies {
     };
   }
 
-  /**
-   * Reports end offsets that are one too high.
-   */
+  /** Reports end offsets that are one too high. */
   public static ProxyBehavior endsTooFar(long seed, int percent) {
     return new Sometimes(seed, percent) {
       @Override
@@ -154,9 +142,7 @@ public final class KnownLies {
     };
   }
 
-  /**
-   * Drops the first batch of a fetch response.
-   */
+  /** Drops the first batch of a fetch response. */
   public static ProxyBehavior cutsFetches(long seed, int percent) {
     return new Sometimes(seed, percent) {
       @Override
@@ -177,9 +163,7 @@ public final class KnownLies {
     };
   }
 
-  /**
-   * Flips a bit in a fetch response.
-   */
+  /** Flips a bit in a fetch response. */
   public static ProxyBehavior changesBits(long seed, int percent) {
     return new Sometimes(seed, percent) {
       @Override
@@ -196,7 +180,8 @@ public final class KnownLies {
   }
 
   /**
-   * Acknowledges commits without forwarding them. It drops all after the first {@code honest}, because a later forwarded commit would hide the loss.
+   * Acknowledges commits without forwarding them. It drops all after the first {@code honest},
+   * because a later forwarded commit would hide the loss.
    */
   public static ProxyBehavior losesCommitsAfter(int honest) {
     return new ProxyBehavior() {

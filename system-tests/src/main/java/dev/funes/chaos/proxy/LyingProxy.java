@@ -27,7 +27,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A loopback proxy in front of each node. It forwards API calls through a {@link ProxyBehavior}, and replaces node addresses in responses with those of their proxies. Thread-safe.
+ * A loopback proxy in front of each node. It forwards API calls through a {@link ProxyBehavior},
+ * and replaces node addresses in responses with those of their proxies. Thread-safe.
  */
 public final class LyingProxy implements AutoCloseable {
   private static final int MESSAGE_BYTES_MAX = 72 << 20;
@@ -116,9 +117,7 @@ public final class LyingProxy implements AutoCloseable {
     return List.copyOf(addresses);
   }
 
-  /**
-   * Cancels all calls in flight.
-   */
+  /** Cancels all calls in flight. */
   @Override
   public void close() {
     servers.forEach(Server::shutdownNow);

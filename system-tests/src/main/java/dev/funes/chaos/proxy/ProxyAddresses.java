@@ -12,13 +12,9 @@ import io.grpc.protobuf.StatusProto;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Replaces node addresses with proxy addresses, so that clients cannot bypass the proxies.
- */
+/** Replaces node addresses with proxy addresses, so that clients cannot bypass the proxies. */
 final class ProxyAddresses {
-  /**
-   * Maps each node's address to its proxy's.
-   */
+  /** Maps each node's address to its proxy's. */
   private final Map<NodeAddress, NodeAddress> proxies;
 
   ProxyAddresses(Map<NodeAddress, NodeAddress> proxies) {

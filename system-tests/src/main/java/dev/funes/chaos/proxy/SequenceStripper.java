@@ -7,9 +7,7 @@ import dev.funes.proto.v1.RecordList;
 import dev.funes.record.LogRecord;
 import dev.funes.record.RecordBatch;
 
-/**
- * Removes a batch's producer id and sequence, which disables deduplication.
- */
+/** Removes a batch's producer id and sequence, which disables deduplication. */
 final class SequenceStripper {
   private SequenceStripper() {}
 

@@ -7,9 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A handler registry that is filled once the ports of all proxies are known.
- */
+/** A handler registry that is filled once the ports of all proxies are known. */
 final class SwitchableRegistry extends HandlerRegistry {
   private final Map<String, ServerMethodDefinition<?, ?>> methods = new ConcurrentHashMap<>();
 

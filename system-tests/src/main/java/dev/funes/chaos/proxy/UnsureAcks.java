@@ -7,7 +7,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Simulates an unreliable network for producers. It drops acknowledgements, duplicates requests and delays both, some by more than a minute. Each record must still be stored exactly once.
+ * Simulates an unreliable network for producers. It drops acknowledgements, duplicates requests and
+ * delays both, some by more than a minute. Each record must still be stored exactly once.
  */
 public final class UnsureAcks extends ProxyBehavior {
   private static final long DELAY_MILLIS_MIN = 50;
@@ -90,9 +91,7 @@ public final class UnsureAcks extends ProxyBehavior {
     return lost.get() + doubled.get() + delayed.get();
   }
 
-  /**
-   * Summarizes the injected faults.
-   */
+  /** Summarizes the injected faults. */
   public String text() {
     return "%d acknowledgements dropped, %d requests duplicated, %d delayed, %d of them for over a minute"
         .formatted(lost.get(), doubled.get(), delayed.get(), delayedLong.get());

@@ -14,11 +14,11 @@ import picocli.CommandLine.Command;
 public final class CleanCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
-    List<String> said = RunLeftovers.cleanAll();
-    if (said.isEmpty()) {
+    List<String> results = RunLeftovers.cleanAll();
+    if (results.isEmpty()) {
       System.out.println("nothing to clean up");
     }
-    said.forEach(System.out::println);
-    return said.stream().anyMatch(line -> line.contains(": could not remove:")) ? 1 : 0;
+    results.forEach(System.out::println);
+    return results.stream().anyMatch(line -> line.contains(": could not remove:")) ? 1 : 0;
   }
 }

@@ -82,11 +82,11 @@ final class FaultCatalog {
     return Arrays.stream(OldCopy.What.values()).<Fault>map(OldCopy::new).toList();
   }
 
-  static List<Fault> rot() {
+  static List<Fault> corruptions() {
     List<Fault> all = new ArrayList<>();
     for (FileKind kind : FileKind.values()) {
-      for (FileCorruption damage : FileCorruption.values()) {
-        all.add(new CorruptionFault(kind, damage));
+      for (FileCorruption corruption : FileCorruption.values()) {
+        all.add(new CorruptionFault(kind, corruption));
       }
     }
     return all;

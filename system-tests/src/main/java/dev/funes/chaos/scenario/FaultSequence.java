@@ -22,7 +22,8 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 
 /**
- * Injects faults one at a time, each into a recovered cluster, and records violations in the history. Not thread-safe.
+ * Injects faults one at a time, each into a recovered cluster, and records violations in the
+ * history. Not thread-safe.
  */
 final class FaultSequence {
   private static final long GAP_MILLIS_MIN = 300;
@@ -34,13 +35,13 @@ final class FaultSequence {
   private final NemesisLog history;
   private final MembershipListener members;
   private final UnexpectedExits exits;
-  private final Runnable whole;
+  private final Runnable recovered;
   private final List<Fault> possible = new ArrayList<>();
   private final Set<String> skipped = new TreeSet<>();
-  private int inflicted;
+  private int injected;
 
   /**
-   * @param whole runs after the cluster has recovered from each fault
+   * @param recovered runs after the cluster has recovered from each fault
    */
   FaultSequence(
       Scenario scenario,
@@ -50,9 +51,9 @@ final class FaultSequence {
       NemesisLog history,
       MembershipListener members,
       UnexpectedExits exits,
-      Runnable whole) {
+      Runnable recovered) {
     this.exits = exits;
-    this.whole = whole;
+    this.recovered = recovered;
     this.scenario = scenario;
     this.seed = seed;
     this.cluster = cluster;
@@ -60,17 +61,17 @@ final class FaultSequence {
     this.history = history;
     this.members = members;
     for (Fault fault : scenario.faults()) {
-      Optional<String> whyNot = fault.whyNot(cluster);
-      if (whyNot.isEmpty()) {
+      Optional<String> unsupportedReason = fault.unsupportedReason(cluster);
+      if (unsupportedReason.isEmpty()) {
         possible.add(fault);
       } else if (skipped.add(fault.name())) {
-        journal.say("SKIPPED " + fault.name() + ": " + whyNot.get());
+        journal.say("SKIPPED " + fault.name() + ": " + unsupportedReason.get());
       }
     }
   }
 
-  int inflicted() {
-    return inflicted;
+  int injected() {
+    return injected;
   }
 
   /** Faults that this machine does not allow. */
@@ -80,6 +81,7 @@ final class FaultSequence {
 
   /**
    * Injects faults until the count or the duration is reached.
+   *
    * @throws IOException if the cluster does not recover in time
    */
   void run(int faults, Duration duration) throws IOException {
@@ -94,15 +96,13 @@ final class FaultSequence {
       SplittableRandom random = new SplittableRandom(mix(seed, i));
       Fault fault = choose(i);
       Shell.pause(GAP_MILLIS_MIN + random.nextLong(scenario.gapMillisMax() + 1));
-      exits.look();
-      inflict(i, fault, random);
+      exits.check();
+      inject(i, fault, random);
     }
-    exits.look();
+    exits.check();
   }
 
-  /**
-   * Picks the next fault. Random scenarios shuffle each round, so all are equally frequent.
-   */
+  /** Picks the next fault. Random scenarios shuffle each round, so all are equally frequent. */
   private Fault choose(int number) {
     if (scenario.inOrder()) {
       return possible.get(number);
@@ -112,38 +112,37 @@ final class FaultSequence {
     return round.get(number % possible.size());
   }
 
-  /**
-   * Scrambles the seed, because nearby seeds would give similar sequences.
-   */
+  /** Scrambles the seed, because nearby seeds would give similar sequences. */
   private static long mix(long seed, int number) {
     long mixed = (seed + 1) * 0x9E3779B97F4A7C15L + number * 0xBF58476D1CE4E5B9L;
     return (mixed ^ (mixed >>> 29)) * 0x94D049BB133111EBL;
   }
 
-  private void inflict(int number, Fault fault, SplittableRandom random) throws IOException {
-    FaultContext stage =
+  private void inject(int number, Fault fault, SplittableRandom random) throws IOException {
+    FaultContext context =
         new FaultContext(cluster, random, journal, history, members, scenario.holdMillisMax());
-    stage.expectEnds(fault.endsProcesses());
+    context.expectExits(fault.endsProcesses());
     journal.say("fault " + (number + 1) + " is " + fault.name());
     try {
-      FaultEvidence evidence = fault.inflict(stage);
-      stage.end(evidence.text());
+      FaultEvidence evidence = fault.inject(context);
+      context.end(evidence.text());
       journal.say("  evidence: " + evidence.text());
-      inflicted++;
+      injected++;
     } catch (StuckReplicaException e) {
-      stage.end(String.valueOf(e.getMessage()));
+      context.end(String.valueOf(e.getMessage()));
       throw e;
     } catch (IOException e) {
-      stage.end("");
+      context.end("");
       red(fault.name() + ": " + e.getMessage());
     }
-    Duration whole = cluster.awaitWhole();
+    Duration recovered = cluster.awaitRecovered();
     journal.say(
-        "  cluster recovered %.1f s after the fault was healed".formatted(whole.toMillis() / 1e3));
-    exits.look();
-    cluster.nodes().forEach(ChaosNode::leaveAlone);
-    cluster.deleteSetAside();
-    this.whole.run();
+        "  cluster recovered %.1f s after the fault was healed"
+            .formatted(recovered.toMillis() / 1e3));
+    exits.check();
+    cluster.nodes().forEach(ChaosNode::expectNoExit);
+    cluster.deleteQuarantined();
+    this.recovered.run();
   }
 
   private void red(String what) {

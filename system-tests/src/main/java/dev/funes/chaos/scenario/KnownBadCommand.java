@@ -86,9 +86,7 @@ public final class KnownBadCommand implements Callable<Integer> {
     return loss.caught();
   }
 
-  /**
-   * Makes several attempts, because a fault exposes the bug only by chance.
-   */
+  /** Makes several attempts, because a fault exposes the bug only by chance. */
   private boolean runGoesRed(KnownBad bad) throws IOException {
     for (int i = 0; i < TRIES_MAX; i++) {
       Path directory = places.directory(bad.command(), seed).resolve("try-" + (i + 1));

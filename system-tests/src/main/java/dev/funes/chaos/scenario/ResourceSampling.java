@@ -9,16 +9,12 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Samples each node's resource usage every ten seconds, and on demand between faults.
- */
+/** Samples each node's resource usage every ten seconds, and on demand between faults. */
 final class ResourceSampling implements AutoCloseable {
   private static final long EVERY_MILLIS = 10_000;
   private static final long AT_REST_NANOS_MIN = TimeUnit.SECONDS.toNanos(60);
 
-  /**
-   * The attach signal can terminate a JVM that has just started.
-   */
+  /** The attach signal can terminate a JVM that has just started. */
   private static final long YOUNG_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   private static final int STEADY_SAMPLES = 7;
@@ -54,9 +50,7 @@ final class ResourceSampling implements AutoCloseable {
     }
   }
 
-  /**
-   * Samples a recovered cluster, at most once a minute because it triggers a full GC.
-   */
+  /** Samples a recovered cluster, at most once a minute because it triggers a full GC. */
   void atRest() {
     long now = System.nanoTime();
     if (atRestNanos == 0 || now - atRestNanos >= AT_REST_NANOS_MIN) {
@@ -64,9 +58,7 @@ final class ResourceSampling implements AutoCloseable {
     }
   }
 
-  /**
-   * Like {@link #atRest}, without the rate limit.
-   */
+  /** Like {@link #atRest}, without the rate limit. */
   void atRestNow() {
     sample(true);
     atRestNanos = System.nanoTime() | 1;

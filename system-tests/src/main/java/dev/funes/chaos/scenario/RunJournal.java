@@ -8,9 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/**
- * Logs a run's progress with the elapsed time, to standard output and a file.
- */
+/** Logs a run's progress with the elapsed time, to standard output and a file. */
 final class RunJournal implements ClusterJournal, AutoCloseable {
   private final long beginNanos = System.nanoTime();
   private final PrintWriter file;

@@ -8,6 +8,7 @@ import java.util.Set;
 
 /**
  * The parameters of a run.
+ *
  * @param extras the workloads that run beside the scenario's
  * @param faults the fault count; {@link Integer#MAX_VALUE} for as many as the time allows
  * @param duration how long faults are injected

@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * A set of related faults, with a workload and a cluster configuration.
+ *
  * @param text the description
  * @param faults the candidates; one that is listed twice is chosen twice as often
  * @param inOrder true for list order, false for random order

@@ -41,9 +41,7 @@ final class ScenarioRun {
   private static final long LAST_LOAD_MILLIS = 2_000;
   private static final Duration READ_MAX = Duration.ofMinutes(10);
 
-  /**
-   * Shorter because the run has already failed; the reads only help to classify the failure.
-   */
+  /** Shorter because the run has already failed; the reads only help to classify the failure. */
   private static final Duration READ_MAX_WHEN_STUCK = Duration.ofMinutes(1);
 
   private final RunPlan plan;
@@ -68,7 +66,7 @@ final class ScenarioRun {
     try (RunJournal journal = new RunJournal(plan.directory().resolve("run.log"))) {
       ScenarioRun run = new ScenarioRun(plan, journal, runId);
       run.observe();
-      return run.judge();
+      return run.evaluate();
     }
   }
 
@@ -104,13 +102,13 @@ final class ScenarioRun {
     options = extras.configure(options, work);
     try (NemesisLog nemesis = NemesisLog.open(history, clock);
         ChaosCluster cluster = ChaosCluster.open(work, runId, options, machine, journal)) {
-      inflict(cluster, info, nemesis);
+      inject(cluster, info, nemesis);
     } finally {
       extras.close();
     }
   }
 
-  private void inflict(ChaosCluster cluster, RunInfo info, NemesisLog nemesis) throws IOException {
+  private void inject(ChaosCluster cluster, RunInfo info, NemesisLog nemesis) throws IOException {
     cluster.startAll();
     Duration started = cluster.awaitHealthy(FIRST_START);
     journal.say(
@@ -145,7 +143,7 @@ final class ScenarioRun {
               sampling::atRest);
       try {
         faults.run(plan.faults(), plan.duration());
-        nemesis.mark("healed", faults.inflicted() + " faults");
+        nemesis.mark("healed", faults.injected() + " faults");
         if (plan.scenario().faults().stream().anyMatch(ScaleOut.class::isInstance)) {
           journal.say("sampling the remaining nodes under steady load");
           sampling.steadyPhase();
@@ -159,8 +157,8 @@ final class ScenarioRun {
       nemesis.mark("unload", "");
       extras.forEach(ExtraWorkload::stopWriting);
       load.stop();
-      exits.look();
-      journal.say(load.acknowledged() + " records acknowledged, " + faults.inflicted() + " faults");
+      exits.check();
+      journal.say(load.acknowledged() + " records acknowledged, " + faults.injected() + " faults");
     }
     if (!plan.extras().isEmpty()) {
       journal.say("waiting for the extra workloads to finish");
@@ -214,19 +212,19 @@ final class ScenarioRun {
   }
 
   /**
-   * @param patience for each replica
+   * @param timeout for each replica
    */
   private void readBack(
       ChaosCluster cluster,
       ClientAccess access,
-      Duration patience,
+      Duration timeout,
       RunInfo info,
       UnexpectedExits exits)
       throws IOException {
     journal.say("reading everything from every node");
-    FinalReads.fromNodes(addresses(cluster), access, patience, info, history, clock);
-    extras.forEach(workload -> workload.readAll(patience));
-    exits.look();
+    FinalReads.fromNodes(addresses(cluster), access, timeout, info, history, clock);
+    extras.forEach(workload -> workload.readAll(timeout));
+    exits.check();
     Map<Integer, Path> data = new TreeMap<>();
     for (ChaosNode node : cluster.nodes()) {
       node.stopAndHold();
@@ -259,7 +257,7 @@ final class ScenarioRun {
     }
   }
 
-  private CheckReport judge() throws IOException {
+  private CheckReport evaluate() throws IOException {
     History loaded = History.load(history);
     CheckReport report = Checks.all().run(loaded);
     report.write(plan.directory().resolve("report.json"));
@@ -278,9 +276,7 @@ final class ScenarioRun {
     return report;
   }
 
-  /**
-   * Deletes the data of a run that passed.
-   */
+  /** Deletes the data of a run that passed. */
   private void removeDisks() throws IOException {
     for (String name : List.of("cluster/objects", "cluster/restored")) {
       Shell.run("rm", "-rf", "--one-file-system", plan.directory().resolve(name).toString());

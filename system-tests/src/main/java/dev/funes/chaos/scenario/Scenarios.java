@@ -46,9 +46,7 @@ import java.util.function.UnaryOperator;
 final class Scenarios {
   private static final CheckLimits LIMITS = CheckLimits.DEFAULTS;
 
-  /**
-   * For two cores shared with a build: checks that writes resume, not how quickly.
-   */
+  /** For two cores shared with a build: checks that writes resume, not how quickly. */
   private static final CheckLimits SLOW_MACHINE = new CheckLimits(20_000, 30_000, 60_000, 50, 180);
 
   private static final Map<String, Scenario> ALL_SCENARIOS = make();
@@ -90,7 +88,7 @@ final class Scenarios {
                 15_000,
                 6_000,
                 join(CUTS, LINKS),
-                Scenarios::withRoomAndShortRaftLogs)
+                Scenarios::withLargeDisksAndShortRaftLogs)
             .withLoad(ScenarioLoads.WITH_KAFKA));
     add(
         all,
@@ -110,7 +108,7 @@ final class Scenarios {
             20_000,
             6_000,
             List.of(PAUSE, PAUSE, PAUSE, SLOW_NODE, LONG_PAUSE),
-            Scenarios::withRoomAndShortRaftLogs));
+            Scenarios::withLargeDisksAndShortRaftLogs));
     add(
         all,
         scenario(
@@ -133,7 +131,7 @@ final class Scenarios {
             8_000,
             4_000,
             List.of(CLOCK),
-            options -> withRoom(options).withEnvironment(ClockJump.environment())));
+            options -> withLargeDisks(options).withEnvironment(ClockJump.environment())));
     add(
         all,
         scenario(
@@ -153,7 +151,7 @@ final class Scenarios {
             4_000,
             6_000,
             join(List.of(READ_ONLY), CALLS),
-            options -> withRoom(options).withEnvironment(FailingCalls.environment())));
+            options -> withLargeDisks(options).withEnvironment(FailingCalls.environment())));
     add(
         all,
         scenario(
@@ -172,8 +170,8 @@ final class Scenarios {
                 15,
                 0,
                 6_000,
-                FaultCatalog.rot(),
-                Scenarios::withRoomAndShortRaftLogs)
+                FaultCatalog.corruptions(),
+                Scenarios::withLargeDisksAndShortRaftLogs)
             .withLoad(ScenarioLoads.BOUNDED_REPLICAS));
     add(
         all,
@@ -234,7 +232,7 @@ final class Scenarios {
                     List.of(LOW_ONE, FULL_ONE, READ_ONLY, ROLLING),
                     CUTS,
                     LINKS),
-                Scenarios::keepingLittle)
+                Scenarios::forLongRuns)
             .withLoad(ScenarioLoads.SHORT_RETENTION));
     add(
         all,
@@ -269,7 +267,7 @@ final class Scenarios {
         500,
         SLOW_MACHINE,
         ScenarioLoads.SMALL,
-        Scenarios::withRoomAndShortRaftLogs);
+        Scenarios::withLargeDisksAndShortRaftLogs);
   }
 
   /** The faults that a known-bad build does not survive. */
@@ -306,18 +304,17 @@ final class Scenarios {
         .withSetting("direct-append-bytes", Integer.toString(BulkLoad.BATCH_BYTES_MIN));
   }
 
-  /**
-   * Sizes the disks for dozens of faults. The load retains about a megabyte a second.
-   */
-  private static ClusterOptions withRoom(ClusterOptions options) {
+  /** Sizes the disks for dozens of faults. The load retains about a megabyte a second. */
+  private static ClusterOptions withLargeDisks(ClusterOptions options) {
     return options.withDiskMib(4_096);
   }
 
   /**
-   * For processes that live through a run. The retained Raft entries use memory, and this makes them reach their limit in two minutes, before C13's first window.
+   * For processes that live through a run. The retained Raft entries use memory, and this makes
+   * them reach their limit in two minutes, before C13's first window.
    */
-  private static ClusterOptions withRoomAndShortRaftLogs(ClusterOptions options) {
-    return withShortRaftLogs(withRoom(options));
+  private static ClusterOptions withLargeDisksAndShortRaftLogs(ClusterOptions options) {
+    return withShortRaftLogs(withLargeDisks(options));
   }
 
   private static ClusterOptions withShortRaftLogs(ClusterOptions options) {
@@ -331,10 +328,8 @@ final class Scenarios {
         .withSetting("checkpoint-millis", "1000");
   }
 
-  /**
-   * For runs of an hour or more, in which disk usage must level off early.
-   */
-  private static ClusterOptions keepingLittle(ClusterOptions options) {
+  /** For runs of an hour or more, in which disk usage must level off early. */
+  private static ClusterOptions forLongRuns(ClusterOptions options) {
     return withShortRaftLogs(options).withEnvironment(ClockJump.environment());
   }
 
@@ -346,7 +341,7 @@ final class Scenarios {
       long gapMillisMax,
       List<Fault> faults) {
     return scenario(
-        name, text, faultCount, holdMillisMax, gapMillisMax, faults, Scenarios::withRoom);
+        name, text, faultCount, holdMillisMax, gapMillisMax, faults, Scenarios::withLargeDisks);
   }
 
   private static Scenario scenario(
@@ -376,10 +371,10 @@ final class Scenarios {
 
   @SafeVarargs
   private static List<Fault> join(List<Fault>... parts) {
-    List<Fault> whole = new ArrayList<>();
+    List<Fault> joined = new ArrayList<>();
     for (List<Fault> part : parts) {
-      whole.addAll(part);
+      joined.addAll(part);
     }
-    return whole;
+    return joined;
   }
 }

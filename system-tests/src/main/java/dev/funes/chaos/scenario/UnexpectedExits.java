@@ -7,9 +7,7 @@ import dev.funes.chaos.history.NemesisLog;
 import java.util.HashSet;
 import java.util.Set;
 
-/**
- * Records a violation for each node exit that the harness did not cause. Not thread-safe.
- */
+/** Records a violation for each node exit that the harness did not cause. Not thread-safe. */
 final class UnexpectedExits {
   private final ChaosCluster cluster;
   private final ClusterJournal journal;
@@ -22,10 +20,8 @@ final class UnexpectedExits {
     this.history = history;
   }
 
-  /**
-   * Records the unexpected exits since the last call.
-   */
-  void look() {
+  /** Records the unexpected exits since the last call. */
+  void check() {
     for (NodeExit exit : cluster.exits()) {
       if (seen.add(exit) && !exit.expected()) {
         String what =

@@ -3,9 +3,7 @@ package dev.funes.chaos.timeline;
 import dev.funes.chaos.history.Op;
 import java.util.Locale;
 
-/**
- * Builds the timeline's SVG. Not thread-safe.
- */
+/** Builds the timeline's SVG. Not thread-safe. */
 final class SvgBuilder {
   private static final int WIDTH = 1200;
   private static final int LEFT = 70;

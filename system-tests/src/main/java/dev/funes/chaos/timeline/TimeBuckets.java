@@ -6,9 +6,7 @@ import dev.funes.chaos.history.OpOutcome;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A run's throughput and latency in equal time slices.
- */
+/** A run's throughput and latency in equal time slices. */
 final class TimeBuckets {
   private static final int COUNT_MAX = 600;
   private static final long NANOS_MIN = 200_000_000;

@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/**
- * Charts a run's throughput, latency, faults and violations.
- */
+/** Charts a run's throughput, latency, faults and violations. */
 public final class Timeline {
   private static final String STYLE =
       """
@@ -29,9 +27,7 @@ public final class Timeline {
 
   private Timeline() {}
 
-  /**
-   * Writes a self-contained HTML file.
-   */
+  /** Writes a self-contained HTML file. */
   public static void write(History history, CheckReport report, Path file) {
     try {
       Files.writeString(file, html(history, report));

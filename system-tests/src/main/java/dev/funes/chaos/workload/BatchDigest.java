@@ -8,9 +8,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/**
- * Computes the SHA-256 of stored batches, including their offsets, in total and per chunk.
- */
+/** Computes the SHA-256 of stored batches, including their offsets, in total and per chunk. */
 final class BatchDigest {
   private final MessageDigest whole = sha256();
   private final MessageDigest piece = sha256();
@@ -44,9 +42,7 @@ final class BatchDigest {
     pieceFirst = -1;
   }
 
-  /**
-   * Returns the digest of a replica that was read to its end.
-   */
+  /** Returns the digest of a replica that was read to its end. */
   Op.Replica fetched(int node, int part, long startOffset, long endOffset) {
     if (pieceFirst >= 0) {
       endPiece();

@@ -6,14 +6,13 @@ import dev.funes.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
-/**
- * Decodes stored batches for the history.
- */
+/** Decodes stored batches for the history. */
 final class BatchReading {
   private BatchReading() {}
 
   /**
    * Adds the batches' records from the note's position onwards.
+   *
    * @param each receives every complete batch
    */
   static void note(ByteBuffer batches, ReadNote note, Consumer<RecordBatch> each) {
@@ -23,7 +22,7 @@ final class BatchReading {
       try {
         batch = RecordBatch.at(batches, position);
       } catch (InvalidBatchException e) {
-        note.damaged(note.nextOffset(), "is in a truncated batch: " + e.getMessage());
+        note.corrupt(note.nextOffset(), "is in a truncated batch: " + e.getMessage());
         return;
       }
       position += batch.sizeBytes();
@@ -35,7 +34,7 @@ final class BatchReading {
           }
         }
       } catch (InvalidBatchException e) {
-        note.damaged(note.nextOffset(), "is in a corrupt batch: " + e.getMessage());
+        note.corrupt(note.nextOffset(), "is in a corrupt batch: " + e.getMessage());
         note.skipTo(batch.nextOffset());
       }
     }

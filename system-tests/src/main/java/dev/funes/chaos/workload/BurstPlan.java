@@ -5,7 +5,8 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
 /**
- * Determines what an idempotent producer sends, and how fast. A burst is a run of records for one partition. Not thread-safe.
+ * Determines what an idempotent producer sends, and how fast. A burst is a run of records for one
+ * partition. Not thread-safe.
  */
 interface BurstPlan {
 

@@ -11,12 +11,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Polls one node for end offsets.
- */
+/** Polls one node for end offsets. */
 final class EndWatcher extends WorkloadClient {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-  private static final int ANSWER_SECONDS_MAX = 5;
+  private static final int RESPONSE_SECONDS_MAX = 5;
   private static final int PARTITIONS_MAX = 6; // per request
 
   private final WorkloadContext shared;
@@ -33,12 +31,12 @@ final class EndWatcher extends WorkloadClient {
   @Override
   void run() {
     while (!isStopped()) {
-      ask();
+      poll();
       LockSupport.parkNanos(PAUSE_NANOS);
     }
   }
 
-  private void ask() {
+  private void poll() {
     ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder();
     int count = Math.min(PARTITIONS_MAX, shared.partitions.size());
     int first = random.nextInt(shared.partitions.size());
@@ -52,10 +50,10 @@ final class EndWatcher extends WorkloadClient {
     }
     long invoked = log.now();
     try {
-      shared.channels.hurry(node);
+      shared.channels.resetBackoff(node);
       ListOffsetsResponse response =
           LogServiceGrpc.newBlockingStub(shared.channels.to(node))
-              .withDeadlineAfter(ANSWER_SECONDS_MAX, TimeUnit.SECONDS)
+              .withDeadlineAfter(RESPONSE_SECONDS_MAX, TimeUnit.SECONDS)
               .listOffsets(request.build());
       response
           .getOffsetsList()

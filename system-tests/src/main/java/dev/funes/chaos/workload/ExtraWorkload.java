@@ -19,7 +19,7 @@ public interface ExtraWorkload extends AutoCloseable {
   void settle();
 
   /** Makes its final reads, once all replicas have applied the same entries. */
-  default void readAll(Duration patience) {}
+  default void readAll(Duration timeout) {}
 
   /** Takes what {@code funes verify} found in a partition that is not the scenario's. */
   default void verified(int node, TopicPartition partition, long endOffset, String sha256) {}

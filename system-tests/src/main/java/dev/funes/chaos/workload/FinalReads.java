@@ -22,9 +22,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Performs the final reads of a run: every replica in full, and the files of the stopped nodes.
- */
+/** Performs the final reads of a run: every replica in full, and the files of the stopped nodes. */
 public final class FinalReads {
   private static final int TRIES_MAX = 30;
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -33,7 +31,7 @@ public final class FinalReads {
   private final RunInfo info;
   private final WorkLog log;
   private final RawChannels channels;
-  private final Duration patience;
+  private final Duration timeout;
 
   /** Receives what {@code funes verify} found in one replica. */
   @FunctionalInterface
@@ -41,21 +39,23 @@ public final class FinalReads {
     void accept(int node, TopicPartition partition, long endOffset, String sha256);
   }
 
-  private FinalReads(RunInfo info, WorkLog log, RawChannels channels, Duration patience) {
+  private FinalReads(RunInfo info, WorkLog log, RawChannels channels, Duration timeout) {
     this.info = info;
     this.log = log;
     this.channels = channels;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   /**
-   * Reads every replica in full from its own node, and adds its records and digests to the history. All nodes must be running and quiescent. An unreadable replica fails the run.
-   * @param patience the timeout per replica, because one that lacks entries may never respond
+   * Reads every replica in full from its own node, and adds its records and digests to the history.
+   * All nodes must be running and quiescent. An unreadable replica fails the run.
+   *
+   * @param timeout the timeout per replica, because one that lacks entries may never respond
    */
   public static void fromNodes(
       List<NodeAddress> nodes,
       ClientAccess access,
-      Duration patience,
+      Duration timeout,
       RunInfo info,
       Path dir,
       RunClock clock) {
@@ -68,7 +68,7 @@ public final class FinalReads {
     try (WorkLog log = WorkLog.open(dir, "final", clock);
         RawChannels channels = new RawChannels(access.nodeChannel());
         Admin admin = Admin.open(config)) {
-      FinalReads reads = new FinalReads(info, log, channels, patience);
+      FinalReads reads = new FinalReads(info, log, channels, timeout);
       Map<TopicPartition, Integer> numbers = info.numbers();
       for (RunInfo.TopicPlan topic : info.topics()) {
         for (PartitionDescription partition : admin.describeTopic(topic.name()).partitions()) {
@@ -83,7 +83,9 @@ public final class FinalReads {
   }
 
   /**
-   * Runs {@code funes verify} on the stopped nodes' data, and records the results and replica digests.
+   * Runs {@code funes verify} on the stopped nodes' data, and records the results and replica
+   * digests.
+   *
    * @param funes the launcher
    * @param data the data directories by node id
    * @param others gets the partitions that are not in {@code info}
@@ -104,7 +106,7 @@ public final class FinalReads {
 
   private void replica(NodeAddress node, TopicPartition partition, int part) {
     String problem = "";
-    long until = System.nanoTime() + patience.toNanos();
+    long until = System.nanoTime() + timeout.toNanos();
     for (int i = 0; i < TRIES_MAX && System.nanoTime() < until; i++) {
       problem = read(node, partition, part, 0, until);
       if (problem.isEmpty()) {
@@ -134,7 +136,7 @@ public final class FinalReads {
     long next = fromOffset;
     long begun = log.now();
     try {
-      channels.hurry(node);
+      channels.resetBackoff(node);
       Iterator<FetchResponse> responses =
           LogServiceGrpc.newBlockingStub(channels.to(node))
               .withDeadlineAfter(until - System.nanoTime(), TimeUnit.NANOSECONDS)

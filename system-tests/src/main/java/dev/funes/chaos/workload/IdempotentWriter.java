@@ -13,7 +13,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 
 /**
- * An idempotent producer, whose client library retries sends until they succeed. At random intervals it is closed and reopened with the next epoch.
+ * An idempotent producer, whose client library retries sends until they succeed. At random
+ * intervals it is closed and reopened with the next epoch.
  */
 final class IdempotentWriter extends WorkloadClient {
   private static final long LIFE_MILLIS_MIN = 30_000;
@@ -103,9 +104,7 @@ final class IdempotentWriter extends WorkloadClient {
                 });
   }
 
-  /**
-   * Records a burst's results, merging adjacent records with the same outcome.
-   */
+  /** Records a burst's results, merging adjacent records with the same outcome. */
   private void note(long id, int part, long first, List<CompletableFuture<Long>> sent) {
     int from = 0;
     while (from < sent.size()) {

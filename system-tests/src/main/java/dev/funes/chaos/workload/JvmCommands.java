@@ -12,18 +12,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends diagnostic commands to another JVM. The first goes through {@code jcmd}, which starts the attach listener. Later ones use its socket directly, because starting a JVM per sample is too expensive.
+ * Sends diagnostic commands to another JVM. The first goes through {@code jcmd}, which starts the
+ * attach listener. Later ones use its socket directly, because starting a JVM per sample is too
+ * expensive.
  */
 final class JvmCommands {
   private static final int JCMD_SECONDS_MAX = 20;
-  private static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+  private static final long RESPONSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
   private JvmCommands() {}
 
-  /**
-   * Returns the output; empty if the process does not respond, for example while paused.
-   */
+  /** Returns the output; empty if the process does not respond, for example while paused. */
   static String run(long pid, String command) {
     try {
       Path socket = Path.of(System.getProperty("java.io.tmpdir"), ".java_pid" + pid);
@@ -44,12 +44,12 @@ final class JvmCommands {
       }
       channel.configureBlocking(false);
       ByteBuffer in = ByteBuffer.allocate(1 << 16);
-      long end = System.nanoTime() + ANSWER_NANOS_MAX;
+      long end = System.nanoTime() + RESPONSE_NANOS_MAX;
       int read = 0;
       while (read >= 0 && in.hasRemaining() && System.nanoTime() < end) {
         read = channel.read(in);
         if (read == 0) {
-          LockSupport.parkNanos(LOOK_NANOS);
+          LockSupport.parkNanos(POLL_NANOS);
         }
       }
       return new String(in.array(), 0, in.position(), StandardCharsets.UTF_8);

@@ -27,9 +27,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Detects when transactions, copying and compaction have finished after the writers stop.
- */
+/** Detects when transactions, copying and compaction have finished after the writers stop. */
 final class KeyedEnding implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -71,7 +69,7 @@ final class KeyedEnding implements AutoCloseable {
 
   private Stream<GroupOffset> offsets(String group) {
     NodeAddress node = run.shared.nodes.getFirst();
-    channels.hurry(node);
+    channels.resetBackoff(node);
     FetchOffsetsResponse response =
         OffsetServiceGrpc.newBlockingStub(channels.to(node))
             .withDeadlineAfter(TIMEOUT)

@@ -16,9 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * The shared state of the keyed workloads' clients. Thread-safe.
- */
+/** The shared state of the keyed workloads' clients. Thread-safe. */
 final class KeyedRun {
   /** Short, because every abandoned transaction holds readers and compaction up for this long. */
   static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(6);

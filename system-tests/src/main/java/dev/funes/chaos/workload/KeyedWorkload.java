@@ -138,11 +138,11 @@ public final class KeyedWorkload implements ExtraWorkload {
 
   /** Reads every partition from each of its replicas, and with each client. */
   @Override
-  public void readAll(Duration patience) {
+  public void readAll(Duration timeout) {
     try {
       for (int part = 0; part < run.plan.parts().size(); part++) {
         for (NodeAddress node : ending.replicas(part)) {
-          Read read = scanner.read(node, Scope.FINAL, part, 0, patience);
+          Read read = scanner.read(node, Scope.FINAL, part, 0, timeout);
           if (read != null) {
             run.log.add(read);
           }

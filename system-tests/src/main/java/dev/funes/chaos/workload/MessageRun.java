@@ -10,9 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * The shared state of the clients of one MQTT topic or SQS queue. Thread-safe.
- */
+/** The shared state of the clients of one MQTT topic or SQS queue. Thread-safe. */
 final class MessageRun {
   final WorkloadContext shared;
   final Destination destination;

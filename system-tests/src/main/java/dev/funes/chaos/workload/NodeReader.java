@@ -14,12 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Tails one node's replicas, leaders and followers alike, without a consumer group. After a disconnect it resumes at its last position.
+ * Tails one node's replicas, leaders and followers alike, without a consumer group. After a
+ * disconnect it resumes at its last position.
  */
 final class NodeReader extends WorkloadClient {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
-  private static final long TROUBLE_NANOS = TimeUnit.SECONDS.toNanos(2);
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final WorkloadContext shared;
   private final NodeAddress node;
@@ -35,20 +36,18 @@ final class NodeReader extends WorkloadClient {
   @Override
   void run() {
     while (!isStopped()) {
-      shared.replicaChannels.hurry(node);
+      shared.replicaChannels.resetBackoff(node);
       Responses responses = new Responses();
       LogServiceGrpc.newStub(shared.replicaChannels.to(node)).fetch(request(), responses);
       while (!isStopped() && !responses.isOver()) {
-        LockSupport.parkNanos(LOOK_NANOS);
+        LockSupport.parkNanos(POLL_NANOS);
       }
       responses.cancel();
       LockSupport.parkNanos(PAUSE_NANOS);
     }
   }
 
-  /**
-   * Marks the fetch as forwarded, so that the node serves it from its local replicas.
-   */
+  /** Marks the fetch as forwarded, so that the node serves it from its local replicas. */
   private FetchRequest request() {
     FetchRequest.Builder request = FetchRequest.newBuilder().setFollow(true).setForwarded(true);
     for (int part = 0; part < positions.length; part++) {
@@ -66,12 +65,10 @@ final class NodeReader extends WorkloadClient {
     return request.build();
   }
 
-  /**
-   * Handles responses on a gRPC thread.
-   */
+  /** Handles responses on a gRPC thread. */
   private final class Responses implements ClientResponseObserver<FetchRequest, FetchResponse> {
     private volatile boolean ended;
-    private volatile long troubleNanos;
+    private volatile long firstErrorNanos;
     private volatile ClientCallStreamObserver<FetchRequest> call;
     private boolean canceled;
 
@@ -79,8 +76,8 @@ final class NodeReader extends WorkloadClient {
     Responses() {}
 
     boolean isOver() {
-      long trouble = troubleNanos;
-      return ended || (trouble != 0 && System.nanoTime() - trouble > TROUBLE_NANOS);
+      long firstError = firstErrorNanos;
+      return ended || (firstError != 0 && System.nanoTime() - firstError > RETRY_NANOS);
     }
 
     void cancel() {
@@ -104,12 +101,12 @@ final class NodeReader extends WorkloadClient {
         return;
       }
       if (response.hasOutOfRange()) {
-        goOnAtStart(part, now, response);
+        skipToLogStart(part, now, response);
         return;
       }
       if (!response.hasBatches()) {
         // The node does not have this replica now. Restart the fetch after a delay.
-        troubleNanos = troubleNanos == 0 ? System.nanoTime() | 1 : troubleNanos;
+        firstErrorNanos = firstErrorNanos == 0 ? System.nanoTime() | 1 : firstErrorNanos;
         return;
       }
       synchronized (positions) {
@@ -127,10 +124,8 @@ final class NodeReader extends WorkloadClient {
       }
     }
 
-    /**
-     * Skips to the log start, and records the range that retention deleted as an empty read.
-     */
-    private void goOnAtStart(int part, long now, FetchResponse response) {
+    /** Skips to the log start, and records the range that retention deleted as an empty read. */
+    private void skipToLogStart(int part, long now, FetchResponse response) {
       synchronized (positions) {
         long start = response.getLogStartOffset();
         if (!canceled && start > positions[part]) {

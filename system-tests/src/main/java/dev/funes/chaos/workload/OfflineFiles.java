@@ -14,9 +14,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Runs {@code funes verify} on a stopped node's files.
- */
+/** Runs {@code funes verify} on a stopped node's files. */
 final class OfflineFiles {
   private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -20,12 +20,13 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A raw gRPC producer without a producer id. It sends each record once, to a random node, and never retries.
+ * A raw gRPC producer without a producer id. It sends each record once, to a random node, and never
+ * retries.
  */
 final class PlainWriter extends WorkloadClient {
   private static final int BURST_RECORDS_MAX = 4;
-  private static final int UNDER_WAY_MAX = 64;
-  private static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+  private static final int IN_FLIGHT_MAX = 64;
+  private static final long RESPONSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
   private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
   private static final int REQUESTS_PER_STREAM = 2_000; // then another node's turn
@@ -37,7 +38,7 @@ final class PlainWriter extends WorkloadClient {
   private final SplittableRandom random;
   private final ClientPace pace;
   private final long[] seqs;
-  private final Map<Long, Sent> underWay = new ConcurrentHashMap<>();
+  private final Map<Long, Sent> inFlight = new ConcurrentHashMap<>();
   private long lastCorrelationId;
 
   PlainWriter(WorkloadContext shared, int producer, double recordsPerSecond) {
@@ -55,34 +56,32 @@ final class PlainWriter extends WorkloadClient {
       stream();
       LockSupport.parkNanos(PAUSE_NANOS);
     }
-    long end = System.nanoTime() + ANSWER_NANOS_MAX;
-    while (!underWay.isEmpty() && System.nanoTime() < end) {
+    long end = System.nanoTime() + RESPONSE_NANOS_MAX;
+    while (!inFlight.isEmpty() && System.nanoTime() < end) {
       LockSupport.parkNanos(IDLE_NANOS);
     }
     giveUp("no response", Long.MAX_VALUE);
   }
 
-  /**
-   * Sends on one stream until it breaks or reaches its request limit.
-   */
+  /** Sends on one stream until it breaks or reaches its request limit. */
   private void stream() {
     NodeAddress node = shared.nodes.get(random.nextInt(shared.nodes.size()));
-    shared.channels.hurry(node);
-    Answers answers = new Answers();
+    shared.channels.resetBackoff(node);
+    Responses responses = new Responses();
     StreamObserver<ProduceRequest> requests =
-        LogServiceGrpc.newStub(shared.channels.to(node)).produce(answers);
-    for (int i = 0; i < REQUESTS_PER_STREAM && !isStopped() && answers.broken == null; i++) {
-      giveUp("no response in time", System.nanoTime() - ANSWER_NANOS_MAX);
-      if (underWay.size() >= UNDER_WAY_MAX) {
+        LogServiceGrpc.newStub(shared.channels.to(node)).produce(responses);
+    for (int i = 0; i < REQUESTS_PER_STREAM && !isStopped() && responses.broken == null; i++) {
+      giveUp("no response in time", System.nanoTime() - RESPONSE_NANOS_MAX);
+      if (inFlight.size() >= IN_FLIGHT_MAX) {
         LockSupport.parkNanos(IDLE_NANOS);
         continue;
       }
       send(requests);
     }
-    if (answers.broken == null) {
+    if (responses.broken == null) {
       requests.onCompleted(); // requests in flight still get responses
     } else {
-      giveUp(answers.broken, Long.MAX_VALUE);
+      giveUp(responses.broken, Long.MAX_VALUE);
     }
   }
 
@@ -102,7 +101,7 @@ final class PlainWriter extends WorkloadClient {
     }
     long correlationId = ++lastCorrelationId;
     long id = log.writing(part, producer, 0, first, count);
-    underWay.put(correlationId, new Sent(id, first, count, System.nanoTime()));
+    inFlight.put(correlationId, new Sent(id, first, count, System.nanoTime()));
     try {
       requests.onNext(
           ProduceRequest.newBuilder()
@@ -112,7 +111,7 @@ final class PlainWriter extends WorkloadClient {
               .setRecords(records)
               .build());
     } catch (IllegalStateException broken) {
-      Sent sent = underWay.remove(correlationId);
+      Sent sent = inFlight.remove(correlationId);
       if (sent != null) {
         end(sent, OpOutcome.UNKNOWN, "the stream was broken");
       }
@@ -120,10 +119,10 @@ final class PlainWriter extends WorkloadClient {
   }
 
   private void giveUp(String why, long sentBeforeNanos) {
-    for (Map.Entry<Long, Sent> each : List.copyOf(underWay.entrySet())) {
+    for (Map.Entry<Long, Sent> each : List.copyOf(inFlight.entrySet())) {
       boolean late =
           sentBeforeNanos == Long.MAX_VALUE || each.getValue().nanos - sentBeforeNanos < 0;
-      if (late && underWay.remove(each.getKey(), each.getValue())) {
+      if (late && inFlight.remove(each.getKey(), each.getValue())) {
         end(each.getValue(), OpOutcome.UNKNOWN, why);
       }
     }
@@ -133,15 +132,13 @@ final class PlainWriter extends WorkloadClient {
     log.notWritten(sent.id, outcome, sent.firstSeq, sent.count, error);
   }
 
-  /**
-   * Handles responses on a gRPC thread.
-   */
-  private final class Answers implements StreamObserver<ProduceResponse> {
+  /** Handles responses on a gRPC thread. */
+  private final class Responses implements StreamObserver<ProduceResponse> {
     private volatile @Nullable String broken;
 
     @Override
     public void onNext(ProduceResponse response) {
-      Sent sent = underWay.remove(response.getCorrelationId());
+      Sent sent = inFlight.remove(response.getCorrelationId());
       if (sent == null) {
         return; // already recorded as unknown
       }

@@ -13,9 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Samples a node's resource usage from outside its process. Needs Linux.
- */
+/** Samples a node's resource usage from outside its process. Needs Linux. */
 public final class ProcessSampler {
   private static final Pattern HEAP = Pattern.compile("committed (\\d+)K, used (\\d+)K");
   private static final Pattern TOPIC = Pattern.compile("/partitions/([^/]+)-\\d+\\.\\d+/");
@@ -25,9 +23,11 @@ public final class ProcessSampler {
 
   /**
    * Records a node's current resource usage.
+   *
    * @param data its data directory
    * @param extraTopics the topics whose disk use is recorded separately
-   * @param settled true between faults; a full GC then precedes the sample, to make such samples comparable
+   * @param settled true between faults; a full GC then precedes the sample, to make such samples
+   *     comparable
    */
   public static void sample(
       NemesisLog log, int node, long pid, Path data, Set<String> extraTopics, boolean settled) {
@@ -55,9 +55,7 @@ public final class ProcessSampler {
     }
   }
 
-  /**
-   * Excludes mapped files, which belong to the page cache.
-   */
+  /** Excludes mapped files, which belong to the page cache. */
   private static long nativeBytes(Path status, Heap heap) {
     if (heap.committedBytes < 0) {
       return UNKNOWN;
@@ -89,9 +87,7 @@ public final class ProcessSampler {
 
   private record Heap(long committedBytes, long usedBytes) {}
 
-  /**
-   * Reads the heap usage, optionally after a full GC so that only live objects count.
-   */
+  /** Reads the heap usage, optionally after a full GC so that only live objects count. */
   private static Heap heap(long pid, boolean collect) {
     if (collect) {
       var _ = JvmCommands.run(pid, "GC.run");

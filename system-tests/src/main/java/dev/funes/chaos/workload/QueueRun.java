@@ -13,9 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The shared state of the queue workload's clients. Thread-safe.
- */
+/** The shared state of the queue workload's clients. Thread-safe. */
 final class QueueRun {
   /** Short, because an abandoned record holds up its key for this long. */
   static final Duration LEASE = Duration.ofSeconds(5);

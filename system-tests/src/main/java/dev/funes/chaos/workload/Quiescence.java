@@ -12,16 +12,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Waits until all replicas have the same, stable applied index.
- */
+/** Waits until all replicas have the same, stable applied index. */
 public final class Quiescence {
   private static final long PAUSE_MILLIS = 2_000;
 
   private Quiescence() {}
 
   /**
-   * Waits for two polls, two seconds apart, in which every node responds, every Raft group has a leader, and its replicas have the same unchanged applied index.
+   * Waits for two polls, two seconds apart, in which every node responds, every Raft group has a
+   * leader, and its replicas have the same unchanged applied index.
+   *
    * @return empty, or the remaining problem on timeout
    */
   public static String await(List<NodeAddress> nodes, ClientAccess access, int secondsMax) {
@@ -33,7 +33,7 @@ public final class Quiescence {
       String problem = "the cluster was not polled";
       while (System.nanoTime() < end) {
         List<Long> applied = new ArrayList<>();
-        problem = look(admin, applied);
+        problem = poll(admin, applied);
         if (problem.isEmpty() && applied.equals(before)) {
           return "";
         }
@@ -47,7 +47,7 @@ public final class Quiescence {
     }
   }
 
-  private static String look(Admin admin, List<Long> applied) {
+  private static String poll(Admin admin, List<Long> applied) {
     ClusterDescription cluster;
     try {
       cluster = admin.describeCluster();

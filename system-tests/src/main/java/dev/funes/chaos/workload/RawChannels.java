@@ -8,13 +8,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Caches a channel per node for raw gRPC clients. Thread-safe.
- */
+/** Caches a channel per node for raw gRPC clients. Thread-safe. */
 final class RawChannels implements AutoCloseable {
   private static final int MESSAGE_BYTES_MAX = 72 << 20;
   private static final int KEEP_ALIVE_SECONDS = 20;
-  private static final int KEEP_ALIVE_ANSWER_SECONDS = 5;
+  private static final int KEEP_ALIVE_TIMEOUT_SECONDS = 5;
 
   private final Map<NodeAddress, ManagedChannel> open = new HashMap<>();
   private final ChannelCredentials credentials;
@@ -32,14 +30,12 @@ final class RawChannels implements AutoCloseable {
         .disableRetry()
         .maxInboundMessageSize(MESSAGE_BYTES_MAX)
         .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-        .keepAliveTimeout(KEEP_ALIVE_ANSWER_SECONDS, TimeUnit.SECONDS)
+        .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .build();
   }
 
-  /**
-   * Reconnects immediately instead of after gRPC's backoff.
-   */
-  synchronized void hurry(NodeAddress node) {
+  /** Reconnects immediately instead of after gRPC's backoff. */
+  synchronized void resetBackoff(NodeAddress node) {
     ManagedChannel channel = open.get(node);
     if (channel != null) {
       channel.resetConnectBackoff();

@@ -7,9 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Collects the records of one read of one partition. Not thread-safe.
- */
+/** Collects the records of one read of one partition. Not thread-safe. */
 final class ReadNote {
   private final int runId;
   private final int part;
@@ -34,22 +32,20 @@ final class ReadNote {
     return length == 0 && bad.isEmpty();
   }
 
-  /**
-   * Validates and adds a record.
-   */
+  /** Validates and adds a record. */
   void add(long offset, byte @Nullable [] value) {
     nextOffset = offset + 1;
     if (value == null) {
-      damaged(offset, "has no value");
+      corrupt(offset, "has no value");
       return;
     }
     switch (RecordValue.parse(value)) {
-      case RecordValue.Parsed.Bad(String problem) -> damaged(offset, problem);
+      case RecordValue.Parsed.Bad(String problem) -> corrupt(offset, problem);
       case RecordValue.Parsed.Good(RecordValue found) -> {
         if (found.runId() != runId) {
-          damaged(offset, "belongs to run %08x".formatted(found.runId()));
+          corrupt(offset, "belongs to run %08x".formatted(found.runId()));
         } else if (found.part() != part) {
-          damaged(offset, "was sent to partition number " + found.part());
+          corrupt(offset, "was sent to partition number " + found.part());
         } else {
           good(offset, found.key());
         }
@@ -73,24 +69,18 @@ final class ReadNote {
     runs[length++] = 1;
   }
 
-  /**
-   * Adds a corrupt record.
-   */
-  void damaged(long offset, String problem) {
+  /** Adds a corrupt record. */
+  void corrupt(long offset, String problem) {
     bad.add(new Op.BadRecord(offset, problem));
     nextOffset = Math.max(nextOffset, offset + 1);
   }
 
-  /**
-   * Skips an unreadable or deleted range.
-   */
+  /** Skips an unreadable or deleted range. */
   void skipTo(long offset) {
     nextOffset = Math.max(nextOffset, offset);
   }
 
-  /**
-   * Builds the history entry.
-   */
+  /** Builds the history entry. */
   Op.Read done(
       String process, long invokedNanos, Op.Reader reader, int node, String group, long endOffset) {
     return new Op.Read(

@@ -14,9 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads entire partitions from one node's local replicas. Not thread-safe.
- */
+/** Reads entire partitions from one node's local replicas. Not thread-safe. */
 public final class ReplicaReads implements AutoCloseable {
   private static final int TRIES_MAX = 60;
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -30,9 +28,7 @@ public final class ReplicaReads implements AutoCloseable {
     void record(long offset, byte @Nullable [] value);
   }
 
-  /**
-   * The progress of one read.
-   */
+  /** The progress of one read. */
   private static final class Reading {
     long next;
     String problem = "";
@@ -41,6 +37,7 @@ public final class ReplicaReads implements AutoCloseable {
 
   /**
    * Reads a partition from start to end, resuming after errors.
+   *
    * @throws IllegalStateException after a minute of retries
    */
   public void read(NodeAddress node, TopicPartition partition, Reader reader) {
@@ -68,7 +65,7 @@ public final class ReplicaReads implements AutoCloseable {
                     .setOffset(reading.next))
             .build();
     try {
-      channels.hurry(node);
+      channels.resetBackoff(node);
       Iterator<FetchResponse> responses =
           LogServiceGrpc.newBlockingStub(channels.to(node))
               .withDeadlineAfter(READ_MINUTES_MAX, TimeUnit.MINUTES)

@@ -17,9 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads committed records from specific replicas: ranges during a run, everything at its end.
- */
+/** Reads committed records from specific replicas: ranges during a run, everything at its end. */
 final class ReplicaScanner extends KeyedClient {
   static final String NAME = "keyed-scanner";
 
@@ -69,7 +67,7 @@ final class ReplicaScanner extends KeyedClient {
                     .setPartition(run.name(part).partition())
                     .setOffset(from))
             .build();
-    channels.hurry(node);
+    channels.resetBackoff(node);
     BlockingClientCall<?, FetchResponse> call =
         LogServiceGrpc.newBlockingV2Stub(channels.to(node))
             .withDeadlineAfter(timeout)

@@ -7,9 +7,7 @@ import dev.funes.client.RemoteRecords;
 import java.time.Duration;
 import java.util.SplittableRandom;
 
-/**
- * The shared state of the clients that use the object store. Thread-safe.
- */
+/** The shared state of the clients that use the object store. Thread-safe. */
 record StoreRun(WorkloadContext shared, EventLog<StoreOp> log, Admin admin) {
   /** Long enough for an uploaded segment to be on the nodes too for several seconds. */
   static final Duration LOCAL_RETENTION = Duration.ofSeconds(12);

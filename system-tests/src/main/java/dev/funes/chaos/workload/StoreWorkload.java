@@ -128,7 +128,7 @@ public final class StoreWorkload implements ExtraWorkload {
   }
 
   @Override
-  public void readAll(Duration patience) {
+  public void readAll(Duration timeout) {
     for (int i = 0; setup.tiering() && i < StoreOp.TIERED_PARTITIONS; i++) {
       try {
         reader.readAll(i, READ_TIMEOUT);

@@ -9,9 +9,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Polls the consumer groups' committed offsets.
- */
+/** Polls the consumer groups' committed offsets. */
 final class StoredWatcher extends WorkloadClient {
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long NONE = -1;
@@ -29,14 +27,14 @@ final class StoredWatcher extends WorkloadClient {
   void run() {
     try (Admin admin = Admin.open(shared.access.user().servers(shared.servers()).build())) {
       while (!isStopped()) {
-        groups.forEach(group -> look(admin, group));
+        groups.forEach(group -> poll(admin, group));
         LockSupport.parkNanos(PAUSE_NANOS);
       }
-      groups.forEach(group -> look(admin, group));
+      groups.forEach(group -> poll(admin, group));
     }
   }
 
-  private void look(Admin admin, String group) {
+  private void poll(Admin admin, String group) {
     long invoked = log.now();
     try {
       Map<TopicPartition, Long> stored = new HashMap<>();

@@ -16,7 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The clients of a run, which write, read and commit until stopped and record every operation. Not thread-safe.
+ * The clients of a run, which write, read and commit until stopped and record every operation. Not
+ * thread-safe.
  */
 public final class Workload implements AutoCloseable {
   private static final Duration CREATE_TIMEOUT = Duration.ofSeconds(60);
@@ -33,7 +34,9 @@ public final class Workload implements AutoCloseable {
   }
 
   /**
-   * Creates the topics and starts the clients. {@code run.json} must exist ({@link dev.funes.chaos.history.History#begin}) and list the topics of the settings.
+   * Creates the topics and starts the clients. {@code run.json} must exist ({@link
+   * dev.funes.chaos.history.History#begin}) and list the topics of the settings.
+   *
    * @param nodes the bootstrap nodes, whose replicas are also read
    * @param kafkaServers the current {@code bootstrap.servers}; used only with a Kafka load
    * @param dir the history directory
@@ -157,9 +160,7 @@ public final class Workload implements AutoCloseable {
     watcher.start();
   }
 
-  /**
-   * Adds a node to the bootstrap list, and starts reading its replicas.
-   */
+  /** Adds a node to the bootstrap list, and starts reading its replicas. */
   public void addNode(NodeAddress node) {
     shared.nodes.add(node);
     added++;
@@ -168,9 +169,7 @@ public final class Workload implements AutoCloseable {
     }
   }
 
-  /**
-   * Removes a node from the bootstrap list. Its readers keep retrying until the workload stops.
-   */
+  /** Removes a node from the bootstrap list. Its readers keep retrying until the workload stops. */
   public void removeNode(int nodeId) {
     shared.nodes.removeIf(node -> node.nodeId() == nodeId);
   }
@@ -191,7 +190,9 @@ public final class Workload implements AutoCloseable {
   }
 
   /**
-   * Stops the writers, allowing the delivery timeout plus a minute for sends in flight, and then the readers. Kafka consumers first get time to catch up, which C0 requires of them.
+   * Stops the writers, allowing the delivery timeout plus a minute for sends in flight, and then
+   * the readers. Kafka consumers first get time to catch up, which C0 requires of them.
+   *
    * @throws IllegalStateException if a client does not stop, which leaves its writes unknown
    */
   public void stop() {

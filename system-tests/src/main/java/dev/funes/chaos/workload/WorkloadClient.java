@@ -5,17 +5,13 @@ import dev.funes.proto.v1.ErrorCode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One process of the history: a client thread that runs until it is stopped.
- */
+/** One process of the history: a client thread that runs until it is stopped. */
 abstract class WorkloadClient {
   private static final Logger LOG = LoggerFactory.getLogger(WorkloadClient.class);
 
   private static final long RECOVERY_PAUSE_MILLIS = 500;
 
-  /**
-   * The client's history, closed when its thread exits.
-   */
+  /** The client's history, closed when its thread exits. */
   final WorkLog log;
 
   private final Thread thread;
@@ -48,9 +44,7 @@ abstract class WorkloadClient {
     stopped = true;
   }
 
-  /**
-   * Waits for the thread to exit. Returns false on timeout.
-   */
+  /** Waits for the thread to exit. Returns false on timeout. */
   final boolean await(long millis) throws InterruptedException {
     thread.join(Math.max(1, millis));
     return !thread.isAlive();
@@ -98,8 +92,6 @@ abstract class WorkloadClient {
     }
   }
 
-  /**
-   * Runs until stopped. Returning earlier or throwing fails the run.
-   */
+  /** Runs until stopped. Returning earlier or throwing fails the run. */
   abstract void run() throws InterruptedException;
 }

@@ -14,9 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/**
- * The shared state of a workload's clients. Thread-safe.
- */
+/** The shared state of a workload's clients. Thread-safe. */
 final class WorkloadContext {
   final WorkloadSettings settings;
   final RunInfo info;
@@ -35,9 +33,7 @@ final class WorkloadContext {
   final KafkaLag kafkaLag;
   final List<String> groups = new CopyOnWriteArrayList<>();
 
-  /**
-   * Set once the producers have stopped. Consumers then catch up without stalling or leaving.
-   */
+  /** Set once the producers have stopped. Consumers then catch up without stalling or leaving. */
   volatile boolean draining;
 
   WorkloadContext(

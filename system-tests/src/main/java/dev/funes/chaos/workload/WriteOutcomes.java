@@ -9,7 +9,10 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Classifies write errors. Only a few prove that a write failed: a node that is not the leader, is out of capacity or does not respond may have forwarded it, or an earlier attempt may have succeeded. Recording such an outcome as a failure would cause false violations. No error of a Kafka client counts as certain, because it retries internally.
+ * Classifies write errors. Only a few prove that a write failed: a node that is not the leader, is
+ * out of capacity or does not respond may have forwarded it, or an earlier attempt may have
+ * succeeded. Recording such an outcome as a failure would cause false violations. No error of a
+ * Kafka client counts as certain, because it retries internally.
  */
 final class WriteOutcomes {
   private WriteOutcomes() {}
@@ -18,21 +21,19 @@ final class WriteOutcomes {
     if (failure == null) {
       return OpOutcome.OK;
     }
-    return unwrapped(failure) instanceof FunesException e && isRefusal(e.code())
+    return unwrapped(failure) instanceof FunesException e && isRejection(e.code())
         ? OpOutcome.FAIL
         : OpOutcome.UNKNOWN;
   }
 
-  private static boolean isRefusal(ErrorCode code) {
+  private static boolean isRejection(ErrorCode code) {
     return switch (code) {
       case INVALID_ARGUMENT, RECORD_TOO_LARGE, BATCH_TOO_LARGE, CORRUPT_BATCH -> true;
       default -> false;
     };
   }
 
-  /**
-   * Classifies the error of a raw gRPC request that was sent once.
-   */
+  /** Classifies the error of a raw gRPC request that was sent once. */
   static OpOutcome of(dev.funes.proto.v1.ErrorCode code) {
     return switch (code) {
       case INVALID_ARGUMENT, RECORD_TOO_LARGE, BATCH_TOO_LARGE, CORRUPT_BATCH -> OpOutcome.FAIL;

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The checks find violations, without false positives. -Dfunes.seed repeats a run, and -Dfunes.histories sets the number of histories.
+ * The checks find violations, without false positives. -Dfunes.seed repeats a run, and
+ * -Dfunes.histories sets the number of histories.
  */
 @Tag("slow")
 final class ChecksTest {
@@ -103,7 +104,7 @@ final class ChecksTest {
   }
 
   @Test
-  void aMemberThatHearsTooLateOfWhatItHadIsNoViolation() {
+  void aStaleAssignmentIsNoViolation() {
     SplittableRandom seeds = new SplittableRandom(SEED);
     History good;
     Op.Ownership released;

@@ -5,9 +5,7 @@ import dev.funes.chaos.history.Op;
 import dev.funes.chaos.history.WorkloadEvent;
 import java.util.function.LongUnaryOperator;
 
-/**
- * Delays everything after a given time in a history.
- */
+/** Delays everything after a given time in a history. */
 final class Delays {
   private Delays() {}
 

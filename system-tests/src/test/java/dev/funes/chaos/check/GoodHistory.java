@@ -16,7 +16,8 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
 /**
- * Generates a random correct history by simulating producers, readers, watchers and a consumer group on in-memory partitions.
+ * Generates a random correct history by simulating producers, readers, watchers and a consumer
+ * group on in-memory partitions.
  */
 final class GoodHistory {
   static final int PARTS = 2;
@@ -241,9 +242,7 @@ final class GoodHistory {
     ops.add(new Op.Ownership("m" + member, now, change, GROUP, "m" + member, 1, part, position));
   }
 
-  /**
-   * Simulates a member that reads and commits until it releases or loses the partition.
-   */
+  /** Simulates a member that reads and commits until it releases or loses the partition. */
   private void serve(int member, int part, long begin) {
     at(
         begin,
@@ -332,9 +331,7 @@ final class GoodHistory {
     }
   }
 
-  /**
-   * Adds the final replicas, as served and in files. Some files start at an earlier offset.
-   */
+  /** Adds the final replicas, as served and in files. Some files start at an earlier offset. */
   private void replicas(int part, long start, long end) {
     long size = logs.get(part).size();
     for (int node = 1; node <= NODES; node++) {

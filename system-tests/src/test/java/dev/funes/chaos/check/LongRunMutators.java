@@ -10,9 +10,7 @@ import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Mutators for resource usage and retention, which matter only in long runs.
- */
+/** Mutators for resource usage and retention, which matter only in long runs. */
 final class LongRunMutators {
   private static final long SECOND_NANOS = 1_000_000_000L;
   private static final long HOUR_SECONDS = 3_600;
@@ -52,9 +50,7 @@ final class LongRunMutators {
         });
   }
 
-  /**
-   * Needs retention, without which disk growth is expected.
-   */
+  /** Needs retention, without which disk growth is expected. */
   private static @Nullable History diskFills(History good, SplittableRandom random) {
     return keepsAll(good) ? null : grow(good, random, 3, 1);
   }
@@ -63,9 +59,7 @@ final class LongRunMutators {
     return good.info().topics().getFirst().retentionBytes() == 0;
   }
 
-  /**
-   * Both processes leak, but the second ends no larger than the first was early on.
-   */
+  /** Both processes leak, but the second ends no larger than the first was early on. */
   private static History restarted(History good, SplittableRandom random) {
     int node = random.nextInt(1, GoodHistory.NODES + 1);
     long restart = 2_600;

@@ -10,9 +10,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Helpers for mutators.
- */
+/** Helpers for mutators. */
 final class Mutations {
   private Mutations() {}
 
@@ -52,9 +50,7 @@ final class Mutations {
         random);
   }
 
-  /**
-   * Returns a time between the end of the load and the final reads.
-   */
+  /** Returns a time between the end of the load and the final reads. */
   static long afterLoad(History good) {
     return good.all(Op.Mark.class).stream()
             .filter(mark -> mark.name().equals("unload"))
@@ -69,9 +65,7 @@ final class Mutations {
     return log == null ? 0 : log.endOffset;
   }
 
-  /**
-   * Returns the log start offset.
-   */
+  /** Returns the log start offset. */
   static long start(History good, int part) {
     FinalLogs.Log log = FinalLogs.of(good).longest(part);
     return log == null ? 0 : log.startOffset;
@@ -135,9 +129,7 @@ final class Mutations {
         write.error());
   }
 
-  /**
-   * Returns part of a write, with its own offset.
-   */
+  /** Returns part of a write, with its own offset. */
   static Op.Write piece(Op.Write write, long firstSeq, int count, long firstOffset) {
     return new Op.Write(
         write.process(),

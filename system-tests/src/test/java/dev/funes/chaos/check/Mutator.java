@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Injects one violation into a correct history.
+ *
  * @param name describes the violation
  * @param check the one check that must detect it
  * @param change returns null if it does not apply to the history

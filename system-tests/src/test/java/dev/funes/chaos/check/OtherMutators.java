@@ -22,9 +22,7 @@ import java.util.SplittableRandom;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Mutators for run validity, groups, replicas, timing and resources.
- */
+/** Mutators for run validity, groups, replicas, timing and resources. */
 final class OtherMutators {
   private static final long SECOND_NANOS = 1_000_000_000L;
   private static final long MINUTE_NANOS = 60 * SECOND_NANOS;
@@ -96,9 +94,7 @@ final class OtherMutators {
     return without(good, op -> op instanceof Op.End);
   }
 
-  /**
-   * The only end offset request comes two minutes before everything else.
-   */
+  /** The only end offset request comes two minutes before everything else. */
   private static History endsFellSilent(History good, SplittableRandom random) {
     return plus(
         Delays.after(noEnds(good, random), 10, 2 * MINUTE_NANOS), new Op.End("e1", 1, 2, 1, 0, 0));
@@ -226,9 +222,7 @@ final class OtherMutators {
         : replace(good, replica, other(replica, replica.endOffset() - 1, replica.sha256()));
   }
 
-  /**
-   * Changes the last chunk, which is compared if it begins after every replica's start.
-   */
+  /** Changes the last chunk, which is compared if it begins after every replica's start. */
   private static @Nullable History otherFiles(History good, SplittableRandom random) {
     Op.Replica replica = any(good, Op.Replica.class, each -> each.source().equals("files"), random);
     if (replica == null || replica.pieces().isEmpty()) {
@@ -272,9 +266,7 @@ final class OtherMutators {
         replica.pieces());
   }
 
-  /**
-   * Makes the final committed offset differ from the last commit.
-   */
+  /** Makes the final committed offset differ from the last commit. */
   private static @Nullable History stored(History good, LongUnaryOperator found) {
     Op.Commit last = null;
     for (Op op : good.ops()) {
@@ -306,9 +298,7 @@ final class OtherMutators {
     return stored(good, offset -> offset - 1);
   }
 
-  /**
-   * Delays everything after the start of one write by a minute.
-   */
+  /** Delays everything after the start of one write by a minute. */
   private static @Nullable History gap(History good, SplittableRandom random) {
     Op.Write write = any(good, Op.Write.class, each -> each.outcome() == OpOutcome.OK, random);
     return write == null ? null : Delays.after(good, write.invokedNanos(), MINUTE_NANOS);
@@ -329,9 +319,7 @@ final class OtherMutators {
         good, new Op.Write("p0", 1, Op.NEVER, OpOutcome.UNKNOWN, part, 0, 9, 0, 1, -1, "TIMEOUT"));
   }
 
-  /**
-   * Quorum is lost briefly. Writes succeed four seconds later, and then stall.
-   */
+  /** Quorum is lost briefly. Writes succeed four seconds later, and then stall. */
   private static @Nullable History gapAfterwards(History good, SplittableRandom random) {
     Op.Write first = any(good, Op.Write.class, each -> each.outcome() == OpOutcome.OK, random);
     if (first == null) {
@@ -362,9 +350,7 @@ final class OtherMutators {
                         && each.endedNanos() < later.invokedNanos());
   }
 
-  /**
-   * A hundred kills overlap one stall that would be acceptable for a single kill.
-   */
+  /** A hundred kills overlap one stall that would be acceptable for a single kill. */
   private static @Nullable History slowAfterKills(History good, SplittableRandom random) {
     Op.Write write = any(good, Op.Write.class, each -> each.outcome() == OpOutcome.OK, random);
     if (write == null) {

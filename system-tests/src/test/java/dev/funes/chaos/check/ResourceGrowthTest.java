@@ -10,7 +10,7 @@ class ResourceGrowthTest {
   private static final long KEPT_BYTES = 512L << 20;
 
   @Test
-  void aDiskGrowsUntilItHasWhatRetentionLeaves() {
+  void diskUsageMayGrowUpToTheRetentionSize() {
     assertThat(grownTo(KEPT_BYTES / 2, KEPT_BYTES).findingCount()).isZero();
     assertThat(grownTo(KEPT_BYTES, 2 * KEPT_BYTES).findingCount()).isEqualTo(1);
   }
@@ -18,7 +18,7 @@ class ResourceGrowthTest {
   private static Verdict grownTo(long before, long after) {
     Verdict.Builder verdict = new Verdict.Builder(new ResourceLeakCheck());
     new ResourceGrowth(10, KEPT_BYTES, verdict)
-        .judge("node 1", List.of(sample(before)), List.of(sample(after)), true);
+        .evaluate("node 1", List.of(sample(before)), List.of(sample(after)), true);
     return verdict.done("comparisons of heap");
   }
 

@@ -22,7 +22,7 @@ final class DataSizeTest {
   }
 
   @Test
-  void whatIsNotThereHasNothing() throws IOException {
+  void aMissingDirectoryHasSizeZero() throws IOException {
     assertThat(DataSize.of(directory.resolve("gone"))).isZero();
   }
 }

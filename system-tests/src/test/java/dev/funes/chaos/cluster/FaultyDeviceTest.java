@@ -15,15 +15,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A failing device makes fsync fail, and can be repaired afterwards. Root only.
- */
+/** A failing device makes fsync fail, and can be repaired afterwards. Root only. */
 @Tag("slow")
 final class FaultyDeviceTest {
   @TempDir Path directory;
 
   @Test
-  void aForceFailsAndWhatWasForcedBeforeIsThereAfterTheRepair() throws IOException {
+  void fsyncFailsAndEarlierSyncedDataSurvivesTheRepair() throws IOException {
     String name = "d" + ProcessHandle.current().pid();
     assumeTrue(
         MachineCapabilities.probe(directory, name).images(), "no file systems in files here");

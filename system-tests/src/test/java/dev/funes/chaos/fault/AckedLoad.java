@@ -50,16 +50,12 @@ final class AckedLoad implements AutoCloseable {
     this.thread = Thread.ofPlatform().daemon().name("load").start(this::run);
   }
 
-  /**
-   * Sends until closed.
-   */
+  /** Sends until closed. */
   static AckedLoad start(ClientConfig config, String topic, int recordBytes) {
     return new AckedLoad(config, topic, recordBytes, Integer.MAX_VALUE);
   }
 
-  /**
-   * Sends at most {@code recordsMax} records, regardless of the machine's speed.
-   */
+  /** Sends at most {@code recordsMax} records, regardless of the machine's speed. */
   static AckedLoad startUpTo(int recordsMax, ClientConfig config, String topic, int recordBytes) {
     return new AckedLoad(config, topic, recordBytes, recordsMax);
   }
@@ -109,16 +105,12 @@ final class AckedLoad implements AutoCloseable {
     await().atMost(Duration.ofSeconds(60)).until(() -> acked.size() >= before + records);
   }
 
-  /**
-   * Waits until all records are acknowledged.
-   */
+  /** Waits until all records are acknowledged. */
   void awaitAll() {
     await().atMost(Duration.ofSeconds(60)).until(() -> acked.size() == recordsMax);
   }
 
-  /**
-   * Asserts that every acknowledged record is at its acknowledged offset.
-   */
+  /** Asserts that every acknowledged record is at its acknowledged offset. */
   void assertAllIsThere() {
     Map<Long, String> expected = new HashMap<>(acked);
     Map<Long, String> found = new HashMap<>();

@@ -17,23 +17,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * After a failed disk call, a node stops at once and acknowledges nothing more. After a restart it has every acknowledged record.
+ * After a failed disk call, a node stops at once and acknowledges nothing more. After a restart it
+ * has every acknowledged record.
  */
 @Tag("slow")
 class FailedForceTest {
   private static final int EXIT_STATUS = 70;
   private static final int START_FAILED = 1;
 
-  /**
-   * Measured from the return of the failed call to the process's exit.
-   */
+  /** Measured from the return of the failed call to the process's exit. */
   private static final long STOP_MILLIS_MAX = 1_000;
 
   private static final int ENOUGH = 100;
 
-  /**
-   * Long enough for responses in flight to arrive.
-   */
+  /** Long enough for responses in flight to arrive. */
   private static final int HELD_MILLIS = 2_000;
 
   @TempDir Path directory;

@@ -11,9 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Every kind of corruption changes the written data, not the zero padding after it.
- */
+/** Every kind of corruption changes the written data, not the zero padding after it. */
 class FileCorruptionTest {
   private static final int WRITTEN = 1_000;
 
@@ -26,7 +24,7 @@ class FileCorruptionTest {
       byte[] before = Arrays.copyOf(written(seed), 4_096);
       Path file = Files.write(directory.resolve("file"), before);
 
-      String text = damage.inflict(file, new Random(seed));
+      String text = damage.inject(file, new Random(seed));
 
       byte[] after = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
       assertThat(Arrays.mismatch(before, after))
@@ -41,7 +39,7 @@ class FileCorruptionTest {
     Path one = Files.write(directory.resolve("one"), written(1));
     Path other = Files.write(directory.resolve("other"), written(1));
 
-    assertThat(damage.inflict(one, new Random(7))).isEqualTo(damage.inflict(other, new Random(7)));
+    assertThat(damage.inject(one, new Random(7))).isEqualTo(damage.inject(other, new Random(7)));
   }
 
   private static byte[] written(long seed) {

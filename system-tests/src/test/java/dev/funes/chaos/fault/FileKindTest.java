@@ -9,9 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The files of a data directory are classified by path.
- */
+/** The files of a data directory are classified by path. */
 class FileKindTest {
   @TempDir Path data;
 
@@ -38,14 +36,14 @@ class FileKindTest {
   }
 
   @Test
-  void passesOverEmptyFiles() throws IOException {
+  void skipsEmptyFiles() throws IOException {
     Files.createFile(data.resolve("node.json"));
 
     assertThat(FileKind.NODE_JSON.find(data)).isEmpty();
   }
 
   @Test
-  void passesOverCheckpointsThatAreNotTheNewest() throws IOException {
+  void skipsOlderCheckpoints() throws IOException {
     for (String path :
         List.of("1/checkpoints/9", "1/checkpoints/12", "1/checkpoints/14.tmp", "2/checkpoints/5")) {
       Path checkpoint = Files.createDirectories(data.resolve("groups").resolve(path));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** kill -9 of a node in the middle of the copy of a checkpoint. */
 @Tag("slow")
 class KilledCopyTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int RECORD_BYTES = 64 << 10;
   private static final int RECORDS = 384;
   private static final int ARRIVED = 3;
@@ -41,7 +41,7 @@ class KilledCopyTest {
   @TempDir Path directory;
 
   @Test
-  void itGoesOnWhereItWasAndEndsEqual() throws Exception {
+  void theCopyResumesAndReplicasEndEqual() throws Exception {
     try (RealNodes nodes = RealNodes.of(3, directory, SETTINGS)) {
       nodes.startAll();
       try (Admin admin = Admin.open(nodes.clients().build())) {
@@ -54,14 +54,14 @@ class KilledCopyTest {
       load.close();
       for (int node = 1; node <= 2; node++) {
         Path raft = nodes.data(node).toRealPath().resolve("raft");
-        await().atMost(PATIENCE).until(() -> hasForgottenItsBeginning(raft));
+        await().atMost(TIMEOUT).until(() -> hasPurgedItsLog(raft));
       }
 
       nodes.start(3, Map.of());
       Path raftGroup = nodes.data(3).toRealPath().resolve("groups/1");
       Path incoming = raftGroup.resolve("incoming/partitions");
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(20))
           .ignoreExceptionsInstanceOf(UncheckedIOException.class) // a file was renamed meanwhile
           .until(() -> segments(incoming).size() > ARRIVED);
@@ -88,10 +88,8 @@ class KilledCopyTest {
     }
   }
 
-  /**
-   * After a purge, a lagging node needs a checkpoint. The metadata log is too short for one.
-   */
-  private static boolean hasForgottenItsBeginning(Path raft) throws IOException {
+  /** After a purge, a lagging node needs a checkpoint. The metadata log is too short for one. */
+  private static boolean hasPurgedItsLog(Path raft) throws IOException {
     try (Stream<Path> groups = Files.list(raft)) {
       for (Path group : groups.filter(each -> Files.exists(each.resolve("current"))).toList()) {
         try (Stream<Path> logs = Files.list(group.resolve("current"))) {

@@ -20,9 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The shim can fail, count and restore each kind of file system call of a JVM.
- */
+/** The shim can fail, count and restore each kind of file system call of a JVM. */
 @Tag("slow")
 class LibcShimTest {
   @TempDir Path directory;
@@ -38,7 +36,7 @@ class LibcShimTest {
   }
 
   @Test
-  void forcesFailOnceAndThenSucceed() throws Exception {
+  void fsyncFailsOnceAndThenSucceeds() throws Exception {
     shim.rules(ShimRule.failOnce("syncs", ShimRule.EIO, "victim"));
 
     assertThat(run("force", "force", "write")).containsExactly("Input/output error", "ok", "ok");
@@ -53,7 +51,7 @@ class LibcShimTest {
   }
 
   @Test
-  void forcesOfMappingsFail() throws Exception {
+  void msyncFails() throws Exception {
     shim.rules(ShimRule.fail("msync", ShimRule.EIO, "victim"));
 
     assertThat(run("map", "force")).containsExactly("Input/output error", "ok");
@@ -95,7 +93,7 @@ class LibcShimTest {
   }
 
   @Test
-  void badRulesAreRefused() {
+  void rejectsInvalidRules() {
     assertThatThrownBy(() -> ShimRule.fail("fsync 5", 5, "*"))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> ShimRule.fail("fsync", 5, "a\nb"))
@@ -127,9 +125,7 @@ class LibcShimTest {
     }
   }
 
-  /**
-   * The child process, which makes the requested calls and prints their results.
-   */
+  /** The child process, which makes the requested calls and prints their results. */
   static final class Writer {
     static final int BYTES = 4096;
 

@@ -12,19 +12,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A node that exhausts its heap exits, and loses no data.
- */
+/** A node that exhausts its heap exits, and loses no data. */
 @Tag("slow")
 class OutOfMemoryTest {
-  /**
-   * The exit code of {@code -XX:+ExitOnOutOfMemoryError}, which the launcher sets.
-   */
+  /** The exit code of {@code -XX:+ExitOnOutOfMemoryError}, which the launcher sets. */
   private static final int NO_HEAP = 3;
 
-  /**
-   * The exit code of a node that detects heap exhaustion itself.
-   */
+  /** The exit code of a node that detects heap exhaustion itself. */
   private static final int STOPPED_ITSELF = 70;
 
   private static final int END_SECONDS_MAX = 120;
@@ -41,7 +35,7 @@ class OutOfMemoryTest {
   @TempDir Path directory;
 
   @Test
-  void endsByItselfAndLosesNothing() throws Exception {
+  void exitsAndLosesNothing() throws Exception {
     try (RealNodes nodes = RealNodes.of(1, directory, SETTINGS)) {
       nodes.startAll();
       try (Admin admin = Admin.open(nodes.clients().build())) {

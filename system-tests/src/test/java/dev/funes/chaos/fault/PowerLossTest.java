@@ -13,35 +13,33 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A power loss discards unsynced data, and the canary detects when it does not. Root only.
- */
+/** A power loss discards unsynced data, and the canary detects when it does not. Root only. */
 @Tag("slow")
 class PowerLossTest {
   @TempDir Path directory;
 
   @Test
-  void losesWhatWasNotForcedAndNothingElse() throws IOException {
+  void losesOnlyUnsyncedData() throws IOException {
     try (RunLeftovers leftovers = RunLeftovers.begin(name())) {
       ImageDisk disk = disk(leftovers);
       PowerLossCanary canary = PowerLossCanary.place(disk.mount());
-      canary.writeUnforced();
+      canary.writeUnsynced();
       disk.powerOff();
       disk.powerOn();
 
-      assertThatCode(canary::examine).doesNotThrowAnyException();
+      assertThatCode(canary::verify).doesNotThrowAnyException();
     }
   }
 
   @Test
-  void isNoneWhenThePowerStayedOn() throws IOException {
+  void aCleanUnmountLeavesNoEvidence() throws IOException {
     try (RunLeftovers leftovers = RunLeftovers.begin(name())) {
       ImageDisk disk = disk(leftovers);
       PowerLossCanary canary = PowerLossCanary.place(disk.mount());
-      canary.writeUnforced();
+      canary.writeUnsynced();
       disk.powerOn(); // a clean unmount flushes everything
 
-      assertThatThrownBy(canary::examine).isInstanceOf(NoEvidenceException.class);
+      assertThatThrownBy(canary::verify).isInstanceOf(NoEvidenceException.class);
     }
   }
 

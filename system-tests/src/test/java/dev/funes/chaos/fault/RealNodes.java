@@ -123,9 +123,7 @@ public final class RealNodes implements AutoCloseable {
     process(node).destroyForcibly().waitFor();
   }
 
-  /**
-   * Stops a node gracefully.
-   */
+  /** Stops a node gracefully. */
   void stop(int node) throws InterruptedException {
     process(node).destroy();
     if (!process(node).waitFor(60, TimeUnit.SECONDS)) {
@@ -154,9 +152,7 @@ public final class RealNodes implements AutoCloseable {
     return found;
   }
 
-  /**
-   * Both nodes must be stopped.
-   */
+  /** Both nodes must be stopped. */
   void assertSameSegments(int one, int other) throws IOException {
     SortedMap<String, Path> expected = segments(one);
     SortedMap<String, Path> found = segments(other);
@@ -200,9 +196,7 @@ public final class RealNodes implements AutoCloseable {
     }
   }
 
-  /**
-   * Waits until all replicas have the same applied index. Writes must have stopped.
-   */
+  /** Waits until all replicas have the same applied index. Writes must have stopped. */
   void awaitEqual() {
     try (Admin admin = Admin.open(clients().build())) {
       await()
@@ -221,9 +215,7 @@ public final class RealNodes implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the end of a node's log, for failure messages.
-   */
+  /** Returns the end of a node's log, for failure messages. */
   String tail(int node) throws IOException {
     List<String> lines = Files.readAllLines(log(node));
     return String.join("\n", lines.subList(Math.max(0, lines.size() - 30), lines.size()));

@@ -14,12 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A node detects an unreadable sector at startup and keeps running.
- */
+/** A node detects an unreadable sector at startup and keeps running. */
 @Tag("slow")
 class UnreadableSegmentTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int RECORDS = 256;
   private static final int RECORD_BYTES = 16 << 10;
 
@@ -45,7 +43,7 @@ class UnreadableSegmentTest {
       load.close();
       nodes.awaitEqual();
       Path checkpoints = nodes.data(3).toRealPath().resolve("groups/1/checkpoints");
-      await().atMost(PATIENCE).until(() -> Files.exists(checkpoints));
+      await().atMost(TIMEOUT).until(() -> Files.exists(checkpoints));
       nodes.stop(3);
 
       // Fail twice, because the node tolerates an error beyond the requested bytes.

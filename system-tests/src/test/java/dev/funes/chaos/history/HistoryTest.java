@@ -131,7 +131,7 @@ final class HistoryTest {
   }
 
   @Test
-  void whatWasNeverAnsweredIsUnknown() throws IOException {
+  void anOperationWithoutAResponseIsUnknown() throws IOException {
     History.begin(dir, INFO);
     try (WorkLog log = WorkLog.open(dir, "p", clock)) {
       long id = log.writing(0, 0, 0, 10, 5);
@@ -151,7 +151,7 @@ final class HistoryTest {
   }
 
   @Test
-  void aLastLineThatIsCutOffIsLeftOut() throws IOException {
+  void ignoresATruncatedLastLine() throws IOException {
     History.begin(dir, INFO);
     try (WorkLog log = WorkLog.open(dir, "p", clock)) {
       log.end(5, 2, 0, 42);
@@ -162,7 +162,7 @@ final class HistoryTest {
   }
 
   @Test
-  void aLineThatIsDamagedIsNamed() throws IOException {
+  void reportsACorruptLine() throws IOException {
     History.begin(dir, INFO);
     Files.writeString(dir.resolve("p.jsonl"), "{\"t\":7,\"op\":\"sing\",\"phase\":\"ok\"}\n{}\n");
 
@@ -172,7 +172,7 @@ final class HistoryTest {
   }
 
   @Test
-  void aFolderWithoutAHistoryIsRefused() {
+  void rejectsADirectoryWithoutAHistory() {
     assertThatThrownBy(() -> History.load(dir))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("is not a history: it has no run.json");

@@ -29,7 +29,7 @@ final class RecordValueTest {
   }
 
   @Test
-  void everyChangedBitShows() {
+  void detectsEveryFlippedBit() {
     byte[] bytes = new RecordValue(7, 3, 1, 2, 99).encode(40);
     for (int bit = 0; bit < bytes.length * 8; bit++) {
       bytes[bit / 8] ^= (byte) (1 << bit % 8);
@@ -41,7 +41,7 @@ final class RecordValueTest {
   }
 
   @Test
-  void whatIsCutOffOrTooSmallShows() {
+  void detectsTruncatedAndUndersizedValues() {
     byte[] bytes = new RecordValue(7, 3, 1, 2, 99).encode(40);
     for (int length = 0; length < bytes.length; length++) {
       assertThat(RecordValue.parse(java.util.Arrays.copyOf(bytes, length)))
@@ -52,7 +52,7 @@ final class RecordValueTest {
   }
 
   @Test
-  void keysTellWhoAndWhich() {
+  void keysEncodeWriterAndSequence() {
     long key = RecordKey.of(300, 5, 77);
 
     assertThat(RecordKey.producer(key)).isEqualTo(300);

@@ -13,9 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * Sends over an unreliable network pass with deduplication and fail without it.
- */
+/** Sends over an unreliable network pass with deduplication and fail without it. */
 @Tag("slow")
 final class IdempotenceRunTest {
   private static final long SEED = Long.getLong("funes.seed", 3);

@@ -6,9 +6,7 @@ import dev.funes.chaos.history.RecordValue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * The tally detects each kind of violation.
- */
+/** The tally detects each kind of violation. */
 final class ReplicaTallyTest {
   private static final int RUN = 5;
 
@@ -45,7 +43,7 @@ final class ReplicaTallyTest {
   }
 
   @Test
-  void whatIsNotKnownMayBeThereOrNot() {
+  void unacknowledgedRecordsAreOptional() {
     log(0, 1, 2, 3);
 
     assertThat(isGreen()).as("%s", tally.findings()).isTrue();
@@ -76,12 +74,12 @@ final class ReplicaTallyTest {
   }
 
   @Test
-  void aDamagedRecord() {
+  void aCorruptRecord() {
     byte[] bytes = new RecordValue(RUN, 0, 0, 0, 0).encode(32);
     bytes[30] ^= 1;
     tally.record(0, bytes);
 
-    assertThat(tally.damaged()).isEqualTo(1);
+    assertThat(tally.corrupt()).isEqualTo(1);
   }
 
   @Test

@@ -11,9 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * The builds can be created. {@code funes-chaos known-bad} tests that they are caught.
- */
+/** The builds can be created. {@code funes-chaos known-bad} tests that they are caught. */
 class KnownBadTest {
 
   @TempDir private Path directory;

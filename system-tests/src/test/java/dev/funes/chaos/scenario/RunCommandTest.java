@@ -11,9 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/**
- * Invalid arguments are rejected with one line, before anything is created.
- */
+/** Invalid arguments are rejected with one line, before anything is created. */
 class RunCommandTest {
   @TempDir Path directory;
   private final StringWriter errors = new StringWriter();
@@ -27,7 +25,7 @@ class RunCommandTest {
   }
 
   @Test
-  void refusesWhatIsNoTime() {
+  void rejectsAnInvalidDuration() {
     assertThat(run("kill", "--duration", "soon", "--funes", "/bin/true")).isEqualTo(2);
     assertThat(errors.toString()).contains("--duration: 'soon' is not a duration");
   }

@@ -21,12 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Every violation that a proxy injects between clients and a real cluster fails the run.
- */
+/** Every violation that a proxy injects between clients and a real cluster fails the run. */
 @Tag("slow")
 final class LiesTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final long SEED = Long.getLong("funes.seed", 1);
   private static final long LIES_MIN = 4;
 
@@ -52,7 +50,7 @@ final class LiesTest {
   }
 
   @Test
-  void piecesOfReadsThatAreMissing() throws IOException {
+  void batchesMissingFromReads() throws IOException {
     assertThat(red("cut", KnownLies.cutsFetches(SEED, 10))).contains("C5");
   }
 
@@ -80,9 +78,7 @@ final class LiesTest {
     return run(topic, lies, LIES_MIN).red();
   }
 
-  /**
-   * Runs through the proxy until it has injected enough faults. The final reads bypass it.
-   */
+  /** Runs through the proxy until it has injected enough faults. The final reads bypass it. */
   private CheckReport run(String topic, ProxyBehavior lies, long liesMin) throws IOException {
     List<NodeAddress> nodes = Runs.nodes(cluster);
     WorkloadSettings settings = Runs.settings(topic);
@@ -92,7 +88,7 @@ final class LiesTest {
     try (LyingProxy proxy = LyingProxy.before(nodes, lies);
         Workload workload = Workload.start(proxy.addresses(), settings, info, dir, clock)) {
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(
               () ->
                   workload.acknowledged() > 300

@@ -48,7 +48,7 @@ final class ProcessSamplerTest {
   }
 
   @Test
-  void itSeesWhatAProcessUses() throws IOException {
+  void samplesResourceUsage() throws IOException {
     assumeTrue(Files.isDirectory(Path.of("/proc/self/fd")));
     Path data = Files.createDirectories(dir.resolve("data/below"));
     Files.write(data.resolve("file"), new byte[1000]);

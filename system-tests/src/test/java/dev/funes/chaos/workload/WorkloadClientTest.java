@@ -11,11 +11,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A client that exits early fails the run.
- */
+/** A client that exits early fails the run. */
 final class WorkloadClientTest {
-  private static final long PATIENCE_MILLIS = 30_000;
+  private static final long TIMEOUT_MILLIS = 30_000;
 
   @TempDir Path dir;
 
@@ -42,7 +40,7 @@ final class WorkloadClientTest {
           }
         };
     client.start();
-    assertThat(client.await(PATIENCE_MILLIS)).isTrue();
+    assertThat(client.await(TIMEOUT_MILLIS)).isTrue();
     return History.load(dir).all(Op.Mark.class).stream().map(Op.Mark::detail).toList();
   }
 

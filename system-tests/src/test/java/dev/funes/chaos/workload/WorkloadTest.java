@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 final class WorkloadTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   @RegisterExtension static final FunesCluster cluster = FunesCluster.ofNodes(3);
 
@@ -35,12 +35,12 @@ final class WorkloadTest {
     History.begin(dir, info);
     Workload workload = Workload.start(nodes, settings, info, dir, clock);
     try (workload) {
-      await().atMost(PATIENCE).until(() -> workload.acknowledged() > 300);
+      await().atMost(TIMEOUT).until(() -> workload.acknowledged() > 300);
       cluster.kill(2);
       long before = workload.acknowledged();
-      await().atMost(PATIENCE).until(() -> workload.acknowledged() > before + 600);
+      await().atMost(TIMEOUT).until(() -> workload.acknowledged() > before + 600);
       cluster.restart(2);
-      await().atMost(PATIENCE).until(() -> workload.delivered() > 600);
+      await().atMost(TIMEOUT).until(() -> workload.delivered() > 600);
     }
     assertThat(Quiescence.await(nodes, ClientAccess.PLAINTEXT, 60)).isEmpty();
     FinalReads.fromNodes(nodes, ClientAccess.PLAINTEXT, Duration.ofMinutes(1), info, dir, clock);
