@@ -4,6 +4,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.concurrent.FatalErrors;
 import dev.funes.log.BatchCorruption;
+import dev.funes.raft.RaftUnavailableException;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.security.Operation;
 import dev.funes.security.Principal;
@@ -199,6 +200,9 @@ public final class BrokerErrors {
     }
     if (cause instanceof StateClosedException) {
       return unavailable("this replica is shutting down or being replaced by a newer copy");
+    }
+    if (cause instanceof RaftUnavailableException) {
+      return unavailable(String.valueOf(cause.getMessage()));
     }
     LOG.error("a request failed unexpectedly", cause);
     FatalErrors.raise(cause);
