@@ -32,7 +32,7 @@ public final class LogScrub {
   }
 
   /** Base offsets of the segments that had records when the log was opened. */
-  public List<Long> foundSegments() {
+  public List<Long> initialSegments() {
     return segments().stream().filter(base -> base < log.initialEndOffset()).toList();
   }
 

@@ -57,7 +57,7 @@ public record ProducerState(short epoch, List<ProducerBatch> batches, long lastT
   }
 
   /** Validates a batch against its producer's state, which is null for an unknown producer. */
-  public static Check judge(
+  public static Check validate(
       @Nullable ProducerState known, short epoch, int baseSequence, int lastSequence) {
     if (known == null) {
       return baseSequence == 0 ? new Check.Next() : new Check.UnknownProducer();

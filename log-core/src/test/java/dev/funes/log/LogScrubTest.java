@@ -88,7 +88,7 @@ class LogScrubTest {
 
   @Test
   void listsTheSegmentsThatExistedAtStartup() throws IOException {
-    assertThat(scrub.foundSegments()).isEmpty();
+    assertThat(scrub.initialSegments()).isEmpty();
 
     PartitionCheckpoint checkpoint = log.checkpoint();
     List<Long> found = scrub.segments();
@@ -97,7 +97,7 @@ class LogScrubTest {
     nowMillis += SETTINGS.segmentMillis();
     append(log);
 
-    assertThat(new LogScrub(log).foundSegments()).isEqualTo(found);
+    assertThat(new LogScrub(log).initialSegments()).isEqualTo(found);
     assertThat(new LogScrub(log).segments()).hasSize(found.size() + 1);
   }
 

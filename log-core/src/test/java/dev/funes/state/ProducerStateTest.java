@@ -22,15 +22,15 @@ class ProducerStateTest {
 
   @Test
   void anUnknownProducerMustStartAtSequenceZero() {
-    assertThat(ProducerState.judge(null, EPOCH, 0, 9)).isEqualTo(new Check.Next());
-    assertThat(ProducerState.judge(null, EPOCH, 10, 19)).isEqualTo(new Check.UnknownProducer());
+    assertThat(ProducerState.validate(null, EPOCH, 0, 9)).isEqualTo(new Check.Next());
+    assertThat(ProducerState.validate(null, EPOCH, 10, 19)).isEqualTo(new Check.UnknownProducer());
   }
 
   @Test
   void detectsDuplicatesOfTheLastFiveBatches() {
     ProducerState state = after(8);
     for (int n = 3; n < 8; n++) {
-      assertThat(ProducerState.judge(state, EPOCH, 10 * n, 10 * n + 9))
+      assertThat(ProducerState.validate(state, EPOCH, 10 * n, 10 * n + 9))
           .isEqualTo(new Check.Duplicate(100L * n));
     }
     assertThat(state.check(EPOCH, 20, 29))

@@ -71,8 +71,8 @@ public interface EntryData {
    * The data of a command, as read back.
    *
    * @param bytes has the length of the original data
-   * @param whole false if data that apply may need was deleted, overwritten or corrupted. The bytes
-   *     then hold placeholders, which {@link #write} recognizes
+   * @param intact false if data that apply may need was deleted, overwritten or corrupted. The
+   *     bytes then hold placeholders, which {@link #write} recognizes
    */
-  record Found(ByteBuffer bytes, boolean whole) {}
+  record Found(ByteBuffer bytes, boolean intact) {}
 }

@@ -211,7 +211,7 @@ public final class FunesNode implements AutoCloseable {
   public void close() {
     if (isFirstToClose()) {
       try {
-        replica.handOverLeads(); // First, while the API can still redirect clients.
+        replica.transferAllLeaderships(); // First, while the API can still redirect clients.
       } finally {
         closeParts();
       }

@@ -89,7 +89,7 @@ final class FaultyPartition implements LedPartition {
     short epoch = batch.producerEpoch();
     int first = batch.baseSequence();
     int last = batch.lastSequence();
-    return switch (ProducerState.judge(known, epoch, first, last)) {
+    return switch (ProducerState.validate(known, epoch, first, last)) {
       case ProducerState.Check.Next _ -> {
         long offset = log.append(proposal.batch, (int) term, batch.maxTimestamp());
         producers.put(

@@ -223,7 +223,7 @@ class PartitionPublisherTest {
     short epoch = attempt.identity().epoch();
     int first = attempt.sequence();
     int last = first + attempt.batch().records.size() - 1;
-    return switch (ProducerState.judge(state, epoch, first, last)) {
+    return switch (ProducerState.validate(state, epoch, first, last)) {
       case ProducerState.Check.Next _ -> {
         state =
             state == null

@@ -33,7 +33,7 @@ final class ApplyBacklogs {
    *
    * @param committedIndex the leader's commit index
    */
-  CompletableFuture<Void> demandShort(NodeId node, RaftGroupId id, long committedIndex) {
+  CompletableFuture<Void> requireShort(NodeId node, RaftGroupId id, long committedIndex) {
     AppliedIndexes indexes = others;
     if (indexes == null) {
       return CompletableFuture.completedFuture(null);

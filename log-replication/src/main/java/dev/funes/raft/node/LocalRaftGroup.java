@@ -168,12 +168,12 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
   /** Also fails if the target has a long apply backlog or does not report it. */
   @Override
   public CompletableFuture<Void> transferLeadership(NodeId to, int millisMax) {
-    return demandShortBacklog(to).thenCompose(_ -> transferNow(to, millisMax));
+    return requireShortBacklog(to).thenCompose(_ -> transferNow(to, millisMax));
   }
 
   /** Fails if the replica has a long apply backlog or does not respond. */
-  CompletableFuture<Void> demandShortBacklog(NodeId node) {
-    return backlogs.demandShort(node, id, division.getRaftLog().getLastCommittedIndex());
+  CompletableFuture<Void> requireShortBacklog(NodeId node) {
+    return backlogs.requireShort(node, id, division.getRaftLog().getLastCommittedIndex());
   }
 
   @Override

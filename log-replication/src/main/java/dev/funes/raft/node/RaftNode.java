@@ -304,7 +304,7 @@ public final class RaftNode implements AutoCloseable {
    * Sets the source of other replicas' applied indexes. Until then, leadership transfers do not
    * check the target's apply backlog.
    */
-  public void askAppliedIndexes(AppliedIndexes others) {
+  public void useAppliedIndexes(AppliedIndexes others) {
     backlogs.ask(others);
   }
 
@@ -317,8 +317,8 @@ public final class RaftNode implements AutoCloseable {
    * with {@link dev.funes.raft.ReplicaBehindException} if it has a long apply backlog, and with
    * {@link RaftUnavailableException} if it does not respond.
    */
-  public CompletableFuture<Void> demandShortBacklog(RaftGroupId id, NodeId node) {
-    return local(id).demandShortBacklog(node);
+  public CompletableFuture<Void> requireShortBacklog(RaftGroupId id, NodeId node) {
+    return local(id).requireShortBacklog(node);
   }
 
   /**
@@ -435,7 +435,7 @@ public final class RaftNode implements AutoCloseable {
    * Transfers all leaderships to caught-up replicas before a shutdown; this node continues as a
    * follower. Returns within eight seconds, and keeps any leadership that it could not transfer.
    */
-  public void handOverLeads() {
+  public void transferAllLeaderships() {
     LeadershipTransfer.run(endpoint.id(), placements.get(), groups.values());
   }
 

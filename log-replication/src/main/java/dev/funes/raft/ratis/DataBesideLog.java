@@ -185,7 +185,7 @@ final class DataBesideLog implements StateMachine.DataApi {
     if (known.isEmpty()) {
       ByteBuffer command = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
       EntryData.Found found = data.read(entry.getTerm(), command);
-      if (!found.whole() && !isCommitted(entry.getIndex())) {
+      if (!found.intact() && !isCommitted(entry.getIndex())) {
         return withhold(entry.getIndex());
       }
       known = UnsafeByteOperations.unsafeWrap(found.bytes());

@@ -205,7 +205,7 @@ final class CommandApplier implements AutoCloseable {
     int first = batch.baseSequence();
     int last = batch.lastSequence();
     ProducerState known = changes.now().producer(id.topicId(), id.partition(), batch.producerId());
-    return switch (ProducerState.judge(known, epoch, first, last)) {
+    return switch (ProducerState.validate(known, epoch, first, last)) {
       case ProducerState.Check.Next() -> {
         Applied outcome = attempt.make();
         if (outcome instanceof Appended(long baseOffset, _)) {

@@ -89,7 +89,7 @@ public final class DirectData implements EntryData {
   void append(DirectAppend append, PartitionLog log, long index, long timeMillis)
       throws IOException {
     RecordBatch header = append.batch();
-    boolean whole = index >= intactFrom || read(List.of(append)).whole();
+    boolean whole = index >= intactFrom || read(List.of(append)).intact();
     if (!whole) {
       missing.expect(append.partition(), committed.knownIndex());
     }
@@ -97,7 +97,7 @@ public final class DirectData implements EntryData {
       Found found = read(List.of(append));
       discard(index);
       log.append(found.bytes(), header.leaderEpoch(), timeMillis);
-      whole = found.whole();
+      whole = found.intact();
     }
     if (!whole) {
       LogScrub scrub = new LogScrub(log);
@@ -211,7 +211,7 @@ public final class DirectData implements EntryData {
   public Found read(long term, ByteBuffer command) {
     List<DirectAppend> appends = appends(command);
     Found found = read(appends);
-    return new Found(found.bytes(), found.whole() || isOfAnotherTerm(appends, term));
+    return new Found(found.bytes(), found.intact() || isOfAnotherTerm(appends, term));
   }
 
   private Found read(List<DirectAppend> appends) {

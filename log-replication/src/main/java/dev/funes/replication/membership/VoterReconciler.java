@@ -170,7 +170,7 @@ public final class VoterReconciler {
                 .filter(
                     stays ->
                         !stays.equals(self) && raft.status(id).keepsUp(stays, SILENT_MILLIS_MAX))
-                .map(stays -> raft.demandShortBacklog(id, stays))
+                .map(stays -> raft.requireShortBacklog(id, stays))
                 .toArray(CompletableFuture[]::new))
         .thenCompose(_ -> raft.removeVoter(id, node));
   }

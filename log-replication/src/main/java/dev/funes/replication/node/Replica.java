@@ -369,8 +369,8 @@ public final class Replica implements AutoCloseable {
   }
 
   /** Transfers all leaderships to other nodes before a shutdown. Gives up after eight seconds. */
-  public void handOverLeads() {
-    parts.raft().handOverLeads();
+  public void transferAllLeaderships() {
+    parts.raft().transferAllLeaderships();
   }
 
   /** Stops the local replicas and takes final checkpoints. */

@@ -178,7 +178,7 @@ final class ReplicaParts {
   void connect(ReplicaPeers connected) {
     peers = connected;
     // A stalled follower gets no leadership and replaces no voter, however small its lag is.
-    raft.askAppliedIndexes(
+    raft.useAppliedIndexes(
         (node, id) ->
             stalls(id).followers().containsKey(node)
                 ? CompletableFuture.failedFuture(new IOException("node " + node + " is stalled"))

@@ -183,7 +183,7 @@ public final class Scrubber implements AutoCloseable {
     for (DataGroupState group : groups.get()) {
       for (LocalPartitions.Partition partition : group.partitions().all()) {
         LogScrub scrub = new LogScrub(partition.log());
-        for (long base : everything ? scrub.segments() : scrub.foundSegments()) {
+        for (long base : everything ? scrub.segments() : scrub.initialSegments()) {
           tasks.add(new Task(partition.id(), partition.log(), base));
         }
       }

@@ -42,7 +42,7 @@ class LeadershipTargetTest {
       NodeId successor = cluster.otherThan(leader);
       cluster
           .node(leader)
-          .askAppliedIndexes(
+          .useAppliedIndexes(
               (node, id) ->
                   CompletableFuture.completedFuture(cluster.node(node).status(id).appliedIndex()));
       CountDownLatch applies = new CountDownLatch(1);
@@ -78,7 +78,7 @@ class LeadershipTargetTest {
 
       cluster
           .node(leader)
-          .askAppliedIndexes(
+          .useAppliedIndexes(
               (_, _) -> CompletableFuture.failedFuture(new IOException("connection refused")));
       assertThatThrownBy(() -> transfer(cluster, leader, successor))
           .hasCauseInstanceOf(RaftUnavailableException.class)
@@ -86,7 +86,7 @@ class LeadershipTargetTest {
           .hasRootCauseMessage("connection refused");
       cluster
           .node(leader)
-          .askAppliedIndexes(
+          .useAppliedIndexes(
               (_, _) -> {
                 throw new IllegalStateException("the node closes");
               });

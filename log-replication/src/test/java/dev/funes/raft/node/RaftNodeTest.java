@@ -269,7 +269,7 @@ class RaftNodeTest {
       cluster.commit(GROUP, first, "before");
       long term = cluster.node(first).status(GROUP).term();
 
-      cluster.node(first).handOverLeads();
+      cluster.node(first).transferAllLeaderships();
 
       assertThat(cluster.node(first).isLeaderReady(GROUP)).isFalse();
       NodeId second = cluster.awaitLeader(GROUP);
@@ -285,7 +285,7 @@ class RaftNodeTest {
     try (TestCluster cluster = TestCluster.start(directory, 1)) {
       NodeId only = cluster.awaitLeader(GROUP);
 
-      cluster.node(only).handOverLeads();
+      cluster.node(only).transferAllLeaderships();
 
       assertThat(cluster.node(only).isLeaderReady(GROUP)).isTrue();
     }

@@ -228,7 +228,7 @@ class DirectAppendsTest {
     follower.state.data().write(term, 2, command.slice(), List.of(sent.bytes()));
     follower.state.apply(term, 2, command.slice());
 
-    assertThat(sent.whole()).isFalse();
+    assertThat(sent.intact()).isFalse();
     assertThat(follower.log(id(0)).fetch(1, 1 << 20))
         .isInstanceOf(PartitionLog.Fetch.Corrupt.class);
     MissingBatches missing = follower.state.data().missing();

@@ -167,7 +167,7 @@ class RejectedBatchTest {
   }
 
   private boolean isIntact(Direct direct) {
-    return replica.state.data().read(TERM, direct.entry.encode()).whole();
+    return replica.state.data().read(TERM, direct.entry.encode()).intact();
   }
 
   private static DataEntry entry(Command command) {

@@ -38,7 +38,8 @@ public enum KnownBad {
       "a batch that is sent twice is appended twice",
       "C2",
       List.of(
-          new ClassPatch("log-core-", "dev/funes/state/ProducerState", "judge", new AlwaysNext()))),
+          new ClassPatch(
+              "log-core-", "dev/funes/state/ProducerState", "validate", new AlwaysNext()))),
   /** Fsyncs a replacement file but not its directory, as unpatched Ratis does. */
   NO_DIRECTORY_FORCE(
       "the directory of the term and vote file is not fsynced",
