@@ -6,6 +6,7 @@ import dev.funes.broker.AppendResult.Appended;
 import dev.funes.broker.AppendResult.Failed;
 import dev.funes.broker.Appender;
 import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.LeaderHint;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.PeerClient.AppendStream;
@@ -32,7 +33,7 @@ final class AppendForwarder {
 
   /** The result names the leader, so that the client can send its next batch there. */
   CompletableFuture<AppendResult> forward(AppendRequest request, RaftGroupId group, NodeId leader) {
-    CompletableFuture<AppendResult> sent = stream(leader).send(request);
+    CompletableFuture<AppendResult> sent = send(request, leader);
     failOnLeaderChange(sent, group, leader);
     return sent.thenApply(
         result ->
@@ -80,6 +81,15 @@ final class AppendForwarder {
 
   private Optional<LeaderHint> hint(NodeId leader) {
     return Optional.ofNullable(LeaderHint.of(log.replica().placement(), leader));
+  }
+
+  /** An unreachable node gives a result too, so that the next replica is tried. */
+  private CompletableFuture<AppendResult> send(AppendRequest request, NodeId leader) {
+    try {
+      return stream(leader).send(request);
+    } catch (BrokerException e) {
+      return CompletableFuture.completedFuture(new Failed(e.error(), Optional.empty()));
+    }
   }
 
   private synchronized AppendStream stream(NodeId leader) {

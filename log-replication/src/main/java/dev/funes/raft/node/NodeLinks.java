@@ -58,6 +58,9 @@ public final class NodeLinks {
               }
             });
     var _ = result.whenComplete((_, _) -> stopListening.run());
+    if (node != null && unreachable.contains(node)) {
+      result.completeExceptionally(failure(node)); // It was listed before the listener was added.
+    }
     return result;
   }
 
