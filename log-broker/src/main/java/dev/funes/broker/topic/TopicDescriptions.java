@@ -73,11 +73,14 @@ final class TopicDescriptions {
         .exceptionally(_ -> DescribeTopicResponse.getDefaultInstance());
   }
 
-  private static void fill(DescribeTopicResponse.Builder merged, DescribeTopicResponse reply) {
+  static void fill(DescribeTopicResponse.Builder merged, DescribeTopicResponse reply) {
     if (reply.getTopic().getTopicId() != merged.getTopic().getTopicId()) {
       return; // The call failed, or the topic was re-created.
     }
     for (Partition there : reply.getPartitionsList()) {
+      if (there.getPartition() >= merged.getPartitionsCount()) {
+        continue; // This node has not applied the added partitions yet.
+      }
       Partition here = merged.getPartitions(there.getPartition());
       if (!here.hasEndOffset() && there.hasEndOffset()) {
         Partition.Builder filled =
