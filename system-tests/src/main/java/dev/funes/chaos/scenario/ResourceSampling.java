@@ -8,6 +8,7 @@ import dev.funes.chaos.workload.ProcessSampler;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** Samples each node's resource usage every ten seconds, and on demand between faults. */
 final class ResourceSampling implements AutoCloseable {
@@ -16,6 +17,9 @@ final class ResourceSampling implements AutoCloseable {
 
   /** The attach signal can terminate a JVM that has just started. */
   private static final long YOUNG_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+  /** Keeps the forced collections of several nodes from adding up to one stall for a client. */
+  private static final long AFTER_COLLECTION_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final int STEADY_SAMPLES = 7;
   private static final long STEADY_PAUSE_MILLIS = 20_000;
@@ -78,6 +82,9 @@ final class ResourceSampling implements AutoCloseable {
       if (process != null && (settled || System.nanoTime() - node.startedAtNanos() > YOUNG_NANOS)) {
         ProcessSampler.sample(
             log, node.id(), process.pid(), node.disk().data(), extraTopics, settled);
+        if (settled) {
+          LockSupport.parkNanos(AFTER_COLLECTION_NANOS);
+        }
       }
     }
   }
