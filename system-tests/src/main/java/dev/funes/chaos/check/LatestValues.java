@@ -56,7 +56,8 @@ final class LatestValues implements Check {
             .collect(Collectors.groupingBy(Key::of));
     // Nodes measure the retention of a tombstone by their wall clocks.
     boolean clocksJump =
-        history.all(Op.Fault.class).stream().anyMatch(fault -> fault.name().equals("clock-jump"));
+        history.all(Op.Fault.class).stream()
+            .anyMatch(fault -> fault.name().startsWith("clock-jump"));
     long retentionNanos =
         clocksJump ? 0 : TimeUnit.MILLISECONDS.toNanos(facts.plan.tombstoneRetentionMillis());
     long gaps = 0;
