@@ -20,6 +20,11 @@ public final class NodeCommand {
       ClusterOptions options, NodeNetwork network, int nodeId, Path config, Path log, boolean join)
       throws IOException {
     List<String> command = new ArrayList<>(network.prefix(nodeId));
+    if (!command.isEmpty()) {
+      // Linux divides CPU time among sessions. In a shared one, a node that starts on few threads
+      // would be starved by the many threads of the others, which cannot happen on separate hosts.
+      command.addFirst("setsid");
+    }
     command.addAll(
         List.of(
             options.funes().toString(),
