@@ -76,7 +76,12 @@ final class ExportCommand implements Callable<Integer> {
       StringWriter text = new StringWriter();
       print(offsets, new PrintWriter(text));
       CheckedOutput.writeFile(target, text.toString());
-      Hints.say(spec, "funes offsets import " + Hints.quoted(group) + " " + target);
+      Hints.say(
+          spec,
+          "funes offsets import "
+              + Hints.quoted(group)
+              + " "
+              + Hints.quoted(String.valueOf(target)));
     }
     return ExitCode.OK;
   }

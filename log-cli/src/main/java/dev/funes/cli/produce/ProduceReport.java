@@ -52,7 +52,7 @@ final class ProduceReport {
     }
     printUnacknowledged(done, sentRecords);
     long nextLine = lastLine + 1;
-    String input = file == null || file.equals("-") ? "" : " " + file;
+    String input = file == null || file.equals("-") ? "" : " " + Hints.quoted(file);
     printMessage(
         input.isEmpty()
             ? "to resume, start at line " + nextLine + " of the input"
