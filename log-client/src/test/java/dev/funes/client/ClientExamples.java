@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionException;
 
-/** The examples of docs/protocols/java-client.md, compiled and run by {@link ClientExamplesTest}. */
+/**
+ * The examples of docs/protocols/java-client.md, compiled and run by {@link ClientExamplesTest}.
+ */
 final class ClientExamples {
   private ClientExamples() {}
 
