@@ -84,6 +84,9 @@ final class ClusterStatus {
       } else {
         Node reported = response.getNodes(0);
         merged.addNodes(reported);
+        if (reported.getStarting()) {
+          problems.add("node " + node.id() + " is still opening its ports");
+        }
         problems.addAll(StoreStatus.problems(reported));
         if (reported.getDiskShort()) {
           problems.add(

@@ -107,6 +107,7 @@ final class NodeStatus {
     StoreStatus.describe(replica, node);
     return node.setAddress(address())
         .setReachable(true)
+        .setStarting(replica.monitor().isStarting())
         .setVersion(version)
         .putAllListeners(listeners)
         .setSupportedFeatureLevel(FeatureLevel.SUPPORTED)

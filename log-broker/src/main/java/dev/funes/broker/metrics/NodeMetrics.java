@@ -13,6 +13,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -107,6 +108,9 @@ public final class NodeMetrics implements MetricsApi, AutoCloseable {
   }
 
   private Readiness checkReadiness() {
+    if (replica.monitor().isStarting()) {
+      return new Readiness(List.of("the node is still opening its ports"));
+    }
     Placement placement = replica.placement();
     return ReadinessRules.check(
         replica.monitor().isShuttingDown(),

@@ -75,6 +75,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
    * @throws IOException if a listener cannot bind its port, or the audit log cannot be opened
    */
   public void start(List<Object> components, String dataId, FatalHandler fatal) throws IOException {
+    parts.replica.monitor().markStarting(true);
     parts.openAuditLog();
     parts.backups.startTasks(parts.threads.timer());
     ListenerContext context =
@@ -93,6 +94,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
           "no listener was found: the class path lacks META-INF/services/"
               + Listener.class.getName());
     }
+    parts.replica.monitor().markStarting(false);
     parts.startTasks(dataId, fatal);
   }
 

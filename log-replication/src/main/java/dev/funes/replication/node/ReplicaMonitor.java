@@ -14,6 +14,7 @@ import java.util.List;
 public final class ReplicaMonitor {
 
   private final ReplicaParts parts;
+  private volatile boolean starting;
   private volatile boolean shuttingDown;
 
   ReplicaMonitor(ReplicaParts parts) {
@@ -26,6 +27,15 @@ public final class ReplicaMonitor {
 
   public CatchUp.Totals checkpointCopies() {
     return parts.catchUp().totals();
+  }
+
+  /** Set while the node opens its ports. Until all are open, only some protocols can reach it. */
+  public void markStarting(boolean isStarting) {
+    starting = isStarting;
+  }
+
+  public boolean isStarting() {
+    return starting;
   }
 
   /** Called as the first step of a shutdown. */

@@ -145,6 +145,10 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
       throw new BrokerException(
           BrokerErrors.unavailable("this node does not have the cluster metadata yet"));
     }
+    if (replica.monitor().isStarting()) {
+      // Kafka clients, for example, would not reach the partitions that this node leads.
+      throw new BrokerException(BrokerErrors.unavailable("this node is still opening its ports"));
+    }
     return replica.status(id).appliedIndex();
   }
 
