@@ -1,10 +1,12 @@
 package dev.funes.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.broker.PeerClient;
 import dev.funes.cluster.NodeId;
+import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.replication.node.Replica;
 import dev.funes.server.FunesNode;
@@ -41,6 +43,33 @@ class ClusterStatusTest {
       assertThat(described.getHealthy()).isFalse();
       assertThat(described.getProblemsList())
           .containsExactly("raft group 1 has no replica yet on nodes [" + follower + "]");
+    }
+  }
+
+  @Test
+  void aNodeThatIsOpeningItsPortsIsNotHealthyAndGetsNoLeadership() {
+    CLUSTER.awaitPreferredLeaders();
+    Replica replica = CLUSTER.node(1).replica();
+    RaftGroupId group = new RaftGroupId(RAFT_GROUP);
+    try (PeerClient peers = new GrpcPeerNetwork(replica, PeerDialer.PLAINTEXT).newClient()) {
+      ClusterStatus status = new ClusterStatus(replica, nodeStatus(replica), peers);
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .untilAsserted(() -> assertThat(status.merge(responses(0)).getProblemsList()).isEmpty());
+      int follower = follower(status.merge(responses(0)));
+      Replica starting = CLUSTER.node(follower).replica();
+      Replica leader = CLUSTER.node(replica.leader(group).value()).replica();
+
+      starting.monitor().markStarting(true);
+      try {
+        assertThat(status.merge(responses(0)).getProblemsList())
+            .containsExactly("node " + follower + " is still opening its ports");
+        assertThatThrownBy(() -> leader.transferLeadership(group, starting.self()).join())
+            .hasStackTraceContaining("still opening its ports");
+        assertThat(leader.leader(group)).isEqualTo(leader.self());
+      } finally {
+        starting.monitor().markStarting(false);
+      }
     }
   }
 

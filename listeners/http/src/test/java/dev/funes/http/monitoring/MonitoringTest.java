@@ -232,6 +232,10 @@ class MonitoringTest {
                         .sum("funes_follower_unreachable", Map.of("follower", "3")))
                 .isPositive());
 
+    CLUSTER.node(1).replica().monitor().markStarting(true);
+    assertThat(reasons(first)).containsExactly("the node is still opening its ports");
+    CLUSTER.node(1).replica().monitor().markStarting(false);
+
     CLUSTER.node(1).replica().monitor().markShuttingDown();
     assertThat(reasons(first)).containsExactly("the node is shutting down");
   }
