@@ -47,7 +47,7 @@ class ClusterStatusTest {
   }
 
   @Test
-  void aNodeThatIsOpeningItsPortsIsNotHealthyAndGetsNoLeadership() {
+  void aNodeThatIsOpeningItsPortsIsNotHealthyAndRejectsLeadershipTransfers() {
     CLUSTER.awaitPreferredLeaders();
     Replica replica = CLUSTER.node(1).replica();
     RaftGroupId group = new RaftGroupId(RAFT_GROUP);
