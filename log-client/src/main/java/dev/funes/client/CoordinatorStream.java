@@ -251,7 +251,9 @@ final class CoordinatorStream implements MemberStream.Events {
     CompletableFuture<Void> done = commits.add(generation, offsets);
     CallFailure permanent;
     synchronized (this) {
-      permanent = failed; // Read after the commit was added, so that no failure is missed.
+      // Read after the commit was added, so that no failure is missed. After a close, the timer
+      // stops and would never end the commit.
+      permanent = failed == null && closed ? closedFailure() : failed;
     }
     if (permanent != null) {
       commits.failAll(permanent);

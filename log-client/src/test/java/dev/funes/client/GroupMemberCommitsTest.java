@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import java.util.concurrent.ExecutionException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -63,6 +64,22 @@ class GroupMemberCommitsTest extends FakeGroupMembers {
             .satisfies(e -> assertThat(e.code().name()).isEqualTo("UNAUTHENTICATED"));
       }
     }
+  }
+
+  @Test
+  void aCommitOfAClosedMemberFails() {
+    write(P0, 3);
+    Consumer consumer = open(lazy());
+    group.push(group.link(0), FakeGroup.assignment(1, "orders-0@1=0"));
+    read(consumer, 3);
+
+    consumer.abort();
+
+    assertThat(CompletableFuture.runAsync(consumer::commit))
+        .failsWithin(LONG)
+        .withThrowableOfType(ExecutionException.class)
+        .havingCause()
+        .withMessageContaining("the consumer is closed");
   }
 
   @Test
