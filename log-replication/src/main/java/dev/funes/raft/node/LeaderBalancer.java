@@ -5,6 +5,7 @@ import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RemoteLinks;
+import dev.funes.raft.ratis.SubmissionOutcomes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +22,11 @@ import org.slf4j.LoggerFactory;
  * <p>Raft priorities are not used, because they transfer immediately, do so repeatedly if the
  * preferred node is unstable, and delay elections while it is down. Here the preferred leader must
  * stay caught up for a while first. Each attempt doubles that wait, until the preferred node keeps
- * its leadership. Not thread-safe.
+ * its leadership.
+ *
+ * <p>A transfer stops writes for many round trips, which adds up to seconds if a node is
+ * overloaded. It is therefore postponed while the preferred leader responds slowly. That has a
+ * limit, because the imbalance may be the cause. Not thread-safe.
  */
 final class LeaderBalancer {
 
@@ -29,6 +34,10 @@ final class LeaderBalancer {
 
   private static final int TRANSFER_MILLIS_MAX = 1_000;
   private static final int WAIT_FACTOR_MAX = 64;
+  private static final int RESPONSE_MILLIS_MAX = 50;
+
+  /** The longest postponement, as a multiple of the first wait. */
+  private static final int POSTPONE_FACTOR_MAX = 60;
 
   private final NodeId self;
   private final Supplier<Placement> placements;
@@ -36,6 +45,7 @@ final class LeaderBalancer {
   private final LinkProbe links;
   private final RemoteLinks remote;
   private final LongSupplier nanoTime;
+  private final ResponseTimes responses;
   private final Map<RaftGroupId, Wait> waits = new HashMap<>();
   private CompletableFuture<Void> moving = CompletableFuture.completedFuture(null);
 
@@ -65,6 +75,7 @@ final class LeaderBalancer {
     this.links = links;
     this.remote = remote;
     this.nanoTime = nanoTime;
+    this.responses = new ResponseTimes(remote, nanoTime);
   }
 
   /**
@@ -99,9 +110,9 @@ final class LeaderBalancer {
                 .exceptionally(
                     failure -> {
                       LOG.info(
-                          "raft group {}: leadership transfer failed; this node remains the leader",
+                          "raft group {}: leadership transfer failed or timed out: {}",
                           id,
-                          failure);
+                          SubmissionOutcomes.text(SubmissionOutcomes.unwrapped(failure)));
                       return null;
                     });
       }
@@ -119,7 +130,8 @@ final class LeaderBalancer {
         || preferred.equals(self)
         || !status.keepsUp(preferred, balanceMillis)) {
       wait.keepsUp = false;
-      if (preferred.equals(status.leader()) && now - wait.sinceNanos >= 2 * balanceNanos(wait)) {
+      if (preferred.equals(status.leader())
+          && now - wait.sinceNanos >= 2 * balanceNanos(wait.factor)) {
         wait.factor = 1; // The preferred leader has proved stable.
       }
       return false;
@@ -128,7 +140,9 @@ final class LeaderBalancer {
       wait.keepsUp = true;
       wait.sinceNanos = now;
     }
-    if (now - wait.sinceNanos < balanceNanos(wait)) {
+    boolean slow = responses.millis(preferred) > RESPONSE_MILLIS_MAX;
+    long waitNanos = slow ? balanceNanos(POSTPONE_FACTOR_MAX) : 0;
+    if (now - wait.sinceNanos < Math.max(waitNanos, balanceNanos(wait.factor))) {
       return false;
     }
     wait.sinceNanos = now;
@@ -156,7 +170,7 @@ final class LeaderBalancer {
     return links.isSlow(to).thenCombine(connected, (slow, reaches) -> slow || !reaches);
   }
 
-  private long balanceNanos(Wait wait) {
-    return wait.factor * (balanceMillis * 1_000_000L);
+  private long balanceNanos(int factor) {
+    return factor * (balanceMillis * 1_000_000L);
   }
 }

@@ -11,8 +11,10 @@ import dev.funes.raft.RaftUnavailableException;
 import dev.funes.raft.RemoteLinks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class LeaderBalancerTest {
@@ -34,7 +36,14 @@ class LeaderBalancerTest {
   private final AtomicLong nanos = new AtomicLong();
   private boolean slowLink;
   private CompletableFuture<Boolean> reachesOthers = CompletableFuture.completedFuture(true);
-  private final RemoteLinks remote = (_, _) -> reachesOthers;
+  private long responseMillis;
+  private final RemoteLinks remote =
+      (_, targets) -> {
+        if (targets.isEmpty()) {
+          nanos.addAndGet(responseMillis * 1_000_000L);
+        }
+        return reachesOthers;
+      };
   private final LinkProbe links = _ -> CompletableFuture.completedFuture(slowLink);
   private final LeaderBalancer balancer =
       new LeaderBalancer(SELF, () -> PLACEMENT, 1_000, links, remote, nanos::get);
@@ -54,6 +63,35 @@ class LeaderBalancerTest {
     assertThat(checkAt(1_900, leading(5_000, 5_000, 1_500))).as("silent").isFalse();
     assertThat(checkAt(2_000, leading(5_000, 5_000, 0))).isFalse();
     assertThat(checkAt(3_000, leading(5_000, 5_000, 0))).isTrue();
+  }
+
+  @Test
+  void postponesATransferUntilThePreferredLeaderRespondsPromptly() {
+    responseMillis = 200;
+    assertThat(firstTransferMillis(0, 20_000)).isEmpty();
+
+    responseMillis = 5;
+    assertThat(firstTransferMillis(20_000, 30_000)).hasValue(22_750);
+  }
+
+  @Test
+  void postponesATransferWhileACallHasNoResponse() {
+    reachesOthers = new CompletableFuture<>();
+
+    assertThat(firstTransferMillis(0, 20_000)).isEmpty();
+  }
+
+  @Test
+  void transfersToASlowNodeAfterSixtyTimesTheWait() {
+    responseMillis = 200;
+
+    assertThat(firstTransferMillis(0, 100_000)).hasValue(60_000);
+  }
+
+  private OptionalLong firstTransferMillis(long from, long to) {
+    return LongStream.iterate(from, millis -> millis < to, millis -> millis + 250)
+        .filter(millis -> checkAt(millis, leading(1, 1, 0)))
+        .findFirst();
   }
 
   @Test
