@@ -30,7 +30,7 @@ final class NodeWarmUp {
   private static final int PARTITIONS = 6;
 
   /** Each gets a port on every node, and a topic with its name. */
-  private static final List<String> LISTENERS = List.of("kafka", "amqp");
+  private static final List<String> LISTENERS = List.of("kafka", "amqp", "mqtt", "aws");
 
   private static final Duration HEALTHY_MAX = Duration.ofSeconds(60);
 
@@ -98,6 +98,7 @@ final class NodeWarmUp {
   private static void load(String servers) throws InterruptedException {
     ClientConfig client = ClientConfig.builder().servers(servers).build();
     createTopics(client);
+    FeatureWarmUp.run(client);
     CountDownLatch end = new CountDownLatch(1);
     Thread reader = Thread.ofPlatform().daemon().start(() -> read(client, end));
     for (String load : LOADS) {

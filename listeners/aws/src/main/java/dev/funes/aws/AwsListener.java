@@ -28,6 +28,11 @@ public final class AwsListener implements Listener {
         : Optional.of(new AwsServer(node, address.get(), services(node)));
   }
 
+  @Override
+  public void warmUp(String servers, String topic) {
+    SqsWarmUp.run(servers, topic + "-queue");
+  }
+
   private static List<AwsService> services(ListenerContext node) {
     return List.of(new SqsService(node), new SnsService());
   }

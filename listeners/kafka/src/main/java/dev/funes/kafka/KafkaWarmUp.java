@@ -1,8 +1,10 @@
 package dev.funes.kafka;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -10,7 +12,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Produces and fetches with the Kafka client, so that the AOT cache covers these requests. */
+/** Sends the usual requests with the Kafka client, so that the AOT cache covers them. */
 final class KafkaWarmUp {
   private static final int RECORDS = 60_000;
   private static final int VALUE_BYTES = 1 << 10;
@@ -41,6 +43,33 @@ final class KafkaWarmUp {
       while (left > 0) {
         left -= consumer.poll(Duration.ofSeconds(1)).count();
       }
+    }
+    for (String protocol : List.of("classic", "consumer")) {
+      copyInTransaction(settings, topic, protocol);
+    }
+  }
+
+  private static void copyInTransaction(Map<String, Object> common, String topic, String protocol) {
+    Map<String, Object> writing = new HashMap<>(common);
+    writing.put("transactional.id", protocol);
+    Map<String, Object> reading = new HashMap<>(common);
+    reading.putAll(
+        Map.of("group.id", protocol, "group.protocol", protocol, "auto.offset.reset", "earliest"));
+    try (var producer =
+            new KafkaProducer<>(writing, new ByteArraySerializer(), new ByteArraySerializer());
+        var member =
+            new KafkaConsumer<>(
+                reading, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+      producer.initTransactions();
+      member.subscribe(List.of(topic));
+      ConsumerRecords<byte[], byte[]> records;
+      do {
+        records = member.poll(Duration.ofSeconds(1));
+      } while (records.isEmpty());
+      producer.beginTransaction();
+      var _ = producer.send(new ProducerRecord<>(topic, records.iterator().next().value()));
+      producer.sendOffsetsToTransaction(records.nextOffsets(), member.groupMetadata());
+      producer.commitTransaction();
     }
   }
 }

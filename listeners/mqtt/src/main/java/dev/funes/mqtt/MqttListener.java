@@ -23,4 +23,9 @@ public final class MqttListener implements Listener {
         ? Optional.empty()
         : Optional.of(MqttServer.start(node, address.get()));
   }
+
+  @Override
+  public void warmUp(String servers, String topic) {
+    MqttWarmUp.run(servers, topic);
+  }
 }
