@@ -17,7 +17,9 @@ import java.util.function.IntFunction;
  * @param fromFiles true to get {@link FetchResult.FileBatches} instead of a copy, for a partition
  *     with at least {@link #FILE_BYTES_MIN}
  * @param isolation {@link Isolation#READ_COMMITTED} stops at the stable offset and fills {@link
- *     FetchResult#aborted}. Batches are always as stored, with markers and aborted records
+ *     FetchResult#aborted}. Batches include markers and aborted records, but no fillers
+ * @param marksRemovedEnd true to get a marker if compaction has removed all records from the
+ *     requested offset on, so that the reader reaches the end offset. Otherwise the poll waits
  */
 public record PollSpec(
     List<Partition> partitions,
@@ -26,7 +28,8 @@ public record PollSpec(
     int waitMillisMax,
     IntFunction<ByteBuffer> buffers,
     boolean fromFiles,
-    Isolation isolation) {
+    Isolation isolation,
+    boolean marksRemovedEnd) {
   public static final int BYTES_MAX = 8 << 20;
   public static final int WAIT_MILLIS_MAX = 60_000;
   public static final int PARTITIONS_MAX = 50_000;
@@ -34,8 +37,12 @@ public record PollSpec(
   /** Less is cheaper to copy. This also limits the open files of a response. */
   public static final int FILE_BYTES_MIN = 256 << 10;
 
-  /** Where to read one partition, and how much of it. */
-  public record Partition(String topic, int partition, long offset, int bytesMax) {}
+  /**
+   * Where to read one partition, and how much of it.
+   *
+   * @param topicId a topic with another id counts as unknown; 0 accepts any
+   */
+  public record Partition(String topic, long topicId, int partition, long offset, int bytesMax) {}
 
   /** Lowers the limits to their maximum; throws {@link BrokerException} on too many partitions. */
   public PollSpec {

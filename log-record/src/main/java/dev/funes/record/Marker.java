@@ -39,6 +39,15 @@ public final class Marker {
   }
 
   /**
+   * Returns a marker that belongs to no producer. Kafka clients skip it, and continue after its
+   * offset.
+   */
+  public static ByteBuffer placeholder(long offset) {
+    return of(BatchLayout.NONE, (short) BatchLayout.NONE, true, 0)
+        .putLong(BatchLayout.BASE_OFFSET, offset);
+  }
+
+  /**
    * Returns true if a control batch commits its transaction, and false if it aborts it.
    *
    * @throws InvalidBatchException if the batch is corrupt or is not a marker

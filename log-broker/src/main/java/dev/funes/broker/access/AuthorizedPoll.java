@@ -63,7 +63,8 @@ final class AuthorizedPoll implements FetchPoll {
                 spec.waitMillisMax(),
                 spec.buffers(),
                 spec.fromFiles(),
-                spec.isolation()));
+                spec.isolation(),
+                spec.marksRemovedEnd()));
     started.complete(poll);
     Runnable unwatch =
         streams.watch(

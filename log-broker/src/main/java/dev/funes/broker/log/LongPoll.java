@@ -147,8 +147,7 @@ final class LongPoll implements FetchPoll {
     opened = true;
     Map<RaftGroupId, CompletableFuture<Boolean>> barriers = new HashMap<>();
     for (PollSpec.Partition each : spec.partitions()) {
-      PolledPartition partition =
-          new PolledPartition(replica, each, spec.isolation(), this::onAppend);
+      PolledPartition partition = new PolledPartition(replica, each, spec, this::onAppend);
       partitions.add(partition);
       RaftGroupId group = partition.open();
       if (group != null) {
@@ -190,7 +189,7 @@ final class LongPoll implements FetchPoll {
       FetchResult result =
           closed || exhausted
               ? partition.withoutBatches()
-              : partition.read(bytesMax - bytes, bytes == 0, spec);
+              : partition.read(bytesMax - bytes, bytes == 0);
       if (result.content() instanceof FetchResult.Batches(var batches)) {
         bytes += batches.remaining();
       } else if (result.content() instanceof FetchResult.FileBatches batches) {

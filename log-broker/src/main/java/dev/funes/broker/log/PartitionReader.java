@@ -90,6 +90,15 @@ final class PartitionReader {
     return done;
   }
 
+  /** The next offset to read. */
+  long offset() {
+    return offset;
+  }
+
+  void skipTo(long nextOffset) {
+    offset = nextOffset;
+  }
+
   /** Ends the read at this offset, even if the log grows. */
   void stopAt(long endOffset) {
     until = Math.min(until, endOffset);

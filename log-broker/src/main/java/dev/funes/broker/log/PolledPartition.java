@@ -5,18 +5,20 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.FetchResult;
-import dev.funes.broker.Isolation;
 import dev.funes.broker.PollSpec;
 import dev.funes.broker.routing.HiddenBatches;
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.BatchLocation;
 import dev.funes.log.PartitionLog;
+import dev.funes.record.Marker;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One partition of a {@link LongPoll}. Only the thread that runs the poll calls it. */
@@ -30,7 +32,7 @@ final class PolledPartition {
   private final Replica replica;
   private final FetchRange range;
   private final int bytesMax;
-  private final Isolation isolation;
+  private final PollSpec poll;
   private final Runnable wake;
   private @Nullable PartitionReader reader;
   private @Nullable DataGroup group;
@@ -42,14 +44,12 @@ final class PolledPartition {
   private boolean full;
 
   PolledPartition(
-      Replica replica,
-      PollSpec.Partition spec,
-      Isolation isolation,
-      Consumer<PolledPartition> onAppend) {
-    this.isolation = isolation;
+      Replica replica, PollSpec.Partition spec, PollSpec poll, Consumer<PolledPartition> onAppend) {
+    this.poll = poll;
     this.replica = replica;
     this.range =
-        new FetchRange(spec.topic(), spec.partition(), spec.offset(), FetchRange.NO_END, 0);
+        new FetchRange(
+            spec.topic(), spec.partition(), spec.offset(), FetchRange.NO_END, spec.topicId());
     this.bytesMax = Math.max(0, spec.bytesMax());
     this.wake = () -> onAppend.accept(this);
   }
@@ -62,7 +62,7 @@ final class PolledPartition {
    */
   @Nullable RaftGroupId open() {
     Topic topic = replica.view().topic(range.topic());
-    if (topic == null) {
+    if (topic == null || TopicResolver.isRecreated(topic, range.topicId())) {
       return fail(BrokerErrors.unknownTopic(range.topic()));
     }
     if (!topic.hasPartition(range.partition())) {
@@ -75,7 +75,7 @@ final class PolledPartition {
       return fail(NOT_LEADER);
     }
     group = found;
-    reader = new PartitionReader(replica, range, id, isolation, wake, _ -> null);
+    reader = new PartitionReader(replica, range, id, poll.isolation(), wake, _ -> null);
     PartitionLog log = found.log(id); // Null until the first append.
     if (log == null
         ? range.offset() == 0
@@ -100,13 +100,17 @@ final class PolledPartition {
     }
     int before = availableBytes;
     problem =
-        open.read(
+        readPastFillers(
+            open,
             bytesMax,
             batches -> {
               availableBytes = batches.bytes().remaining();
               full = batches.nextOffset() < open.readableEnd();
               return null;
             });
+    if (problem == null && needsEndMarker(open)) {
+      availableBytes = Marker.BYTES;
+    }
     return availableBytes - before;
   }
 
@@ -120,31 +124,67 @@ final class PolledPartition {
    *
    * @param atLeastOne true to return the first batch even if it is larger
    */
-  FetchResult read(int responseBytesLeft, boolean atLeastOne, PollSpec spec) {
+  FetchResult read(int responseBytesLeft, boolean atLeastOne) {
     PartitionReader open = readable();
     int limit = Math.min(bytesMax, responseBytesLeft);
     if (open == null || (limit <= 0 && !atLeastOne)) {
       return withoutBatches();
     }
     FetchResult result =
-        open.read(
+        readPastFillers(
+            open,
             limit,
             batches -> {
               HiddenBatches hidden =
                   batches.bytes().remaining() > limit && !atLeastOne ? null : open.hidden(batches);
               return hidden == null
                   ? null
-                  : open.result(content(batches, hidden, spec), hidden.aborted());
+                  : open.result(content(batches, hidden), hidden.aborted());
             });
+    if (result == null && needsEndMarker(open) && (atLeastOne || limit >= Marker.BYTES)) {
+      return open.result(new FetchResult.Batches(Marker.placeholder(open.offset() - 1)));
+    }
     return result == null ? withoutBatches() : result;
   }
 
-  private static FetchResult.Content content(
-      PartitionLog.Fetch.Batches batches, HiddenBatches hidden, PollSpec spec) {
+  /** Like {@link PartitionReader#read}, but the consumer gets at least one batch with records. */
+  private static @Nullable FetchResult readPastFillers(
+      PartitionReader open,
+      int bytesMax,
+      Function<PartitionLog.Fetch.Batches, @Nullable FetchResult> consumer) {
+    while (true) {
+      long before = open.offset();
+      FetchResult result =
+          open.read(
+              bytesMax,
+              batches -> {
+                if (!FillerRemoval.hasOnlyFillers(batches)) {
+                  return consumer.apply(batches);
+                }
+                open.skipTo(batches.nextOffset());
+                return null;
+              });
+      if (open.offset() == before) {
+        return result;
+      }
+    }
+  }
+
+  private boolean needsEndMarker(PartitionReader open) {
+    return poll.marksRemovedEnd()
+        && open.offset() > range.offset()
+        && open.offset() >= open.readableEnd();
+  }
+
+  private FetchResult.Content content(PartitionLog.Fetch.Batches batches, HiddenBatches hidden) {
+    ByteBuffer withoutFillers = FillerRemoval.copyWithoutFillers(batches, poll.buffers());
+    if (withoutFillers != null) {
+      return new FetchResult.Batches(withoutFillers);
+    }
     int size = batches.bytes().remaining();
-    if (!spec.fromFiles() || size < PollSpec.FILE_BYTES_MIN || !batches.location().isLocal()) {
+    if (!poll.fromFiles() || size < PollSpec.FILE_BYTES_MIN || !batches.location().isLocal()) {
       // The mapping may close before the listener has written the response.
-      return new FetchResult.Batches(spec.buffers().apply(size).put(batches.bytes()).flip());
+      return new FetchResult.Batches(poll.buffers().apply(size).put(batches.bytes()).flip());
     }
     BatchLocation location = batches.location();
     long records =

@@ -1,9 +1,12 @@
 package dev.funes.kafka.api;
 
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.Topic;
 import java.nio.charset.StandardCharsets;
 import java.util.OptionalLong;
 import java.util.UUID;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /** Derives Kafka's topic UUIDs from the cluster id and the numeric topic id. */
 public final class TopicUuids {
@@ -25,5 +28,11 @@ public final class TopicUuids {
     return uuid.getMostSignificantBits() == clusterBits
         ? OptionalLong.of(uuid.getLeastSignificantBits())
         : OptionalLong.empty();
+  }
+
+  /** Returns null if the view has no topic with this UUID. */
+  public @Nullable Topic topic(ClusterView view, Uuid uuid) {
+    OptionalLong id = topicId(uuid);
+    return id.isPresent() ? view.topic(id.getAsLong()) : null;
   }
 }

@@ -8,7 +8,6 @@ import dev.funes.cluster.TopicName;
 import dev.funes.kafka.api.AuthorizedOperations;
 import dev.funes.kafka.api.TopicUuids;
 import java.util.List;
-import java.util.OptionalLong;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -74,8 +73,7 @@ final class MetadataResponse {
    * consumer sends an empty one, and stops refreshing its metadata for good if it gets null back.
    */
   void add(Uuid uuid, @Nullable String requestedName) {
-    OptionalLong id = uuids.topicId(uuid);
-    Topic topic = id.isPresent() ? topology.view().topic(id.getAsLong()) : null;
+    Topic topic = uuids.topic(topology.view(), uuid);
     if (topic != null) {
       add(topic);
     } else {

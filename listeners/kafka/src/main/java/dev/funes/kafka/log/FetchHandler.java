@@ -1,16 +1,22 @@
 package dev.funes.kafka.log;
 
+import dev.funes.broker.Broker;
+import dev.funes.broker.ErrorCode;
 import dev.funes.broker.FetchPoll;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.Isolation;
-import dev.funes.broker.LogApi;
 import dev.funes.broker.PollSpec;
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.Topic;
 import dev.funes.kafka.api.FileRecords;
 import dev.funes.kafka.api.KafkaRequest;
+import dev.funes.kafka.api.TopicUuids;
+import dev.funes.kafka.log.FetchSession.PartitionKey;
+import dev.funes.kafka.log.FetchSession.Wanted;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
@@ -19,18 +25,24 @@ import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.requests.FetchMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves Fetch as a {@link FetchPoll}. It creates no fetch sessions, so every request lists all its
- * partitions.
+ * Serves Fetch as a {@link FetchPoll} of the partitions in the connection's {@link FetchSession}.
  */
 final class FetchHandler {
-  private final LogApi log;
+  private static final int TOPIC_ID_VERSION = 13;
 
-  FetchHandler(LogApi log) {
-    this.log = log;
+  /** kafka-go and kafka-python use earlier versions, and would deliver a marker as a record. */
+  private static final int SKIPS_MARKERS_VERSION = 11;
+
+  private final Broker broker;
+  private final TopicUuids uuids;
+  private final Semaphore sessionBytes = new Semaphore(FetchSession.NODE_BYTES_MAX);
+
+  FetchHandler(Broker broker) {
+    this.broker = broker;
+    this.uuids = new TopicUuids(broker.view().placement().clusterId());
   }
 
   /** Ends the poll that is waiting when its connection closes. There is at most one. */
@@ -46,24 +58,49 @@ final class FetchHandler {
   }
 
   CompletableFuture<FetchResponseData> handle(KafkaRequest request, FetchRequestData data) {
-    if (data.sessionEpoch() != FetchMetadata.INITIAL_EPOCH
-        && data.sessionEpoch() != FetchMetadata.FINAL_EPOCH) {
-      return CompletableFuture.completedFuture(
-          new FetchResponseData().setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code()));
-    }
     Isolation isolation = IsolationLevels.of(data.isolationLevel());
+    boolean byTopicId = request.version() >= TOPIC_ID_VERSION;
+    FetchSession session = request.state(FetchSession.class, () -> new FetchSession(sessionBytes));
+    Errors problem = session.update(data, byTopicId);
+    if (problem != Errors.NONE) {
+      return CompletableFuture.completedFuture(
+          new FetchResponseData().setErrorCode(problem.code()));
+    }
+    List<PollSpec.Partition> known = new ArrayList<>();
+    List<PartitionKey> keys = new ArrayList<>();
+    List<PartitionKey> unknown = new ArrayList<>();
+    ClusterView view = broker.view();
+    for (Wanted each : session.takePartitions()) {
+      PartitionKey key = each.key();
+      Topic topic = byTopicId ? uuids.topic(view, key.topicId()) : null;
+      if (byTopicId && topic == null) {
+        unknown.add(key);
+        continue;
+      }
+      keys.add(key);
+      known.add(
+          new PollSpec.Partition(
+              topic == null ? key.topic() : topic.name(),
+              topic == null ? 0 : topic.topicId(),
+              key.partition(),
+              each.offset(),
+              each.bytesMax()));
+    }
     FetchBuffers buffers = new FetchBuffers();
     FetchPoll poll =
-        log.poll(
-            request.context(),
-            new PollSpec(
-                partitions(data),
-                data.minBytes(),
-                data.maxBytes(),
-                data.maxWaitMs(),
-                buffers::allocate,
-                request.canSendFiles(),
-                isolation));
+        broker
+            .log()
+            .poll(
+                request.context(),
+                new PollSpec(
+                    known,
+                    data.minBytes(),
+                    data.maxBytes(),
+                    data.maxWaitMs(),
+                    buffers::allocate,
+                    request.canSendFiles(),
+                    isolation,
+                    request.version() >= SKIPS_MARKERS_VERSION));
     LatestPoll latest = request.state(LatestPoll.class, LatestPoll::new);
     latest.poll = poll;
     request.afterResponse(
@@ -74,51 +111,53 @@ final class FetchHandler {
             latest.poll = null;
           }
         });
-    return poll.results().thenApply(results -> response(data, results, request.version()));
+    return poll.results()
+        .thenApply(
+            results -> {
+              FetchResponseData response = new FetchResponseData().setSessionId(session.id());
+              for (int i = 0; i < keys.size(); i++) {
+                add(response, session, keys.get(i), partition(results.get(i), request.version()));
+              }
+              for (PartitionKey key : unknown) {
+                PartitionData failed = empty(key.partition());
+                add(response, session, key, failed.setErrorCode(Errors.UNKNOWN_TOPIC_ID.code()));
+              }
+              return response;
+            });
   }
 
-  private static List<PollSpec.Partition> partitions(FetchRequestData data) {
-    List<PollSpec.Partition> partitions = new ArrayList<>();
-    for (var topic : data.topics()) {
-      for (var partition : topic.partitions()) {
-        partitions.add(
-            new PollSpec.Partition(
-                topic.topic(),
-                partition.partition(),
-                partition.fetchOffset(),
-                partition.partitionMaxBytes()));
-      }
+  private static void add(
+      FetchResponseData response, FetchSession session, PartitionKey key, PartitionData result) {
+    if (!session.report(key, result)) {
+      return;
     }
-    return partitions;
+    List<FetchableTopicResponse> topics = response.responses();
+    if (topics.isEmpty()
+        || !topics.getLast().topic().equals(key.topic())
+        || !topics.getLast().topicId().equals(key.topicId())) {
+      topics.add(new FetchableTopicResponse().setTopic(key.topic()).setTopicId(key.topicId()));
+    }
+    topics.getLast().partitions().add(result);
   }
 
-  private static FetchResponseData response(
-      FetchRequestData data, List<FetchResult> results, int version) {
-    FetchResponseData response = new FetchResponseData();
-    Iterator<FetchResult> next = results.iterator();
-    for (var topic : data.topics()) {
-      FetchableTopicResponse topicResponse = new FetchableTopicResponse().setTopic(topic.topic());
-      response.responses().add(topicResponse);
-      for (int i = 0; i < topic.partitions().size(); i++) {
-        topicResponse.partitions().add(partition(next.next(), version));
-      }
-    }
-    return response;
+  private static PartitionData empty(int partition) {
+    return new PartitionData()
+        .setPartitionIndex(partition)
+        .setHighWatermark(-1)
+        .setRecords(MemoryRecords.EMPTY);
   }
 
   private static PartitionData partition(FetchResult result, int version) {
-    PartitionData data =
-        new PartitionData()
-            .setPartitionIndex(result.partition())
-            .setHighWatermark(-1)
-            .setRecords(MemoryRecords.EMPTY)
-            .setAbortedTransactions(aborted(result));
+    PartitionData data = empty(result.partition()).setAbortedTransactions(aborted(result));
     return switch (result.content()) {
       case FetchResult.Batches(var bytes) ->
           withRecords(data, MemoryRecords.readableRecords(bytes), result.source());
       case FetchResult.FileBatches batches ->
           withRecords(data, new FileRecords(batches), result.source());
       case FetchResult.OutOfRange _ -> data.setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code());
+      case FetchResult.Failed(var error)
+          when version >= TOPIC_ID_VERSION && error.code() == ErrorCode.UNKNOWN_TOPIC ->
+          data.setErrorCode(Errors.UNKNOWN_TOPIC_ID.code());
       case FetchResult.Failed(var error) ->
           data.setErrorCode(PartitionErrors.ofFetch(error, version).code());
       default ->

@@ -26,9 +26,9 @@ public final class LogApis {
         KafkaApi.of(
             ApiKeys.FETCH,
             4,
-            12,
+            18,
             FetchRequestData.class,
-            QuotaThrottling.fetch(new FetchHandler(log)::handle)),
+            QuotaThrottling.fetch(new FetchHandler(node.broker())::handle)),
         KafkaApi.of(
             ApiKeys.LIST_OFFSETS,
             1,

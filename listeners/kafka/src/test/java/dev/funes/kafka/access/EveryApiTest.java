@@ -54,6 +54,7 @@ import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
@@ -198,6 +199,30 @@ final class EveryApiTest {
             .doesNotContain(TOPIC, GROUP, ID, WHOLE_CLUSTER, Errors.UNKNOWN_SERVER_ERROR);
         kafka.revokeAll("exact");
       }
+    }
+  }
+
+  @Test
+  void aFetchByTopicIdNeedsThePermissionToReadThatTopic() throws Exception {
+    var topics = kafka.admin().describeTopics(List.of("payments")).allTopicNames().get();
+    var fetch =
+        new FetchRequestData.FetchTopic()
+            .setTopicId(topics.get("payments").topicId())
+            .setPartitions(List.of(new FetchRequestData.FetchPartition()));
+    var request = new FetchRequestData().setSessionEpoch(0).setTopics(List.of(fetch));
+    int version = advertised.get(ApiKeys.FETCH);
+
+    try (KafkaSocket socket = kafka.socket("exact")) {
+      assertThat(errors(socket.call(request, version, new FetchResponseData())))
+          .containsExactly(TOPIC);
+      kafka.grant("exact", "READ TOPIC payments");
+      var granted = socket.call(request, version, new FetchResponseData());
+      assertThat(errors(granted)).isEmpty();
+
+      kafka.revokeAll("exact");
+      var inSession = new FetchRequestData().setSessionId(granted.sessionId()).setSessionEpoch(1);
+      assertThat(errors(socket.call(inSession, version, new FetchResponseData())))
+          .containsExactly(TOPIC);
     }
   }
 
@@ -529,8 +554,9 @@ final class EveryApiTest {
 
   private static ApiMessage call(KafkaSocket socket, ApiMessage request) {
     ApiKeys key = ApiKeys.forId(request.apiKey());
-    return socket.call(
-        request, Objects.requireNonNull(advertised.get(key)), key.messageType.newResponse());
+    // Later versions of Fetch cannot name a topic that does not exist, and have their own test.
+    int version = key == ApiKeys.FETCH ? 12 : Objects.requireNonNull(advertised.get(key));
+    return socket.call(request, version, key.messageType.newResponse());
   }
 
   /** The error codes at every level of a response. */

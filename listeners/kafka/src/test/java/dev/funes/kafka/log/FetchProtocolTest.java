@@ -36,7 +36,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -188,18 +187,6 @@ class FetchProtocolTest {
     assertThat(fetch(socket, topic, 1).logStartOffset()).isEqualTo(1);
     assertThat(error(fetch(socket, topic, -1))).isEqualTo(Errors.OFFSET_OUT_OF_RANGE);
     assertThat(error(fetch(socket, topic, Long.MAX_VALUE))).isEqualTo(Errors.OFFSET_OUT_OF_RANGE);
-  }
-
-  @Test
-  void createsNoSession() {
-    FetchRequestData request = fetchRequest(topic, NO_LIMIT, 0).setSessionEpoch(0);
-    FetchResponseData full = socket.call(request, FETCH_VERSION, new FetchResponseData());
-    assertThat(full.errorCode()).isZero();
-    assertThat(full.sessionId()).isZero();
-
-    request.setSessionId(5).setSessionEpoch(1);
-    assertThat(socket.call(request, FETCH_VERSION, new FetchResponseData()).errorCode())
-        .isEqualTo(Errors.FETCH_SESSION_ID_NOT_FOUND.code());
   }
 
   @Test
