@@ -8,6 +8,7 @@ import dev.funes.broker.OffsetCommitter;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.TransactionalProducer;
+import dev.funes.broker.group.classic.ClassicOperations;
 import dev.funes.broker.group.coordinator.GroupCoordinator;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.Routing;
@@ -43,13 +44,16 @@ public final class OffsetOperations implements OffsetApi {
   private final Bookmarks bookmarks;
 
   public OffsetOperations(
-      Routing routes, GroupCoordinator coordinator, TransactionEnlister enlister) {
+      Routing routes,
+      GroupCoordinator coordinator,
+      ClassicOperations classic,
+      TransactionEnlister enlister) {
     Replica replica = routes.replica();
     GroupRouting routing = routes.groups();
     GroupNameRules names = new GroupNameRules(routes.features());
     GroupStates states = new GroupStates(replica, routes.barriers());
     this.commits = new OffsetCommits(replica, routes.topics(), routing, names, routes.offsets());
-    this.partitions = new PartitionOffsets(routes, states);
+    this.partitions = new PartitionOffsets(routes, states, classic);
     this.transactional = new TransactionalOffsets(routes, enlister, commits, partitions);
     this.offsets = new GroupOffsets(replica, routing, states);
     this.resets =

@@ -9,6 +9,7 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.OffsetCommitter;
+import dev.funes.broker.group.classic.ClassicOperations;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
@@ -35,12 +36,14 @@ final class PartitionOffsets {
   private final GroupNameRules names;
   private final Replica replica;
   private final GroupStates states;
+  private final ClassicOperations classic;
 
-  PartitionOffsets(Routing routes, GroupStates states) {
+  PartitionOffsets(Routing routes, GroupStates states, ClassicOperations classic) {
     this.routes = routes;
     this.names = new GroupNameRules(routes.features());
     this.replica = routes.replica();
     this.states = states;
+    this.classic = classic;
   }
 
   CompletableFuture<Map<NamedPartition, BrokerError>> commit(
@@ -83,6 +86,7 @@ final class PartitionOffsets {
   private CompletableFuture<Void> admit(String group, OffsetCommitter committer) {
     if (committer.isMember()) {
       requireMemberIds(group, committer);
+      classic.renewSession(group, committer);
     } else if (!members(group).isEmpty()) {
       // A new leader may not have applied the departure of the last member yet.
       return states.current(group).thenRun(() -> requireEmpty(group));

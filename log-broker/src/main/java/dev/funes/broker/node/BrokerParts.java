@@ -201,7 +201,8 @@ public final class BrokerParts {
         new GroupOperations(routing, coordinator, classicGroups, clock, threads.requests());
     this.groups = access.protect(groupOperations, coordinator);
     this.offsets =
-        access.protect(new OffsetOperations(routing, coordinator, transactions.enlister()));
+        access.protect(
+            new OffsetOperations(routing, coordinator, classicGroups, transactions.enlister()));
     this.securityAdmin =
         access.protect(
             new SecurityOperations(

@@ -7,6 +7,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.group.coordinator.HeartbeatResult;
 import dev.funes.broker.group.coordinator.PollingHeartbeat;
 import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.TopicName;
 import dev.funes.group.Assignor;
 import dev.funes.kafka.api.KafkaErrors;
 import dev.funes.kafka.api.KafkaRequest;
@@ -16,8 +17,10 @@ import dev.funes.kafka.share.ShareAdmin;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.Assignment;
@@ -70,9 +73,7 @@ final class ConsumerGroupHeartbeatHandler {
                 SESSION_TIMEOUT_MILLIS,
                 data.rebalanceTimeoutMs() == UNCHANGED ? null : data.rebalanceTimeoutMs(),
                 data.rackId(),
-                data.subscribedTopicNames() == null
-                    ? null
-                    : new TreeSet<>(data.subscribedTopicNames()),
+                topics(data.subscribedTopicNames()),
                 data.subscribedTopicRegex(),
                 assignor),
             owned(data, uuids));
@@ -107,6 +108,15 @@ final class ConsumerGroupHeartbeatHandler {
     return data.topicPartitions() == null || data.topicPartitions().isEmpty()
         ? null
         : "TopicPartitions must be empty when joining";
+  }
+
+  /** Leaves out names that no topic can have. In Kafka, they match nothing and are no error. */
+  private static @Nullable SortedSet<String> topics(@Nullable List<String> names) {
+    return names == null
+        ? null
+        : names.stream()
+            .filter(name -> TopicName.problem(name) == null)
+            .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Leaves out partitions that no group of this cluster can have assigned. */

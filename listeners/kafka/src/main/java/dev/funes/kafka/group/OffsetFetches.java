@@ -137,6 +137,8 @@ final class OffsetFetches {
                   .setPartitionIndex(partition.partition())
                   .setErrorCode(error.code())
                   .setCommittedOffset(offset == null ? NO_OFFSET : offset.getOffset())
+                  .setCommittedLeaderEpoch(
+                      offset == null || !offset.hasLeaderEpoch() ? -1 : offset.getLeaderEpoch())
                   .setMetadata(offset == null ? "" : offset.getMetadata()));
     }
     return new OffsetFetchResponseGroup()

@@ -56,10 +56,6 @@ final class HeartbeatProtocolTest {
           Errors.INVALID_REQUEST,
           "SubscribedTopicNames");
       rejected(
-          join(name, "a").setSubscribedTopicNames(List.of("a b")),
-          Errors.INVALID_REQUEST,
-          "topics[0]");
-      rejected(
           join(name, "a").setSubscribedTopicRegex("(?=a)"),
           Errors.INVALID_REGULAR_EXPRESSION,
           "RE2");
@@ -72,6 +68,16 @@ final class HeartbeatProtocolTest {
       rejected(beat(name, "a", 1), Errors.UNKNOWN_MEMBER_ID, "no member a");
       assertThat(group.admin.listGroups()).noneMatch(each -> each.name().equals(name));
       assertThat(describe(name, 1).errorCode()).isEqualTo(Errors.GROUP_ID_NOT_FOUND.code());
+    }
+  }
+
+  @Test
+  void aNameThatNoTopicCanHaveMatchesNothing() {
+    try (GroupFixture group = new GroupFixture(CLUSTER, "impossible")) {
+      var joined = send(join(group.name, "a").setSubscribedTopicNames(List.of("a#b")), 1);
+
+      assertThat(Errors.forCode(joined.errorCode())).isEqualTo(Errors.NONE);
+      assertThat(joined.memberEpoch()).isPositive();
     }
   }
 

@@ -78,7 +78,12 @@ final class OffsetProtocolTest {
                 p -> p.committedLeaderEpoch(),
                 p -> p.errorCode())
             .containsExactly(
-                tuple(1, (long) commitVersion, "é", -1, (short) 0),
+                tuple(
+                    1,
+                    (long) commitVersion,
+                    "é",
+                    commitVersion >= 6 && version >= 5 ? 7 : -1,
+                    (short) 0),
                 tuple(2, -1L, "", -1, (short) 0));
       }
     }

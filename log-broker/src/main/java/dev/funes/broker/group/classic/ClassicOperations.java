@@ -6,6 +6,7 @@ import dev.funes.broker.Capacity;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.GroupName;
+import dev.funes.broker.OffsetCommitter;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.FeatureLevel;
@@ -103,6 +104,22 @@ public final class ClassicOperations implements ClassicGroupApi, AutoCloseable {
     }
     DataGroup data = replica.dataGroup(replica.placement().raftGroupOfConsumerGroup(name));
     return data != null && data.state().hasGroup(name);
+  }
+
+  /**
+   * Counts a member's commit as a heartbeat. Some clients queue their heartbeats behind thousands
+   * of commits on the same connection. Has no effect on a group of another kind.
+   */
+  public void renewSession(String name, OffsetCommitter committer) {
+    if (replica.consumerGroups().storedGroup(name) instanceof ClassicRecord) {
+      Identity member = new Identity(committer.memberId(), committer.instanceId());
+      int generation = (int) committer.generation();
+      var _ =
+          coordinator.<Status>call(
+              name,
+              (group, request) ->
+                  group.respond(request, group.state().heartbeat(member, generation)));
+    }
   }
 
   /** Removes a member by its id or instance id, on the node that coordinates the group. */
