@@ -11,6 +11,7 @@ import dev.funes.security.Principal;
 import dev.funes.security.Resource;
 import dev.funes.security.ResourceType;
 import dev.funes.state.StateClosedException;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -189,7 +190,7 @@ public final class BrokerErrors {
   }
 
   public static BrokerError of(ErrorCode code, String message) {
-    return new BrokerError(code, message, "", 0, 0, null);
+    return new BrokerError(code, message, "", 0, 0, null, List.of());
   }
 
   /** Returns the error to report for a failure. Logs an unexpected one and hides its details. */

@@ -114,6 +114,15 @@ public final class BatchValidator {
       Validation header = header(view, rules.transactional());
       return header instanceof Validation.Valid ? records(view, rules) : header;
     } catch (InvalidBatchException e) {
+      if (e.expandsTooMuch()) {
+        // After this reason, a Kafka producer splits the batch and sends the parts.
+        return new Validation.Invalid(
+            Reason.BATCH_TOO_LARGE,
+            e.field(),
+            "the records exceed the limit of %d bytes for an uncompressed batch"
+                .formatted(RecordBatch.UNCOMPRESSED_BYTES_MAX),
+            RecordBatch.UNCOMPRESSED_BYTES_MAX);
+      }
       return corrupt(e.field(), String.valueOf(e.getMessage()));
     }
   }

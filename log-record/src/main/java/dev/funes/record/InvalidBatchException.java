@@ -5,6 +5,7 @@ public final class InvalidBatchException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
   private final String field;
+  private boolean expandsTooMuch;
 
   public InvalidBatchException(String field, String message) {
     super(field + ": " + message);
@@ -14,6 +15,19 @@ public final class InvalidBatchException extends IllegalArgumentException {
   InvalidBatchException(String field, String message, Throwable cause) {
     super(field + ": " + message, cause);
     this.field = field;
+  }
+
+  /** For a compressed batch that may be well-formed, but exceeds the reader's size limit. */
+  static InvalidBatchException expandsBeyond(int bytesMax) {
+    var failure =
+        new InvalidBatchException(
+            "batch.records", "the uncompressed size exceeds the limit of " + bytesMax + " bytes");
+    failure.expandsTooMuch = true;
+    return failure;
+  }
+
+  boolean expandsTooMuch() {
+    return expandsTooMuch;
   }
 
   /**

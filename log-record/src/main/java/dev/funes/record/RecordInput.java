@@ -18,6 +18,7 @@ final class RecordInput implements AutoCloseable {
   /** The payload size of an uncompressed batch; otherwise the decompression limit. */
   private final int bytesMax;
 
+  private final boolean isCompressed;
   private final byte[] window;
   private int position;
   private int limit;
@@ -25,10 +26,11 @@ final class RecordInput implements AutoCloseable {
   /** The total bytes read from the source. */
   private long filledBytes;
 
-  private RecordInput(ByteBuffer payload, InputStream source, int bytesMax) {
+  private RecordInput(ByteBuffer payload, InputStream source, int bytesMax, boolean isCompressed) {
     this.payload = payload;
     this.source = source;
     this.bytesMax = bytesMax;
+    this.isCompressed = isCompressed;
     this.window = new byte[Math.min(WINDOW_BYTES, bytesMax)];
   }
 
@@ -42,7 +44,10 @@ final class RecordInput implements AutoCloseable {
     }
     try {
       return new RecordInput(
-          payload, CompressionCodec.decompress(compression, payload.duplicate(), bytesMax), bound);
+          payload,
+          CompressionCodec.decompress(compression, payload.duplicate(), bytesMax),
+          bound,
+          compression != Compression.NONE);
     } catch (IOException | RuntimeException | StackOverflowError e) {
       throw corrupt(payload, e);
     }
@@ -97,8 +102,10 @@ final class RecordInput implements AutoCloseable {
   void requireRemaining(int length, String field) {
     long available = bytesMax - consumedBytes();
     if (length > available) {
-      throw new InvalidBatchException(
-          field, "expected at most " + available + " more bytes, was " + length);
+      throw isCompressed
+          ? InvalidBatchException.expandsBeyond(bytesMax)
+          : new InvalidBatchException(
+              field, "expected at most " + available + " more bytes, was " + length);
     }
   }
 
@@ -153,8 +160,7 @@ final class RecordInput implements AutoCloseable {
 
   private static void checkLimit(long bytes, int bytesMax) {
     if (bytes > bytesMax) {
-      throw new InvalidBatchException(
-          "batch.records", "the uncompressed size exceeds the limit of " + bytesMax + " bytes");
+      throw InvalidBatchException.expandsBeyond(bytesMax);
     }
   }
 

@@ -22,10 +22,12 @@ final class SnappyInput extends InputStream {
   private byte[] block = {};
   private int blockPosition;
   private int blockSize;
+  private final int bytesMax;
   private long bytesLeftMax;
 
   SnappyInput(ByteBuffer source, int bytesMax) {
     this.source = source;
+    this.bytesMax = bytesMax;
     this.bytesLeftMax = bytesMax;
     this.framed = startsWithMagic(source);
     if (framed) {
@@ -68,8 +70,11 @@ final class SnappyInput extends InputStream {
     }
     source.get(compressed, 0, size);
     long claimed = Snappy.uncompressedLength(compressed, 0, size);
-    if (claimed < 0 || claimed > bytesLeftMax) {
-      throw new IOException("expected a block of 0 to " + bytesLeftMax + " bytes, was " + claimed);
+    if (claimed < 0) {
+      throw new IOException("expected a block of 0 or more bytes, was " + claimed);
+    }
+    if (claimed > bytesLeftMax) {
+      throw InvalidBatchException.expandsBeyond(bytesMax);
     }
     if (block.length < claimed) {
       block = new byte[(int) claimed];

@@ -152,6 +152,25 @@ public record Topic(
     return limit == null ? Integer.MAX_VALUE : Integer.parseInt(limit);
   }
 
+  /** The earliest timestamp that a producer may give a record now. */
+  public long timestampMin(long nowMillis) {
+    return nowMillis - timestampRange(TopicConfig.MESSAGE_TIMESTAMP_BEFORE_MAX_MS);
+  }
+
+  /** The latest timestamp that a producer may give a record now. */
+  public long timestampMax(long nowMillis) {
+    long range = timestampRange(TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS);
+    return range > Long.MAX_VALUE - nowMillis ? Long.MAX_VALUE : nowMillis + range;
+  }
+
+  private long timestampRange(TopicConfig bound) {
+    String millis = configs.get(bound.key());
+    if (millis == null) {
+      millis = configs.get(TopicConfig.MESSAGE_TIMESTAMP_DIFFERENCE_MAX_MS.key());
+    }
+    return millis == null || usesLogAppendTime() ? Long.MAX_VALUE : Long.parseLong(millis);
+  }
+
   /** True if the leader replaces the producers' timestamps with its own time. */
   public boolean usesLogAppendTime() {
     return "LogAppendTime".equals(configs.get(TopicConfig.MESSAGE_TIMESTAMP_TYPE.key()));

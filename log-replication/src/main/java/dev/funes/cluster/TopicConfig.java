@@ -54,6 +54,16 @@ public enum TopicConfig {
       null,
       "message.max.bytes",
       "The maximum size of a record batch, after compression. The node's limits also apply."),
+  MESSAGE_TIMESTAMP_AFTER_MAX_MS(
+      longFrom(0),
+      Long.MAX_VALUE,
+      "log.message.timestamp.after.max.ms",
+      "How far a producer's timestamp may be ahead of the leader's clock."),
+  MESSAGE_TIMESTAMP_BEFORE_MAX_MS(
+      longFrom(0),
+      Long.MAX_VALUE,
+      "log.message.timestamp.before.max.ms",
+      "How far a producer's timestamp may be behind the leader's clock."),
   MESSAGE_TIMESTAMP_TYPE(
       oneOf("CreateTime", "LogAppendTime"),
       "CreateTime",
@@ -113,8 +123,6 @@ public enum TopicConfig {
   FOLLOWER_REPLICATION_THROTTLED_REPLICAS(replicas(), ""),
   INDEX_INTERVAL_BYTES(intFrom(0), 4_096),
   LEADER_REPLICATION_THROTTLED_REPLICAS(replicas(), ""),
-  MESSAGE_TIMESTAMP_AFTER_MAX_MS(longFrom(0), Long.MAX_VALUE),
-  MESSAGE_TIMESTAMP_BEFORE_MAX_MS(longFrom(0), Long.MAX_VALUE),
   MIN_INSYNC_REPLICAS(intFrom(1), 1),
   PREALLOCATE(bool(), false),
   REMOTE_LOG_COPY_DISABLE(bool(), false),
@@ -127,7 +135,11 @@ public enum TopicConfig {
   // Kafka 4 removed these. Older tools still send them; they are reported only when set.
   MESSAGE_DOWNCONVERSION_ENABLE(bool(), null),
   MESSAGE_FORMAT_VERSION(matching("[0-9][0-9.]*(-IV[0-9]+)?", "a Kafka version"), null),
-  MESSAGE_TIMESTAMP_DIFFERENCE_MAX_MS(longFrom(0), null);
+  MESSAGE_TIMESTAMP_DIFFERENCE_MAX_MS(
+      longFrom(0),
+      null,
+      null,
+      "The default of message.timestamp.after.max.ms and message.timestamp.before.max.ms.");
 
   public static final int VALUE_LENGTH_MAX = 4_096;
 

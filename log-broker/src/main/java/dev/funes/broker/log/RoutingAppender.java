@@ -14,6 +14,7 @@ import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
+import dev.funes.record.BatchValidator.Reason;
 import dev.funes.record.BatchValidator.Rules;
 import dev.funes.record.BatchValidator.Validation;
 import java.nio.ByteBuffer;
@@ -142,7 +143,13 @@ final class RoutingAppender implements Appender {
     Rules rules =
         new Rules(request.transaction() != null, requiresKeys, request.correctMaxTimestamp());
     return switch (log.validator().validate(batch, rules)) {
-      case Validation.Valid _ -> batch;
+      case Validation.Valid valid -> {
+        InvalidRecords.requireTimestampsInRange(topic, valid.batch(), log.clock().millis());
+        yield batch;
+      }
+      case Validation.Invalid invalid when invalid.reason() == Reason.MISSING_KEY ->
+          throw new BrokerException(
+              OutcomeMapping.error(invalid).withRecords(InvalidRecords.withoutKey(batch)));
       case Validation.Invalid invalid -> throw new BrokerException(OutcomeMapping.error(invalid));
     };
   }

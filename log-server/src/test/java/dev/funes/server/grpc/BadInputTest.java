@@ -179,7 +179,7 @@ class BadInputTest {
           assertThat(bomb.append(1, null, new byte[900_000], List.of())).isTrue();
         }
         assertError(
-            calls.ask(batch(TOPIC, bomb.build())), ErrorCode.CORRUPT_BATCH, "record.length");
+            calls.ask(batch(TOPIC, bomb.build())), ErrorCode.BATCH_TOO_LARGE, "batch.records");
       }
     }
     assertThat(end()).isEqualTo(before);

@@ -52,6 +52,7 @@ public final class ErrorFieldNames {
         names.getOrDefault(field, field),
         error.limit(),
         error.retryAfterMillis(),
-        error.leader());
+        error.leader(),
+        error.records());
   }
 }

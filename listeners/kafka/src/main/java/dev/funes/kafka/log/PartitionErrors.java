@@ -1,6 +1,7 @@
 package dev.funes.kafka.log;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.ErrorCode;
 import dev.funes.kafka.api.KafkaErrors;
 import java.util.List;
 import org.apache.kafka.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
@@ -19,7 +20,11 @@ final class PartitionErrors {
     return switch (error.code()) {
       case DISK_FULL -> storageError(version >= PRODUCE_STORAGE_ERROR_VERSION);
       case INVALID_ARGUMENT ->
-          error.field().equals("record.key") ? Errors.INVALID_RECORD : of(error);
+          switch (error.field()) {
+            case "record.key" -> Errors.INVALID_RECORD;
+            case "record.timestamp" -> Errors.INVALID_TIMESTAMP;
+            default -> of(error);
+          };
       // Clients retry CORRUPT_MESSAGE, which helps only if the bytes changed on the way.
       case CORRUPT_BATCH ->
           error.field().equals("batch.crc") || error.field().equals("batch.length")
@@ -29,13 +34,19 @@ final class PartitionErrors {
     };
   }
 
-  /** Lets a producer tell the invalid record from the others of its batch (KIP-467). */
+  /** Lets a producer tell the invalid records from the others of their batch (KIP-467). */
   static List<BatchIndexAndErrorMessage> recordErrors(BrokerError error) {
-    int index = Integer.parseInt(error.field().replaceAll("[^0-9]", ""));
-    return List.of(
-        new BatchIndexAndErrorMessage()
-            .setBatchIndex(index)
-            .setBatchIndexErrorMessage(error.message()));
+    List<Integer> indexes =
+        error.code() == ErrorCode.INVALID_RECORD
+            ? List.of(Integer.parseInt(error.field().replaceAll("[^0-9]", "")))
+            : error.records();
+    return indexes.stream()
+        .map(
+            index ->
+                new BatchIndexAndErrorMessage()
+                    .setBatchIndex(index)
+                    .setBatchIndexErrorMessage(error.message()))
+        .toList();
   }
 
   static Errors ofFetch(BrokerError error, int version) {

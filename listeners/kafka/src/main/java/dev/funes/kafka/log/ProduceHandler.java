@@ -134,10 +134,8 @@ final class ProduceHandler {
         case AppendResult.Failed(BrokerError error, var _) -> {
           partition
               .setErrorCode(PartitionErrors.ofProduce(error, request.version()).code())
-              .setErrorMessage(error.message());
-          if (error.code() == ErrorCode.INVALID_RECORD) {
-            partition.setRecordErrors(PartitionErrors.recordErrors(error));
-          }
+              .setErrorMessage(error.message())
+              .setRecordErrors(PartitionErrors.recordErrors(error));
           if (!acknowledged) {
             request.disconnect(); // As in Kafka, this makes the client refresh its metadata.
           } else if (error.code() == ErrorCode.UNKNOWN_PRODUCER) {

@@ -113,9 +113,16 @@ class ProduceProtocolTest {
             Errors.INVALID_RECORD,
             "control"),
         new BadBatch(
-            "gzip bomb", bomb(Compression.gzip().build()), Errors.INVALID_RECORD, "at most"),
+            "gzip bomb", bomb(Compression.gzip().build()), Errors.MESSAGE_TOO_LARGE, "16777216"),
         new BadBatch(
-            "zstd bomb", bomb(Compression.zstd().build()), Errors.INVALID_RECORD, "at most"),
+            "zstd bomb", bomb(Compression.zstd().build()), Errors.MESSAGE_TOO_LARGE, "16777216"),
+        new BadBatch(
+            "snappy bomb",
+            bomb(Compression.snappy().build()),
+            Errors.MESSAGE_TOO_LARGE,
+            "16777216"),
+        new BadBatch(
+            "lz4 bomb", bomb(Compression.lz4().build()), Errors.MESSAGE_TOO_LARGE, "16777216"),
         new BadBatch("large record", batch(large + large), Errors.MESSAGE_TOO_LARGE, "1048576"),
         new BadBatch(
             "large batch",

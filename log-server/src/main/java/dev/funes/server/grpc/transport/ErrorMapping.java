@@ -11,6 +11,7 @@ import dev.funes.proto.v1.NodeAddress;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Converts broker errors to and from gRPC. A status carries the error among its details. */
@@ -51,7 +52,8 @@ public final class ErrorMapping {
         message.getField(),
         message.getLimit(),
         message.getRetryAfterMillis(),
-        message.hasLeader() ? decode(message.getLeader()) : null);
+        message.hasLeader() ? decode(message.getLeader()) : null,
+        List.of());
   }
 
   static LeaderHint decode(NodeAddress address) {

@@ -28,7 +28,8 @@ class ErrorMappingTest {
             "batch.crc",
             7,
             100,
-            new LeaderHint(new NodeId(2), "b", 7070));
+            new LeaderHint(new NodeId(2), "b", 7070),
+            List.of());
 
     StatusRuntimeException status = ErrorMapping.status(error);
 
