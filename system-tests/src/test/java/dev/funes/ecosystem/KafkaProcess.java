@@ -13,14 +13,23 @@ import java.util.concurrent.TimeUnit;
 final class KafkaProcess implements AutoCloseable {
   static final Path DIRECTORY = Path.of("src/test/kafka-ecosystem");
 
-  private static final Path LIBRARIES = DIRECTORY.resolve("target/lib");
-
   private final ProcessBuilder builder;
   private final Path log;
   private Process process;
 
   KafkaProcess(Path log, Object... mainAndArguments) throws IOException {
-    assertThat(LIBRARIES).as("run system-tests/%s/run", DIRECTORY).isDirectory();
+    this(DIRECTORY, log, List.of(mainAndArguments));
+  }
+
+  /** Starts a process with the class path of another project. */
+  static KafkaProcess withLibrariesOf(Path project, Path log, Object... mainAndArguments)
+      throws IOException {
+    return new KafkaProcess(project, log, List.of(mainAndArguments));
+  }
+
+  private KafkaProcess(Path project, Path log, List<Object> mainAndArguments) throws IOException {
+    Path libraries = project.resolve("target/lib");
+    assertThat(libraries).as("run system-tests/%s/run", DIRECTORY).isDirectory();
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -32,7 +41,7 @@ final class KafkaProcess implements AutoCloseable {
                 "-Djava.io.tmpdir=" + log.getParent(),
                 "-Dorg.slf4j.simpleLogger.showDateTime=true",
                 "-cp",
-                LIBRARIES + "/*"));
+                libraries + "/*"));
     for (Object each : mainAndArguments) {
       command.add(each.toString());
     }
