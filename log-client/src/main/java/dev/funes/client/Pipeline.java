@@ -158,8 +158,9 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Sets the transaction timeout, up to 15 minutes. The default is 60 seconds. If an instance
-     * crashes and is not restarted, its open transaction delays readers for up to this long.
+     * Sets the transaction timeout, up to the node's limit. The default is 60 seconds. If an
+     * instance crashes and is not restarted, its open transaction delays readers for up to this
+     * long.
      */
     public Builder transactionTimeout(Duration timeout) {
       transactionTimeout = timeout;

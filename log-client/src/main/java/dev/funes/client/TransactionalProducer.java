@@ -29,7 +29,10 @@ public final class TransactionalProducer implements AutoCloseable {
   /** The default transaction timeout: 60 seconds. */
   public static final Duration TIMEOUT_DEFAULT = Duration.ofSeconds(60);
 
-  /** The maximum transaction timeout: 15 minutes. */
+  /**
+   * The longest transaction timeout that every release accepts by default: 15 minutes. A node's
+   * {@code transaction-timeout-millis-max}, one hour by default, is the actual limit.
+   */
   public static final Duration TIMEOUT_MAX = Duration.ofMinutes(15);
 
   private final String transactionalId;
@@ -56,7 +59,7 @@ public final class TransactionalProducer implements AutoCloseable {
    *
    * @param transactionalId 1 to 1,024 bytes of UTF-8, without control characters
    * @param timeout how long a transaction may stay open after its first write before the cluster
-   *     aborts it, from 1 millisecond to {@link #TIMEOUT_MAX}
+   *     aborts it, from 1 millisecond to the node's {@code transaction-timeout-millis-max}
    * @throws IllegalArgumentException if the timeout is out of range
    * @throws FunesException INVALID_ARGUMENT if the id is invalid, or the cluster is below feature
    *     level 3; PERMISSION_DENIED without WRITE on the id
@@ -86,9 +89,8 @@ public final class TransactionalProducer implements AutoCloseable {
   }
 
   static void checkTimeout(String name, Duration timeout) {
-    if (timeout.compareTo(Duration.ofMillis(1)) < 0 || timeout.compareTo(TIMEOUT_MAX) > 0) {
-      throw new IllegalArgumentException(
-          "%s: must be between 1 and %d ms".formatted(name, TIMEOUT_MAX.toMillis()));
+    if (timeout.compareTo(Duration.ofMillis(1)) < 0 || timeout.compareTo(Duration.ofDays(1)) > 0) {
+      throw new IllegalArgumentException(name + ": must be between 1 ms and 1 day");
     }
   }
 

@@ -140,7 +140,7 @@ public final class FunesNode implements AutoCloseable {
               new BrokerParts(
                   replica,
                   registry,
-                  brokerLimits(config.limits()),
+                  brokerLimits(config),
                   security,
                   securityStatus,
                   config.listeners(),
@@ -244,14 +244,16 @@ public final class FunesNode implements AutoCloseable {
     }
   }
 
-  private static BrokerLimits brokerLimits(ApiLimits limits) {
+  private static BrokerLimits brokerLimits(NodeConfig config) {
+    ApiLimits limits = config.limits();
     return new BrokerLimits(
         limits.recordBytesMax(),
         limits.batchBytesMax(),
         limits.connectionBytesMax(),
         limits.connectionsMax(),
         limits.inFlightBytesMax(),
-        limits.fetchBytesMax());
+        limits.fetchBytesMax(),
+        config.transactionTimeoutMillisMax());
   }
 
   private static void release(

@@ -19,6 +19,7 @@ import dev.funes.server.config.StoreSection;
 import dev.funes.server.grpc.ApiAddresses;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.store.StoreSettings;
+import dev.funes.transaction.TransactionLimits;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,7 @@ import org.jspecify.annotations.Nullable;
  * @param compactionLimits the memory and rate of log compaction
  * @param objectStore null if the file has no {@code object-store} section
  * @param tierLimits the settings of tiered storage
+ * @param transactionTimeoutMillisMax the longest timeout that a transactional producer may ask for
  */
 public record NodeConfig(
     NodeId self,
@@ -70,7 +72,8 @@ public record NodeConfig(
     @Nullable SecurityConfig security,
     CompactionLimits compactionLimits,
     @Nullable StoreSettings objectStore,
-    TierLimits tierLimits) {
+    TierLimits tierLimits,
+    int transactionTimeoutMillisMax) {
 
   /** The default of {@link #initialRebalanceDelayMillis()}. */
   public static final long INITIAL_REBALANCE_DELAY_MILLIS = 1_000;
@@ -116,7 +119,8 @@ public record NodeConfig(
         null,
         CompactionLimits.DEFAULTS,
         null,
-        TierLimits.DEFAULTS);
+        TierLimits.DEFAULTS,
+        TransactionLimits.TIMEOUT_MILLIS_MAX_DEFAULT);
   }
 
   /** Creates the configuration of a node without optional listeners. */
@@ -264,6 +268,7 @@ public record NodeConfig(
     ReplicaLimits replicaLimits = ConfigLimits.replica(top, limitSection);
     CompactionLimits compactionLimits = ConfigLimits.compaction(top);
     TierLimits tierLimits = ConfigLimits.tier(top);
+    int transactionTimeoutMillisMax = ConfigLimits.transactionTimeoutMillisMax(limitSection);
     TopicAutoCreation autoCreation = autoCreation(top);
     long initialRebalanceDelayMillis =
         top.millis(
@@ -296,7 +301,8 @@ public record NodeConfig(
         security,
         compactionLimits,
         objectStore,
-        tierLimits);
+        tierLimits,
+        transactionTimeoutMillisMax);
   }
 
   /** Returns the addresses at which the other nodes reach this node. */

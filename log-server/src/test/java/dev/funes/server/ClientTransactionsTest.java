@@ -238,7 +238,7 @@ class ClientTransactionsTest {
                 .code())
         .isEqualTo(ErrorCode.INVALID_ARGUMENT);
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> TransactionalProducer.open(config, id, Duration.ofMinutes(16)));
+        .isThrownBy(() -> TransactionalProducer.open(config, id, Duration.ofHours(25)));
     assertThatIllegalArgumentException()
         .isThrownBy(pipeline().commitInterval(Duration.ofSeconds(31))::open)
         .withMessageStartingWith("commitInterval");

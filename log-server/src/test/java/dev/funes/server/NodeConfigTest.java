@@ -102,6 +102,7 @@ class NodeConfigTest {
                 group-initial-rebalance-delay-millis: 250
                 limits:
                   group-members-max: 7
+                  transaction-timeout-millis-max: 2h
                   offset-history-max: 8
                   bookmarks-max: 9
                   record-bytes-max: 2048
@@ -121,6 +122,7 @@ class NodeConfigTest {
     assertThat(config.replicaLimits().groups())
         .isEqualTo(new GroupLimits(7, 9, 8, 60_000, 120_000));
     assertThat(config.initialRebalanceDelayMillis()).isEqualTo(250);
+    assertThat(config.transactionTimeoutMillisMax()).isEqualTo(7_200_000);
     assertThat(config.limits().recordBytesMax()).isEqualTo(2_048);
     assertThat(config.limits().batchBytesMax()).isEqualTo(4_096);
     assertThat(config.limits().connectionsMax()).isEqualTo(3);

@@ -9,6 +9,7 @@ package dev.funes.broker.quota;
  * @param connectionsMax the number of client connections
  * @param inFlightBytesMax the bytes of appends in flight on all connections
  * @param fetchBytesMax the bytes of fetch responses that wait for slow consumers
+ * @param transactionTimeoutMillisMax the longest timeout that a transactional producer may ask for
  */
 public record BrokerLimits(
     int recordBytesMax,
@@ -16,4 +17,5 @@ public record BrokerLimits(
     int connectionBytesMax,
     int connectionsMax,
     long inFlightBytesMax,
-    long fetchBytesMax) {}
+    long fetchBytesMax,
+    int transactionTimeoutMillisMax) {}

@@ -52,8 +52,7 @@ public final class TransactionCoordinator implements TransactionPeerApi, AutoClo
         new TransactionTransitions(replica::placement, deliveries, executor);
     this.enlistments = new TransactionEnlistments(calls, routing.barriers(), transitions);
     this.listing = new TransactionListing(routing, calls, deliveries, clock);
-    this.operations =
-        new TransactionOperations(routing, calls, transitions, listing, limits.batchBytesMax());
+    this.operations = new TransactionOperations(routing, calls, transitions, listing, limits);
     this.driver = new TransactionDriver(replica, deliveries, meters, clock);
     Capacity.TRANSACTIONAL_IDS.register(
         registry,

@@ -8,6 +8,7 @@ import dev.funes.broker.NamedPartition;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.TransactionApi;
 import dev.funes.broker.TransactionalProducer;
+import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
@@ -40,19 +41,19 @@ final class TransactionOperations implements TransactionApi {
   private final LeaderCalls calls;
   private final TransactionTransitions transitions;
   private final TransactionListing listing;
-  private final int batchBytesMax;
+  private final BrokerLimits limits;
 
   TransactionOperations(
       Routing routing,
       LeaderCalls calls,
       TransactionTransitions transitions,
       TransactionListing listing,
-      int batchBytesMax) {
+      BrokerLimits limits) {
     this.routing = routing;
     this.calls = calls;
     this.transitions = transitions;
     this.listing = listing;
-    this.batchBytesMax = batchBytesMax;
+    this.limits = limits;
   }
 
   @Override
@@ -65,7 +66,9 @@ final class TransactionOperations implements TransactionApi {
   public CompletableFuture<InitTransactionsResponse> init(
       RequestContext context, InitTransactionsRequest request) {
     String id = TransactionRequests.id(request.getTransactionalId());
-    int timeoutMillis = TransactionRequests.timeoutMillis(request.getTimeoutMillis());
+    int timeoutMillis =
+        TransactionRequests.timeoutMillis(
+            request.getTimeoutMillis(), limits.transactionTimeoutMillisMax());
     ProducerPair previous =
         request.hasPrevious() ? TransactionRequests.pair("previous", request.getPrevious()) : null;
     return calls.forClient(
@@ -78,7 +81,7 @@ final class TransactionOperations implements TransactionApi {
                     record ->
                         InitTransactionsResponse.newBuilder()
                             .setProducer(TransactionMessages.producer(record))
-                            .setBatchBytesMax(batchBytesMax)
+                            .setBatchBytesMax(limits.batchBytesMax())
                             .build()),
         leader ->
             context

@@ -25,9 +25,11 @@ final class TransactionRequests {
     return id;
   }
 
-  static int timeoutMillis(int requested) {
-    requireWithin("timeout_millis", requested, TransactionLimits.TIMEOUT_MILLIS_MAX);
-    return requested == 0 ? TransactionLimits.TIMEOUT_MILLIS_DEFAULT : requested;
+  static int timeoutMillis(int requested, int millisMax) {
+    requireWithin("timeout_millis", requested, millisMax);
+    return requested == 0
+        ? Math.min(TransactionLimits.TIMEOUT_MILLIS_DEFAULT, millisMax)
+        : requested;
   }
 
   static ProducerPair pair(String field, ProducerEpoch producer) {

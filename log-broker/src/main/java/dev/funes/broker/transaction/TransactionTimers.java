@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class TransactionTimers {
   static final long EXPIRE_EVERY_MILLIS = 10 * 60_000;
   private static final long EVICT_EVERY_MILLIS = 10_000;
+  private static final long FULL_EVERY_MILLIS = 1_000;
+  private static final int FULL_FROM_IDS = TransactionLimits.IDS_MAX / 100 * 97;
   private static final int EVICT_FROM_IDS = TransactionLimits.IDS_MAX / 100 * 95;
   private static final int EVICT_TO_IDS = TransactionLimits.IDS_MAX / 100 * 90;
 
@@ -62,8 +64,10 @@ final class TransactionTimers {
     long nowMillis = clock.millis();
     int count = rows.idCount();
     boolean evicts = count >= EVICT_FROM_IDS;
+    boolean full = count >= FULL_FROM_IDS;
     long everyMillis = evicts ? EVICT_EVERY_MILLIS : EXPIRE_EVERY_MILLIS;
-    if (Math.abs(nowMillis - expiredAtMillis.getOrDefault(raftGroup, 0L)) < everyMillis) {
+    if (Math.abs(nowMillis - expiredAtMillis.getOrDefault(raftGroup, 0L))
+        < (full ? FULL_EVERY_MILLIS : everyMillis)) {
       return null;
     }
     expiredAtMillis.put(raftGroup, nowMillis);
@@ -74,8 +78,9 @@ final class TransactionTimers {
     long beforeMillis = nowMillis - TransactionLimits.IDLE_MILLIS_MAX;
     if (evicts) {
       long lastEvicted = idle[Math.min(idle.length, count - EVICT_TO_IDS) - 1];
-      beforeMillis =
-          Math.clamp(lastEvicted + 1, beforeMillis, nowMillis - TransactionLimits.IDLE_MILLIS_MIN);
+      long idleMillisMin =
+          full ? TransactionLimits.IDLE_MILLIS_MIN_WHEN_FULL : TransactionLimits.IDLE_MILLIS_MIN;
+      beforeMillis = Math.clamp(lastEvicted + 1, beforeMillis, nowMillis - idleMillisMin);
     }
     return idle[0] < beforeMillis ? new ExpireTransactions(beforeMillis) : null;
   }

@@ -267,7 +267,7 @@ class FileAuditLogTest {
                 (_, method, _) -> {
                   throw new AssertionError(method);
                 });
-    NodeLoad load = new NodeLoad(new BrokerLimits(1, 1, 1, 1, 1, 1));
+    NodeLoad load = new NodeLoad(new BrokerLimits(1, 1, 1, 1, 1, 1, 1));
     return new BrokerConnection("grpc", host, new ConnectionQuota(load), unused);
   }
 }

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 final class SessionTest {
   private final ScriptedLeaders leaders = new ScriptedLeaders();
-  private final NodeLoad load = new NodeLoad(new BrokerLimits(1, 1, 1, 1, 1, 1 << 20));
+  private final NodeLoad load = new NodeLoad(new BrokerLimits(1, 1, 1, 1, 1, 1 << 20, 1));
   private final BrokerConnection connection =
       new BrokerConnection("", "", new ConnectionQuota(load), null);
   private final NodeQueueSessions sessions =

@@ -25,7 +25,7 @@ class PrincipalQuotasTest {
   private volatile SecurityView view = SecurityView.EMPTY;
   private final PrincipalQuotas quotas =
       new PrincipalQuotas(() -> view, Set.of("admin"), nanos::get, Runnable::run);
-  private final NodeLoad load = new NodeLoad(new BrokerLimits(1, 1, 1, 2, 1, 1), quotas);
+  private final NodeLoad load = new NodeLoad(new BrokerLimits(1, 1, 1, 2, 1, 1, 1), quotas);
 
   @Test
   void delaysWhatExceedsTheRateAndSavesUpForOneSecond() {

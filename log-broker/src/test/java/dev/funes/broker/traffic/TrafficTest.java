@@ -21,7 +21,7 @@ final class TrafficTest {
   private static final Topic ORDERS = new Topic("orders", 1, 1, LogSettings.DEFAULTS);
 
   private final PrometheusMeterRegistry registry = NodeRegistry.create();
-  private final NodeLoad load = new NodeLoad(new BrokerLimits(1, 1, 1, 1, 1, 1));
+  private final NodeLoad load = new NodeLoad(new BrokerLimits(1, 1, 1, 1, 1, 1, 1));
   private ClusterView view =
       ClusterView.empty(
               Placement.of("test", List.of(new NodeEndpoint(new NodeId(1), "127.0.0.1", 1, 2))))

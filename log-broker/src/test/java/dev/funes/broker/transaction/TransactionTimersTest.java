@@ -12,7 +12,6 @@ import dev.funes.state.StateChanges;
 import dev.funes.transaction.ProducerPair;
 import dev.funes.transaction.Transaction.Result;
 import dev.funes.transaction.TransactionChanges;
-import dev.funes.transaction.TransactionLimits;
 import dev.funes.transaction.TransactionRecord;
 import dev.funes.transaction.TransactionRows;
 import java.io.IOException;
@@ -22,6 +21,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TransactionTimersTest {
   private static final RaftGroupId RAFT_GROUP = new RaftGroupId(1);
@@ -86,27 +87,29 @@ class TransactionTimersTest {
     }
   }
 
-  @Test
-  void nearTheLimitTheLongestIdleIdsExpireEarly(@TempDir Path directory) throws IOException {
+  @ParameterizedTest
+  @CsvSource({"48000, 900, 3000", "50000, 10, 5000"})
+  void nearTheLimitTheLongestIdleIdsExpireEarly(
+      int count, int keptSeconds, int expired, @TempDir Path directory) throws IOException {
     try (KeyedState state = KeyedState.open(directory)) {
       TransactionRows rows = new TransactionRows(state.rows());
       StateChanges changes = state.changes();
       TransactionChanges ids = new TransactionChanges(changes::rows);
       ids.create("open", IDLE.adding(1, 0, 0));
-      for (int i = 1; i < TransactionLimits.IDS_MAX; i++) {
+      for (int i = 1; i < count; i++) {
         ids.create("id" + i, TransactionRecord.first(IDLE.producer(), null, TIMEOUT, START + i));
       }
       state.write(changes, 0);
 
-      wallMillis = START + TimeUnit.MINUTES.toMillis(15);
+      wallMillis = START + TimeUnit.SECONDS.toMillis(keptSeconds);
       assertThat(timers.expiry(RAFT_GROUP, rows)).as("all were used recently").isNull();
 
       wallMillis += TimeUnit.MINUTES.toMillis(1);
       ExpireTransactions expiry = timers.expiry(RAFT_GROUP, rows);
       assertThat(expiry).isNotNull();
       assertThat(rows.idle(expiry.beforeMillis()))
-          .hasSize(5_000)
-          .contains("id1", "id5000")
+          .hasSize(expired)
+          .contains("id1", "id" + expired)
           .doesNotContain("open");
     }
   }

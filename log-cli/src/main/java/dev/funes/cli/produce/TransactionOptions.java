@@ -33,7 +33,7 @@ final class TransactionOptions {
       converter = DurationConverter.class,
       description =
           "Abort the transaction if it is not committed this long after its first record, at most"
-              + " 15m. Implies --transaction. Default: 1m.")
+              + " the node's limit (1h by default). Implies --transaction. Default: 1m.")
   private @Nullable Duration timeout;
 
   boolean isRequested() {
@@ -44,9 +44,9 @@ final class TransactionOptions {
     if (id != null && id.isEmpty()) {
       throw new CommandFailure(ExitCode.USAGE, "--transactional-id: must not be empty");
     }
-    if (timeout().toMillis() < 1 || timeout().compareTo(TransactionalProducer.TIMEOUT_MAX) > 0) {
+    if (timeout().toMillis() < 1 || timeout().compareTo(Duration.ofDays(1)) > 0) {
       throw new CommandFailure(
-          ExitCode.USAGE, "--transaction-timeout: must be between 1ms and 15m");
+          ExitCode.USAGE, "--transaction-timeout: must be between 1ms and 24h");
     }
   }
 

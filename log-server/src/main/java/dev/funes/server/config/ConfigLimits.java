@@ -6,6 +6,7 @@ import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.ScrubLimits;
 import dev.funes.replication.TierLimits;
 import dev.funes.server.grpc.ApiLimits;
+import dev.funes.transaction.TransactionLimits;
 
 /** Reads the sizes, rates and intervals of the configuration file, and checks their ranges. */
 public final class ConfigLimits {
@@ -87,6 +88,15 @@ public final class ConfigLimits {
     return new TierLimits(
         top.bytes("tier-cache-bytes", TierLimits.CACHE_BYTES_MIN, MIB << 16, defaults.cacheBytes()),
         top.millis("tier-delete-delay-millis", 100, 30 * DAY_MILLIS, defaults.deleteDelayMillis()));
+  }
+
+  public static int transactionTimeoutMillisMax(ConfigSection limits) {
+    return (int)
+        limits.millis(
+            "transaction-timeout-millis-max",
+            1_000,
+            DAY_MILLIS,
+            TransactionLimits.TIMEOUT_MILLIS_MAX_DEFAULT);
   }
 
   private static GroupLimits groupLimits(ConfigSection top, ConfigSection limits) {

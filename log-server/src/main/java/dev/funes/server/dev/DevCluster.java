@@ -15,6 +15,7 @@ import dev.funes.server.NodeConfig;
 import dev.funes.server.StartException;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.store.StoreSettings;
+import dev.funes.transaction.TransactionLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -299,7 +300,8 @@ public final class DevCluster implements AutoCloseable {
                 known.clusterId(), self, addresses.clientAddress(self).host(), directory(node)),
         CompactionLimits.DEFAULTS,
         objectStore,
-        TierLimits.DEFAULTS);
+        TierLimits.DEFAULTS,
+        TransactionLimits.TIMEOUT_MILLIS_MAX_DEFAULT);
   }
 
   private Path directory(NodeId node) {

@@ -227,9 +227,9 @@ class TransactionServiceTest {
           () -> via(1).init(id), "INVALID_ARGUMENT transactional_id", "transactional_id must");
     }
     assertRejected(
-        () -> via(1).init(request("bad").setTimeoutMillis(900_001)),
+        () -> via(1).init(request("bad").setTimeoutMillis(3_600_001)),
         "INVALID_ARGUMENT timeout_millis",
-        "900000");
+        "3600000");
     assertRejected(
         () -> via(1).init(request("bad").setTimeoutMillis(-1)),
         "INVALID_ARGUMENT timeout_millis",

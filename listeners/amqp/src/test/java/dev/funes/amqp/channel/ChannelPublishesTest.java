@@ -112,7 +112,7 @@ class ChannelPublishesTest {
         "guest",
         "/",
         ClientTraits.of(Map.of()),
-        new BrokerLimits(1 << 20, 1 << 20, 1 << 20, 1, 1 << 20, 1 << 20),
+        new BrokerLimits(1 << 20, 1 << 20, 1 << 20, 1, 1 << 20, 1 << 20, 1),
         new AmqpMeters(registry),
         InstantSource.system());
   }

@@ -171,7 +171,7 @@ class ProducePipelineTest {
 
   private static RequestContext context() {
     int bytes = 1 << 20;
-    NodeLoad load = new NodeLoad(new BrokerLimits(bytes, bytes, bytes, 1, bytes, bytes));
+    NodeLoad load = new NodeLoad(new BrokerLimits(bytes, bytes, bytes, 1, bytes, bytes, 1));
     PeerClient noPeers =
         (PeerClient)
             Proxy.newProxyInstance(

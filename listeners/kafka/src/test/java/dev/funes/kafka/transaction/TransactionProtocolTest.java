@@ -126,7 +126,7 @@ final class TransactionProtocolTest {
 
   @Test
   void rejectsInvalidIdsAndTimeouts() {
-    for (int millis : List.of(-1, 0, 900_001)) {
+    for (int millis : List.of(-1, 0, 3_600_001)) {
       assertThat(init(RawProducer.initRequest(id).setTransactionTimeoutMs(millis), 4))
           .isEqualTo(Errors.INVALID_TRANSACTION_TIMEOUT);
     }

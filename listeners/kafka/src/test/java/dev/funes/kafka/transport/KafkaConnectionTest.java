@@ -44,7 +44,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class KafkaConnectionTest {
   private static final int MIB = 1 << 20;
   private static final BrokerLimits LIMITS =
-      new BrokerLimits(MIB, MIB, 2 * MIB, 100, 4 * MIB, 4 * MIB);
+      new BrokerLimits(MIB, MIB, 2 * MIB, 100, 4 * MIB, 4 * MIB, 1);
 
   private record Call(KafkaRequest request, CompletableFuture<ApiMessage> response) {}
 
