@@ -72,6 +72,16 @@ record ReportedConfig(
             "default.replication.factor",
             broker.view().placement().replicationFactor(),
             "The replication factor of every topic."));
+    all.add(
+        fixed(
+            "min.insync.replicas",
+            broker.view().placement().replicationFactor() / 2 + 1,
+            "Every write needs a majority of the replicas."));
+    all.add(
+        fixed(
+            "transaction.max.timeout.ms",
+            broker.limits().transactionTimeoutMillisMax(),
+            "The longest transaction timeout that a producer may ask for."));
     for (TopicConfig config : TopicConfig.values()) {
       String name = config.brokerKey();
       String value = defaultOf(config, Map.of(), broker.limits());

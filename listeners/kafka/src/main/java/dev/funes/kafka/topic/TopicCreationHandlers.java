@@ -9,8 +9,11 @@ import dev.funes.proto.v1.CreateTopicRequest;
 import dev.funes.proto.v1.Topic;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
-import java.util.Collection;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
@@ -23,7 +26,6 @@ import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicCo
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResultCollection;
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 
 /** Handles CreateTopics and CreatePartitions. */
 final class TopicCreationHandlers {
@@ -75,7 +77,9 @@ final class TopicCreationHandlers {
 
   private CompletableFuture<CreatePartitionsTopicResult> grow(
       KafkaRequest request, CreatePartitionsTopic topic, boolean dryRun) {
-    requireNoAssignments(topic.assignments());
+    if (topic.assignments() != null) {
+      requireValid(topic.assignments().stream().map(each -> each.brokerIds()).toList());
+    }
     AddPartitionsRequest add =
         AddPartitionsRequest.newBuilder()
             .setName(topic.name())
@@ -89,8 +93,7 @@ final class TopicCreationHandlers {
   }
 
   private CreateTopicRequest toRequest(CreatableTopic topic, boolean dryRun) {
-    requireNoAssignments(topic.assignments());
-    int partitions = topic.numPartitions() == DEFAULT ? defaultPartitions : topic.numPartitions();
+    int partitions = partitionCount(topic);
     if (partitions < 1) {
       throw Errors.INVALID_PARTITIONS.exception(
           "the number of partitions must be 1 or more, or -1 for the default, was " + partitions);
@@ -143,10 +146,36 @@ final class TopicCreationHandlers {
                 .toList());
   }
 
-  private static void requireNoAssignments(@Nullable Collection<?> assignments) {
-    if (assignments != null && !assignments.isEmpty()) {
+  /** Funes places replicas itself, so an assignment only gives the number of partitions. */
+  private int partitionCount(CreatableTopic topic) {
+    int assigned = topic.assignments().size();
+    if (assigned == 0) {
+      return topic.numPartitions() == DEFAULT ? defaultPartitions : topic.numPartitions();
+    }
+    if (topic.numPartitions() != DEFAULT || topic.replicationFactor() != DEFAULT) {
+      throw Errors.INVALID_REQUEST.exception(
+          "with replica assignments, the number of partitions and the replication factor must be -1");
+    }
+    if (IntStream.range(0, assigned).anyMatch(index -> topic.assignments().find(index) == null)) {
       throw Errors.INVALID_REPLICA_ASSIGNMENT.exception(
-          "Funes places replicas itself; give a partition count instead of replica assignments");
+          "the assigned partitions must be 0 to " + (assigned - 1));
+    }
+    requireValid(topic.assignments().stream().map(each -> each.brokerIds()).toList());
+    return assigned;
+  }
+
+  private void requireValid(List<List<Integer>> assignments) {
+    Set<Integer> nodes =
+        broker.view().placement().nodes().stream()
+            .map(node -> node.id().value())
+            .collect(Collectors.toSet());
+    for (List<Integer> replicas : assignments) {
+      if (replicas.isEmpty()
+          || !nodes.containsAll(replicas)
+          || Set.copyOf(replicas).size() < replicas.size()) {
+        throw Errors.INVALID_REPLICA_ASSIGNMENT.exception(
+            "each partition needs a list of different nodes of this cluster");
+      }
     }
   }
 }

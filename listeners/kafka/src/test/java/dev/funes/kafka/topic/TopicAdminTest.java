@@ -86,10 +86,6 @@ class TopicAdminTest {
     assertFails(create(new NewTopic("no/", 1, (short) 1)), Errors.INVALID_TOPIC_EXCEPTION, "'/'");
     assertFails(create(new NewTopic("no", 0, (short) 1)), Errors.INVALID_PARTITIONS, "was 0");
     assertFails(create(new NewTopic("no", 1, (short) 0)), Errors.INVALID_REPLICATION_FACTOR, "0");
-    assertFails(
-        create(new NewTopic("no", Map.of(0, List.of(1)))),
-        Errors.INVALID_REPLICA_ASSIGNMENT,
-        "places");
     assertFails(create(topic("no", Map.of("retention", "1"))), Errors.INVALID_CONFIG, "retention");
     assertFails(create(topic("no", Map.of("segment.ms", "5"))), Errors.INVALID_CONFIG, "1000");
     CreateTopicsOptions validate = new CreateTopicsOptions().validateOnly(true);
