@@ -47,7 +47,10 @@ record TierPlan(@Nullable SegmentInfo upload, long offloadOffset, long backlogBy
       if (segment.nextOffset() <= uploaded) {
         offloadOffset = isDue ? segment.nextOffset() : offloadOffset;
       } else if (isClosed) {
-        if (backlogBytes == 0 && segment.nextOffset() <= log.stableOffset()) {
+        // When the end of the log joins the tier, apply deletes every local segment. The older
+        // ones must be offloaded first, because only that confirms their objects.
+        boolean deletesOlder = bytesLeft == 0 && !segment.equals(segments.getFirst());
+        if (backlogBytes == 0 && !deletesOlder && segment.nextOffset() <= log.stableOffset()) {
           upload = segment;
         }
         backlogBytes += segment.sizeBytes();

@@ -201,9 +201,29 @@ class TierTest {
     assertThat(TierPlan.of(log(), nothing, 5_000, 1_000).offloadOffset()).isZero();
     assertThat(TierPlan.of(log(), new LocalRetention(-1, 2 << 20), 0, 1_000).offloadOffset())
         .isEqualTo(segments.getFirst().nextOffset());
+    commit(new Offload(ID, segments.getLast().baseOffset()));
     assertThat(TierPlan.of(log(), nothing, 0, 70_000).upload()).isEqualTo(segments.getLast());
     log().holdStableOffset(log().endOffset() - 1);
     assertThat(TierPlan.of(log(), nothing, 0, 70_000).upload()).isNull();
+  }
+
+  /** Adding the last segment deletes all local ones, and only an offload asks the store first. */
+  @Test
+  void theLastSegmentIsUploadedOnlyAfterAllOthersAreOffloaded() throws IOException {
+    LocalRetention nothing = new LocalRetention(0, -1);
+    List<SegmentInfo> segments = log().segments();
+    for (int i = 0; i < 3; i++) {
+      commit(upload(i));
+    }
+
+    for (SegmentInfo older : segments.subList(0, 3)) {
+      TierPlan plan = TierPlan.of(log(), nothing, 0, 70_000);
+      assertThat(plan.upload()).isNull();
+      assertThat(plan.offloadOffset()).isEqualTo(segments.getLast().baseOffset());
+      commit(new Offload(ID, older.nextOffset()));
+    }
+
+    assertThat(TierPlan.of(log(), nothing, 0, 70_000).upload()).isEqualTo(segments.getLast());
   }
 
   @Test
