@@ -1,6 +1,8 @@
 package dev.funes.broker.activity;
 
 import dev.funes.broker.queue.engine.QueueStateFigures;
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueFigures;
 import dev.funes.proto.v1.QueuePartition;
@@ -11,8 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.DoubleBinaryOperator;
+import java.util.function.LongToIntFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Exports the figures of the queue partitions that this node leads. One thread at a time calls it.
@@ -36,6 +40,7 @@ public final class QueueMeters {
   private final InstantSource clock;
   private long previousMillis;
   private Map<Part, QueueFigures> previous = Map.of();
+  private LongToIntFunction previousPartitionCounts = _ -> 0;
 
   public QueueMeters(MeterRegistry registry, InstantSource clock) {
     this.clock = clock;
@@ -86,7 +91,19 @@ public final class QueueMeters {
         gauges("queue.consumers", "Consumers; reported by the leader of partition 0", Double::sum);
   }
 
-  public void update(List<QueueStateFigures> all) {
+  public void update(List<QueueStateFigures> all, ClusterView view) {
+    update(
+        all,
+        topicId -> {
+          Topic topic = view.topic(topicId);
+          return topic == null ? 0 : topic.partitionCount();
+        });
+  }
+
+  /**
+   * @param partitionCounts by topic id, 0 for an unknown topic. Its results must not change later
+   */
+  void update(List<QueueStateFigures> all, LongToIntFunction partitionCounts) {
     List<QueueStateFigures> shards =
         all.stream().filter(each -> !each.queue().getInternal()).toList();
     for (Level level : levels) {
@@ -121,6 +138,7 @@ public final class QueueMeters {
     dropped.set(drops);
     droppedByExchanges.set(exchangeDrops);
     previous = current;
+    previousPartitionCounts = partitionCounts;
     previousMillis = clock.millis();
   }
 
@@ -137,12 +155,21 @@ public final class QueueMeters {
 
   private double increase(
       ToLongFunction<QueueFigures> total, Queue queue, QueuePartition partition) {
-    QueueFigures now = partition.getFigures();
-    boolean isNew = queue.getCreatedMillis() >= previousMillis;
-    QueueFigures before =
-        previous.getOrDefault(
-            part(queue, partition), isNew ? QueueFigures.getDefaultInstance() : now);
-    return (double) Math.max(0, total.applyAsLong(now) - total.applyAsLong(before));
+    QueueFigures before = before(queue, partition);
+    return before == null
+        ? 0
+        : (double)
+            Math.max(0, total.applyAsLong(partition.getFigures()) - total.applyAsLong(before));
+  }
+
+  /** Returns the figures of the previous update; null if another node had the partition then. */
+  private @Nullable QueueFigures before(Queue queue, QueuePartition partition) {
+    int count = previousPartitionCounts.applyAsInt(queue.getTopicId());
+    boolean isNew =
+        queue.getCreatedMillis() >= previousMillis
+            || (count > 0 && partition.getPartition() >= count);
+    QueueFigures known = previous.get(part(queue, partition));
+    return known == null && isNew ? QueueFigures.getDefaultInstance() : known;
   }
 
   private static Map<List<String>, Double> collect(

@@ -223,7 +223,8 @@ public final class BrokerParts {
             clock,
             threads.requests());
     QueueMeters queueMeters = new QueueMeters(registry, clock);
-    this.metrics = new NodeMetrics(monitored, () -> queueMeters.update(queueEngine.figures()));
+    this.metrics =
+        new NodeMetrics(monitored, () -> queueMeters.update(queueEngine.figures(), replica.view()));
     this.activity = new ClusterActivity(monitored, traffic, access.authorizer());
   }
 

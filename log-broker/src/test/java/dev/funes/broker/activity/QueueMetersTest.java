@@ -21,15 +21,23 @@ final class QueueMetersTest {
 
   @Test
   void countersDoNotJumpWhenLeadershipMoves() {
-    meters.update(List.of(figures(0, 1_000)));
-    meters.update(List.of(figures(0, 1_005), figures(1, 9_000)));
+    meters.update(List.of(figures(0, 1_000)), _ -> 2);
+    meters.update(List.of(figures(0, 1_005), figures(1, 9_000)), _ -> 2);
     assertThat(registry.scrape()).contains(line("acks_total", 5), line("ready_records", 6));
 
-    meters.update(List.of(figures(1, 9_002)));
+    meters.update(List.of(figures(1, 9_002)), _ -> 2);
     assertThat(registry.scrape()).contains(line("acks_total", 7), line("ready_records", 3));
 
-    meters.update(List.of());
+    meters.update(List.of(), _ -> 2);
     assertThat(registry.scrape()).doesNotContain("jobs");
+  }
+
+  @Test
+  void anAddedPartitionIsCountedFromItsCreation() {
+    meters.update(List.of(figures(0, 1_000)), _ -> 1);
+    meters.update(List.of(figures(0, 1_000), figures(1, 4)), _ -> 2);
+
+    assertThat(registry.scrape()).contains(line("acks_total", 4));
   }
 
   @Test
@@ -40,7 +48,8 @@ final class QueueMetersTest {
           QueuePartition.newBuilder()
               .setFigures(QueueFigures.newBuilder().putDroppedTotal("purged", purged));
       meters.update(
-          List.of(new QueueStateFigures(queue, new RaftGroupId(1), List.of(partition.build()), 0)));
+          List.of(new QueueStateFigures(queue, new RaftGroupId(1), List.of(partition.build()), 0)),
+          _ -> 1);
 
       assertThat(registry.scrape())
           .contains(
