@@ -117,7 +117,7 @@ class DocumentedDefaultsTest {
             .findAny()
             .orElse(text);
     ConfigNumbers kind =
-        setting.key.endsWith("-millis") ? ConfigNumbers.MILLIS : ConfigNumbers.BYTES;
+        setting.key.contains("-millis") ? ConfigNumbers.MILLIS : ConfigNumbers.BYTES;
     return kind.parse(value).orElseThrow();
   }
 
