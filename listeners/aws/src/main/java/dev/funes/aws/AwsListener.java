@@ -3,6 +3,7 @@ package dev.funes.aws;
 import dev.funes.aws.api.AwsService;
 import dev.funes.aws.sns.SnsService;
 import dev.funes.aws.sqs.SqsService;
+import dev.funes.aws.sqs.SqsWarmUp;
 import dev.funes.aws.transport.AwsServer;
 import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;

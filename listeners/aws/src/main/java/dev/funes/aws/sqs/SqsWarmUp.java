@@ -1,4 +1,4 @@
-package dev.funes.aws;
+package dev.funes.aws.sqs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -16,7 +16,7 @@ import java.util.Map;
  * Sends, receives and deletes messages of a standard and a FIFO queue through each node, so that
  * the AOT cache covers these requests.
  */
-final class SqsWarmUp {
+public final class SqsWarmUp {
   private static final int MESSAGES = 5;
   private static final int WAIT_SECONDS = 20;
   private static final int TIMEOUT_MILLIS = 60_000;
@@ -28,7 +28,7 @@ final class SqsWarmUp {
     this.server = server;
   }
 
-  static void run(String servers, String queue) {
+  public static void run(String servers, String queue) {
     try {
       for (String server : servers.split(",", -1)) {
         SqsWarmUp client = new SqsWarmUp(server);

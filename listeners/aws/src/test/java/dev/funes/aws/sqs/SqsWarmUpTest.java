@@ -1,4 +1,4 @@
-package dev.funes.aws;
+package dev.funes.aws.sqs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
