@@ -1,5 +1,7 @@
 package dev.funes.client;
 
+import java.security.SecureRandom;
+import com.google.protobuf.ByteString;
 import dev.funes.proto.v1.AddAclsRequest;
 import dev.funes.proto.v1.AlterQuotaRequest;
 import dev.funes.proto.v1.AlterUserRequest;
@@ -33,6 +35,9 @@ import java.util.TreeMap;
  * method returns.
  */
 public final class SecurityAdmin {
+  private static final int SALT_BYTES = 24;
+  private static final SecureRandom RANDOM = new SecureRandom();
+
   private final UnaryCalls calls;
   private final boolean usesTls;
 
@@ -57,6 +62,7 @@ public final class SecurityAdmin {
             withPassword(name, password, UserCondition.USER_CONDITION_ABSENT),
             true);
     if (result.failedWith(ErrorCode.USER_EXISTS) && result.maybeRepeated()) {
+      // A node of an earlier release does not recognize a retry by its salt.
       throw new FunesException(
           ErrorCode.UNKNOWN_OUTCOME,
           "user %s exists, but a response was lost, so it may have another password; set it again"
@@ -287,9 +293,12 @@ public final class SecurityAdmin {
     if (password.isEmpty()) {
       throw invalid("the password is empty");
     }
+    byte[] salt = new byte[SALT_BYTES];
+    RANDOM.nextBytes(salt);
     return AlterUserRequest.newBuilder()
         .setName(name)
         .setPassword(password)
+        .setSalt(ByteString.copyFrom(salt))
         .setCondition(condition)
         .build();
   }

@@ -40,6 +40,12 @@ public final class ScramCredential {
       ScramMechanism mechanism, int iterations, String password) {
     byte[] salt = new byte[SALT_BYTES];
     RANDOM.nextBytes(salt);
+    return ofPassword(mechanism, iterations, salt, password);
+  }
+
+  /** Derives a credential with the given salt. This takes milliseconds of CPU time. */
+  public static ScramCredential ofPassword(
+      ScramMechanism mechanism, int iterations, byte[] salt, String password) {
     return ofSaltedPassword(
         mechanism, iterations, salt, saltedPassword(mechanism, iterations, salt, password));
   }

@@ -113,8 +113,8 @@ final class SecurityChanges {
         : completedFuture(null);
   }
 
-  /** Never fails. */
-  private CompletableFuture<Void> propagate() {
+  /** Waits until the reachable nodes have applied all changes so far. Never fails. */
+  CompletableFuture<Void> propagate() {
     return CompletableFuture.allOf(
         barriers.viewOrStale(),
         propagation.awaitAll(MetadataPropagation.barrier(peers, BARRIER, ListAclsResponse.class)));

@@ -114,7 +114,27 @@ public final class SecurityOperations implements SecurityApi {
                     command,
                     _ -> AlterUserResponse.newBuilder().setUser(user(command.name())).build(),
                     UserMessages.toForwarded(request, command.set()),
-                    AlterUserResponse.class));
+                    AlterUserResponse.class))
+        .exceptionallyCompose(failure -> succeedIfRepeated(request, failure));
+  }
+
+  private CompletableFuture<AlterUserResponse> succeedIfRepeated(
+      AlterUserRequest request, Throwable failure) {
+    if (request.getPassword().isEmpty()
+        || request.getSalt().isEmpty()
+        || !(BrokerErrors.unwrap(failure) instanceof BrokerException rejection)
+        || rejection.error().code() != ErrorCode.USER_EXISTS) {
+      return CompletableFuture.failedFuture(failure);
+    }
+    return current()
+        .thenCompose(
+            view -> {
+              if (!UserMessages.isCreatedBy(request, view.users().get(request.getName()))) {
+                throw rejection;
+              }
+              var response = AlterUserResponse.newBuilder().setUser(user(request.getName()));
+              return changes.propagate().thenApply(_ -> response.build());
+            });
   }
 
   @Override

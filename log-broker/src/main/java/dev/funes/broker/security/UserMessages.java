@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class UserMessages {
   private static final int PASSWORD_LENGTH_MIN = 8;
   private static final int PASSWORD_LENGTH_MAX = 1_024;
+  private static final int RANDOM_SALT_BYTES_MIN = 16;
   private static final int SALT_BYTES_MAX = 64;
 
   private static final Map<CredentialMechanism, ScramMechanism> MECHANISMS =
@@ -64,7 +65,7 @@ final class UserMessages {
     }
     List<ScramCredential> set =
         hasPassword
-            ? hash(context, request.getPassword())
+            ? hash(context, request.getPassword(), request.getSalt())
             : request.getSetList().stream().map(each -> toCredential(context, each)).toList();
     return new SecurityMetadataCommand.AlterUser(name, condition, set, remove, usersMax);
   }
@@ -73,6 +74,7 @@ final class UserMessages {
   static AlterUserRequest toForwarded(AlterUserRequest request, List<ScramCredential> set) {
     return request.toBuilder()
         .clearPassword()
+        .clearSalt()
         .clearSet()
         .addAllSet(set.stream().map(UserMessages::toProto).toList())
         .setForwarded(true)
@@ -93,7 +95,7 @@ final class UserMessages {
     return info.build();
   }
 
-  private static List<ScramCredential> hash(RequestContext context, String password) {
+  private static List<ScramCredential> hash(RequestContext context, String password, ByteString salt) {
     requireTls(context, "password", "a password is accepted");
     int length = password.codePointCount(0, password.length());
     if (length < PASSWORD_LENGTH_MIN || length > PASSWORD_LENGTH_MAX) {
@@ -105,9 +107,30 @@ final class UserMessages {
     if (password.chars().anyMatch(Character::isISOControl)) {
       throw invalid("password", "a password must not contain control characters");
     }
+    if (!salt.isEmpty() && (salt.size() < RANDOM_SALT_BYTES_MIN || salt.size() > SALT_BYTES_MAX)) {
+      throw invalid(
+          "salt",
+          "salt must have %d to %d bytes, has %d"
+              .formatted(RANDOM_SALT_BYTES_MIN, SALT_BYTES_MAX, salt.size()));
+    }
+    int iterations = ScramCredential.ITERATIONS_MIN;
     return Arrays.stream(ScramMechanism.values())
-        .map(each -> ScramCredential.ofPassword(each, ScramCredential.ITERATIONS_MIN, password))
+        .map(
+            each ->
+                salt.isEmpty()
+                    ? ScramCredential.ofPassword(each, iterations, password)
+                    : ScramCredential.ofPassword(each, iterations, salt.toByteArray(), password))
         .toList();
+  }
+
+  /**
+   * True if an earlier attempt of the request created the user. Only the salt is compared, so the
+   * result reveals nothing about the password.
+   */
+  static boolean isCreatedBy(AlterUserRequest request, @Nullable User user) {
+    return user != null
+        && user.credentials().values().stream()
+            .anyMatch(each -> ByteString.copyFrom(each.salt()).equals(request.getSalt()));
   }
 
   private static ScramCredential toCredential(RequestContext context, HashedPassword hashed) {

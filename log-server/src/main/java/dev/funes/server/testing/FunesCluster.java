@@ -48,8 +48,8 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  *
  * <p>In a static field, one cluster is shared by all tests of the class. In an instance field, each
- * test gets a new cluster. Every Raft group has a leader before the first test runs, although
- * leadership may still move to the preferred leaders. The data is deleted when the cluster stops.
+ * test gets a new cluster. Every Raft group is led by its preferred leader before the first test
+ * runs. The data is deleted when the cluster stops.
  *
  * <p>Nodes are numbered from 1. Methods that access the nodes throw {@link IllegalStateException}
  * while the cluster is not running. This class is not thread-safe.
@@ -313,7 +313,7 @@ public final class FunesCluster
 
   /**
    * Transfers leadership of every Raft group to its preferred leader, and waits until each is
-   * ready. Leadership then stays where it is, instead of moving a few seconds after the start.
+   * ready. Leadership then stays where it is, instead of moving a few seconds after a restart.
    *
    * @throws IllegalStateException if that takes more than one minute, for example because a
    *     preferred leader is not running
@@ -381,6 +381,8 @@ public final class FunesCluster
       throw new IllegalStateException(
           "the cluster is not ready after " + LEADERS_MILLIS_MAX + " ms");
     }
+    // A transfer during a test would leave the outcome of a request in flight unknown.
+    awaitPreferredLeaders();
   }
 
   private void close() {
