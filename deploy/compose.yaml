@@ -51,13 +51,14 @@ services:
   node-1:
     <<: *node
     command: [server, --config, /cluster.yaml, --node, "1"]
-    # The protocols whose clients need only one node, for this machine.
+    # For this machine. Kafka clients need every node, and the other protocols only one.
     ports:
       - 127.0.0.1:7090:7090
       - 127.0.0.1:5672:5672
       - 127.0.0.1:9324:9324
       - 127.0.0.1:1883:1883
       - 127.0.0.1:61613:61613
+      - 127.0.0.1:9092:19092
     volumes:
       - node-1:/var/lib/funes
       - ca:/security/ca:ro
@@ -65,6 +66,7 @@ services:
   node-2:
     <<: *node
     command: [server, --config, /cluster.yaml, --node, "2"]
+    ports: [127.0.0.1:9093:19092]
     volumes:
       - node-2:/var/lib/funes
       - ca:/security/ca:ro
@@ -72,6 +74,7 @@ services:
   node-3:
     <<: *node
     command: [server, --config, /cluster.yaml, --node, "3"]
+    ports: [127.0.0.1:9094:19092]
     volumes:
       - node-3:/var/lib/funes
       - ca:/security/ca:ro
@@ -104,10 +107,11 @@ configs:
         aws-port: 9324
         mqtt-port: 1883
         stomp-port: 61613
+      x-host: &host {name: host, port: 19092, advertised-host: localhost}
       nodes:
-        - {<<: *ports, id: 1, host: node-1}
-        - {<<: *ports, id: 2, host: node-2}
-        - {<<: *ports, id: 3, host: node-3}
+        - {<<: *ports, id: 1, host: node-1, kafka-listeners: [{<<: *host, advertised-port: 9092}]}
+        - {<<: *ports, id: 2, host: node-2, kafka-listeners: [{<<: *host, advertised-port: 9093}]}
+        - {<<: *ports, id: 3, host: node-3, kafka-listeners: [{<<: *host, advertised-port: 9094}]}
       security:
         ca: /security/ca/ca.pem
         certificate: /security/node-{id}/node.pem

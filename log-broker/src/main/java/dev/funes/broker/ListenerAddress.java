@@ -7,7 +7,8 @@ import java.util.Map;
 /**
  * Where one listener of a node accepts connections.
  *
- * @param listener the name of the listener, such as {@code kafka}
+ * @param listener the name of the listener, such as {@code kafka}. A further address of a protocol
+ *     has a suffix, as in {@code kafka.outside}
  * @param bindHosts the local addresses to listen on; at least one
  * @param advertised the address that clients are told to connect to
  * @param otherHosts further names of the node, for a listener that checks the name that a client
@@ -43,6 +44,12 @@ public record ListenerAddress(
   /** Creates an address without further names. */
   public ListenerAddress(String listener, List<String> bindHosts, int port, HostPort advertised) {
     this(listener, bindHosts, port, advertised, List.of());
+  }
+
+  /** The name without its suffix. */
+  public String protocol() {
+    int dot = listener.indexOf('.');
+    return dot < 0 ? listener : listener.substring(0, dot);
   }
 
   /** Returns the list that the node's configuration has as {@code LISTENER-NAME}; may be empty. */

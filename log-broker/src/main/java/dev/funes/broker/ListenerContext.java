@@ -33,11 +33,16 @@ public record ListenerContext(
 
   /** Returns the address of a listener; empty if the node is not configured to run it. */
   public Optional<ListenerAddress> address(String listener) {
+    return addresses(listener).stream().findFirst();
+  }
+
+  /** Returns all addresses of a protocol, the main one first. */
+  public List<ListenerAddress> addresses(String protocol) {
     return components.stream()
         .filter(ListenerAddress.class::isInstance)
         .map(ListenerAddress.class::cast)
-        .filter(address -> address.listener().equals(listener))
-        .findFirst();
+        .filter(address -> address.protocol().equals(protocol))
+        .toList();
   }
 
   /** Returns the component of this type; throws IllegalStateException if the node has none. */

@@ -49,6 +49,11 @@ public record OffsetCommit(
       return BrokerErrors.invalid(
           prefix + "offset", prefix + "offset must be 0 or more, was " + offset);
     }
+    return metadataProblem(prefix);
+  }
+
+  /** Like {@link #problem}, but accepts any offset. */
+  public @Nullable BrokerError metadataProblem(String prefix) {
     int bytes = metadata.getBytes(StandardCharsets.UTF_8).length;
     return bytes <= METADATA_BYTES_MAX
         ? null

@@ -20,6 +20,8 @@ import java.util.function.IntFunction;
  *     FetchResult#aborted}. Batches include markers and aborted records, but no fillers
  * @param marksRemovedEnd true to get a marker if compaction has removed all records from the
  *     requested offset on, so that the reader reaches the end offset. Otherwise the poll waits
+ * @param fromFollower true to also read partitions that this node only follows, as long as it knows
+ *     their leader
  */
 public record PollSpec(
     List<Partition> partitions,
@@ -29,7 +31,8 @@ public record PollSpec(
     IntFunction<ByteBuffer> buffers,
     boolean fromFiles,
     Isolation isolation,
-    boolean marksRemovedEnd) {
+    boolean marksRemovedEnd,
+    boolean fromFollower) {
   public static final int BYTES_MAX = 8 << 20;
   public static final int WAIT_MILLIS_MAX = 60_000;
   public static final int PARTITIONS_MAX = 50_000;

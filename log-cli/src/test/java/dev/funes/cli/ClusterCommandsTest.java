@@ -166,10 +166,10 @@ class ClusterCommandsTest {
 
   @Test
   void aNewClusterNeedsNoUpgrade() {
-    assertThat(cli.run("cluster", "status", "--wait-healthy").text()).contains("feature level 6");
+    assertThat(cli.run("cluster", "status", "--wait-healthy").text()).contains("feature level 7");
     assertThat(cli.run("cluster", "upgrade").succeeded().text())
         .contains("SUPPORTED LEVEL", CLUSTER.address(3))
-        .endsWith("the cluster is already at feature level 6\n");
+        .endsWith("the cluster is already at feature level 7\n");
     assertThat(cli.run("cluster", "upgrade", "--dry-run", "-f", "json").succeeded().text())
         .startsWith("{\"done\":false,\"previousFeatureLevel\":6,\"featureLevel\":6,\"nodeList\":[")
         .contains("\"supportedFeatureLevel\":6");

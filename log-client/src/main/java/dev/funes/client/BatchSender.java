@@ -336,7 +336,7 @@ final class BatchSender implements ProduceStream.Events {
         partition.appended(request.batch(), response.getAppended().getBaseOffset());
       }
       case ERROR -> {
-        CallFailure failure = CallFailure.of(response.getError());
+        CallFailure failure = CallFailure.ofProduce(response.getError(), request.sizeBytes());
         streams.rejected(partition, stream, response, failure);
         partition.failed(request.batch(), failure, nanoClock.getAsLong());
       }

@@ -3,6 +3,7 @@ package dev.funes.client;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.funes.proto.v1.Error;
+import dev.funes.record.RecordBatch;
 import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
 import io.netty.handler.codec.http2.Http2Exception;
@@ -40,6 +41,22 @@ record CallFailure(
         error.getRetryAfterMillis(),
         error.hasLeader() ? FromProto.nodeAddress(error.getLeader()) : null,
         null);
+  }
+
+  /** A node of an earlier release takes the announcement of a large batch for an empty request. */
+  static CallFailure ofProduce(Error error, int batchBytes) {
+    if (batchBytes <= RecordBatch.UNSPLIT_BYTES_MAX || !error.getField().equals("payload")) {
+      return of(error);
+    }
+    return of(
+        Error.newBuilder()
+            .setCode(dev.funes.proto.v1.ErrorCode.BATCH_TOO_LARGE)
+            .setField("batch.length")
+            .setLimit(RecordBatch.UNSPLIT_BYTES_MAX)
+            .setMessage(
+                "the batch has %d bytes, but the node runs an older version of Funes with a limit of %d"
+                    .formatted(batchBytes, RecordBatch.UNSPLIT_BYTES_MAX))
+            .build());
   }
 
   /** Returns the failure for a request without a response, whose outcome is unknown. */

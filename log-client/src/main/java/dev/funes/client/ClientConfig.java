@@ -1,6 +1,7 @@
 package dev.funes.client;
 
 import dev.funes.record.Compression;
+import dev.funes.record.RecordBatch;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -64,8 +65,9 @@ public record ClientConfig(
     within("maxBlock", maxBlock.toMillis(), 0, Long.MAX_VALUE);
     within("linger", linger.toMillis(), 0, Integer.MAX_VALUE);
     within("batchBytes", batchBytes, BATCH_BYTES_MIN, BATCH_BYTES_MAX);
-    within("recordBytesMax", recordBytesMax, 1, BATCH_BYTES_MAX);
-    within("bufferBytes", bufferBytes, Math.max(batchBytes, recordBytesMax), Long.MAX_VALUE);
+    within("recordBytesMax", recordBytesMax, 1, RecordBatch.BYTES_MAX);
+    int bufferBytesMin = Math.max(batchBytes, Math.min(recordBytesMax, 1 << 20));
+    within("bufferBytes", bufferBytes, bufferBytesMin, Long.MAX_VALUE);
     within("inFlightPerPartition", inFlightPerPartition, 1, IN_FLIGHT_MAX);
     within("fetchResponseBytesMax", fetchResponseBytesMax, 1, 64 << 20);
     within("prefetchBytes", prefetchBytes, fetchResponseBytesMax, 1L << 30);
@@ -170,7 +172,7 @@ public record ClientConfig(
     private Duration linger = Duration.ofMillis(5);
     private boolean lingerAdapts = true;
     private int batchBytes = 64 << 10;
-    private int recordBytesMax = 1 << 20;
+    private int recordBytesMax = RecordBatch.BYTES_MAX;
     private Compression compression = Compression.LZ4;
     private long bufferBytes = 16L << 20;
     private int inFlightPerPartition = IN_FLIGHT_MAX;
@@ -311,9 +313,9 @@ public record ClientConfig(
     }
 
     /**
-     * Sets the maximum encoded size of a record before compression, from 1 byte to 4 MiB. A larger
-     * record fails with RECORD_TOO_LARGE without being sent. The default is 1 MiB, which is also
-     * the nodes' default limit.
+     * Sets the maximum encoded size of a record before compression, from 1 byte to 33 MiB. A larger
+     * record fails with RECORD_TOO_LARGE without being sent. The default is 33 MiB, which leaves
+     * the limit to the nodes and the topic.
      */
     public Builder recordBytesMax(int bytes) {
       recordBytesMax = bytes;
@@ -332,8 +334,9 @@ public record ClientConfig(
     /**
      * Sets the maximum size of a producer's unacknowledged records. {@link Producer#send} blocks
      * while the buffer is full. The default is 16 MiB, and the minimum is the larger of the batch
-     * size and the maximum record size. Atomic appends have a separate buffer of the same size, but
-     * at least 4 MiB.
+     * size and the maximum record size, of which at most 1 MiB counts. A record that is larger than
+     * the buffer waits until the buffer is empty. Atomic appends have a separate buffer of the same
+     * size, but at least 4 MiB.
      */
     public Builder bufferBytes(long bytes) {
       bufferBytes = bytes;

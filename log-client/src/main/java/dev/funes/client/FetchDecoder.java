@@ -16,8 +16,11 @@ final class FetchDecoder {
   /** The approximate heap overhead of a record or a header. */
   private static final int OBJECT_BYTES = 64;
 
-  /** Decoding stops at this size. The last batch may add as much again. */
+  /** Decoding stops after the batch that reaches this size. */
   private static final long DECODED_BYTES_MAX = 8L << 20;
+
+  /** Decoding also stops within a batch that has this much. Continuing decompresses it again. */
+  private static final long BATCH_DECODED_BYTES_MAX = 24L << 20;
 
   private FetchDecoder() {}
 
@@ -35,34 +38,58 @@ final class FetchDecoder {
 
   static Decoded batches(ReadPosition position, FetchResponse response) {
     List<ConsumedRecord> records = new ArrayList<>();
-    TopicPartition partition = position.partition;
     ByteString batches = response.getBatches();
     long decodedBytes = 0;
     int at = 0;
     try {
       for (RecordBatch batch : RecordBatch.split(ByteViews.of(batches))) {
         if (decodedBytes > DECODED_BYTES_MAX) {
-          FetchResponse rest = response.toBuilder().setBatches(batches.substring(at)).build();
-          return new Decoded(records, rest, null);
+          return new Decoded(records, rest(response, at), null);
+        }
+        if (batch.nextOffset() > position.offset()) {
+          decodedBytes += decode(batch, position, records);
+        }
+        if (position.offset() < Math.min(batch.nextOffset(), position.stopAt())) {
+          return new Decoded(records, rest(response, at), null);
         }
         at += batch.sizeBytes();
-        if (batch.nextOffset() <= position.offset()) {
-          continue;
-        }
-        for (LogRecord record : batch.records(RecordBatch.UNCOMPRESSED_BYTES_MAX)) {
-          if (position.shouldReturn(record.offset())) {
-            records.add(new ConsumedRecord(partition.topic(), partition.partition(), record));
-          }
-          decodedBytes +=
-              RecordSize.bytes(record.key(), record.value(), record.headers())
-                  + OBJECT_BYTES * (1L + record.headers().size());
-        }
-        position.readUpTo(batch.nextOffset(), batch.leaderEpoch());
       }
       return new Decoded(records, null, null);
     } catch (InvalidBatchException e) {
       return new Decoded(records, null, e);
     }
+  }
+
+  private static FetchResponse rest(FetchResponse response, int from) {
+    return response.toBuilder().setBatches(response.getBatches().substring(from)).build();
+  }
+
+  /** Adds the next records of a batch and returns their size, or throws and changes nothing. */
+  private static long decode(RecordBatch batch, ReadPosition position, List<ConsumedRecord> into) {
+    List<LogRecord> decoded = new ArrayList<>();
+    long from = position.offset();
+    long[] bytes = {0};
+    batch.forEachWhile(
+        RecordBatch.UNCOMPRESSED_BYTES_MAX,
+        record -> {
+          if (record.offset() >= from) {
+            decoded.add(record);
+            bytes[0] +=
+                RecordSize.bytes(record.key(), record.value(), record.headers())
+                    + OBJECT_BYTES * (1L + record.headers().size());
+          }
+          return bytes[0] < BATCH_DECODED_BYTES_MAX;
+        });
+    TopicPartition partition = position.partition;
+    for (LogRecord record : decoded) {
+      if (position.shouldReturn(record.offset())) {
+        into.add(new ConsumedRecord(partition.topic(), partition.partition(), record));
+      }
+    }
+    long next =
+        bytes[0] < BATCH_DECODED_BYTES_MAX ? batch.nextOffset() : decoded.getLast().offset() + 1;
+    position.readUpTo(next, batch.leaderEpoch());
+    return bytes[0];
   }
 
   /** Decodes a filtered response. The position also advances past records that did not match. */

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeConnections implements AutoCloseable {
   private static final int CONNECT_MILLIS_MAX = 3_000;
-  // Fits the largest fetch response, with a 4 MiB batch and framing to spare.
+  // Fits the largest fetch response, with the largest batch and framing to spare.
   private static final int MESSAGE_BYTES_MAX = 72 << 20;
   private static final int FLOW_CONTROL_BYTES = 4 << 20;
   // Detects a dead node while the connection is idle.

@@ -1,6 +1,7 @@
 package dev.funes.client;
 
 import com.google.protobuf.UnsafeByteOperations;
+import dev.funes.proto.ProduceParts;
 import dev.funes.proto.ThrottleNotices;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.ProduceRequest;
@@ -125,7 +126,7 @@ final class ProduceStream {
     requests.put(correlationId, new Request(partition, batch, sizeBytes, nowNanos));
     inFlightBytes += sizeBytes;
     if (last != null) {
-      call.onNext(last.setOneFollows(true).build());
+      ProduceParts.send(last.setOneFollows(true).build(), call::onNext);
     }
     last =
         ProduceRequest.newBuilder()
@@ -142,7 +143,7 @@ final class ProduceStream {
   void flush() {
     sendingTogether = false;
     if (last != null) {
-      call.onNext(last.build());
+      ProduceParts.send(last.build(), call::onNext);
       last = null;
     }
   }

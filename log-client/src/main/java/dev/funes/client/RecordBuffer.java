@@ -28,6 +28,9 @@ final class RecordBuffer {
 
   private static final int SPARE_BUILDERS_MAX = 16;
 
+  /** A larger record gets a batch of its own, so that it fails alone if the node rejects it. */
+  private static final int SHARED_RECORD_BYTES_MAX = 1 << 20;
+
   /**
    * The factor by which a batch may grow while it waits behind others of its partition. Few batches
    * can be in flight, so larger ones sustain throughput when acknowledgements are slow.
@@ -123,7 +126,9 @@ final class RecordBuffer {
         }
         wake = true;
       }
-      if (lane.open != null && lane.open.isFull(sealedAtBytes(lane, recordBytes))) {
+      if (lane.open != null
+          && (recordBytes > SHARED_RECORD_BYTES_MAX
+              || lane.open.isFull(sealedAtBytes(lane, recordBytes)))) {
         lane.seal();
         wake = true;
       }
@@ -172,9 +177,13 @@ final class RecordBuffer {
     return freeBytes < config.bufferBytes() / 2;
   }
 
-  /** Returns true if the offset and timestamp deltas could take the record over the size limit. */
+  /**
+   * Returns true if the record must start a batch, because the offset and timestamp deltas could
+   * take it over a size limit.
+   */
   private boolean isLarge(long recordBytes) {
-    return recordBytes + RecordSize.DELTA_BYTES_MAX > config.recordBytesMax();
+    return recordBytes + RecordSize.DELTA_BYTES_MAX
+        > Math.min(config.recordBytesMax(), SHARED_RECORD_BYTES_MAX);
   }
 
   /**

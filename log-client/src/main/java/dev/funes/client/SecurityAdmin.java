@@ -1,6 +1,5 @@
 package dev.funes.client;
 
-import java.security.SecureRandom;
 import com.google.protobuf.ByteString;
 import dev.funes.proto.v1.AddAclsRequest;
 import dev.funes.proto.v1.AlterQuotaRequest;
@@ -21,6 +20,7 @@ import dev.funes.proto.v1.TestAccessRequest;
 import dev.funes.proto.v1.TestAccessResponse;
 import dev.funes.proto.v1.UserCondition;
 import dev.funes.proto.v1.UserInfo;
+import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

@@ -18,8 +18,14 @@ import org.jspecify.annotations.Nullable;
  * stops the process. Not thread-safe.
  */
 final class BatchFile implements AutoCloseable {
-  /** No node accepts a larger batch, so a greater length is corrupt and must not be allocated. */
-  static final int BATCH_BYTES_MAX = 16 << 20;
+  /**
+   * A greater length is corrupt and must not be allocated. It exceeds what nodes accept, because
+   * compaction may compress a record less well than its producer.
+   */
+  static final int BATCH_BYTES_MAX = RecordBatch.BYTES_MAX * 5 / 4;
+
+  /** The JDK reads into a heap buffer through a direct one, which each thread keeps. */
+  private static final int READ_BYTES_MAX = 1 << 20;
 
   private static final int WINDOW_BYTES = 256 << 10;
   private static final int HEADERS_WINDOW_BYTES = 16 << 10;
@@ -223,9 +229,10 @@ final class BatchFile implements AutoCloseable {
               ? ByteBuffer.allocate(size)
               : ByteBuffer.allocateDirect(size + blockBytes).alignedSlice(blockBytes);
     }
-    window.clear().limit(size);
+    window.clear();
     windowStart = start;
-    while (window.hasRemaining()) {
+    while (window.position() < size) {
+      window.limit(window.isDirect() ? size : Math.min(size, window.position() + READ_BYTES_MAX));
       int count = from.read(window, start + window.position());
       if (count < 0 || window.position() % blockBytes != 0) {
         break; // The end of the file.

@@ -82,6 +82,7 @@ final class GroupReads {
     return value == null ? null : StateValues.offset(value);
   }
 
+  /** Includes negative offsets. */
   List<GroupOffset> offsets(String group) {
     List<GroupOffset> found = new ArrayList<>();
     database.scan(

@@ -235,12 +235,18 @@ public final class KeyedState implements AutoCloseable {
 
   /** Returns a consumer group's committed offset for a partition, or null. */
   public @Nullable CommittedOffset offset(String group, long topicId, int partition) {
-    return groups.offset(group, topicId, partition);
+    CommittedOffset stored = groups.offset(group, topicId, partition);
+    return stored == null || stored.offset() < 0 ? null : stored;
   }
 
   /** Returns a consumer group's committed offsets, sorted by topic id and partition. */
   public List<GroupOffset> offsets(String group) {
-    return groups.offsets(group);
+    return groups.offsets(group).stream().filter(each -> each.offset().offset() >= 0).toList();
+  }
+
+  /** Returns the negative offsets that Kafka clients have committed, which are no positions. */
+  public List<GroupOffset> negativeOffsets(String group) {
+    return groups.offsets(group).stream().filter(each -> each.offset().offset() < 0).toList();
   }
 
   /** True if a consumer group has a record, offsets, history or bookmarks. */

@@ -15,6 +15,9 @@ public final class BatchFilter {
   /** Recompression may enlarge a batch. Above this size and its old size, it is split. */
   private static final int SPLIT_BYTES_MIN = 1 << 20;
 
+  /** The uncompressed records that are held in memory. A batch with more is split. */
+  private static final int REBUILT_BYTES_MAX = 16 << 20;
+
   /** The maximum size of a record's length and fields, excluding the key and the tail. */
   private static final int RECORD_OVERHEAD_BYTES_MAX = 31;
 
@@ -56,13 +59,25 @@ public final class BatchFilter {
    * @throws InvalidBatchException if the batch is corrupt
    */
   public List<RecordBatch> retain(RecordBatch batch, KeyTest keeps) {
-    Rebuild rebuild = collect(batch, keeps, Integer.MAX_VALUE);
-    if (rebuild.count == batch.recordCount() && rebuild.count > 0) {
+    try {
+      return rebuild(batch, keeps);
+    } finally {
+      records.clear();
+      compressed.clear();
+    }
+  }
+
+  private List<RecordBatch> rebuild(RecordBatch batch, KeyTest keeps) {
+    if (batch.sizeBytes() > RecordBatch.UNSPLIT_BYTES_MAX && allMatch(batch, keeps)) {
+      return List.of(withoutTransaction(batch)); // Saves two copies of a large record.
+    }
+    Rebuild rebuild = collect(batch, keeps, REBUILT_BYTES_MAX);
+    if (rebuild.total == batch.recordCount() && rebuild.total > 0) {
       return List.of(withoutTransaction(batch));
     }
     List<RecordBatch> built = rebuild.finish();
     int bytesMax = Math.max(batch.sizeBytes(), SPLIT_BYTES_MIN);
-    return built.isEmpty() || built.getFirst().sizeBytes() <= bytesMax
+    return built.stream().allMatch(each -> each.sizeBytes() <= bytesMax)
         ? built
         : collect(batch, keeps, bytesMax).finish();
   }
@@ -106,7 +121,8 @@ public final class BatchFilter {
     private long baseOffset;
     private long lastOffset;
     private long maxTimestamp = Long.MIN_VALUE;
-    private int count;
+    private int count; // In the batch that is being built.
+    private int total;
 
     Rebuild(RecordBatch source, int uncompressedBytesMax) {
       this.source = source;
@@ -123,6 +139,7 @@ public final class BatchFilter {
         build();
       }
       int offsetDelta = (int) (head.offset() - baseOffset);
+      records.ensure(fieldBytes + RECORD_OVERHEAD_BYTES_MAX);
       records.writeVarint(
           1
               + GrowingBuffer.varlongBytes(head.timestampDelta())
@@ -142,6 +159,7 @@ public final class BatchFilter {
       lastOffset = head.offset();
       maxTimestamp = Math.max(maxTimestamp, source.baseTimestamp() + head.timestampDelta());
       count++;
+      total++;
     }
 
     List<RecordBatch> finish() {

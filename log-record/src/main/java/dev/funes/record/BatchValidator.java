@@ -15,6 +15,7 @@ public final class BatchValidator {
 
   private final int recordBytesMax;
   private final int batchBytesMax;
+  private final int uncompressedBytesMax;
 
   /**
    * What the request and the topic demand of a batch.
@@ -63,6 +64,19 @@ public final class BatchValidator {
    * @throws IllegalArgumentException if a limit is out of range
    */
   public BatchValidator(int recordBytesMax, int batchBytesMax) {
+    this(recordBytesMax, batchBytesMax, RecordBatch.UNCOMPRESSED_BYTES_MAX);
+  }
+
+  /**
+   * Like {@link #BatchValidator(int, int)}, with a lower limit for the uncompressed records of a
+   * batch.
+   */
+  public BatchValidator(int recordBytesMax, int batchBytesMax, int uncompressedBytesMax) {
+    if (uncompressedBytesMax < 1 || uncompressedBytesMax > RecordBatch.UNCOMPRESSED_BYTES_MAX) {
+      throw new IllegalArgumentException(
+          "expected uncompressedBytesMax from 1 to %d, was %d"
+              .formatted(RecordBatch.UNCOMPRESSED_BYTES_MAX, uncompressedBytesMax));
+    }
     if (recordBytesMax < 1) {
       throw new IllegalArgumentException("expected recordBytesMax above 0, was " + recordBytesMax);
     }
@@ -78,6 +92,7 @@ public final class BatchValidator {
     }
     this.recordBytesMax = recordBytesMax;
     this.batchBytesMax = batchBytesMax;
+    this.uncompressedBytesMax = uncompressedBytesMax;
   }
 
   /**
@@ -114,14 +129,14 @@ public final class BatchValidator {
       Validation header = header(view, rules.transactional());
       return header instanceof Validation.Valid ? records(view, rules) : header;
     } catch (InvalidBatchException e) {
-      if (e.expandsTooMuch()) {
+      if (e.expansionLimit() > 0) {
         // After this reason, a Kafka producer splits the batch and sends the parts.
         return new Validation.Invalid(
             Reason.BATCH_TOO_LARGE,
             e.field(),
             "the records exceed the limit of %d bytes for an uncompressed batch"
-                .formatted(RecordBatch.UNCOMPRESSED_BYTES_MAX),
-            RecordBatch.UNCOMPRESSED_BYTES_MAX);
+                .formatted(e.expansionLimit()),
+            e.expansionLimit());
       }
       return corrupt(e.field(), String.valueOf(e.getMessage()));
     }
@@ -177,8 +192,7 @@ public final class BatchValidator {
   }
 
   private Validation records(RecordBatch batch, Rules rules) {
-    long found =
-        RecordReader.walk(batch, recordBytesMax, RecordBatch.UNCOMPRESSED_BYTES_MAX, rules);
+    long found = RecordReader.walk(batch, recordBytesMax, uncompressedBytesMax, rules);
     if (found >= 0) {
       return new Validation.Invalid(
           Reason.RECORD_TOO_LARGE,

@@ -3,6 +3,7 @@ package dev.funes.record;
 import com.github.luben.zstd.RecyclingBufferPool;
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -42,14 +43,15 @@ final class CompressionCodec {
     }
   }
 
-  private static OutputStream compressing(Compression compression, OutputStream target)
-      throws IOException {
+  /** Closing the result writes the last block to the target. */
+  static OutputStream compressing(Compression compression, OutputStream target) throws IOException {
     return switch (compression) {
       case GZIP -> new GZIPOutputStream(target, GZIP_BUFFER_BYTES);
       case SNAPPY -> new SnappyOutputStream(target);
       case LZ4 ->
           new LZ4FrameOutputStream(target, BLOCKSIZE.SIZE_64KB, FLG.Bits.BLOCK_INDEPENDENCE);
-      case NONE, ZSTD -> throw new IllegalArgumentException("no stream for " + compression);
+      case ZSTD -> new ZstdOutputStreamNoFinalizer(target, RecyclingBufferPool.INSTANCE);
+      case NONE -> target;
     };
   }
 

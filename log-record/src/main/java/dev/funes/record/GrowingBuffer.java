@@ -5,6 +5,8 @@ import java.util.Arrays;
 
 /** A byte array that doubles when it is full. Not thread-safe. */
 final class GrowingBuffer extends OutputStream {
+  private static final int VARLONG_BYTES_MAX = 10;
+
   private byte[] array;
   private int size;
 
@@ -18,6 +20,22 @@ final class GrowingBuffer extends OutputStream {
 
   int size() {
     return size;
+  }
+
+  /** Returns the contents. A large array is given away if it is full, and never kept. */
+  byte[] take() {
+    boolean large = array.length > RecordBatch.UNSPLIT_BYTES_MAX;
+    byte[] contents = large && size == array.length ? array : Arrays.copyOf(array, size);
+    clear();
+    return contents;
+  }
+
+  /** Empties the buffer, and frees a large array. */
+  void clear() {
+    size = 0;
+    if (array.length > RecordBatch.UNSPLIT_BYTES_MAX) {
+      array = new byte[RecordBatch.HEADER_BYTES];
+    }
   }
 
   void resize(int newSize) {
@@ -60,7 +78,9 @@ final class GrowingBuffer extends OutputStream {
   }
 
   private void writeUnsigned(long value) {
-    ensure(10);
+    if (array.length - size < VARLONG_BYTES_MAX) {
+      ensure(unsignedBytes(value));
+    }
     long rest = value;
     while ((rest & ~0x7fL) != 0) {
       array[size++] = (byte) ((rest & 0x7f) | 0x80);
@@ -69,7 +89,8 @@ final class GrowingBuffer extends OutputStream {
     array[size++] = (byte) rest;
   }
 
-  private void ensure(int more) {
+  /** Makes room for this many further bytes. */
+  void ensure(int more) {
     if (more > array.length - size) {
       long wanted = Math.max((long) array.length * 2, (long) size + more);
       array = Arrays.copyOf(array, (int) Math.min(wanted, Integer.MAX_VALUE - 8));

@@ -5,7 +5,7 @@ public final class InvalidBatchException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
   private final String field;
-  private boolean expandsTooMuch;
+  private int expansionLimit;
 
   public InvalidBatchException(String field, String message) {
     super(field + ": " + message);
@@ -22,12 +22,13 @@ public final class InvalidBatchException extends IllegalArgumentException {
     var failure =
         new InvalidBatchException(
             "batch.records", "the uncompressed size exceeds the limit of " + bytesMax + " bytes");
-    failure.expandsTooMuch = true;
+    failure.expansionLimit = bytesMax;
     return failure;
   }
 
-  boolean expandsTooMuch() {
-    return expandsTooMuch;
+  /** The limit that the uncompressed records exceed; 0 if the batch has another problem. */
+  int expansionLimit() {
+    return expansionLimit;
   }
 
   /**

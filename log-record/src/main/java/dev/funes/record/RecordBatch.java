@@ -20,11 +20,19 @@ public final class RecordBatch {
   public static final int HEADER_BYTES = BatchLayout.RECORDS;
 
   /**
-   * The maximum uncompressed size of all records in a batch. It keeps a small compressed batch from
-   * exhausting the memory of a node or consumer. Nodes reject larger batches, so every stored batch
-   * can be read within this limit.
+   * The maximum uncompressed size of all records in a batch. Nodes reject larger batches, so every
+   * stored batch can be read within this limit. {@link #forEachWhile} does so in bounded memory.
    */
-  public static final int UNCOMPRESSED_BYTES_MAX = 16 * 1024 * 1024;
+  public static final int UNCOMPRESSED_BYTES_MAX = 256 * 1024 * 1024;
+
+  /** The size of the largest batch, and of the largest record, that any node accepts: 33 MiB. */
+  public static final int BYTES_MAX = 33 * 1024 * 1024;
+
+  /**
+   * The size of the largest batch that is sent and replicated in one piece: 4 MiB. A larger one
+   * requires feature level 7.
+   */
+  public static final int UNSPLIT_BYTES_MAX = 4 * 1024 * 1024;
 
   /**
    * Invariant: holds exactly this batch, or its header, from 0 to its capacity. It is big-endian,

@@ -2,7 +2,6 @@ package dev.funes.record;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -115,6 +114,7 @@ public final class RecordBatchBuilder {
     if (recordCount == 0) {
       baseTimestamp = timestampMillis;
     }
+    buffer.ensure((int) body + GrowingBuffer.varintBytes((int) body));
     buffer.writeVarint((int) body);
     buffer.write(0);
     buffer.writeVarlong(timestampDelta);
@@ -153,7 +153,7 @@ public final class RecordBatchBuilder {
     }
     Compression codec = compress() ? compression : Compression.NONE;
     GrowingBuffer encoded = codec == Compression.NONE ? buffer : compressed;
-    ByteBuffer batch = ByteBuffer.wrap(Arrays.copyOf(encoded.array(), encoded.size()));
+    ByteBuffer batch = ByteBuffer.wrap(encoded.take());
     writeHeader(batch, codec);
     clear();
     return batch;
@@ -198,6 +198,8 @@ public final class RecordBatchBuilder {
   }
 
   private void clear() {
+    compressed.clear();
+    buffer.clear();
     buffer.resize(RecordBatch.HEADER_BYTES);
     recordCount = 0;
     baseTimestamp = BatchLayout.NONE;

@@ -76,6 +76,9 @@ final class SnappyInput extends InputStream {
     if (claimed > bytesLeftMax) {
       throw InvalidBatchException.expandsBeyond(bytesMax);
     }
+    if (claimed > RecordBatch.BYTES_MAX) {
+      throw InvalidBatchException.expandsBeyond(RecordBatch.BYTES_MAX); // A block is not streamed.
+    }
     if (block.length < claimed) {
       block = new byte[(int) claimed];
     }

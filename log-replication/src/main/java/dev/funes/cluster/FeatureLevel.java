@@ -51,8 +51,18 @@ public final class FeatureLevel {
   /** Adds the claims of queue names on topics. */
   public static final int TOPIC_CLAIMS = 6;
 
+  /** Adds batches above 4 MiB, and batches that expand beyond 16 MiB. */
+  public static final int LARGE_BATCHES = 7;
+
+  /**
+   * Adds what Kafka allows beyond the native API: negative committed offsets, commits for
+   * partitions that a member does not own, deleting unused offsets of a running classic group, and
+   * any segment size and age.
+   */
+  public static final int KAFKA_RANGES = 7;
+
   /** The highest level that this build supports. */
-  public static final int SUPPORTED = CLUSTER_ID;
+  public static final int SUPPORTED = LARGE_BATCHES;
 
   private FeatureLevel() {}
 

@@ -3,6 +3,8 @@ package dev.funes.cluster;
 import static java.util.Objects.requireNonNull;
 
 import dev.funes.log.LogSettings;
+import dev.funes.record.Compression;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -152,6 +154,16 @@ public record Topic(
     return limit == null ? Integer.MAX_VALUE : Integer.parseInt(limit);
   }
 
+  /** The codec of the stored batches; null if they keep that of their producer. */
+  public @Nullable Compression compression() {
+    return switch (configs.get(TopicConfig.COMPRESSION_TYPE.key())) {
+      case null -> null;
+      case "producer" -> null;
+      case "uncompressed" -> Compression.NONE;
+      case String codec -> Compression.valueOf(codec.toUpperCase(Locale.ROOT));
+    };
+  }
+
   /** The earliest timestamp that a producer may give a record now. */
   public long timestampMin(long nowMillis) {
     return nowMillis - timestampRange(TopicConfig.MESSAGE_TIMESTAMP_BEFORE_MAX_MS);
@@ -183,10 +195,13 @@ public record Topic(
   public Map<String, String> explicitConfigs() {
     Map<String, String> explicit = new TreeMap<>(configs);
     Map<String, String> defaults = TopicConfigs.of(TopicConfigs.DEFAULT_SETTINGS);
+    // A value beyond the bounds of its setting is reported as it was given.
+    Map<String, String> fromConfigs = TopicConfigs.of(TopicConfigs.override(settings, configs));
     TopicConfigs.of(settings)
         .forEach(
             (key, value) -> {
-              if (configs.containsKey(key) || !value.equals(defaults.get(key))) {
+              boolean isCurrent = configs.containsKey(key) && value.equals(fromConfigs.get(key));
+              if (!isCurrent && (configs.containsKey(key) || !value.equals(defaults.get(key)))) {
                 explicit.put(key, value);
               }
             });

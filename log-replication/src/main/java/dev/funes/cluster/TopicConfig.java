@@ -29,6 +29,11 @@ public enum TopicConfig {
       "log.cleanup.policy",
       "With compact, a record is removed once a later record has the same key. Retention applies"
           + " only if the list contains delete."),
+  COMPRESSION_TYPE(
+      oneOf("producer", "uncompressed", "gzip", "lz4", "snappy", "zstd"),
+      "producer",
+      "compression.type",
+      "The codec with which batches are stored. With producer, they keep the one that they have."),
   DELETE_RETENTION_MS(
       longFrom(0),
       86_400_000,
@@ -90,15 +95,15 @@ public enum TopicConfig {
       "log.retention.ms",
       "How long a segment is retained after its last append, or -1 for no limit."),
   SEGMENT_BYTES(
-      intRange(LogSettings.SEGMENT_BYTES_MIN, LogSettings.SEGMENT_BYTES_MAX),
+      intFrom(LogSettings.SEGMENT_BYTES_MIN),
       LogSettings.SEGMENT_BYTES_DEFAULT,
       "log.segment.bytes",
-      "The size at which a new segment is started. The default is 64 MiB for a compacted topic."),
+      "The size at which a new segment is started, at most 1 GiB whatever the value. The default is 64 MiB for a compacted topic."),
   SEGMENT_MS(
-      longFrom(LogSettings.SEGMENT_MILLIS_MIN),
+      longFrom(1),
       LogSettings.SEGMENT_MILLIS_DEFAULT,
       "log.roll.ms",
-      "The age at which a new segment is started."),
+      "The age at which a new segment is started, at least 1 s whatever the value."),
 
   // Funes's own. They are reported only when set.
   SCHEMA_MODE(
@@ -115,7 +120,6 @@ public enum TopicConfig {
   // Stored and reported, without effect.
   COMPRESSION_GZIP_LEVEL(matching("-1|[1-9]", "-1 or an integer from 1 to 9"), -1),
   COMPRESSION_LZ4_LEVEL(intRange(1, 17), 9),
-  COMPRESSION_TYPE(oneOf("producer", "uncompressed", "gzip", "lz4", "snappy", "zstd"), "producer"),
   COMPRESSION_ZSTD_LEVEL(intRange(-131_072, 22), 3),
   FILE_DELETE_DELAY_MS(longFrom(0), 60_000),
   FLUSH_MESSAGES(longFrom(1), Long.MAX_VALUE),

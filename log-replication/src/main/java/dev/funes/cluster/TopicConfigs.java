@@ -9,6 +9,8 @@ import static java.util.Objects.requireNonNull;
 import dev.funes.log.LogSettings;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Converts between {@link LogSettings} and the four topic configs that name its fields. */
 public final class TopicConfigs {
@@ -34,7 +36,8 @@ public final class TopicConfigs {
   }
 
   /**
-   * Returns the settings with those fields replaced that the configs name.
+   * Returns the settings with those fields replaced that the configs name. A segment size or age
+   * beyond the bounds of {@link LogSettings} counts as that bound.
    *
    * @throws IllegalArgumentException if one of their values is invalid
    */
@@ -42,10 +45,19 @@ public final class TopicConfigs {
     Map<String, String> all = new HashMap<>(of(settings));
     all.putAll(configs);
     return new LogSettings(
-        Integer.parseInt(all.get(SEGMENT_BYTES.key())),
-        Long.parseLong(all.get(SEGMENT_MS.key())),
+        Math.min(Integer.parseInt(all.get(SEGMENT_BYTES.key())), LogSettings.SEGMENT_BYTES_MAX),
+        Math.max(Long.parseLong(all.get(SEGMENT_MS.key())), LogSettings.SEGMENT_MILLIS_MIN),
         Long.parseLong(all.get(RETENTION_MS.key())),
         Long.parseLong(all.get(RETENTION_BYTES.key())));
+  }
+
+  /** Returns a config whose value {@link #override} would not use as it is; null if none. */
+  public static @Nullable String beyondBounds(Map<String, String> configs) {
+    Map<String, String> used = of(override(DEFAULT_SETTINGS, configs));
+    return Stream.of(SEGMENT_BYTES.key(), SEGMENT_MS.key())
+        .filter(key -> configs.containsKey(key) && !configs.get(key).equals(used.get(key)))
+        .findFirst()
+        .orElse(null);
   }
 
   /** True if the config names a field of {@link LogSettings}. */

@@ -10,6 +10,7 @@ import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftSettings;
+import dev.funes.record.RecordBatch;
 import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.disk.ProcessLimits;
 import dev.funes.replication.node.Replica;
@@ -247,8 +248,8 @@ public final class FunesNode implements AutoCloseable {
   private static BrokerLimits brokerLimits(NodeConfig config) {
     ApiLimits limits = config.limits();
     return new BrokerLimits(
-        limits.recordBytesMax(),
-        limits.batchBytesMax(),
+        Math.min(limits.recordBytesMax(), RecordBatch.BYTES_MAX),
+        Math.min(limits.batchBytesMax(), RecordBatch.BYTES_MAX),
         limits.connectionBytesMax(),
         limits.connectionsMax(),
         limits.inFlightBytesMax(),

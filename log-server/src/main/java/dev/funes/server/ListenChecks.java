@@ -2,6 +2,7 @@ package dev.funes.server;
 
 import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
+import dev.funes.server.config.ConfiguredNodes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,7 +24,7 @@ final class ListenChecks {
     Set<String> installed = new HashSet<>();
     Listener.installed().forEach(listener -> installed.add(listener.name()));
     for (ListenerAddress address : config.listeners()) {
-      if (!installed.contains(address.listener())) {
+      if (!installed.contains(address.protocol())) {
         throw new StartException(
             "node %s has a '%2$s-port', but the %2$s listener is not on the class path; add dev.funes:listener-%2$s"
                 .formatted(config.self(), address.listener()));
@@ -42,7 +43,7 @@ final class ListenChecks {
     }
     for (ListenerAddress listener : config.listeners()) {
       for (String host : listener.bindHosts()) {
-        requireFree(config, host, listener.listener() + "-port", listener.port());
+        requireFree(config, host, ConfiguredNodes.portKey(listener), listener.port());
       }
     }
   }

@@ -112,6 +112,11 @@ class NodeAddressConfigTest {
         "host: b, kafka-advertised-port: 9092 | 'nodes[1].kafka-advertised-port' requires 'kafka-port'",
         "host: b, kafka-port: 9092, kafka-advertised-host: 0.0.0.0 | 'nodes[1].kafka-advertised-host' must be an address",
         "host: b, kafka-port: 9092, kafka-advertised-port: 7070 | 'nodes[1].kafka-advertised-port' results in b:7070",
+        "host: b, kafka-listeners: [{name: x, port: 1}] | 'nodes[1].kafka-listeners' requires 'kafka-port'",
+        "host: b, kafka-port: 1, kafka-listeners: [{name: x, port: 1}] | 'nodes[1].kafka-listeners[0].port' results in b:1",
+        "host: b, kafka-port: 1, kafka-listeners: [{name: A.b, port: 2}] | 'nodes[1].kafka-listeners[0].name' must be 1 to 32",
+        "host: b, kafka-port: 1, kafka-listeners: [{name: x, port: 2}, {name: x, port: 3}] | 'nodes[1].kafka-listeners[1].name' is x",
+        "host: b, kafka-port: 1, kafka-listeners: [{name: x, port: 2, prot: 3}] | nodes[1].kafka-listeners[0].prot",
       })
   void rejectsAddressesThatCannotWork(String second, String message) {
     assertThatThrownBy(() -> load("", "host: a", second))

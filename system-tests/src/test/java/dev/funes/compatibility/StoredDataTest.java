@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Data directories that released builds left behind after kill -9 open with the same content,
@@ -82,15 +84,21 @@ class StoredDataTest {
     assertNothingWasQuarantined();
   }
 
-  @Test
-  void tieredTopicsOfLevel5OpenWithIdenticalContent() throws Exception {
-    unpack("data-level-5.tar.gz");
+  @ParameterizedTest
+  @ValueSource(ints = {5, 6})
+  void tieredTopicsOpenWithIdenticalContent(int level) throws Exception {
+    unpack("data-level-" + level + ".tar.gz");
     try (Distribution funes = new Distribution(directory)) {
       funes.setEnvironment("FUNES_SERVER", "127.0.0.1:17171");
       List<Process> nodes = startNodes(funes, 1);
       assertGroupAndRetryQueueContinue(funes, "first");
+      Files.write(directory.resolve("large"), new byte[5 << 20]);
+      String produceLarge = "produce large --whole --file large --compression none";
+      funes.run("topic create large");
+      assertThat(funes.start(produceLarge).waitFor()).as("exit code below level 7").isNotZero();
       assertThat(funes.run("cluster upgrade --yes").getLast())
           .startsWith("raised the feature level");
+      funes.run(produceLarge);
       stop(nodes);
 
       startNodes(funes, 1);

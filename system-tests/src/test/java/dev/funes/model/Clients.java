@@ -114,6 +114,7 @@ final class Clients implements AutoCloseable {
     Map<String, Object> all = new HashMap<>(settings);
     all.put("bootstrap.servers", cluster.addresses("kafka"));
     all.put("linger.ms", 0);
+    all.put("max.request.size", 8 << 20);
     return new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
   }
 

@@ -30,6 +30,8 @@ record Message(int id, String key, Body body, Time time, boolean isAvro) {
     PLAIN,
     /** Exceeds {@link Message#SIZE_LIMIT}. */
     LARGE,
+    /** Is replicated in parts. */
+    HUGE,
     /** Matches no schema. */
     INVALID,
     /** Matches no filter. */
@@ -62,7 +64,8 @@ record Message(int id, String key, Body body, Time time, boolean isAvro) {
   }
 
   String json() {
-    byte[] padding = new byte[body == Body.LARGE ? 2 * SIZE_LIMIT : 0];
+    byte[] padding =
+        new byte[body == Body.HUGE ? 4 << 20 : body == Body.LARGE ? 2 * SIZE_LIMIT : 0];
     new SplittableRandom(id).nextBytes(padding); // The size limit applies after compression.
     return "{\"id\":\"#%d#\",\"wanted\":%b,\"%s\":\"%s\"}"
         .formatted(

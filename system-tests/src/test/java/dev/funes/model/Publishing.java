@@ -111,6 +111,7 @@ final class Publishing implements AutoCloseable {
             && protocol != Protocol.AWS
             && body != Message.Body.INVALID;
     boolean needsKey = protocol == Protocol.AWS && topic.equals(QueueKind.FIFO.queue);
+    boolean carriesHuge = protocol != Protocol.AWS && protocol != Protocol.HTTP && !isAvro;
     List<Message> messages = new ArrayList<>();
     for (int i = 0; i < keys.length(); i++) {
       boolean hasKey = needsKey || (keys.charAt(i) != '-' && protocol != Protocol.MQTT);
@@ -118,7 +119,7 @@ final class Publishing implements AutoCloseable {
           new Message(
               ++lastId,
               hasKey ? keys.substring(i, i + 1) : null,
-              body,
+              body == Message.Body.HUGE && (i > 0 || !carriesHuge) ? Message.Body.LARGE : body,
               hasTime ? time : Message.Time.NOW,
               isAvro));
     }

@@ -29,7 +29,8 @@ record TopicRules(
     if (compacts && message.key() == null) {
       reasons.add("missing-key");
     }
-    if (hasSizeLimit && message.body() == Message.Body.LARGE) {
+    if (hasSizeLimit
+        && (message.body() == Message.Body.LARGE || message.body() == Message.Body.HUGE)) {
       reasons.add("too-large");
     }
     if (!subject.isEmpty()

@@ -81,7 +81,7 @@ final class AmqpWarmUp {
     for (int i = 0; i < MESSAGES_PER_ROUND; i++) {
       send(1, named(AmqpMethod.BASIC_PUBLISH, "").string(queue).uint8(0));
       AmqpFrame.write(out, AmqpFrame.HEADER, 1, header.write());
-      AmqpFrame.writeBody(out, 1, new byte[BODY_BYTES], FRAME_BYTES);
+      AmqpFrame.writeBody(out, 1, new byte[BODY_BYTES], 0, BODY_BYTES, FRAME_BYTES);
     }
     for (int i = 0; i < MESSAGES_PER_ROUND; i++) {
       WireReader delivery = receive(AmqpMethod.BASIC_DELIVER);

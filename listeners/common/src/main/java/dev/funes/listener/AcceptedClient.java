@@ -4,6 +4,7 @@ import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.quota.ConnectionQuota;
+import dev.funes.broker.quota.ConnectionThrottle;
 import dev.funes.broker.quota.PendingLogins;
 import dev.funes.security.Principal;
 import io.netty.channel.socket.SocketChannel;
@@ -24,6 +25,7 @@ public final class AcceptedClient {
   private final CloseLog log;
   private final int connectionsMax;
   private volatile Consumer<String> overdue = this::close;
+  private volatile ConnectionThrottle produceThrottle = ConnectionThrottle.NONE;
 
   AcceptedClient(
       SocketChannel channel,
@@ -76,7 +78,13 @@ public final class AcceptedClient {
       return BrokerErrors.tooManyConnections(connectionsMax);
     }
     pending.release();
+    produceThrottle = quota.produceThrottle(principal);
     return null;
+  }
+
+  /** The produce quota of the admitted principal. */
+  ConnectionThrottle produceThrottle() {
+    return produceThrottle;
   }
 
   /**

@@ -21,12 +21,14 @@ public abstract class ProtocolConnection extends ChannelInboundHandlerAdapter im
 
   protected final AcceptedClient client;
 
+  protected final LargeInput large;
   private final MemoryBudget.Share memory;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   @SuppressWarnings("this-escape") // only a share that holds bytes is evicted
   protected ProtocolConnection(AcceptedClient client, MemoryBudget budget) {
     this.client = client;
+    this.large = new LargeInput(client, this);
     this.memory = budget.open(() -> execute(this::evict));
   }
 
@@ -65,7 +67,7 @@ public abstract class ProtocolConnection extends ChannelInboundHandlerAdapter im
     try {
       task.run();
       client.channel().config().setAutoRead(proceed());
-      memory.set(heldBytes());
+      memory.set(Math.max(0, heldBytes() - large.reservedBytes()));
     } catch (RuntimeException | Error e) {
       crash(e);
     }
@@ -110,6 +112,7 @@ public abstract class ProtocolConnection extends ChannelInboundHandlerAdapter im
 
   @Override
   public final void handlerRemoved(ChannelHandlerContext context) {
+    large.close();
     var _ =
         release()
             .whenComplete(

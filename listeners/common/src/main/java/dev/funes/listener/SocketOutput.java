@@ -1,7 +1,12 @@
 package dev.funes.listener;
 
+import dev.funes.broker.quota.LargeRequests;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,7 +29,19 @@ public class SocketOutput {
 
   private static final int BUFFER_BYTES_MAX = 64 << 10;
 
+  /** Writes a range of a message's body in the frames of a protocol. */
+  @FunctionalInterface
+  public interface BodyFraming {
+    BodyFraming NONE = (out, body, from, to) -> out.writeBytes(body, from, to - from);
+
+    void write(ByteBuf out, byte[] body, int from, int to);
+  }
+
+  /** A large body, and the frames that follow it. */
+  private record Backlog(LargeBody body, List<Runnable> following) {}
+
   private final Channel socket;
+  private final Deque<Backlog> backlogs = new ArrayDeque<>(0);
   private final Runnable drained;
   private final AtomicLong unreadBytes = new AtomicLong();
   private final AtomicBoolean deliveriesWait = new AtomicBoolean();
@@ -96,6 +113,15 @@ public class SocketOutput {
     return unreadBytes.get();
   }
 
+  /** The memory of the unread bytes. A large body counts once among all connections. */
+  public long heldBytes() {
+    long bytes = unreadBytes.get();
+    for (Backlog each : backlogs) {
+      bytes += each.body.sharedBytes() - each.body.remainingBytes();
+    }
+    return bytes;
+  }
+
   /** True if no frame has been sent for this long. */
   public boolean isIdleFor(long millis) {
     return System.nanoTime() - writtenNanos > TimeUnit.MILLISECONDS.toNanos(millis);
@@ -131,6 +157,67 @@ public class SocketOutput {
     }
   }
 
+  /** True if frames may be split, which a WebSocket with text messages does not allow. */
+  protected boolean isByteStream() {
+    WebSocketStream stream = socket.pipeline().get(WebSocketStream.class);
+    return stream == null || !stream.acceptsText();
+  }
+
+  /** True if {@link #writeBody} would send a body of this size in pieces. */
+  public static boolean isLarge(byte[] body) {
+    return body.length >= LargeRequests.BYTES_MIN;
+  }
+
+  /** Appends a body to the output. A large one is copied only as the client reads it. */
+  public void writeBody(byte[] body, boolean isResponse, BodyFraming framing) {
+    if (!isLarge(body)) {
+      write(body.length, isResponse, out -> framing.write(out, body, 0, body.length));
+    } else if (socket.isActive() && !muted) {
+      writeBuffer();
+      count(body.length, isResponse ? body.length : 0);
+      backlogs.add(new Backlog(new LargeBody(body, isResponse, framing), new ArrayList<>(1)));
+      if (backlogs.size() == 1) {
+        writePiece();
+      }
+    }
+  }
+
+  /** Each piece follows when the one before has been written, or has failed. */
+  private void writePiece() {
+    LargeBody body = backlogs.element().body;
+    int before = body.remainingBytes();
+    ByteBuf piece = body.nextPiece(socket.alloc());
+    int bytes = before - body.remainingBytes();
+    writtenNanos = System.nanoTime();
+    var _ =
+        socket
+            .writeAndFlush(piece)
+            .addListener(
+                _ -> {
+                  count(-bytes, body.isResponse ? -bytes : 0);
+                  // A task, so that a fast client does not keep the event loop to itself.
+                  socket.eventLoop().execute(this::continueBacklog);
+                });
+  }
+
+  private void continueBacklog() {
+    Backlog first = backlogs.element();
+    if (first.body.remainingBytes() == 0 || !socket.isActive()) {
+      backlogs.remove().body.release();
+      first.following.forEach(Runnable::run);
+      socket.flush();
+    }
+    if (!backlogs.isEmpty()) {
+      writePiece();
+    }
+    drained.run();
+  }
+
+  private void count(long bytes, long ofResponses) {
+    unreadBytes.addAndGet(bytes);
+    responseBytes += ofResponses;
+  }
+
   private void flush() {
     flushScheduled = false;
     writtenNanos = System.nanoTime();
@@ -147,13 +234,20 @@ public class SocketOutput {
     int responses = bufferedResponseBytes;
     buffer = null;
     bufferedResponseBytes = 0;
+    if (backlogs.isEmpty()) {
+      send(full, bytes, responses);
+    } else {
+      backlogs.getLast().following.add(() -> send(full, bytes, responses));
+    }
+  }
+
+  private void send(ByteBuf frames, int bytes, int responses) {
     var _ =
         socket
-            .write(full)
+            .write(frames)
             .addListener(
                 _ -> {
-                  unreadBytes.addAndGet(-bytes);
-                  responseBytes -= responses;
+                  count(-bytes, -responses);
                   drained.run();
                 });
   }

@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts between WebSocket frames and the byte stream of a protocol. */
 final class WebSocketStream extends ChannelDuplexHandler {
-  /** Twice the largest record that any configuration allows. */
-  private static final int FRAME_BYTES_MAX = 8 << 20;
 
   private final AcceptedClient client;
   private final boolean acceptsText;
@@ -38,6 +36,10 @@ final class WebSocketStream extends ChannelDuplexHandler {
   WebSocketStream(AcceptedClient client, boolean acceptsText) {
     this.client = client;
     this.acceptsText = acceptsText;
+  }
+
+  boolean acceptsText() {
+    return acceptsText;
   }
 
   @Override
@@ -122,7 +124,7 @@ final class WebSocketStream extends ChannelDuplexHandler {
     Decoder(AcceptedClient client, MemoryBudget budget) {
       super(
           WebSocketDecoderConfig.newBuilder()
-              .maxFramePayloadLength(FRAME_BYTES_MAX)
+              .maxFramePayloadLength(WebSocketFragmenter.FRAME_BYTES_MAX)
               .closeOnProtocolViolation(false)
               .build());
       memory = budget.open(() -> client.close(MemoryBudget.EXCEEDED));

@@ -118,7 +118,13 @@ final class WebSocketUpgrade extends ChannelInboundHandlerAdapter {
           .pipeline()
           .addAfter(context.name(), null, new WebSocketStream(client, settings.prefersText()))
           .replace(this, null, new WebSocket13FrameEncoder(false));
-      context.pipeline().replace(http, null, new WebSocketStream.Decoder(client, memory));
+      context
+          .pipeline()
+          .addAfter(
+              context.pipeline().context(http).name(),
+              null,
+              new WebSocketStream.Decoder(client, memory))
+          .replace(http, null, new WebSocketFragmenter());
     }
   }
 

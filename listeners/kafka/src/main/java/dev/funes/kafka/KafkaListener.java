@@ -29,10 +29,10 @@ public final class KafkaListener implements Listener {
 
   @Override
   public Optional<Running> start(ListenerContext node) throws IOException {
-    Optional<ListenerAddress> address = node.address(KafkaRequest.LISTENER);
-    return address.isEmpty()
+    List<ListenerAddress> addresses = node.addresses(KafkaRequest.LISTENER);
+    return addresses.isEmpty()
         ? Optional.empty()
-        : Optional.of(KafkaServer.start(node, address.get(), apis(node)));
+        : Optional.of(KafkaServer.start(node, addresses, apis(node)));
   }
 
   @Override

@@ -145,6 +145,9 @@ final class AuthorizedOffsets implements OffsetApi {
                 found.toBuilder()
                     .clearOffsets()
                     .addAllOffsets(visible(context, found.getOffsetsList(), StoredOffset::getTopic))
+                    .clearNegative()
+                    .addAllNegative(
+                        visible(context, found.getNegativeList(), StoredOffset::getTopic))
                     .clearPending()
                     .addAllPending(
                         visible(context, found.getPendingList(), PendingOffset::getTopic))

@@ -64,7 +64,8 @@ final class AuthorizedPoll implements FetchPoll {
                 spec.buffers(),
                 spec.fromFiles(),
                 spec.isolation(),
-                spec.marksRemovedEnd()));
+                spec.marksRemovedEnd(),
+                spec.fromFollower()));
     started.complete(poll);
     Runnable unwatch =
         streams.watch(

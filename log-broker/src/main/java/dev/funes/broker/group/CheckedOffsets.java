@@ -9,6 +9,7 @@ import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.state.CommittedOffset;
@@ -80,7 +81,10 @@ record CheckedOffsets(List<GroupOffset> accepted, Map<NamedPartition, BrokerErro
     if (TopicResolver.isRecreated(topic(view, partition), offset.expectedTopicId())) {
       return BrokerErrors.topicRecreated(ErrorCode.UNKNOWN_TOPIC, partition.topic());
     }
-    return offset.problem("");
+    // kafkajs resets a group by committing -1 or -2.
+    return view.featureLevel() >= FeatureLevel.KAFKA_RANGES
+        ? offset.metadataProblem("")
+        : offset.problem("");
   }
 
   static @Nullable BrokerError missing(ClusterView view, NamedPartition partition) {

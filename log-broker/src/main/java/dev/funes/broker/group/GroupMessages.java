@@ -58,6 +58,8 @@ public final class GroupMessages {
             .setState(state(record));
     if (record instanceof ClassicRecord classic) {
       summary.setClassic(ClassicMessages.details(classic));
+    } else if (record instanceof GroupRecord known) {
+      summary.setHadMembers(known.generation() > 0);
     }
     return summary.build();
   }

@@ -67,6 +67,9 @@ final class GroupOffsets {
                       .build())
           .distinct()
           .forEach(response::addPending);
+      response.addAllNegative(
+          states.messages(
+              existing(state.negativeOffsets(request.getGroup()), request.getTopicsList())));
     }
     List<GroupOffset> offsets = existing(PastOffsets.at(state, request), request.getTopicsList());
     return response.addAllOffsets(states.messages(offsets)).build();

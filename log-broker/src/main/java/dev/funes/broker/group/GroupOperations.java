@@ -1,6 +1,9 @@
 package dev.funes.broker.group;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.GroupName;
 import dev.funes.broker.MemberSession;
@@ -13,6 +16,7 @@ import dev.funes.broker.group.coordinator.PollingHeartbeat;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.NodeId;
+import dev.funes.group.ClassicRecord;
 import dev.funes.proto.v1.DeleteGroupRequest;
 import dev.funes.proto.v1.DeleteGroupResponse;
 import dev.funes.proto.v1.DescribeGroupRequest;
@@ -76,7 +80,15 @@ public final class GroupOperations implements GroupApi {
   @Override
   public CompletableFuture<GroupSnapshot> snapshot(RequestContext context, String group) {
     GroupName.require(group);
-    return GroupProblems.mapped(replica.placement(), coordinator.describe(group));
+    return GroupProblems.mapped(replica.placement(), coordinator.describe(group))
+        .thenApply(
+            found -> {
+              if (replica.consumerGroups().storedGroup(group) instanceof ClassicRecord) {
+                throw new BrokerException(
+                    BrokerErrors.of(ErrorCode.UNKNOWN_GROUP, group + " is a classic group"));
+              }
+              return found;
+            });
   }
 
   @Override

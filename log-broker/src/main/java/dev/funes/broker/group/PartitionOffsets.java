@@ -10,22 +10,28 @@ import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.OffsetCommitter;
 import dev.funes.broker.group.classic.ClassicOperations;
+import dev.funes.broker.group.classic.ConsumerProtocol;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
+import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.Member;
 import dev.funes.group.OwnedPartition;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.node.Replica;
 import dev.funes.state.GroupOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Commits and deletes offsets with a result for each partition. The accepted partitions go into one
@@ -157,7 +163,11 @@ final class PartitionOffsets {
     for (NamedPartition partition : rest.keySet()) {
       PartitionId id = CheckedOffsets.id(view, partition);
       OwnedPartition held = owned.get(id);
-      if (held == null || id.equals(lost) || held.grantedGeneration() > committer.generation()) {
+      boolean stale =
+          held == null
+              ? view.featureLevel() < FeatureLevel.KAFKA_RANGES
+              : held.grantedGeneration() > committer.generation();
+      if (stale || id.equals(lost)) {
         BrokerError error =
             OutcomeMapping.error(replica.placement(), group, new Outcome.NotOwner(id));
         rejected.put(
@@ -197,7 +207,50 @@ final class PartitionOffsets {
         rejected.put(partition, missing);
       }
     }
-    return deleteUnused(group, accepted, rejected).thenApply(_ -> rejected);
+    CompletableFuture<Void> deleted =
+        replica.consumerGroups().storedGroup(group) instanceof ClassicRecord running
+                && running.memberCount() > 0
+                && ConsumerProtocol.isUsedBy(running.protocolType())
+                && view.featureLevel() >= FeatureLevel.KAFKA_RANGES
+            ? deleteUnread(group, running, accepted, rejected)
+            : deleteUnused(group, accepted, rejected);
+    return deleted.thenApply(_ -> rejected);
+  }
+
+  /** Apply cannot read the subscriptions of a classic group, so they are checked here. */
+  private CompletableFuture<Void> deleteUnread(
+      String group,
+      ClassicRecord running,
+      Map<PartitionId, NamedPartition> partitions,
+      Map<NamedPartition, BrokerError> rejected) {
+    Set<String> subscribed =
+        running.members().stream()
+            .flatMap(member -> member.protocols().stream())
+            .flatMap(
+                each -> ConsumerProtocol.topics(running.protocolType(), each.metadata()).stream())
+            .collect(Collectors.toSet());
+    List<PartitionId> unread = new ArrayList<>();
+    partitions.forEach(
+        (id, partition) -> {
+          if (subscribed.contains(partition.topic())) {
+            rejected.put(
+                partition,
+                OutcomeMapping.error(replica.placement(), group, new Outcome.NotOwner(id)));
+          } else {
+            unread.add(id);
+          }
+        });
+    return replica
+        .consumerGroups()
+        .deleteUnreadOffsets(group, running.version(), unread)
+        .thenAccept(
+            outcome -> {
+              if (outcome instanceof Outcome.VersionConflict) {
+                throw new BrokerException(
+                    BrokerErrors.retry("the members of the group have just changed", 0));
+              }
+              OutcomeMapping.requireDone(replica.placement(), group, outcome);
+            });
   }
 
   /** Apply names a partition that is in use. Its topic is rejected, and the rest is retried. */

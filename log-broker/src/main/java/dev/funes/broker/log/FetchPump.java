@@ -5,6 +5,7 @@ import dev.funes.broker.FetchResult;
 import dev.funes.broker.FetchSink;
 import dev.funes.broker.PeerClient.RemoteFetch;
 import dev.funes.broker.quota.ConnectionThrottle;
+import dev.funes.broker.quota.FetchBytes;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.filter.Filter;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -77,6 +79,7 @@ final class FetchPump implements Consumer<PartitionId> {
   private final Executor executor;
   private final int roundsMax;
   private final AtomicInteger wakeups = new AtomicInteger();
+  private final AtomicBoolean retryPending = new AtomicBoolean();
   private final Runnable wake = this::wake;
   private final AtomicReference<@Nullable Sources> pendingSources = new AtomicReference<>();
 
@@ -248,7 +251,7 @@ final class FetchPump implements Consumer<PartitionId> {
       PartitionReader reader = each.next();
       int bytesMax =
           context.bytes().chunkBytesMax(throttle.responseBytesMax(format.responseBytesMax));
-      sent |= send(reader.next(bytesMax, format.decoded, format.filter));
+      sent |= send(reader.next(bytesMax, format.decoded, format.filter, this::admits));
       if (reader.isDone()) {
         each.remove();
         PartitionReader.Remainder remainder = reader.remainder();
@@ -268,6 +271,20 @@ final class FetchPump implements Consumer<PartitionId> {
       Collections.rotate(readers, -stayed);
     }
     return sent;
+  }
+
+  /** A large batch that must wait wakes the pump again. */
+  private boolean admits(int bytes) {
+    boolean admitted = context.bytes().admits(bytes);
+    if (!admitted && retryPending.compareAndSet(false, true)) {
+      CompletableFuture.delayedExecutor(FetchBytes.LARGE_RETRY_MILLIS, TimeUnit.MILLISECONDS)
+          .execute(
+              () -> {
+                retryPending.set(false);
+                wake();
+              });
+    }
+    return admitted;
   }
 
   private boolean sendReady() {

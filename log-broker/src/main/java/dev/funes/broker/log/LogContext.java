@@ -6,7 +6,6 @@ import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.LeaderTracker;
 import dev.funes.broker.routing.OffsetLookup;
 import dev.funes.broker.routing.TopicResolver;
-import dev.funes.record.BatchValidator;
 import dev.funes.replication.node.Replica;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
@@ -24,6 +23,6 @@ record LogContext(
     TransactionEnlister enlister,
     SchemaCheck schemas,
     FeatureGate features,
-    BatchValidator validator,
+    BatchLimits limits,
     InstantSource clock,
     Executor executor) {}

@@ -16,7 +16,6 @@ import dev.funes.broker.SchemaCheck;
 import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.routing.Routing;
-import dev.funes.record.BatchValidator;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +46,8 @@ public final class LogOperations implements LogApi {
             enlister,
             schemas,
             routing.features(),
-            new BatchValidator(limits.recordBytesMax(), limits.batchBytesMax()),
+            new BatchLimits(
+                limits, () -> routing.replica().view().featureLevel(), routing.features()),
             clock,
             executor);
     this.fetches = fetches;

@@ -3,6 +3,7 @@ package dev.funes.broker.log;
 import dev.funes.broker.FetchPoll;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.PollSpec;
+import dev.funes.broker.quota.FetchBytes;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.node.Replica;
 import java.io.IOException;
@@ -48,6 +49,7 @@ final class LongPoll implements FetchPoll {
   private final Map<PolledPartition, CompletableFuture<Boolean>> unconfirmed = new HashMap<>();
   private boolean opened;
   private boolean timerStarted;
+  private boolean deferred; // A large batch was left out.
   private long availableBytes;
 
   /**
@@ -110,7 +112,13 @@ final class LongPoll implements FetchPoll {
       }
       List<FetchResult> read = read();
       stopListening();
-      results.complete(read);
+      if (deferred) {
+        // The client asks again at once.
+        var _ =
+            results.completeOnTimeout(read, FetchBytes.LARGE_RETRY_MILLIS, TimeUnit.MILLISECONDS);
+      } else {
+        results.complete(read);
+      }
     } catch (RuntimeException | Error e) { // Otherwise the client would never get a response.
       stopListening();
       closeFiles();
@@ -189,7 +197,7 @@ final class LongPoll implements FetchPoll {
       FetchResult result =
           closed || exhausted
               ? partition.withoutBatches()
-              : partition.read(bytesMax - bytes, bytes == 0);
+              : partition.read(bytesMax - bytes, bytes == 0, this::admits);
       if (result.content() instanceof FetchResult.Batches(var batches)) {
         bytes += batches.remaining();
       } else if (result.content() instanceof FetchResult.FileBatches batches) {
@@ -200,6 +208,12 @@ final class LongPoll implements FetchPoll {
     }
     hold(bytes);
     return read;
+  }
+
+  private boolean admits(int batchBytes) {
+    boolean admitted = context.bytes().admits(batchBytes);
+    deferred |= !admitted;
+    return admitted;
   }
 
   private synchronized void hold(long bytes) {

@@ -26,6 +26,7 @@ import dev.funes.replication.remote.RemoteReadException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,12 +123,14 @@ final class PartitionReader {
    * Returns the next chunk, or null if none is available yet.
    *
    * @param filter selects decoded records; null selects all
+   * @param admits is asked with the stored size of the chunk. If it declines, the result is null
    */
-  @Nullable FetchResult next(int bytesMax, boolean decoded, @Nullable Filter filter) {
+  @Nullable FetchResult next(
+      int bytesMax, boolean decoded, @Nullable Filter filter, IntPredicate admits) {
     return read(
         bytesMax,
         found -> {
-          HiddenBatches hidden = hidden(found);
+          HiddenBatches hidden = admits.test(found.bytes().remaining()) ? hidden(found) : null;
           if (hidden == null) {
             return null;
           }

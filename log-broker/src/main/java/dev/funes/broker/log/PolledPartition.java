@@ -19,6 +19,7 @@ import dev.funes.replication.node.Replica;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** One partition of a {@link LongPoll}. Only the thread that runs the poll calls it. */
@@ -71,7 +72,7 @@ final class PolledPartition {
     }
     PartitionId id = topic.partition(range.partition());
     DataGroup found = replica.dataGroup(replica.placement().raftGroupOf(id));
-    if (found == null || !found.leads()) {
+    if (found == null || !serves(found)) {
       return fail(NOT_LEADER);
     }
     group = found;
@@ -123,8 +124,9 @@ final class PolledPartition {
    * Returns the result, with batches of up to the given size.
    *
    * @param atLeastOne true to return the first batch even if it is larger
+   * @param admits decides whether such a batch may be returned now, by its size
    */
-  FetchResult read(int responseBytesLeft, boolean atLeastOne) {
+  FetchResult read(int responseBytesLeft, boolean atLeastOne, IntPredicate admits) {
     PartitionReader open = readable();
     int limit = Math.min(bytesMax, responseBytesLeft);
     if (open == null || (limit <= 0 && !atLeastOne)) {
@@ -135,8 +137,9 @@ final class PolledPartition {
             open,
             limit,
             batches -> {
-              HiddenBatches hidden =
-                  batches.bytes().remaining() > limit && !atLeastOne ? null : open.hidden(batches);
+              int size = batches.bytes().remaining();
+              boolean fits = size <= limit || (atLeastOne && admits.test(size));
+              HiddenBatches hidden = fits ? open.hidden(batches) : null;
               return hidden == null
                   ? null
                   : open.result(content(batches, hidden), hidden.aborted());
@@ -208,10 +211,18 @@ final class PolledPartition {
   }
 
   private @Nullable PartitionReader readable() {
-    if (problem == null && (group == null || !group.leads())) {
+    if (problem == null && (group == null || !serves(group))) {
       var _ = fail(NOT_LEADER);
     }
     return problem == null ? reader : null;
+  }
+
+  /** An isolated follower loses its leader, and must then send its clients elsewhere. */
+  private boolean serves(DataGroup local) {
+    if (local.leads() || !poll.fromFollower()) {
+      return local.leads();
+    }
+    return replica.isHere(local.id()) && local.leader() != null;
   }
 
   private @Nullable RaftGroupId fail(BrokerError error) {

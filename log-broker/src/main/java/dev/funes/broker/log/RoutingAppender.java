@@ -127,6 +127,9 @@ final class RoutingAppender implements Appender {
     RaftGroupId group = log.topics().raftGroup(TopicResolver.partition(topic, request.partition()));
     NodeId leader = log.leaders().of(group);
     if (leader != null && !log.leaders().isSelf(leader) && !context.forwarded()) {
+      if (!log.limits().mayForward(request.sizeBytes())) {
+        var _ = validBatch(request, topic);
+      }
       return forwarder.forward(request, group, leader);
     }
     ByteBuffer batch = validBatch(request, topic);
@@ -142,10 +145,10 @@ final class RoutingAppender implements Appender {
         topic.isCompacted() && log.replica().view().featureLevel() >= FeatureLevel.COMPACTION;
     Rules rules =
         new Rules(request.transaction() != null, requiresKeys, request.correctMaxTimestamp());
-    return switch (log.validator().validate(batch, rules)) {
+    return switch (log.limits().validate(batch, rules)) {
       case Validation.Valid valid -> {
         InvalidRecords.requireTimestampsInRange(topic, valid.batch(), log.clock().millis());
-        yield batch;
+        yield log.limits().inCodecOf(topic, valid.batch(), batch);
       }
       case Validation.Invalid invalid when invalid.reason() == Reason.MISSING_KEY ->
           throw new BrokerException(

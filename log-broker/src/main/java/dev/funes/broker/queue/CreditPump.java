@@ -2,6 +2,8 @@ package dev.funes.broker.queue;
 
 import dev.funes.broker.QueueSink;
 import dev.funes.broker.Retry;
+import dev.funes.broker.quota.FetchBytes;
+import dev.funes.broker.quota.LargeRequests;
 import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsRequest;
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <p>With one leader, the credit waits there. With several, a call without credit waits on each,
  * and credit goes only to leaders that have announced records and comes back at once. Otherwise a
  * credit of 1 could wait on an empty partition while another has records.
+ *
+ * <p>A leader only announces a large record. It is leased once this node has the memory for it.
  */
 final class CreditPump {
   private static final int BYTES_MAX = 1 << 20;
@@ -51,6 +55,9 @@ final class CreditPump {
 
     int failures;
     int misses;
+
+    /** The size of the leader's next record if it is large; otherwise 0. */
+    int largeBytes;
 
     Source(LeaderLink link) {
       this.link = link;
@@ -177,7 +184,14 @@ final class CreditPump {
     return !throttled;
   }
 
-  private void lease(Source source, long share, long waitMillis) {
+  private void lease(Source source, long share, long waitMillisMax) {
+    int reserved = source.largeBytes;
+    source.largeBytes = 0; // Another consumer may take that record meanwhile.
+    if (reserved > 0 && !budget.buffered().tryReserve(reserved)) {
+      block(source, retry.pause(FetchBytes.LARGE_RETRY_MILLIS));
+      return;
+    }
+    long waitMillis = reserved > 0 ? 0 : waitMillisMax;
     int records = (int) Math.min(share, QueueRequests.RECORDS_MAX);
     credit -= records;
     Call call = new Call();
@@ -190,6 +204,8 @@ final class CreditPump {
                 LeaseRecordsRequest.newBuilder()
                     .setRecordsMax(records)
                     .setBytesMax(budget.bytesMax(BYTES_MAX))
+                    // The size of the record after this one may differ a little.
+                    .setRecordBytesMax(LargeRequests.BYTES_MIN + reserved)
                     .setWaitMillis(waitMillis))
             .whenCompleteAsync(
                 (response, failure) -> {
@@ -203,6 +219,7 @@ final class CreditPump {
                       pauseAfterFailure(source);
                     }
                   } finally {
+                    budget.buffered().released(reserved);
                     call.unused.complete(unused);
                   }
                   pump();
@@ -214,6 +231,7 @@ final class CreditPump {
     List<Delivery> deliveries = response.getDeliveriesList();
     source.available = response.getAvailable();
     source.failures = 0;
+    source.largeBytes = response.getDeclinedBytes();
     source.misses = deliveries.isEmpty() ? source.misses + 1 : 0;
     if (source.misses == MISSES_MAX) {
       source.misses = 0;

@@ -1,6 +1,7 @@
 package dev.funes.broker.quota;
 
 import dev.funes.broker.quota.PrincipalQuotas.Share;
+import dev.funes.record.RecordBatch;
 import dev.funes.security.Principal;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -89,14 +90,26 @@ public final class ConnectionQuota implements AutoCloseable {
 
   /** Counts a request that has been read as in flight until {@link #end} is called. */
   public void begin(long bytes) {
-    inFlight.add(bytes);
-    limiter().add(bytes);
+    inFlight.add(counted(bytes));
+    limiter().add(counted(bytes));
+    node.large(fromNode).add(bytes);
   }
 
   /** Releases the bytes that {@link #begin} counted, and resumes waiting streams. */
   public void end(long bytes) {
-    inFlight.remove(bytes);
-    limiter().remove(bytes);
+    inFlight.remove(counted(bytes));
+    limiter().remove(counted(bytes));
+    node.large(fromNode).remove(bytes);
+  }
+
+  /** Asks for the memory to read a request of at least {@link LargeRequests#BYTES_MIN}. */
+  public LargeRequests.Reservation reserve(long bytes, LargeRequests.Reader reader) {
+    return node.large(fromNode).reserve(bytes, reader);
+  }
+
+  /** Large requests have a limit of their own, and must not use up that of all other requests. */
+  private static long counted(long bytes) {
+    return Math.min(bytes, RecordBatch.UNSPLIT_BYTES_MAX);
   }
 
   /**
@@ -106,7 +119,7 @@ public final class ConnectionQuota implements AutoCloseable {
    * @param likelyBytes the size of the stream's previous request, or 0 if there was none
    */
   public void whenCapacity(long likelyBytes, Runnable resume) {
-    inFlight.whenCapacity(() -> limiter().whenCapacity(likelyBytes, resume));
+    inFlight.whenCapacity(() -> limiter().whenCapacity(counted(likelyBytes), resume));
   }
 
   /** Releases the connection's slots. */

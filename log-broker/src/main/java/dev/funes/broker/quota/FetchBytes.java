@@ -5,15 +5,19 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Tracks the bytes of fetch responses that are buffered on this node for slow consumers. While the
  * total is at or above the limit, every stream gets small responses, so the next stream that stalls
- * holds little memory. Fetches slow down but never block. Thread-safe.
+ * holds little memory. Only large batches, which cannot be made smaller, have to wait. Thread-safe.
  */
 public final class FetchBytes {
+  /** How often a large response that has to wait is tried again. */
+  public static final long LARGE_RETRY_MILLIS = 20;
+
   static final int SMALL_CHUNK_BYTES = 64 << 10;
 
   private static final long EXHAUSTED_BYTES_MIN = 96 << 20;
 
   private final long bytesMax;
   private final AtomicLong waiting = new AtomicLong();
+  private final AtomicLong largeWaiting = new AtomicLong();
 
   FetchBytes(long bytesMax) {
     this.bytesMax = bytesMax;
@@ -32,14 +36,34 @@ public final class FetchBytes {
     return waiting.get() >= Math.max(EXHAUSTED_BYTES_MIN, 3 * bytesMax);
   }
 
+  /** False if the response is large, and must wait until clients have read other large ones. */
+  public boolean admits(long responseBytes) {
+    return responseBytes < LargeRequests.BYTES_MIN || largeWaiting.get() < bytesMax;
+  }
+
+  /** Like {@link #admits}, and calls {@link #stalled} in the same step if the result is true. */
+  public synchronized boolean tryReserve(long responseBytes) {
+    boolean admitted = admits(responseBytes);
+    if (admitted) {
+      stalled(responseBytes);
+    }
+    return admitted;
+  }
+
   /** Records that a stream has stalled with {@code count} bytes buffered. */
   public void stalled(long count) {
     waiting.addAndGet(count);
+    if (count >= LargeRequests.BYTES_MIN) {
+      largeWaiting.addAndGet(count);
+    }
   }
 
-  /** Releases the bytes of a stalled stream that has resumed or ended. */
+  /** Releases the bytes of one call of {@link #stalled}. */
   public void released(long count) {
     waiting.addAndGet(-count);
+    if (count >= LargeRequests.BYTES_MIN) {
+      largeWaiting.addAndGet(-count);
+    }
   }
 
   long bytes() {

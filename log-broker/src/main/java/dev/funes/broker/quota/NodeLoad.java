@@ -24,6 +24,8 @@ public final class NodeLoad {
    */
   private final InFlightLimiter fromNodes;
 
+  private final LargeRequests largeFromClients;
+  private final LargeRequests largeFromNodes;
   private final FetchBytes fetches;
   private final PrincipalQuotas principals;
   private final AtomicInteger connections = new AtomicInteger();
@@ -40,6 +42,10 @@ public final class NodeLoad {
     this.limits = limits;
     this.fromClients = new InFlightLimiter(limits.inFlightBytesMax());
     this.fromNodes = new InFlightLimiter(limits.inFlightBytesMax());
+    // By default, three messages of 16 MiB with their headers.
+    long largeBytesMax = 3 * limits.inFlightBytesMax() + LargeRequests.BYTES_MIN;
+    this.largeFromClients = new LargeRequests(largeBytesMax, System::nanoTime);
+    this.largeFromNodes = new LargeRequests(largeBytesMax, System::nanoTime);
     this.fetches = new FetchBytes(limits.fetchBytesMax());
   }
 
@@ -51,6 +57,8 @@ public final class NodeLoad {
         () -> {
           fromClients.tick();
           fromNodes.tick();
+          largeFromClients.tick();
+          largeFromNodes.tick();
           principals.removeIdle();
         });
   }
@@ -69,6 +77,20 @@ public final class NodeLoad {
 
   InFlightLimiter fromNodes() {
     return fromNodes;
+  }
+
+  LargeRequests large(boolean fromNode) {
+    return fromNode ? largeFromNodes : largeFromClients;
+  }
+
+  /** The bytes of the large requests that are being received or are in flight. */
+  public long largeRequestBytes() {
+    return largeFromClients.bytes() + largeFromNodes.bytes();
+  }
+
+  /** The large requests that are not read yet, because they wait for memory. */
+  public int largeRequestsWaiting() {
+    return largeFromClients.waitingCount() + largeFromNodes.waitingCount();
   }
 
   /** Returns the node's accounting of buffered fetch responses. */

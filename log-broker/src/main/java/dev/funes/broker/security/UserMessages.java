@@ -95,7 +95,8 @@ final class UserMessages {
     return info.build();
   }
 
-  private static List<ScramCredential> hash(RequestContext context, String password, ByteString salt) {
+  private static List<ScramCredential> hash(
+      RequestContext context, String password, ByteString salt) {
     requireTls(context, "password", "a password is accepted");
     int length = password.codePointCount(0, password.length());
     if (length < PASSWORD_LENGTH_MIN || length > PASSWORD_LENGTH_MAX) {

@@ -62,6 +62,7 @@ final class TopicProposals {
                     ? completedFuture(null)
                     : features.require(FeatureLevel.KAFKA, "the topic config " + other))
         .thenCompose(_ -> requireSchemas(SchemaMapping.isIn(configs)))
+        .thenCompose(_ -> requireBounds(configs))
         .thenCompose(_ -> requireTiering(request.getLocalRetention()))
         .thenRun(
             () ->
@@ -171,6 +172,7 @@ final class TopicProposals {
       RequestContext context, Topic topic, AlterTopicConfigsRequest request) {
     ConfigRequests.Changes changes = ConfigRequests.of(request, topic);
     return requireSchemas(SchemaMapping.isIn(changes.set()))
+        .thenCompose(_ -> requireBounds(changes.set()))
         .thenCompose(_ -> configure(context, topic, changes, request.getDryRun()));
   }
 
@@ -206,6 +208,13 @@ final class TopicProposals {
             .require(FeatureLevel.GROWTH, "local retention")
             .thenRun(() -> TierMapping.requireStore(replica))
         : completedFuture(null);
+  }
+
+  private CompletableFuture<Void> requireBounds(Map<String, String> configs) {
+    String key = TopicConfigs.beyondBounds(configs);
+    return key == null
+        ? completedFuture(null)
+        : features.require(FeatureLevel.KAFKA_RANGES, key + "=" + configs.get(key));
   }
 
   private CompletableFuture<Void> requireSchemas(boolean hasSchema) {

@@ -50,6 +50,12 @@ public final class Traffic {
     Gauge.builder("in.flight.bytes", load, NodeLoad::inFlightBytes)
         .description("Bytes of the appends that have no response yet")
         .register(registry);
+    Gauge.builder("large.requests.bytes", load, NodeLoad::largeRequestBytes)
+        .description("Bytes of the requests above 2 MiB that are being received or are in flight")
+        .register(registry);
+    Gauge.builder("large.requests.waiting", load, NodeLoad::largeRequestsWaiting)
+        .description("Requests above 2 MiB that wait for memory before they are read")
+        .register(registry);
     throttled("produce", NodeLoad::produceThrottledNanos);
     throttled("fetch", NodeLoad::fetchThrottledNanos);
   }

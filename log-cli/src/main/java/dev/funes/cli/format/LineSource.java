@@ -1,5 +1,6 @@
 package dev.funes.cli.format;
 
+import dev.funes.record.RecordBatch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LineSource implements RecordSource {
   /** The maximum batch size. A longer line can never be a valid record. */
-  public static final int LINE_BYTES_MAX = 4 * 1024 * 1024;
+  public static final int LINE_BYTES_MAX = RecordBatch.BYTES_MAX;
 
   private static final int BUFFER_BYTES = 256 * 1024;
 

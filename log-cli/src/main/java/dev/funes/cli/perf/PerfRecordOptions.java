@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before the command is called
 final class PerfRecordOptions {
   private static final long RECORD_BYTES_DEFAULT = 1 << 10;
-  private static final long RECORD_BYTES_MAX = 1 << 20;
+  private static final long RECORD_BYTES_MAX = 32 << 20;
   private static final long BATCH_BYTES_MIN = 1 << 10;
   private static final long BATCH_BYTES_MAX = 4 << 20;
   private static final long LINGER_DAYS_MAX = 24;

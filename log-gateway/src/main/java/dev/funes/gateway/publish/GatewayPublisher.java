@@ -57,8 +57,10 @@ final class GatewayPublisher implements AutoCloseable {
   // Guarded by this.
   private final Map<NamedPartition, PartitionPublisher> publishers = new HashMap<>();
   private final Set<PartitionPublisher> toVisit = new LinkedHashSet<>();
+  private final Set<PartitionPublisher> awaitingLarge = new LinkedHashSet<>();
   private List<Runnable> completions = new ArrayList<>();
   private long sentBytes;
+  private long sentLargeBytes;
   private boolean closed;
 
   /** The traffic counts under the listener of the context's connection. */
@@ -180,12 +182,16 @@ final class GatewayPublisher implements AutoCloseable {
         Iterator<PartitionPublisher> first = toVisit.iterator();
         publisher = first.next();
         first.remove();
+        if (sentLargeBytes >= sentBytesMax && publisher.hasLargeBatchNext()) {
+          awaitingLarge.add(publisher);
+          continue;
+        }
         attempt = publisher.next(identities::next, System.nanoTime());
         if (attempt == null) {
           continue;
         }
         toVisit.add(publisher);
-        sentBytes += attempt.batch().bytes;
+        countSent(attempt.batch(), 1);
       }
       CompletableFuture<Void> queued = new CompletableFuture<>();
       var _ =
@@ -210,7 +216,7 @@ final class GatewayPublisher implements AutoCloseable {
       @Nullable Throwable failure) {
     long delayMillis = 0;
     synchronized (this) {
-      sentBytes -= attempt.batch().bytes;
+      countSent(attempt.batch(), -1);
       if (failure == null) {
         publisher.onCommitted(attempt, receipt, System.nanoTime());
       } else {
@@ -225,6 +231,19 @@ final class GatewayPublisher implements AutoCloseable {
       visit(publisher);
     }
     complete();
+  }
+
+  /** Large batches are counted apart, so that they do not hold back other partitions. */
+  private void countSent(PublishBatch batch, int sign) {
+    if (!batch.isLarge()) {
+      sentBytes += sign * batch.bytes;
+      return;
+    }
+    sentLargeBytes += sign * batch.bytes;
+    if (sentLargeBytes < sentBytesMax) {
+      toVisit.addAll(awaitingLarge);
+      awaitingLarge.clear();
+    }
   }
 
   private void visit(PartitionPublisher publisher) {

@@ -94,6 +94,16 @@ final class PartitionPublisher {
     return room;
   }
 
+  /** True if the first batch that has not been sent is large. */
+  boolean hasLargeBatchNext() {
+    for (PublishBatch batch : batches) {
+      if (!batch.inFlight && batch.receipt == null) {
+        return batch.isLarge();
+      }
+    }
+    return false;
+  }
+
   /** Returns the next attempt, which now counts as in flight; null if nothing may be sent now. */
   @Nullable Attempt next(Supplier<@Nullable PublisherIdentity> identities, long now) {
     if (recovering && (hasAttemptInFlight() || now - retryNanos < 0)) {

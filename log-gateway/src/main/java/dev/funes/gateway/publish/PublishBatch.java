@@ -1,6 +1,7 @@
 package dev.funes.gateway.publish;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.quota.LargeRequests;
 import dev.funes.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,5 +48,9 @@ final class PublishBatch {
 
   PublishBatch(long deadlineNanos) {
     this.deadlineNanos = deadlineNanos;
+  }
+
+  boolean isLarge() {
+    return bytes >= LargeRequests.BYTES_MIN;
   }
 }

@@ -30,6 +30,9 @@ public final class RetainedMessages {
   /** Clients cannot add retained messages beyond this size. */
   static final long BYTES_MAX = 1L << 30;
 
+  /** A retained message and its framing must fit into one change of rows. */
+  static final int MESSAGE_BYTES_MAX = (2 << 20) - (64 << 10);
+
   static final int SHARD = 0;
   static final ByteString POSITION_KEY = ByteString.copyFromUtf8("p");
 
@@ -59,11 +62,13 @@ public final class RetainedMessages {
     return ByteString.copyFromUtf8("m" + routingKey);
   }
 
-  /** Fails with LIMIT if publishing the message would add a retained message to a full table. */
+  /** Fails or throws with LIMIT for a retained message that is too large, or a full table. */
   public CompletableFuture<Void> admit(Message message) {
     if (!TopicRecord.isRetained(message.headers()) || TopicRecord.isEmpty(message)) {
       return DONE;
     }
+    GatewayLimits.require(
+        "the bytes of a retained message", TopicRecord.contentBytes(message), MESSAGE_BYTES_MAX);
     if (System.nanoTime() - askedNanos >= SIZE_AGE_NANOS_MAX) {
       askedNanos = System.nanoTime();
       var _ = position.call();

@@ -30,6 +30,7 @@ final class RetainedWriter implements ForwardingWorkers.Task {
   private static final long SHARD_BYTES_MAX = RetainedMessages.BYTES_MAX + (256 << 20);
 
   private static final int CHANGE_BYTES_MAX = 256 << 10;
+  private static final int ROWS_BYTES_MAX = RetainedMessages.MESSAGE_BYTES_MAX + (48 << 10);
 
   /** Limits the reads for a topic that has few records and no retained ones. */
   private static final long PAUSE_MILLIS = 100;
@@ -169,6 +170,10 @@ final class RetainedWriter implements ForwardingWorkers.Task {
   /** Returns false if the messages do not fit. */
   private boolean write(RetainedPosition.Builder position, List<TableRow> messages)
       throws InterruptedException {
+    // Other protocols can write a retained message to the topic without a check of its size.
+    if (messages.stream().mapToLong(TableRow::getSerializedSize).sum() > ROWS_BYTES_MAX) {
+      return false;
+    }
     // A random sequence, so that this change is never mistaken for a repetition of another
     // writer's.
     RetainedPosition next =

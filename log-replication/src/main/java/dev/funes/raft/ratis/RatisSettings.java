@@ -21,7 +21,7 @@ public final class RatisSettings {
 
   /**
    * The maximum size of a Raft entry, and of the entries in one request. It must hold the largest
-   * record batch, 4 MiB, and the other fields of its entry.
+   * record batch that is not split, 4 MiB, and the other fields of its entry.
    */
   static final int ENTRY_BYTES_MAX = 5 << 20;
 

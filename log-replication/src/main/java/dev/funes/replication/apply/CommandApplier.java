@@ -8,6 +8,8 @@ import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.AppendInTerm;
+import dev.funes.replication.command.Command.AppendParts;
+import dev.funes.replication.command.Command.BatchPart;
 import dev.funes.replication.command.Command.CloseSlot;
 import dev.funes.replication.command.Command.DirectAppend;
 import dev.funes.replication.command.Command.DropPartition;
@@ -52,6 +54,7 @@ final class CommandApplier implements AutoCloseable {
   private final GroupApplier groups;
   private final SlotApplier slots;
   private final CompactionApplier compaction;
+  private final BatchAssembly assembly;
   private final TierApplier tiers;
   private final TransactionApplier transactions;
 
@@ -59,7 +62,8 @@ final class CommandApplier implements AutoCloseable {
   private long index;
   private long timeMillis;
 
-  CommandApplier(LocalPartitions partitions, KeyedState keyed) {
+  CommandApplier(LocalPartitions partitions, KeyedState keyed, BatchAssembly assembly) {
+    this.assembly = assembly;
     this.partitions = partitions;
     this.keyed = keyed;
     this.changes = new EntryChanges(keyed);
@@ -72,6 +76,10 @@ final class CommandApplier implements AutoCloseable {
 
   PartitionSlots slots() {
     return slots.slots();
+  }
+
+  BatchAssembly assembly() {
+    return assembly;
   }
 
   CompactionApplier compaction() {
@@ -89,6 +97,7 @@ final class CommandApplier implements AutoCloseable {
     this.timeMillis = entry.timeMillis();
     changes.begin(index);
     compaction.beginEntry(term, index, timeMillis);
+    assembly.beginEntry(term, timeMillis);
     List<Applied> outcomes = new ArrayList<>(entry.commands().size());
     for (Command command : entry.commands()) {
       outcomes.add(apply(command, data));
@@ -103,6 +112,11 @@ final class CommandApplier implements AutoCloseable {
       case Append append -> append(append);
       case AppendInTerm inTerm -> append(inTerm);
       case DirectAppend direct -> append(direct, data);
+      case BatchPart part -> {
+        assembly.add(part);
+        yield new Done();
+      }
+      case AppendParts parts -> assembly.finish(parts, batch -> append(parts, batch));
       case PutPartition put -> put(put);
       case DropPartition(PartitionId partition) -> drop(partition);
       case TrimBefore(PartitionId partition, long startOffset) -> trim(partition, startOffset);
@@ -116,6 +130,12 @@ final class CommandApplier implements AutoCloseable {
       case TierCommand tier -> tiers.apply(tier, leaderEpoch);
       case TransactionCommand transaction -> transactions.apply(transaction, timeMillis);
     };
+  }
+
+  private Applied append(AppendParts parts, ByteBuffer batch) throws IOException {
+    return parts.term() == AppendParts.ANY_TERM
+        ? append(new Append(parts.partition(), batch, parts.expectedOffset()))
+        : append(new AppendInTerm(parts.partition(), batch, parts.term()));
   }
 
   private Applied append(AppendInTerm append) throws IOException {
@@ -278,6 +298,7 @@ final class CommandApplier implements AutoCloseable {
 
   @Override
   public void close() {
+    assembly.close();
     compaction.close();
     changes.close();
   }

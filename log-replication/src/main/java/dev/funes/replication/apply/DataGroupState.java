@@ -149,6 +149,11 @@ public final class DataGroupState implements GroupStateMachine {
     return open.applier().compaction().isRewriting();
   }
 
+  /** A checkpoint holds neither the chunks of a rewrite nor the parts of a batch. */
+  private boolean mayCheckpoint() {
+    return !isRewriting() && !open.applier().assembly().isOpen();
+  }
+
   /** Returns true if this node is the leader and may accept commands. Thread-safe. */
   public boolean leads() {
     return leads;
@@ -241,6 +246,7 @@ public final class DataGroupState implements GroupStateMachine {
 
   @Override
   public void advance(long term, long index) {
+    open.applier().assembly().enterTerm(term);
     applied = new TermIndexed(term, index);
   }
 
@@ -251,7 +257,7 @@ public final class DataGroupState implements GroupStateMachine {
 
   @Override
   public void takeCheckpoint() throws IOException {
-    if (!isRewriting()) {
+    if (mayCheckpoint()) {
       open.checkpointer().startWhenDue(applied, appliedBytes);
     }
   }
@@ -308,10 +314,10 @@ public final class DataGroupState implements GroupStateMachine {
     copies.close();
     try {
       if (!failed) {
-        if (isRewriting()) {
-          open.checkpointer().finishCaptured();
-        } else {
+        if (mayCheckpoint()) {
           open.checkpointer().takeLast(applied, appliedBytes);
+        } else {
+          open.checkpointer().finishCaptured();
         }
       }
     } finally {

@@ -11,6 +11,7 @@ import dev.funes.replication.command.GroupCommand.CommitOffsets;
 import dev.funes.replication.command.GroupCommand.DeleteBookmark;
 import dev.funes.replication.command.GroupCommand.DeleteGroup;
 import dev.funes.replication.command.GroupCommand.DeleteOffsets;
+import dev.funes.replication.command.GroupCommand.DeleteUnreadOffsets;
 import dev.funes.replication.command.GroupCommand.ExpireGroup;
 import dev.funes.replication.command.GroupCommand.ExpireGroupSlots;
 import dev.funes.replication.command.GroupCommand.LegacyDeleteOffsets;
@@ -41,6 +42,7 @@ import dev.funes.transaction.TransactionEnd;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +79,7 @@ final class GroupApplier {
         yield new Done();
       }
       case DeleteOffsets(String group, List<PartitionId> partitions) -> delete(group, partitions);
+      case DeleteUnreadOffsets delete -> deleteUnread(delete);
       case UpdateGroup update -> update(update);
       case UpdateClassicGroup update -> updateClassic(update);
       case DeleteGroup(String group, long expectedVersion) -> deleteGroup(group, expectedVersion);
@@ -147,9 +150,9 @@ final class GroupApplier {
     for (GroupOffset each : offsets) {
       Long from = offset(group, each.topicId(), each.partition());
       put(group, each);
-      if (from == null || from != each.offset().offset()) {
-        changed.add(
-            new OffsetChange(each.topicId(), each.partition(), from, each.offset().offset()));
+      Long to = position(each.offset());
+      if (!Objects.equals(from, to)) {
+        changed.add(new OffsetChange(each.topicId(), each.partition(), from, to));
       }
     }
     if (!changed.isEmpty()) {
@@ -159,12 +162,20 @@ final class GroupApplier {
 
   private Applied delete(String group, List<PartitionId> partitions) {
     Applied problem = groups.get(group).problem(partitions);
-    if (problem != null) {
-      return problem;
-    }
+    return problem != null ? problem : deleteExisting(group, partitions);
+  }
+
+  private Applied deleteUnread(DeleteUnreadOffsets delete) {
+    long version = groups.get(delete.group()).version();
+    return version != delete.expectedVersion()
+        ? new VersionConflict(version)
+        : deleteExisting(delete.group(), delete.partitions());
+  }
+
+  private Applied deleteExisting(String group, List<PartitionId> partitions) {
     List<OffsetTarget> targets = new ArrayList<>();
     for (PartitionId each : partitions) {
-      if (offset(group, each.topicId(), each.partition()) != null) {
+      if (changes.now().offset(group, each.topicId(), each.partition()) != null) {
         targets.add(new OffsetTarget(each.topicId(), each.partition(), null));
       }
     }
@@ -298,8 +309,11 @@ final class GroupApplier {
   }
 
   private @Nullable Long offset(String group, long topicId, int partition) {
-    CommittedOffset stored = changes.now().offset(group, topicId, partition);
-    return stored == null ? null : stored.offset();
+    return position(changes.now().offset(group, topicId, partition));
+  }
+
+  private static @Nullable Long position(@Nullable CommittedOffset stored) {
+    return stored == null || stored.offset() < 0 ? null : stored.offset();
   }
 
   private long addHistory(

@@ -58,7 +58,7 @@ final class KnownNativeGroup implements KnownGroup {
     }
     for (PartitionId partition : partitions) {
       OwnedPartition held = member.held().get(partition);
-      if (held == null || commit.generation() < held.grantedGeneration()) {
+      if (held == null ? !commit.anyPartition() : commit.generation() < held.grantedGeneration()) {
         return new NotOwner(partition);
       }
     }

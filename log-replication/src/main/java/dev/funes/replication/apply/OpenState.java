@@ -71,7 +71,8 @@ record OpenState(
     if (newest != null) {
       checkpointer.restored(newest);
     }
-    return new OpenState(partitions, keyed, new CommandApplier(partitions, keyed), checkpointer);
+    CommandApplier applier = new CommandApplier(partitions, keyed, new BatchAssembly(directory));
+    return new OpenState(partitions, keyed, applier, checkpointer);
   }
 
   /** Closes without a checkpoint. As after a crash, only fsynced data is sure to survive. */

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 /** A command in the log of a data Raft group. */
 public sealed interface Command
     permits Command.OfPartition,
+        Command.BatchPart,
         Command.ExpireProducers,
         Command.OfSlots,
         GroupCommand,
@@ -23,6 +24,7 @@ public sealed interface Command
       permits AppendInTerm,
           Append,
           DirectAppend,
+          AppendParts,
           PutPartition,
           DropPartition,
           TrimBefore,
@@ -77,6 +79,30 @@ public sealed interface Command
     public RecordBatch batch() {
       return RecordBatch.headerAt(header, header.position());
     }
+  }
+
+  /**
+   * The next bytes of a batch that is too large for one entry. A Raft group collects one such batch
+   * at a time, and the part at position 0 discards any other. Requires feature level 7.
+   *
+   * @param batchId identifies the batch within the Raft term
+   */
+  record BatchPart(long batchId, int position, ByteBuffer bytes) implements Command {}
+
+  /**
+   * Appends the batch that its {@link BatchPart}s have delivered. Requires feature level 7.
+   *
+   * @param expectedOffset as in {@link Append}
+   * @param term as in {@link AppendInTerm}, or {@link #ANY_TERM}
+   */
+  record AppendParts(
+      PartitionId partition, long batchId, int sizeBytes, long expectedOffset, long term)
+      implements OfPartition {
+    public static final long ANY_TERM = -1;
+
+    /** The outcome if a part is missing. Nothing was written, and a retry can succeed. */
+    public static final Outcome.Invalid INCOMPLETE =
+        new Outcome.Invalid("a part of the batch is missing");
   }
 
   /** Creates a partition, or updates its settings if it exists. */

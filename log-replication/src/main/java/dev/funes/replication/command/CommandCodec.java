@@ -6,6 +6,8 @@ import dev.funes.log.AppendPlace;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.AppendInTerm;
+import dev.funes.replication.command.Command.AppendParts;
+import dev.funes.replication.command.Command.BatchPart;
 import dev.funes.replication.command.Command.DirectAppend;
 import dev.funes.replication.command.Command.DropPartition;
 import dev.funes.replication.command.Command.ExpireProducers;
@@ -31,6 +33,8 @@ public final class CommandCodec {
   private static final byte APPEND_EXPECTING = 8;
   private static final byte DIRECT_APPEND = 17;
   private static final byte APPEND_IN_TERM = 70;
+  private static final byte BATCH_PART = 71;
+  private static final byte APPEND_PARTS = 72;
   private static final int PLACE_BYTES = Long.BYTES + Integer.BYTES;
 
   private CommandCodec() {}
@@ -43,6 +47,8 @@ public final class CommandCodec {
               WireFormat.PARTITION_BYTES + batch.remaining() + (expected < 0 ? 0 : Long.BYTES);
           case AppendInTerm(_, ByteBuffer batch, _) ->
               WireFormat.PARTITION_BYTES + Long.BYTES + batch.remaining();
+          case BatchPart(_, _, ByteBuffer bytes) -> Long.BYTES + Integer.BYTES + bytes.remaining();
+          case AppendParts _ -> WireFormat.PARTITION_BYTES + 3 * Long.BYTES + Integer.BYTES;
           case DirectAppend(_, String name, _, _) ->
               WireFormat.PARTITION_BYTES
                   + WireFormat.stringBytes(name)
@@ -86,6 +92,15 @@ public final class CommandCodec {
             out.putLong(place.segment()).putInt(place.position());
             out.put(header.duplicate());
             yield DIRECT_APPEND;
+          }
+          case BatchPart(long batchId, int position, ByteBuffer bytes) -> {
+            out.putLong(batchId).putInt(position).put(bytes.duplicate());
+            yield BATCH_PART;
+          }
+          case AppendParts(var partition, long batchId, int size, long expected, long term) -> {
+            WireFormat.putPartition(out, partition);
+            out.putLong(batchId).putInt(size).putLong(expected).putLong(term);
+            yield APPEND_PARTS;
           }
           case PutPartition put -> {
             WireFormat.putPartition(out, put.partition());
@@ -144,6 +159,10 @@ public final class CommandCodec {
             long term = WireFormat.readNonNegative(body);
             yield new AppendInTerm(partition, WireFormat.readRest(body), term);
           }
+          case BATCH_PART ->
+              new BatchPart(
+                  WireFormat.readLong(body), WireFormat.readInt(body), WireFormat.readRest(body));
+          case APPEND_PARTS -> decodeAppendParts(body);
           case DIRECT_APPEND -> decodeDirect(body);
           case PUT_PARTITION ->
               new PutPartition(
@@ -176,6 +195,20 @@ public final class CommandCodec {
     return TransactionCommandCodec.hasType(type)
         ? TransactionCommandCodec.decode(type, body)
         : GroupCommandCodec.decode(type, body);
+  }
+
+  private static AppendParts decodeAppendParts(ByteBuffer body) {
+    AppendParts append =
+        new AppendParts(
+            WireFormat.readPartition(body),
+            WireFormat.readLong(body),
+            WireFormat.readInt(body),
+            WireFormat.readLong(body),
+            WireFormat.readLong(body));
+    if (append.expectedOffset() < Append.ANY_OFFSET) {
+      throw new MalformedEntryException("expected offset " + append.expectedOffset());
+    }
+    return append;
   }
 
   private static DirectAppend decodeDirect(ByteBuffer body) {

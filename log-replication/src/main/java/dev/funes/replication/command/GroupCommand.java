@@ -21,10 +21,26 @@ public sealed interface GroupCommand extends Command {
    * @param generation the newest generation that the member has seen
    * @param instanceId the instance id of a static member of a classic group; otherwise empty. A
    *     command that has one needs {@code FeatureLevel.KAFKA}.
+   * @param anyPartition true to let a member commit partitions that it does not hold, as in Kafka.
+   *     It needs {@code FeatureLevel.KAFKA_RANGES}, and is not part of {@link StageOffsets}.
    */
   record CommitOffsets(
-      String group, String memberId, long generation, List<GroupOffset> offsets, String instanceId)
+      String group,
+      String memberId,
+      long generation,
+      List<GroupOffset> offsets,
+      String instanceId,
+      boolean anyPartition)
       implements GroupCommand {
+    public CommitOffsets(
+        String group,
+        String memberId,
+        long generation,
+        List<GroupOffset> offsets,
+        String instanceId) {
+      this(group, memberId, generation, offsets, instanceId, false);
+    }
+
     public CommitOffsets(
         String group, String memberId, long generation, List<GroupOffset> offsets) {
       this(group, memberId, generation, offsets, "");
@@ -62,6 +78,17 @@ public sealed interface GroupCommand extends Command {
   /** Deletes committed offsets atomically. */
   record DeleteOffsets(String group, List<PartitionId> partitions) implements GroupCommand {
     public DeleteOffsets {
+      partitions = List.copyOf(partitions);
+    }
+  }
+
+  /**
+   * Deletes offsets of topics that no member of a classic group reads, if its record is still the
+   * one that the leader checked. Needs {@code FeatureLevel.KAFKA_RANGES}.
+   */
+  record DeleteUnreadOffsets(String group, long expectedVersion, List<PartitionId> partitions)
+      implements GroupCommand {
+    public DeleteUnreadOffsets {
       partitions = List.copyOf(partitions);
     }
   }

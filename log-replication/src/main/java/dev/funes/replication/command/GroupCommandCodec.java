@@ -11,6 +11,7 @@ import dev.funes.replication.command.GroupCommand.CommitOffsets;
 import dev.funes.replication.command.GroupCommand.DeleteBookmark;
 import dev.funes.replication.command.GroupCommand.DeleteGroup;
 import dev.funes.replication.command.GroupCommand.DeleteOffsets;
+import dev.funes.replication.command.GroupCommand.DeleteUnreadOffsets;
 import dev.funes.replication.command.GroupCommand.ExpireGroup;
 import dev.funes.replication.command.GroupCommand.ExpireGroupSlots;
 import dev.funes.replication.command.GroupCommand.LegacyDeleteOffsets;
@@ -47,6 +48,8 @@ final class GroupCommandCodec {
   private static final byte STAGE_OFFSETS = 26;
   private static final byte CLOSE_GROUP_SLOT = 27;
   private static final byte EXPIRE_GROUP_SLOTS = 28;
+  private static final byte COMMIT_ANY_PARTITION = 73;
+  private static final byte DELETE_UNREAD_OFFSETS = 74;
 
   /** A producer id, an epoch, a transaction's number and a flag. */
   private static final int SLOT_BYTES = 2 * Long.BYTES + Short.BYTES + 1;
@@ -70,10 +73,11 @@ final class GroupCommandCodec {
           case CloseGroupSlot _ -> WireFormat.TRANSACTION_END_BYTES;
           case CommitOffsets commit ->
               commitBytes(commit)
-                  + (commit.instanceId().isEmpty()
+                  + (commit.instanceId().isEmpty() && !commit.anyPartition()
                       ? 0
                       : WireFormat.stringBytes(commit.instanceId()));
           case DeleteOffsets(_, List<PartitionId> partitions) -> partitionsBytes(partitions);
+          case DeleteUnreadOffsets delete -> Long.BYTES + partitionsBytes(delete.partitions());
           case UpdateGroup update ->
               Long.BYTES
                   + Integer.BYTES
@@ -134,15 +138,19 @@ final class GroupCommandCodec {
       }
       case CommitOffsets commit -> {
         putCommit(out, commit);
-        if (commit.instanceId().isEmpty()) {
+        if (commit.instanceId().isEmpty() && !commit.anyPartition()) {
           yield COMMIT_OFFSETS;
         }
         WireFormat.putString(out, commit.instanceId());
-        yield COMMIT_AS_INSTANCE;
+        yield commit.anyPartition() ? COMMIT_ANY_PARTITION : COMMIT_AS_INSTANCE;
       }
       case DeleteOffsets(_, List<PartitionId> partitions) -> {
         putPartitions(out, partitions);
         yield DELETE_OFFSETS;
+      }
+      case DeleteUnreadOffsets(_, long expectedVersion, List<PartitionId> partitions) -> {
+        putPartitions(out.putLong(expectedVersion), partitions);
+        yield DELETE_UNREAD_OFFSETS;
       }
       case UpdateGroup update -> {
         byte[] next = update.next().encode();
@@ -235,10 +243,14 @@ final class GroupCommandCodec {
               WireFormat.readString(in),
               WireFormat.readLong(in),
               readOffsets(in));
-      case COMMIT_AS_INSTANCE -> readCommitAsInstance(in);
+      case COMMIT_AS_INSTANCE -> readCommitAsInstance(in, false);
+      case COMMIT_ANY_PARTITION -> readCommitAsInstance(in, true);
+      case DELETE_UNREAD_OFFSETS ->
+          new DeleteUnreadOffsets(
+              WireFormat.readString(in), WireFormat.readLong(in), readPartitions(in));
       case STAGE_OFFSETS ->
           new StageOffsets(
-              readCommitAsInstance(in),
+              readCommitAsInstance(in, false),
               WireFormat.readLong(in),
               WireFormat.readShort(in),
               WireFormat.readLong(in),
@@ -274,13 +286,14 @@ final class GroupCommandCodec {
     };
   }
 
-  private static CommitOffsets readCommitAsInstance(ByteBuffer in) {
+  private static CommitOffsets readCommitAsInstance(ByteBuffer in, boolean anyPartition) {
     return new CommitOffsets(
         WireFormat.readString(in),
         WireFormat.readString(in),
         WireFormat.readLong(in),
         readOffsets(in),
-        WireFormat.readString(in));
+        WireFormat.readString(in),
+        anyPartition);
   }
 
   private static List<GroupOffset> readOffsets(ByteBuffer in) {

@@ -10,6 +10,7 @@ import dev.funes.log.LogSettings;
 import dev.funes.log.PartitionLog;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.node.RaftNode;
+import dev.funes.record.RecordBatch;
 import dev.funes.replication.apply.DataGroupState;
 import dev.funes.replication.apply.OwnedRows;
 import dev.funes.replication.apply.PartitionSlots;
@@ -22,6 +23,7 @@ import dev.funes.replication.command.Outcome.Busy;
 import dev.funes.replication.command.Outcome.NotLeader;
 import dev.funes.replication.command.Outcome.UnknownPartition;
 import dev.funes.replication.command.RowCommand;
+import dev.funes.replication.propose.BatchSplitter;
 import dev.funes.replication.propose.BulkThrottle;
 import dev.funes.replication.propose.DirectAppends;
 import dev.funes.replication.propose.EntryBatcher;
@@ -191,6 +193,12 @@ public final class DataGroup {
    * @param oneFollows as for {@link dev.funes.replication.node.Replica#append}
    */
   public CompletableFuture<Outcome> append(Command.OfPartition append, boolean oneFollows) {
+    if (BatchSplitter.isLarge(append) && views.get().featureLevel() < FeatureLevel.LARGE_BATCHES) {
+      return CompletableFuture.completedFuture(
+          new Outcome.Invalid(
+              "a batch above %d bytes requires feature level %d"
+                  .formatted(RecordBatch.UNSPLIT_BYTES_MAX, FeatureLevel.LARGE_BATCHES)));
+    }
     return proposeTo(append.partition(), append, oneFollows);
   }
 

@@ -66,9 +66,15 @@ public final class ConsumerGroups {
       long generation,
       List<GroupOffset> offsets) {
     // Below the level there is no classic group, and older nodes cannot read the instance id.
-    boolean readable = replica.view().featureLevel() >= FeatureLevel.KAFKA;
+    int level = replica.view().featureLevel();
     return propose(
-        new CommitOffsets(group, memberId, generation, offsets, readable ? instanceId : ""));
+        new CommitOffsets(
+            group,
+            memberId,
+            generation,
+            offsets,
+            level >= FeatureLevel.KAFKA ? instanceId : "",
+            level >= FeatureLevel.KAFKA_RANGES));
   }
 
   /** Stages offsets in a transaction. The caller must have checked the feature level. */
@@ -82,6 +88,12 @@ public final class ConsumerGroups {
    */
   public CompletableFuture<Outcome> deleteOffsets(String group, List<PartitionId> partitions) {
     return propose(new DeleteOffsets(group, partitions));
+  }
+
+  /** Deletes offsets of a running classic group. The caller must have checked the feature level. */
+  public CompletableFuture<Outcome> deleteUnreadOffsets(
+      String group, long expectedVersion, List<PartitionId> partitions) {
+    return propose(new GroupCommand.DeleteUnreadOffsets(group, expectedVersion, partitions));
   }
 
   /**

@@ -4,6 +4,8 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
+import dev.funes.replication.command.Command.AppendParts;
+import dev.funes.replication.command.Command.BatchPart;
 import dev.funes.replication.command.CompactionCommand.RewriteChunk;
 import dev.funes.replication.command.Outcome;
 import java.util.ArrayDeque;
@@ -21,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * low-volume producer does not wait behind the backlog of others. The chunks of a rewritten segment
  * also have a lane. All other commands go first: they are few, and an append may depend on an
  * earlier command that creates its partition.
+ *
+ * <p>The parts of a large batch are in the lane of their producer. Only one lane at a time sends
+ * parts, and the next batch starts in a later entry, so that a checkpoint can be taken between
+ * them.
  *
  * <p>Not thread-safe.
  */
@@ -40,6 +46,10 @@ final class CommandQueue {
   private record Source(PartitionId partition, long producerId) {}
 
   private record Lane(Source source, Queue<Pending> appends) {
+    boolean startsLargeBatch() {
+      return appends.element().command instanceof BatchPart part && part.position() == 0;
+    }
+
     boolean isBulk() {
       return appends.element().sizeBytes >= BULK_BYTES_MIN;
     }
@@ -50,11 +60,23 @@ final class CommandQueue {
   // Each lane is non-empty and in one of these two queues, by the size of its first append.
   private final Queue<Lane> small = new ArrayDeque<>();
   private final Queue<Lane> large = new ArrayDeque<>();
+  // Lanes that start with a large batch, and are in neither of those queues until it is their turn.
+  private final Queue<Lane> awaitingTurn = new ArrayDeque<>();
+  private boolean sendsParts;
   private long bytes;
 
   void add(Pending pending) {
+    add(sourceOf(pending.command), pending);
+  }
+
+  /** Adds the commands that replace a large append. */
+  void addParts(Command append, List<Pending> parts) {
+    Source source = sourceOf(append);
+    parts.forEach(part -> add(source, part));
+  }
+
+  private void add(@Nullable Source source, Pending pending) {
     bytes += pending.sizeBytes;
-    Source source = sourceOf(pending.command);
     if (source == null) {
       priority.add(pending);
       return;
@@ -83,6 +105,11 @@ final class CommandQueue {
   }
 
   private void enqueue(Lane lane) {
+    if (lane.startsLargeBatch()) {
+      (sendsParts ? awaitingTurn : large).add(lane);
+      sendsParts = true;
+      return;
+    }
     (lane.appends.element().sizeBytes <= SMALL_BYTES_MAX ? small : large).add(lane);
   }
 
@@ -102,7 +129,7 @@ final class CommandQueue {
   /** Removes commands up to the size limit, but at least one unless the queue is empty. */
   List<Pending> take(long bytesMax) {
     if (!hasSmall() && large.stream().allMatch(Lane::isBulk)) {
-      return takeLaneByLane(bytesMax);
+      return endEntry(takeLaneByLane(bytesMax));
     }
     List<Pending> taken = new ArrayList<>();
     long left = takePriority(taken, bytesMax);
@@ -110,6 +137,17 @@ final class CommandQueue {
     left = take(large, 1, taken, left);
     left = take(small, Integer.MAX_VALUE, taken, left);
     take(large, Integer.MAX_VALUE, taken, left);
+    return endEntry(taken);
+  }
+
+  /** Gives the next large batch its turn if the entry completes one. */
+  private List<Pending> endEntry(List<Pending> taken) {
+    if (sendsParts && taken.stream().anyMatch(each -> each.command instanceof AppendParts)) {
+      sendsParts = false;
+      if (!awaitingTurn.isEmpty()) {
+        enqueue(awaitingTurn.remove());
+      }
+    }
     return taken;
   }
 
@@ -122,9 +160,9 @@ final class CommandQueue {
     long left = bytesMax;
     while (!large.isEmpty() && fits(large.element().appends, taken, left)) {
       Lane lane = large.remove();
-      while (fits(lane.appends, taken, left)) {
+      do {
         left -= addTaken(lane.appends.remove(), taken);
-      }
+      } while (fits(lane.appends, taken, left) && !lane.startsLargeBatch());
       endTurn(lane);
     }
     return taken;
@@ -134,7 +172,7 @@ final class CommandQueue {
   List<Pending> takeSmall(long bytesMax) {
     List<Pending> taken = new ArrayList<>();
     take(small, Integer.MAX_VALUE, taken, takePriority(taken, bytesMax));
-    return taken;
+    return endEntry(taken);
   }
 
   private long takePriority(List<Pending> taken, long bytesMax) {

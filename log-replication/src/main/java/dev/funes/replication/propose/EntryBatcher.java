@@ -68,6 +68,7 @@ public final class EntryBatcher implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final CommandQueue queue = new CommandQueue();
+  private final BatchSplitter splitter = new BatchSplitter();
   private final BulkThrottle bulkThrottle;
   private final RefillWait refill;
   private long pendingBytes; // Queued bytes plus bytes in flight.
@@ -106,8 +107,7 @@ public final class EntryBatcher implements AutoCloseable {
     this.bulkThrottle = bulkThrottle;
     this.deadlines =
         new FutureDeadlines<>(
-            limits.proposalMillisMax(),
-            () -> new UnknownOutcome("no response within " + limits.proposalMillisMax() + " ms"));
+            limits.proposalMillisMax(), () -> timedOut(limits.proposalMillisMax()));
     this.sender = Thread.ofPlatform().daemon().name("funes-propose-" + name).start(this::run);
   }
 
@@ -127,21 +127,22 @@ public final class EntryBatcher implements AutoCloseable {
    * @throws IllegalArgumentException if a string in the command is too long to encode
    */
   public CompletableFuture<Outcome> propose(Command command, boolean oneFollows) {
+    if (BatchSplitter.isLarge(command)) {
+      return proposeInParts(command);
+    }
     int sizeBytes = CommandCodec.sizeBytes(command);
     if (sizeBytes > COMMAND_BYTES_MAX) {
       return CompletableFuture.completedFuture(
           new Outcome.Invalid(
               "a command must have at most " + COMMAND_BYTES_MAX + " bytes, has " + sizeBytes));
     }
-    Pending pending = new Pending(command, sizeBytes, System.nanoTime(), new CompletableFuture<>());
+    Pending pending = pending(command, sizeBytes);
     List<Pending> inline = List.of();
     lock.lock();
     try {
-      if (closed) {
-        return CompletableFuture.completedFuture(new Outcome.NotLeader(null, false));
-      }
-      if (pendingBytes + sizeBytes > limits.pendingBytesMax()) {
-        return CompletableFuture.completedFuture(new Busy(BUSY_RETRY_MILLIS));
+      Outcome rejection = rejection(sizeBytes);
+      if (rejection != null) {
+        return CompletableFuture.completedFuture(rejection);
       }
       queue.add(pending);
       pendingBytes += sizeBytes;
@@ -158,6 +159,49 @@ public final class EntryBatcher implements AutoCloseable {
       send(inline);
     }
     return deadlines.watch(pending.outcome());
+  }
+
+  private CompletableFuture<Outcome> proposeInParts(Command append) {
+    List<Pending> parts =
+        splitter.split(append).stream()
+            .map(part -> pending(part, CommandCodec.sizeBytes(part)))
+            .toList();
+    long sizeBytes = parts.stream().mapToLong(Pending::sizeBytes).sum();
+    lock.lock();
+    try {
+      Outcome rejection = rejection(Math.min(sizeBytes, limits.pendingBytesMax()));
+      if (rejection != null) {
+        return CompletableFuture.completedFuture(rejection);
+      }
+      queue.addParts(append, parts);
+      pendingBytes += sizeBytes;
+      oneFollows = false;
+      changed.signalAll();
+    } finally {
+      lock.unlock();
+    }
+    // With a fixed limit, no retry of a large batch could succeed over a slow link.
+    long millis = limits.proposalMillisMax() * Math.ceilDiv(sizeBytes, COMMAND_BYTES_MAX);
+    return parts
+        .getLast()
+        .outcome()
+        .completeOnTimeout(timedOut(millis), millis, TimeUnit.MILLISECONDS);
+  }
+
+  private static Pending pending(Command command, int sizeBytes) {
+    return new Pending(command, sizeBytes, System.nanoTime(), new CompletableFuture<>());
+  }
+
+  private static Outcome timedOut(long millis) {
+    return new UnknownOutcome("no response within " + millis + " ms");
+  }
+
+  /** Returns null if this many bytes may be queued. */
+  private @Nullable Outcome rejection(long sizeBytes) {
+    if (closed) {
+      return new Outcome.NotLeader(null, false);
+    }
+    return pendingBytes + sizeBytes > limits.pendingBytesMax() ? new Busy(BUSY_RETRY_MILLIS) : null;
   }
 
   /** Completes all queued commands with this outcome. They are guaranteed not to be written. */
@@ -313,7 +357,8 @@ public final class EntryBatcher implements AutoCloseable {
         entryBytesMax() / (smallOnly ? limits.entriesInFlightMax() : 1) - DataEntry.HEADER_BYTES;
     while (entry.isEmpty() && (smallOnly ? queue.hasSmall() : !queue.isEmpty())) {
       for (Pending next : smallOnly ? queue.takeSmall(bytesMax) : queue.take(bytesMax)) {
-        if (next.outcome().isDone()) {
+        // The replicas take no checkpoint until the parts that they have collected are appended.
+        if (next.outcome().isDone() && !(next.command() instanceof Command.AppendParts)) {
           pendingBytes -= next.sizeBytes(); // It timed out in the queue.
         } else {
           entry.add(next);
@@ -407,7 +452,7 @@ public final class EntryBatcher implements AutoCloseable {
     try {
       List<Outcome.Applied> outcomes = EntryReply.decode(reply).outcomes();
       if (outcomes.size() == entry.size()) {
-        return retryMispredicted(entry, outcomes);
+        return markRetries(entry, outcomes);
       }
       return forAll(
           entry,
@@ -420,15 +465,16 @@ public final class EntryBatcher implements AutoCloseable {
   /**
    * Converts the conflict of an append without an expected offset to {@link Busy}, so that the
    * producer retries. It means that {@link DirectAppends} predicted the wrong end offset because an
-   * earlier batch was rejected.
+   * earlier batch was rejected. A large batch is also retried if one of its parts was rejected.
    */
-  private static List<Outcome> retryMispredicted(
-      List<Pending> entry, List<Outcome.Applied> outcomes) {
+  private static List<Outcome> markRetries(List<Pending> entry, List<Outcome.Applied> outcomes) {
     List<Outcome> results = new ArrayList<>(outcomes);
     for (int i = 0; i < results.size(); i++) {
-      if (results.get(i) instanceof Outcome.Conflict
-          && entry.get(i).command() instanceof Command.Append append
-          && append.expectedOffset() == Command.Append.ANY_OFFSET) {
+      boolean mispredicted =
+          results.get(i) instanceof Outcome.Conflict
+              && entry.get(i).command() instanceof Command.Append append
+              && append.expectedOffset() == Command.Append.ANY_OFFSET;
+      if (mispredicted || results.get(i).equals(Command.AppendParts.INCOMPLETE)) {
         results.set(i, new Busy(BUSY_RETRY_MILLIS));
       }
     }

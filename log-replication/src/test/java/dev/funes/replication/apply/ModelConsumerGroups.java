@@ -112,6 +112,7 @@ final class ModelConsumerGroups {
         offsets.forEach(each -> put(group, each));
         yield new Done();
       }
+      case GroupCommand.DeleteUnreadOffsets _ -> throw new AssertionError("not generated");
       case GroupCommand.LegacyDeleteOffsets(_, List<PartitionId> partitions) -> {
         partitions.forEach(group.offsets::remove);
         yield new Done();

@@ -75,6 +75,8 @@ final class ModelGroup {
           TierCommand _,
           TransactionCommand _,
           Command.OfSlots _,
+          Command.BatchPart _,
+          Command.AppendParts _,
           Command.AppendInTerm _ ->
           throw new AssertionError("not modelled");
       case RowCommand change -> rows.apply(change);

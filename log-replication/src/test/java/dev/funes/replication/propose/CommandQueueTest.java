@@ -1,5 +1,6 @@
 package dev.funes.replication.propose;
 
+import static java.util.Collections.disjoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cluster.PartitionId;
@@ -14,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CommandQueueTest {
@@ -132,11 +134,58 @@ class CommandQueueTest {
     assertThat(queue.take(1_000)).isEmpty();
   }
 
+  @Test
+  void eachEntryHasPartsOfOneBatchAndOtherAppendsGoBetweenThem() {
+    Pending bulk = add(PARTITION, 1, CommandQueue.BULK_BYTES_MIN);
+    List<Pending> first = addParts(1, 1);
+    List<Pending> second = addParts(2, 2);
+    List<Pending> third = addParts(1, 3);
+    Pending after = add(PARTITION, 1, 100);
+
+    assertThat(queue.take(CommandQueue.BULK_BYTES_MIN)).containsExactly(bulk);
+    assertThat(queue.take(1)).containsExactly(second.getFirst());
+    Pending small = add(PARTITION, 3, 100);
+    assertThat(queue.takeSmall(LARGE)).containsExactly(small);
+
+    List<Pending> order = new ArrayList<>(List.of(second.getFirst()));
+    while (!queue.isEmpty()) {
+      List<Pending> entry = queue.take(Long.MAX_VALUE);
+      assertThat(Stream.of(first, second, third).filter(each -> !disjoint(each, entry)))
+          .hasSizeLessThan(2);
+      order.addAll(entry);
+    }
+    assertThat(order)
+        .isEqualTo(Stream.of(second, first, third, List.of(after)).flatMap(List::stream).toList());
+  }
+
+  private List<Pending> addParts(long producerId, long batchId) {
+    ByteBuffer bytes = ByteBuffer.allocate(0);
+    List<Pending> parts =
+        Stream.<Command>of(
+                new Command.BatchPart(batchId, 0, bytes),
+                new Command.BatchPart(batchId, LARGE, bytes),
+                new Command.AppendParts(PARTITION, batchId, 2 * LARGE, -1, -1))
+            .map(
+                part ->
+                    new Pending(
+                        part,
+                        part instanceof Command.BatchPart ? LARGE : 50,
+                        0,
+                        new CompletableFuture<>()))
+            .toList();
+    queue.addParts(append(PARTITION, producerId), parts);
+    return parts;
+  }
+
   private Pending add(PartitionId partition, long producerId, int sizeBytes) {
+    return add(append(partition, producerId), sizeBytes);
+  }
+
+  private static Append append(PartitionId partition, long producerId) {
     RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE, 1_000);
     assertThat(builder.append(0, null, new byte[1], List.of())).isTrue();
     builder.producer(producerId, (short) 0, 0);
-    return add(new Append(partition, builder.build()), sizeBytes);
+    return new Append(partition, builder.build());
   }
 
   /** The queue trusts the declared size. */

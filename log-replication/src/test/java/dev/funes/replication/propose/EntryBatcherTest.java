@@ -11,6 +11,7 @@ import dev.funes.raft.SubmissionOutcome;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.command.Command;
+import dev.funes.replication.command.CompactionCommand;
 import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.EntryReply;
 import dev.funes.replication.command.Outcome;
@@ -344,9 +345,9 @@ class EntryBatcherTest {
   void aCommandThatFitsNoEntryIsInvalid() {
     EntryBatcher batcher = batcher(1 << 20, 1, 1 << 26, 60_000);
 
-    assertThat(batcher.propose(append(0, EntryBatcher.COMMAND_BYTES_MAX)).join())
-        .isInstanceOf(Outcome.Invalid.class);
-    assertThat(batcher.propose(append(1, EntryBatcher.COMMAND_BYTES_MAX - 100))).isNotDone();
+    assertThat(batcher.propose(chunk(EntryBatcher.COMMAND_BYTES_MAX)))
+        .isCompletedWithValueMatching(Outcome.Invalid.class::isInstance);
+    assertThat(batcher.propose(chunk(EntryBatcher.COMMAND_BYTES_MAX - 100))).isNotDone();
   }
 
   @Test
@@ -498,5 +499,10 @@ class EntryBatcherTest {
           .respond
           .complete(new SubmissionOutcome.Committed(new EntryReply(outcomes).encode()));
     }
+  }
+
+  private static Command chunk(int bytes) {
+    return new CompactionCommand.RewriteChunk(
+        new PartitionId(1, 0), 0, 0, ByteBuffer.allocate(bytes));
   }
 }

@@ -1,5 +1,6 @@
 package dev.funes.server.config;
 
+import dev.funes.record.RecordBatch;
 import dev.funes.replication.CompactionLimits;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.ReplicaLimits;
@@ -11,9 +12,7 @@ import dev.funes.transaction.TransactionLimits;
 /** Reads the sizes, rates and intervals of the configuration file, and checks their ranges. */
 public final class ConfigLimits {
   private static final long MIB = 1L << 20;
-
-  /** A batch and its framing must fit into one Raft entry. */
-  private static final int BATCH_BYTES_MAX = 4 << 20;
+  private static final int UNSET = 0;
 
   private static final long DAY_MILLIS = 24L * 60 * 60 * 1_000;
   private static final long YEARS_MILLIS = 100 * 365 * DAY_MILLIS;
@@ -22,22 +21,25 @@ public final class ConfigLimits {
 
   public static ApiLimits api(ConfigSection section) {
     ApiLimits defaults = ApiLimits.DEFAULTS;
-    int record =
-        section.bytes("record-bytes-max", 1_024, BATCH_BYTES_MAX, defaults.recordBytesMax());
-    int batch = section.bytes("batch-bytes-max", record, BATCH_BYTES_MAX, defaults.batchBytesMax());
-    int connection =
+    int record = section.bytes("record-bytes-max", 1_024, RecordBatch.BYTES_MAX, UNSET);
+    int batch =
         section.bytes(
-            "connection-bytes-max", batch, 1 << 30, Math.max(batch, defaults.connectionBytesMax()));
+            "batch-bytes-max",
+            Math.max(1_024, record),
+            RecordBatch.BYTES_MAX,
+            defaults.batchBytesMax());
+    int unsplit = Math.min(batch, RecordBatch.UNSPLIT_BYTES_MAX);
+    int connection =
+        section.bytes("connection-bytes-max", unsplit, 1 << 30, defaults.connectionBytesMax());
     int streams =
         section.integer("connection-streams-max", 1, 100_000, defaults.connectionStreamsMax());
     return new ApiLimits(
-        record,
+        record == UNSET ? batch : record,
         batch,
         connection,
         streams,
         section.integer("connections-max", 1, 1_000_000, defaults.connectionsMax()),
-        section.bytes(
-            "in-flight-bytes-max", batch, MIB << 14, Math.max(batch, defaults.inFlightBytesMax())),
+        section.bytes("in-flight-bytes-max", unsplit, MIB << 14, defaults.inFlightBytesMax()),
         section.bytes("fetch-bytes-max", MIB, MIB << 14, defaults.fetchBytesMax()));
   }
 

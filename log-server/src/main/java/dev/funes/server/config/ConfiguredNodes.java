@@ -7,6 +7,8 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** The {@code nodes} list of the configuration file. No id and no address occurs twice. */
 public final class ConfiguredNodes {
   private static final int PORT_MAX = 65_535;
+  private static final String KAFKA_LISTENERS = "kafka-listeners";
+  private static final int FURTHER_LISTENERS_MAX = 8;
 
   /** The optional listeners. Each has the keys NAME-port and NAME-advertised-host and -port. */
   private static final List<String> LISTENERS =
@@ -92,6 +96,8 @@ public final class ConfiguredNodes {
         LISTENERS.stream()
             .flatMap(name -> listener(section, name, bindHost, host, advertised.host()).stream())
             .toList();
+    Map<ListenerAddress, ConfigSection> further =
+        furtherKafkaListeners(section, bindHost, advertised.host());
     section.rejectUnknownKeys();
 
     Integer sameId = ids.putIfAbsent(id, nodes.size());
@@ -110,13 +116,62 @@ public final class ConfiguredNodes {
       claim(internalAddresses, section, prefix + "port", new HostPort(host, listener.port()));
       claim(clientAddresses, section, advertisedKey(section, prefix), listener.advertised());
     }
+    further.forEach(
+        (listener, own) -> {
+          claim(internalAddresses, own, "port", new HostPort(host, listener.port()));
+          claim(clientAddresses, own, advertisedKey(own, ""), listener.advertised());
+        });
     nodes.add(
         new Node(
             new NodeEndpoint(id, host, port, raftPort, zone),
             entriesPort,
             bindHost,
             advertised.equals(internal) ? null : advertised,
-            listeners));
+            Stream.concat(listeners.stream(), further.keySet().stream()).toList()));
+  }
+
+  /** Returns the key that sets the port of a listener, for messages. */
+  public static String portKey(ListenerAddress listener) {
+    return listener.listener().equals(listener.protocol())
+        ? listener.listener() + "-port"
+        : KAFKA_LISTENERS;
+  }
+
+  /** Returns each listener with its section, in the order of the file. */
+  private static Map<ListenerAddress, ConfigSection> furtherKafkaListeners(
+      ConfigSection node, String bindHost, String clientHost) {
+    Map<ListenerAddress, ConfigSection> listeners = new LinkedHashMap<>();
+    if (!node.has(KAFKA_LISTENERS)) {
+      return listeners;
+    }
+    if (!node.has("kafka-port")) {
+      throw node.problem(KAFKA_LISTENERS, "requires 'kafka-port'");
+    }
+    List<ConfigSection> sections = node.sections(KAFKA_LISTENERS);
+    if (sections.size() > FURTHER_LISTENERS_MAX) {
+      throw node.problem(
+          KAFKA_LISTENERS,
+          "lists %d listeners; the maximum is %d"
+              .formatted(sections.size(), FURTHER_LISTENERS_MAX));
+    }
+    Set<String> names = new HashSet<>();
+    for (ConfigSection own : sections) {
+      String name = own.text("name");
+      if (!name.matches("[a-z0-9-]{1,32}")) {
+        throw own.problem(
+            "name", "must be 1 to 32 characters from [a-z0-9-], was " + own.shown("name"));
+      }
+      if (!names.add(name)) {
+        throw own.problem("name", "is " + name + ", which another listener of the node has");
+      }
+      int port = own.integer("port", 1, PORT_MAX);
+      String bind = optionalHost(own, "bind");
+      HostPort advertised = advertised(own, "", new HostPort(clientHost, port));
+      own.rejectUnknownKeys();
+      List<String> bindHosts = List.of(bind == null ? bindHost : bind);
+      listeners.put(new ListenerAddress("kafka." + name, bindHosts, port, advertised), own);
+    }
+    return listeners;
   }
 
   private void claim(

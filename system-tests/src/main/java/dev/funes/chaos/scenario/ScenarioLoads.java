@@ -85,6 +85,14 @@ final class ScenarioLoads {
           TopicPlan.of("chaos-a", 3, MIB),
           TopicPlan.of(BULK_TOPIC, 1, 8 * MIB).keeping(64 * MIB));
 
+  /** Records of up to 16 MiB. Three in four are replicated in parts. */
+  static final WorkloadSettings LARGE_RECORDS =
+      fewClients(
+          100,
+          new BulkLoad(BULK_TOPIC, 4 * MIB, 16 * MIB),
+          TopicPlan.of("chaos-a", 3, MIB),
+          TopicPlan.of(BULK_TOPIC, 1, 16 * MIB).keeping(96 * MIB));
+
   /**
    * For a build that loses bulk batches. There is one partition, because the final read retries
    * each unreadable replica for 30 s, and no retention, which would delete the evidence of the

@@ -125,6 +125,23 @@ final class Scenarios {
     add(
         all,
         scenario(
+                "large",
+                "kills, power loss and catch-up from a checkpoint with records of up to 16 MiB",
+                12,
+                0,
+                6_000,
+                List.of(
+                    KILL_ONE,
+                    KILL_ALL,
+                    POWER_ONE,
+                    POWER_ALL,
+                    new PauseUntilCheckpoint(
+                        "pause-until-checkpoint", ScenarioLoads.LARGE_RECORDS.bulk().topic())),
+                Scenarios::purgingAtOnce)
+            .withLoad(ScenarioLoads.LARGE_RECORDS));
+    add(
+        all,
+        scenario(
             "clock",
             "a node's clock jumps by up to an hour",
             10,

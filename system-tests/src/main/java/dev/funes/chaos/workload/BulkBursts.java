@@ -50,7 +50,7 @@ final class BulkBursts implements BurstPlan {
     int bytes = random.nextInt(BulkLoad.BATCH_BYTES_MIN, load.batchBytesMax() + 1);
     IntStream.Builder sizes = IntStream.builder();
     int left = bytes;
-    while (left > VALUE_BYTES_MAX) {
+    while (left > VALUE_BYTES_MAX && load.batchBytesMax() <= BulkLoad.SHARED_BYTES_MAX) {
       int size = random.nextInt(VALUE_BYTES_MIN, VALUE_BYTES_MAX - VALUE_BYTES_MIN);
       sizes.add(size);
       left -= size;
@@ -69,7 +69,8 @@ final class BulkBursts implements BurstPlan {
   @Override
   public ClientConfig.Builder configure(ClientConfig.Builder config) {
     return config
-        .batchBytes(load.batchBytesMax() + VALUE_BYTES_MAX)
+        .batchBytes(Math.min(load.batchBytesMax(), BulkLoad.SHARED_BYTES_MAX) + VALUE_BYTES_MAX)
+        .bufferBytes(Math.max(16L << 20, 8L * load.batchBytesMax()))
         .linger(LINGER)
         .compression(Compression.NONE);
   }

@@ -62,6 +62,11 @@ final class AmqpChannel {
     run();
   }
 
+  /** See {@link CommandAssembler#incomingBodyBytes}. */
+  long incomingBodyBytes() {
+    return ending ? 0 : assembler.incomingBodyBytes();
+  }
+
   /** Completes when the channel has run the commands that it has, and holds no message. */
   CompletableFuture<Void> end() {
     ending = true;

@@ -6,12 +6,15 @@ import dev.funes.amqp.wire.AmqpMethod;
 import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
+import dev.funes.broker.quota.LargeRequests;
+import dev.funes.listener.LargeInput;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** The channels of one connection. Only its event loop calls it. */
 public final class AmqpChannels {
@@ -21,6 +24,7 @@ public final class AmqpChannels {
   private static final int CHANNEL_HEAP_BYTES = 1_024;
 
   private final AmqpSession session;
+  private final LargeInput large;
   private final int channelMax;
   private final BiConsumer<AmqpException, AmqpMethod> failConnection;
   private final Map<Integer, AmqpChannel> open = new HashMap<>();
@@ -29,9 +33,14 @@ public final class AmqpChannels {
   private long backlogBytes;
   private long heldBytes;
   private boolean blocked;
+  private @Nullable AmqpChannel receivesLarge;
 
   public AmqpChannels(
-      AmqpSession session, int channelMax, BiConsumer<AmqpException, AmqpMethod> failConnection) {
+      AmqpSession session,
+      LargeInput large,
+      int channelMax,
+      BiConsumer<AmqpException, AmqpMethod> failConnection) {
+    this.large = large;
     this.session = session;
     this.channelMax = channelMax;
     this.failConnection = failConnection;
@@ -45,6 +54,7 @@ public final class AmqpChannels {
     AmqpChannel channel = open.get(number);
     if (channel != null) {
       channel.accept(frame);
+      trackLargeBody(channel);
       return;
     }
     AmqpMethod method =
@@ -62,6 +72,20 @@ public final class AmqpChannels {
     open.put(number, new AmqpChannel(this, session, number));
     session.meters().channels.incrementAndGet();
     session.output().send(number, WireWriter.of(AmqpMethod.CHANNEL_OPEN_OK).uint32(0));
+  }
+
+  /**
+   * Channels may interleave their frames. Only one has a reservation, because waiting for a second
+   * would keep the first body from arriving.
+   */
+  private void trackLargeBody(AmqpChannel channel) {
+    if (receivesLarge != null && receivesLarge.incomingBodyBytes() == 0) {
+      receivesLarge = null;
+      large.received();
+    } else if (receivesLarge == null && channel.incomingBodyBytes() >= LargeRequests.BYTES_MIN) {
+      receivesLarge = channel;
+      large.announce(channel.incomingBodyBytes());
+    }
   }
 
   public boolean acceptsFrames() {

@@ -1,6 +1,7 @@
 package dev.funes.amqp.channel;
 
 import dev.funes.amqp.wire.ReplyCode;
+import dev.funes.broker.quota.LargeRequests;
 import dev.funes.gateway.Disposition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,11 +21,17 @@ final class ChannelTransaction {
   private final int bytesMax;
   private long heapBytes;
 
+  /** One large message does not count, so that a transaction can hold any message. */
+  private long largestBytes;
+
   ChannelTransaction(int bytesMax) {
     this.bytesMax = bytesMax;
   }
 
   void add(BasicPublish publish) {
+    if (publish.heapBytes() >= LargeRequests.BYTES_MIN) {
+      largestBytes = Math.max(largestBytes, publish.heapBytes());
+    }
     count(publish.heapBytes());
     publishes.add(publish);
   }
@@ -42,11 +49,12 @@ final class ChannelTransaction {
     publishes.clear();
     acknowledged.clear();
     heapBytes = 0;
+    largestBytes = 0;
   }
 
   private void count(long bytes) {
     heapBytes += bytes;
-    if (heapBytes > bytesMax) {
+    if (heapBytes - largestBytes > bytesMax) {
       throw ReplyCode.PRECONDITION_FAILED.error(
           "a transaction must hold at most %d bytes (connection-bytes-max)".formatted(bytesMax));
     }

@@ -56,6 +56,11 @@ final class CommandAssembler {
     return null;
   }
 
+  /** The declared size of the body that is incomplete; 0 if there is none. */
+  long incomingBodyBytes() {
+    return header == null ? 0 : header.bodyBytes();
+  }
+
   int heapBytes() {
     return frameBytes + body.length;
   }

@@ -94,19 +94,23 @@ final class AmqpConnection extends ProtocolConnection {
       channels.resume();
     }
     readInput();
+    if (channels != null && channels.acceptsFrames()) {
+      large.passedOn();
+    }
     return isReading();
   }
 
   @Override
   protected long heldBytes() {
     return input.capacityBytes()
-        + output.unreadBytes()
+        + output.heldBytes()
         + (channels == null ? 0 : channels.heapBytes());
   }
 
   private boolean isReading() {
     return state != State.RUNNING
         || (!inHandshakeStep
+            && !large.isWaiting()
             && output.acceptsResponses()
             && (channels == null || channels.acceptsFrames()));
   }
@@ -200,7 +204,10 @@ final class AmqpConnection extends ProtocolConnection {
     } else if (session.isPresent()) {
       channels =
           new AmqpChannels(
-              session.get(), handshake.channelMax(), (error, cause) -> fail(error, cause.id()));
+              session.get(),
+              large,
+              handshake.channelMax(),
+              (error, cause) -> fail(error, cause.id()));
       output.send(0, WireWriter.of(AmqpMethod.CONNECTION_OPEN_OK).string(""));
     }
   }

@@ -53,11 +53,12 @@ public record AmqpFrame(int type, int channel, byte[] payload) {
     write(out, type, channel, payload.array(), 0, payload.size());
   }
 
-  /** Writes a body in as many frames as it needs. */
-  public static void writeBody(ByteBuf out, int channel, byte[] body, int frameBytesMax) {
+  /** Writes a range of a body in as many frames as it needs. */
+  public static void writeBody(
+      ByteBuf out, int channel, byte[] body, int from, int to, int frameBytesMax) {
     int step = frameBytesMax - OVERHEAD_BYTES;
-    for (int from = 0; from < body.length; from += step) {
-      write(out, BODY, channel, body, from, Math.min(step, body.length - from));
+    for (int at = from; at < to; at += step) {
+      write(out, BODY, channel, body, at, Math.min(step, to - at));
     }
   }
 

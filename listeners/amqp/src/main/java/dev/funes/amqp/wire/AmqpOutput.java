@@ -57,14 +57,20 @@ public final class AmqpOutput extends SocketOutput {
       byte[] body,
       boolean isResponse) {
     write(
-        body.length,
+        isLarge(body) ? 0 : body.length,
         isResponse,
         buffer -> {
           AmqpFrame.write(buffer, type, channel, first);
           if (header != null) {
             AmqpFrame.write(buffer, AmqpFrame.HEADER, channel, header);
-            AmqpFrame.writeBody(buffer, channel, body, frameBytesMax);
           }
         });
+    if (body.length > 0) {
+      writeBody(
+          body,
+          isResponse,
+          (out, bytes, from, to) ->
+              AmqpFrame.writeBody(out, channel, bytes, from, to, frameBytesMax));
+    }
   }
 }

@@ -80,7 +80,7 @@ class WireTest {
   @Test
   void aFrameIsReadOnlyWhenItIsComplete() {
     ByteBuf whole = Unpooled.buffer();
-    AmqpFrame.writeBody(whole, 3, new byte[] {1, 2, 3}, 10);
+    AmqpFrame.writeBody(whole, 3, new byte[] {1, 2, 3}, 0, 3, 10);
 
     for (int length = 0; length < 10; length++) {
       assertThat(AmqpFrame.read(whole.slice(0, length), 10)).isNull();

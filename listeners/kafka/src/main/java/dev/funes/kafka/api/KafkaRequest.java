@@ -8,6 +8,9 @@ public interface KafkaRequest {
   /** The name under which the listener is configured and advertised. */
   String LISTENER = "kafka";
 
+  /** The name of the address through which the client connected. It learns the same of others. */
+  String listener();
+
   short version();
 
   /** The id that the client gave itself, as up to 249 printable characters; empty if none. */

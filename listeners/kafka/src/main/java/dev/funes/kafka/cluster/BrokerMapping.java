@@ -4,20 +4,21 @@ import dev.funes.broker.Topology;
 import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
-import dev.funes.kafka.api.KafkaRequest;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.Node;
 import org.jspecify.annotations.Nullable;
 
-/** Translates the nodes of a {@link Topology} to Kafka's brokers. */
-final class BrokerMapping {
-  private BrokerMapping() {}
+/**
+ * Translates the nodes of a {@link Topology} to Kafka's brokers, with the addresses of one
+ * listener.
+ */
+record BrokerMapping(Topology topology, String listener) {
 
   /** Only nodes that respond are listed, because admin clients call every listed broker. */
-  static List<Node> of(Topology topology) {
+  List<Node> responding() {
     return topology.reachable().keySet().stream()
-        .map(node -> find(topology, node))
+        .map(this::find)
         .filter(broker -> !broker.isEmpty())
         .toList();
   }
@@ -26,28 +27,26 @@ final class BrokerMapping {
    * Returns the brokers of a Metadata response. A client forgets every broker that is not listed,
    * so a node in a minority also lists those that it cannot reach.
    */
-  static List<Node> forMetadata(Topology topology) {
-    List<Node> brokers = new ArrayList<>(of(topology));
+  List<Node> forMetadata() {
+    List<Node> brokers = new ArrayList<>(responding());
     if (topology.isInMinority()) {
       topology
           .unreachable()
-          .forEach(
-              (node, addresses) ->
-                  brokers.add(broker(topology, node, addresses.get(KafkaRequest.LISTENER))));
+          .forEach((node, addresses) -> brokers.add(broker(node, addresses.get(listener))));
       brokers.removeIf(Node::isEmpty);
     }
     return brokers;
   }
 
   /** Returns {@link Node#noNode} if Kafka clients cannot reach the node. */
-  static Node find(Topology topology, @Nullable NodeId node) {
+  Node find(@Nullable NodeId node) {
     if (node == null) {
       return Node.noNode();
     }
-    return broker(topology, node, topology.address(node, KafkaRequest.LISTENER));
+    return broker(node, topology.address(node, listener));
   }
 
-  private static Node broker(Topology topology, NodeId node, @Nullable HostPort address) {
+  private Node broker(NodeId node, @Nullable HostPort address) {
     NodeEndpoint endpoint = topology.view().placement().node(node);
     String rack = endpoint == null || endpoint.zone().isEmpty() ? null : endpoint.zone();
     return address == null

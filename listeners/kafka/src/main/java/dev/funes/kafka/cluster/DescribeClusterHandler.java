@@ -38,7 +38,7 @@ final class DescribeClusterHandler {
                       .setClusterAuthorizedOperations(
                           new AuthorizedOperations(broker.authorizer(), request.context())
                               .ofCluster(data.includeClusterAuthorizedOperations()));
-              for (Node node : BrokerMapping.of(known)) {
+              for (Node node : new BrokerMapping(known, request.listener()).responding()) {
                 response
                     .brokers()
                     .add(

@@ -3,7 +3,6 @@ package dev.funes.kafka.cluster;
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.Topology;
 import dev.funes.cluster.NodeId;
 import dev.funes.kafka.api.ItemCalls;
 import dev.funes.kafka.api.KafkaRequest;
@@ -41,8 +40,8 @@ final class FindCoordinatorHandler {
     RequestContext context = request.context();
     CompletableFuture<List<Coordinator>> found =
         switch (data.keyType()) {
-          case GROUP -> ofGroups(context, keys);
-          case TRANSACTION -> ofTransactions(context, keys);
+          case GROUP -> ofGroups(context, request.listener(), keys);
+          case TRANSACTION -> ofTransactions(context, request.listener(), keys);
           default ->
               throw Errors.INVALID_REQUEST.exception(
                   "key type " + data.keyType() + " is not supported");
@@ -55,7 +54,7 @@ final class FindCoordinatorHandler {
   }
 
   private CompletableFuture<List<Coordinator>> ofGroups(
-      RequestContext context, List<String> groups) {
+      RequestContext context, String listener, List<String> groups) {
     return broker
         .authorizer()
         .denied(context, Operation.DESCRIBE, ResourceType.GROUP, groups)
@@ -72,12 +71,15 @@ final class FindCoordinatorHandler {
                         group ->
                             denied.contains(group)
                                 ? denial(group)
-                                : find(group, known, known.coordinatorOf(group)))
+                                : find(
+                                    group,
+                                    new BrokerMapping(known, listener),
+                                    known.coordinatorOf(group)))
                     .toList());
   }
 
   private CompletableFuture<List<Coordinator>> ofTransactions(
-      RequestContext context, List<String> ids) {
+      RequestContext context, String listener, List<String> ids) {
     return broker
         .topology()
         .describe(context)
@@ -89,7 +91,12 @@ final class FindCoordinatorHandler {
                         broker
                             .transactions()
                             .locate(context, id)
-                            .thenApply(raftGroup -> find(id, known, known.leaderOf(raftGroup))),
+                            .thenApply(
+                                raftGroup ->
+                                    find(
+                                        id,
+                                        new BrokerMapping(known, listener),
+                                        known.leaderOf(raftGroup))),
                     FindCoordinatorHandler::transactionError));
   }
 
@@ -109,8 +116,8 @@ final class FindCoordinatorHandler {
     return error(id, code, error.message());
   }
 
-  private static Coordinator find(String key, Topology topology, @Nullable NodeId coordinator) {
-    Node node = BrokerMapping.find(topology, coordinator);
+  private static Coordinator find(String key, BrokerMapping brokers, @Nullable NodeId coordinator) {
+    Node node = brokers.find(coordinator);
     return node.isEmpty()
         ? error(
             key,

@@ -81,7 +81,9 @@ final class MetadataHandler {
               latest -> {
                 MetadataResponse response =
                     new MetadataResponse(
-                        latest, data, new AuthorizedOperations(broker.authorizer(), context));
+                        new BrokerMapping(latest, request.listener()),
+                        data,
+                        new AuthorizedOperations(broker.authorizer(), context));
                 if (all) {
                   latest.view().topics().forEach(response::add);
                 }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds one Metadata response. */
 final class MetadataResponse {
+  private final BrokerMapping brokers;
   private final Topology topology;
   private final TopicUuids uuids;
   private final AuthorizedOperations operations;
@@ -27,9 +28,10 @@ final class MetadataResponse {
   private final MetadataResponseData data = new MetadataResponseData();
 
   MetadataResponse(
-      Topology topology, MetadataRequestData request, AuthorizedOperations operations) {
+      BrokerMapping brokers, MetadataRequestData request, AuthorizedOperations operations) {
+    this.brokers = brokers;
+    this.topology = brokers.topology();
     String clusterId = topology.view().placement().clusterId();
-    this.topology = topology;
     this.uuids = new TopicUuids(clusterId);
     this.operations = operations;
     this.includeOperations = request.includeTopicAuthorizedOperations();
@@ -37,7 +39,7 @@ final class MetadataResponse {
         .setControllerId(topology.self().value())
         .setClusterAuthorizedOperations(
             operations.ofCluster(request.includeClusterAuthorizedOperations()));
-    for (Node node : BrokerMapping.forMetadata(topology)) {
+    for (Node node : brokers.forMetadata()) {
       data.brokers()
           .add(
               new MetadataResponseBroker()
@@ -104,7 +106,7 @@ final class MetadataResponse {
   /** The leader epoch keeps its default, -1: readers never see truncation, so they need none. */
   private MetadataResponsePartition partition(PartitionId partition) {
     Topology.Replicas replicas = topology.replicasOf(partition);
-    Node leader = BrokerMapping.find(topology, replicas.leader());
+    Node leader = brokers.find(replicas.leader());
     List<NodeId> all = replicas.all();
     return new MetadataResponsePartition()
         .setPartitionIndex(partition.partition())

@@ -65,19 +65,27 @@ final class ConsumerGroupDescribeHandler {
 
   private DescribedGroup described(String group, GroupSnapshot snapshot) {
     GroupRecord record = snapshot.record();
-    if (record.members().isEmpty()) {
+    if (record.members().isEmpty() && record.generation() == 0) {
       // ListGroups calls such a group classic, and this error makes clients send DescribeGroups.
       return error(
           group,
           Errors.GROUP_ID_NOT_FOUND,
           "the group has no members that use the consumer protocol");
     }
+    int epoch = Math.toIntExact(record.generation());
+    if (record.members().isEmpty()) {
+      return new DescribedGroup()
+          .setGroupId(group)
+          .setGroupState(GroupState.EMPTY.toString())
+          .setGroupEpoch(epoch)
+          .setAssignmentEpoch(epoch)
+          .setAssignorName("uniform");
+    }
     Map<String, List<PartitionId>> targets = new HashMap<>();
     snapshot
         .target()
         .forEach(
             (partition, id) -> targets.computeIfAbsent(id, _ -> new ArrayList<>()).add(partition));
-    int epoch = Math.toIntExact(record.generation());
     boolean revoking =
         record.members().stream()
             .flatMap(member -> member.held().values().stream())

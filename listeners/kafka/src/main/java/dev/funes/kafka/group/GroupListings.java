@@ -59,7 +59,7 @@ final class GroupListings {
           .setProtocolType(group.getClassic().getProtocolType())
           .setGroupState(classicState(group).toString());
     }
-    if (group.getMemberCount() == 0) {
+    if (group.getMemberCount() == 0 && !group.getHadMembers()) {
       // Kafka calls this a simple consumer group: offsets, but no protocol.
       return listed
           .setGroupType(name(GroupType.CLASSIC))
@@ -68,7 +68,7 @@ final class GroupListings {
     GroupState state =
         switch (group.getState()) {
           case GROUP_STATE_REBALANCING, GROUP_STATE_RESETTING -> GroupState.RECONCILING;
-          default -> GroupState.STABLE;
+          default -> group.getMemberCount() == 0 ? GroupState.EMPTY : GroupState.STABLE;
         };
     return listed
         .setProtocolType("consumer")

@@ -92,7 +92,10 @@ final class OffsetFetches {
                                 denied ->
                                     response(
                                         group,
-                                        found.getOffsetsList(),
+                                        Stream.concat(
+                                                found.getOffsetsList().stream(),
+                                                found.getNegativeList().stream())
+                                            .toList(),
                                         requireStable ? pending(found) : Set.of(),
                                         denied))),
         error ->

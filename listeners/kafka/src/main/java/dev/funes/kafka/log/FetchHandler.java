@@ -7,6 +7,7 @@ import dev.funes.broker.FetchResult;
 import dev.funes.broker.Isolation;
 import dev.funes.broker.PollSpec;
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Topic;
 import dev.funes.kafka.api.FileRecords;
 import dev.funes.kafka.api.KafkaRequest;
@@ -15,6 +16,7 @@ import dev.funes.kafka.log.FetchSession.PartitionKey;
 import dev.funes.kafka.log.FetchSession.Wanted;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -38,10 +40,12 @@ final class FetchHandler {
 
   private final Broker broker;
   private final TopicUuids uuids;
+  private final NearbyReplicas nearby;
   private final Semaphore sessionBytes = new Semaphore(FetchSession.NODE_BYTES_MAX);
 
   FetchHandler(Broker broker) {
     this.broker = broker;
+    this.nearby = new NearbyReplicas(broker);
     this.uuids = new TopicUuids(broker.view().placement().clusterId());
   }
 
@@ -86,6 +90,8 @@ final class FetchHandler {
               each.offset(),
               each.bytesMax()));
     }
+    // The partitions that move are read all the same, which checks the permission and the offset.
+    Map<Integer, NodeId> moved = nearby.choose(request, data.rackId(), known);
     FetchBuffers buffers = new FetchBuffers();
     FetchPoll poll =
         broker
@@ -96,11 +102,12 @@ final class FetchHandler {
                     known,
                     data.minBytes(),
                     data.maxBytes(),
-                    data.maxWaitMs(),
+                    moved.isEmpty() ? data.maxWaitMs() : 0,
                     buffers::allocate,
                     request.canSendFiles(),
                     isolation,
-                    request.version() >= SKIPS_MARKERS_VERSION));
+                    request.version() >= SKIPS_MARKERS_VERSION,
+                    /* fromFollower= */ !data.rackId().isEmpty()));
     LatestPoll latest = request.state(LatestPoll.class, LatestPoll::new);
     latest.poll = poll;
     request.afterResponse(
@@ -116,7 +123,15 @@ final class FetchHandler {
             results -> {
               FetchResponseData response = new FetchResponseData().setSessionId(session.id());
               for (int i = 0; i < keys.size(); i++) {
-                add(response, session, keys.get(i), partition(results.get(i), request.version()));
+                PartitionData result = partition(results.get(i), request.version());
+                NodeId follower = moved.get(i);
+                if (follower != null && result.errorCode() == Errors.NONE.code()) {
+                  result
+                      .setRecords(MemoryRecords.EMPTY)
+                      .setAbortedTransactions(List.of())
+                      .setPreferredReadReplica(follower.value());
+                }
+                add(response, session, keys.get(i), result);
               }
               for (PartitionKey key : unknown) {
                 PartitionData failed = empty(key.partition());

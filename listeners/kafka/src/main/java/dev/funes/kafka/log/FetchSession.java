@@ -98,7 +98,7 @@ final class FetchSession implements AutoCloseable {
     if (id == FetchMetadata.INVALID_SESSION_ID) {
       return true;
     }
-    if (result.errorCode() != Errors.NONE.code()) {
+    if (result.errorCode() != Errors.NONE.code() || FetchResponse.isPreferredReplica(result)) {
       reported.remove(key);
       return true;
     }

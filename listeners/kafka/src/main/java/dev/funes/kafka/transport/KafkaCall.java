@@ -33,6 +33,11 @@ final class KafkaCall implements KafkaRequest {
   }
 
   @Override
+  public String listener() {
+    return connection.listener();
+  }
+
+  @Override
   public short version() {
     return version;
   }

@@ -1,7 +1,7 @@
 package dev.funes.kafka.transport;
 
 import dev.funes.broker.PrintableText;
-import dev.funes.broker.RequestContext;
+import dev.funes.broker.quota.LargeRequests;
 import dev.funes.kafka.api.KafkaApi;
 import dev.funes.kafka.api.KafkaErrors;
 import dev.funes.listener.MemoryBudget;
@@ -20,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.RequestHeaderData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
@@ -38,27 +37,24 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
   static final int IN_FLIGHT_MAX = 1_000;
 
   private static final int CLIENT_ID_LENGTH_MAX = 249;
+  private static final CompletableFuture<?> ENDED = CompletableFuture.completedFuture(null);
 
   /** An estimate for the objects around a request or a response, however small it is. */
   private static final int OVERHEAD_BYTES = 512;
 
-  private enum Admission {
-    NOT_REQUESTED,
-    WAITING,
-    GRANTED
-  }
-
   private final Channel channel;
+  private final String listener;
   private final KafkaTransport transport;
   private final KafkaLogin login;
   private final MemoryBudget.Share requestMemory;
   private final MemoryBudget.Share responseMemory;
   private final IdleTimer idle;
-  private final ProducePause pause = new ProducePause();
+  private final ProduceAdmission admission =
+      new ProduceAdmission(this::update, () -> update(() -> reject(LargeRequests.TOO_SLOW)));
   private final KafkaFrameDecoder frames = new KafkaFrameDecoder();
   private final Queue<KafkaCall> inFlight = new ArrayDeque<>();
   private final Map<Class<?>, AutoCloseable> states = new HashMap<>();
-  private Admission admission = Admission.NOT_REQUESTED;
+  private @Nullable OversizedProduce oversized;
   private long inFlightBytes;
   private String clientId = "";
 
@@ -70,13 +66,14 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
   /** A TLS channel stays active until it has sent its closing alert. */
   private volatile boolean closing;
 
-  KafkaConnection(Channel channel, KafkaTransport transport, KafkaLogin login) {
+  KafkaConnection(Channel channel, String listener, KafkaTransport transport, KafkaLogin login) {
+    this.listener = listener;
     this.channel = channel;
     this.transport = transport;
     this.login = login;
     this.requestMemory = transport.requests().open(() -> evict("requests", "in-flight-bytes-max"));
     this.responseMemory = transport.responses().open(() -> evict("responses", "fetch-bytes-max"));
-    this.idle = new IdleTimer(channel, () -> !inFlight.isEmpty() || admission == Admission.WAITING);
+    this.idle = new IdleTimer(channel, () -> !inFlight.isEmpty() || admission.isWaiting());
   }
 
   @Override
@@ -105,6 +102,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
   public void handlerRemoved(ChannelHandlerContext ctx) {
     idle.stop();
     frames.release();
+    admission.close();
     requestMemory.close();
     responseMemory.close();
     for (AutoCloseable state : states.values()) {
@@ -115,6 +113,11 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
       }
     }
     login.connection().close();
+  }
+
+  /** See {@link dev.funes.kafka.api.KafkaRequest#listener}. */
+  String listener() {
+    return listener;
   }
 
   KafkaLogin login() {
@@ -150,9 +153,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
       do {
         sendCompleted();
       } while (!closing && channel.isActive() && startNext());
-      channel
-          .config()
-          .setAutoRead(frames.header() == null || !(isBusy() || admission == Admission.WAITING));
+      channel.config().setAutoRead(frames.header() == null || !(isBusy() || admission.isWaiting()));
       requestMemory.set(frames.capacityBytes() + inFlightBytes);
     } catch (RuntimeException | Error e) { // Otherwise the client would wait for a lost response.
       fail(e);
@@ -217,11 +218,34 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     if (problem != null) {
       return reject(problem);
     }
-    if (!isAdmitted(header) || !frames.hasFrame()) {
+    if (header.length() > FrameHeader.PRODUCE_LENGTH_MAX) {
+      return skipOversized(header);
+    }
+    if (header.isProduce() && !admission.request(login.context(), header.length())) {
       return false;
     }
-    admission = Admission.NOT_REQUESTED;
-    return start(header, frames.take(header));
+    if (admission.hasReservation()) {
+      frames.allocate(header);
+    }
+    return frames.hasFrame() && start(header, frames.take(header), admission.end());
+  }
+
+  private boolean skipOversized(FrameHeader header) {
+    OversizedProduce request = oversized == null ? new OversizedProduce(header) : oversized;
+    oversized = request;
+    try {
+      if (!request.read(frames)) {
+        return false;
+      }
+    } catch (IllegalArgumentException e) {
+      return reject("its Produce request is too large and malformed");
+    }
+    oversized = null;
+    if (request.response() == null) {
+      return reject("its Produce request exceeds " + FrameHeader.PRODUCE_LENGTH_MAX + " bytes");
+    }
+    complete(begin(request.correlationId(), header.version(), 0), request.response());
+    return true;
   }
 
   private boolean isBusy() {
@@ -231,20 +255,19 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
         || !channel.isWritable();
   }
 
-  /** A produce request is read only within the quota, and when the node has capacity for it. */
-  private boolean isAdmitted(FrameHeader header) {
-    if (admission == Admission.NOT_REQUESTED && header.apiKey() == ApiKeys.PRODUCE.id) {
-      admission = Admission.WAITING;
-      RequestContext context = login.context();
-      Runnable grant = () -> update(() -> admission = Admission.GRANTED);
-      pause.whenOver(
-          context.produceThrottle(),
-          () -> context.connection().quota().whenCapacity(header.length(), grant));
+  /** The reservation is held until the request has its result, which frees the frame. */
+  private boolean start(
+      FrameHeader header, ByteBuffer frame, LargeRequests.@Nullable Reservation reservation) {
+    CompletableFuture<?> result =
+        parseAndHandle(header, frame, reservation == null ? 0 : frame.capacity());
+    if (reservation != null) {
+      var _ = result.whenComplete((_, _) -> reservation.close());
     }
-    return admission != Admission.WAITING;
+    return !closing;
   }
 
-  private boolean start(FrameHeader header, ByteBuffer frame) {
+  private CompletableFuture<?> parseAndHandle(
+      FrameHeader header, ByteBuffer frame, int reservedBytes) {
     int correlationId = frame.getInt(2 * Short.BYTES);
     short version = header.version();
     KafkaApi api = transport.apis().find(header.apiKey(), version);
@@ -253,7 +276,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
       complete(
           begin(correlationId, (short) 0, 0),
           transport.apis().versions(Errors.UNSUPPORTED_VERSION));
-      return true;
+      return ENDED;
     }
     RequestReader reader = new RequestReader(frame);
     AbstractRequest request;
@@ -265,12 +288,13 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
       // Trailing bytes are ignored, as in Kafka, because some clients send them.
       request = reader.readRequest(api.key(), version);
     } catch (RequestReader.OverLimitException e) {
-      return reject("its %s request %s".formatted(api.key().name, e.getMessage()));
+      var _ = reject("its %s request %s".formatted(api.key().name, e.getMessage()));
+      return ENDED;
     } catch (RuntimeException e) {
-      return reject("its %s request is malformed".formatted(api.key().name));
+      var _ = reject("its %s request is malformed".formatted(api.key().name));
+      return ENDED;
     }
-    handle(api, begin(correlationId, version, reader.heapBytes()), request);
-    return true;
+    return handle(api, begin(correlationId, version, reader.heapBytes() - reservedBytes), request);
   }
 
   private KafkaCall begin(int correlationId, short version, long heapBytes) {
@@ -282,21 +306,19 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     return exchange;
   }
 
-  private void handle(KafkaApi api, KafkaCall exchange, AbstractRequest request) {
+  private CompletableFuture<?> handle(KafkaApi api, KafkaCall exchange, AbstractRequest request) {
     CompletableFuture<? extends ApiMessage> result;
     try {
       result = api.handler().handle(exchange, request.data());
     } catch (RuntimeException e) {
       result = CompletableFuture.failedFuture(e);
     }
-    var _ =
-        result.whenComplete(
-            (response, failure) ->
-                update(
-                    () ->
-                        complete(
-                            exchange,
-                            failure == null ? response : errorResponse(request, failure))));
+    return result.whenComplete(
+        (response, failure) ->
+            update(
+                () ->
+                    complete(
+                        exchange, failure == null ? response : errorResponse(request, failure))));
   }
 
   /** Closes the connection if the request has no error response, as with {@code acks=0}. */

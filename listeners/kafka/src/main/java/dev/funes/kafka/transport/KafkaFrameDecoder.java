@@ -4,20 +4,23 @@ import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits the bytes of a connection into length-prefixed frames. It allocates a frame only when all
- * of its bytes have arrived, so a length field alone costs nothing. Not thread-safe.
+ * Splits the bytes of a connection into length-prefixed frames. Unless the node has reserved its
+ * memory, it allocates a frame only when all of its bytes have arrived, so a length field alone
+ * costs nothing. Not thread-safe.
  */
 final class KafkaFrameDecoder {
-  private static final int KEY_AND_VERSION_BYTES = 2 * Short.BYTES;
+  static final int KEY_AND_VERSION_BYTES = 2 * Short.BYTES;
 
   private final Deque<ByteBuf> received = new ArrayDeque<>();
   private long receivedBytes;
   private long capacityBytes;
   private @Nullable Integer length;
   private @Nullable FrameHeader header;
+  private @Nullable ByteBuffer allocated;
 
   /** Takes ownership of the buffer. Small reads are merged, so they do not hold a buffer each. */
   void add(ByteBuf bytes) {
@@ -53,43 +56,62 @@ final class KafkaFrameDecoder {
     return header;
   }
 
+  /** Collects the frame with this header in its final array from now on. */
+  void allocate(FrameHeader next) {
+    if (allocated == null) {
+      allocated =
+          ByteBuffer.allocate(next.length()).putShort(next.apiKey()).putShort(next.version());
+    }
+    drainTo(allocated);
+  }
+
   boolean hasFrame() {
     FrameHeader next = header();
-    return next != null && receivedBytes + KEY_AND_VERSION_BYTES >= next.length();
+    int collected = allocated == null ? KEY_AND_VERSION_BYTES : allocated.position();
+    return next != null && receivedBytes + collected >= next.length();
   }
 
   /** Removes the complete frame with this header, and returns it in an array of its own. */
   ByteBuffer take(FrameHeader next) {
-    ByteBuffer frame =
-        ByteBuffer.allocate(next.length()).putShort(next.apiKey()).putShort(next.version());
+    allocate(next);
+    ByteBuffer frame = Objects.requireNonNull(allocated);
+    endFrame();
+    return frame.rewind();
+  }
+
+  /** The bytes after this call belong to the next frame. */
+  void endFrame() {
     length = null;
     header = null;
-    return fill(frame);
+    allocated = null;
   }
 
   void release() {
     received.forEach(ByteBuf::release);
     received.clear();
+    allocated = null;
     receivedBytes = 0;
     capacityBytes = 0;
   }
 
   private ByteBuffer read(int count) {
-    return fill(ByteBuffer.allocate(count));
+    ByteBuffer bytes = ByteBuffer.allocate(count);
+    drainTo(bytes);
+    return bytes.rewind();
   }
 
-  private ByteBuffer fill(ByteBuffer target) {
-    receivedBytes -= target.remaining();
-    for (int filled = target.position(); filled < target.limit(); ) {
+  /** Moves as many of the received bytes as fit. */
+  void drainTo(ByteBuffer target) {
+    while (target.hasRemaining() && !received.isEmpty()) {
       ByteBuf first = received.element();
-      int part = Math.min(target.limit() - filled, first.readableBytes());
-      first.readBytes(target.array(), target.arrayOffset() + filled, part);
-      filled += part;
+      int part = Math.min(target.remaining(), first.readableBytes());
+      first.readBytes(target.array(), target.arrayOffset() + target.position(), part);
+      target.position(target.position() + part);
+      receivedBytes -= part;
       if (!first.isReadable()) {
         capacityBytes -= first.capacity();
         received.remove().release();
       }
     }
-    return target.rewind();
   }
 }

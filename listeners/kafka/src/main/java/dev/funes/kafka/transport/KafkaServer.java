@@ -13,17 +13,16 @@ import dev.funes.security.Principal;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
-/** Accepts Kafka connections on one port. */
+/** Accepts Kafka connections on one or more ports, which share their memory limits. */
 public final class KafkaServer implements Listener.Running {
   static final String PROTOCOL = "Kafka";
 
-  private final ServerPort port;
+  private final List<ServerPort> ports = new ArrayList<>();
 
-  private KafkaServer(ServerPort port) {
-    this.port = port;
-  }
+  private KafkaServer() {}
 
   /**
    * Listens on every bind address.
@@ -31,21 +30,38 @@ public final class KafkaServer implements Listener.Running {
    * @throws IOException if one of them cannot be bound
    */
   public static KafkaServer start(
-      ListenerContext node, ListenerAddress address, List<KafkaApi> apis) throws IOException {
+      ListenerContext node, List<ListenerAddress> addresses, List<KafkaApi> apis)
+      throws IOException {
     Broker broker = node.broker();
     ApiTable table = new ApiTable(apis, () -> broker.view().featureLevel());
     KafkaTransport transport = KafkaTransport.of(table, broker.limits(), node.clock());
+    KafkaServer server = new KafkaServer();
+    try {
+      for (ListenerAddress address : addresses) {
+        server.ports.add(open(node, transport, address));
+      }
+    } catch (IOException | RuntimeException e) {
+      server.close();
+      throw e;
+    }
+    return server;
+  }
+
+  private static ServerPort open(
+      ListenerContext node, KafkaTransport transport, ListenerAddress address) throws IOException {
     ConnectionAcceptor acceptor =
         new ConnectionAcceptor(
-            broker, address.listener(), transport.log(), client -> serve(node, transport, client));
-    return new KafkaServer(
-        ServerPort.open(
-            PROTOCOL,
-            address,
-            channel -> {
-              channel.config().setMessageSizeEstimator(KafkaResponseEncoder.SIZES);
-              acceptor.accept(channel);
-            }));
+            node.broker(),
+            address.protocol(),
+            transport.log(),
+            client -> serve(node, address.listener(), transport, client));
+    return ServerPort.open(
+        PROTOCOL,
+        address,
+        channel -> {
+          channel.config().setMessageSizeEstimator(KafkaResponseEncoder.SIZES);
+          acceptor.accept(channel);
+        });
   }
 
   /** The reason to log for a connection that was not admitted. */
@@ -55,19 +71,20 @@ public final class KafkaServer implements Listener.Running {
         : limit.message();
   }
 
-  private static void serve(ListenerContext node, KafkaTransport transport, AcceptedClient client) {
+  private static void serve(
+      ListenerContext node, String listener, KafkaTransport transport, AcceptedClient client) {
     SocketChannel channel = client.channel();
     SslHandler tls = client.tls();
     if (tls != null) {
       TlsLogin login = new TlsLogin(client, tls, node.broker(), node.clock());
       client.whenOverdue(login::closeUnlessIdentified);
-      channel.pipeline().addLast(new KafkaConnection(channel, transport, login));
+      channel.pipeline().addLast(new KafkaConnection(channel, listener, transport, login));
       return;
     }
     BrokerError limit = client.admit(Principal.ANONYMOUS);
     if (limit == null) {
       KafkaLogin login = KafkaLogin.anonymous(client.connection());
-      channel.pipeline().addLast(new KafkaConnection(channel, transport, login));
+      channel.pipeline().addLast(new KafkaConnection(channel, listener, transport, login));
     } else {
       client.connection().close();
       client.close(reason(limit));
@@ -80,6 +97,6 @@ public final class KafkaServer implements Listener.Running {
 
   @Override
   public void close() {
-    port.close();
+    ports.forEach(ServerPort::close);
   }
 }

@@ -305,6 +305,7 @@ final class KafkaConnectionTest {
         .addLast(
             new KafkaConnection(
                 channel,
+                "kafka",
                 transport,
                 KafkaLogin.anonymous(
                     new BrokerConnection("kafka", "host", new ConnectionQuota(load), noPeers))));

@@ -25,15 +25,14 @@ import java.util.UUID;
 record ConnectPacket(
     String clientId, int keepAliveSeconds, SessionSpec session, MqttProperties response) {
   /** Throws an {@link MqttException} if the packet is invalid or asks for what is unsupported. */
-  static ConnectPacket of(MqttConnectMessage packet, boolean version5) {
+  static ConnectPacket of(MqttConnectMessage packet, boolean version5, int packetBytesMax) {
     MqttConnectVariableHeader header = packet.variableHeader();
     MqttProperties properties = header.properties();
     validate(header, version5);
 
     MqttProperties response = new MqttProperties();
     response.add(new IntegerProperty(MqttProperties.RECEIVE_MAXIMUM, SessionSpec.UNRELEASED_MAX));
-    response.add(
-        new IntegerProperty(MqttProperties.MAXIMUM_PACKET_SIZE, MqttLimits.PACKET_BYTES_MAX));
+    response.add(new IntegerProperty(MqttProperties.MAXIMUM_PACKET_SIZE, packetBytesMax));
     response.add(
         new IntegerProperty(MqttProperties.TOPIC_ALIAS_MAXIMUM, MqttLimits.TOPIC_ALIASES_MAX));
 

@@ -19,6 +19,7 @@ import dev.funes.mqtt.session.MqttSession;
 import dev.funes.mqtt.session.MqttSessionContext;
 import dev.funes.mqtt.wire.MqttException;
 import dev.funes.mqtt.wire.MqttInput;
+import dev.funes.mqtt.wire.MqttLimits;
 import dev.funes.mqtt.wire.MqttOutput;
 import dev.funes.mqtt.wire.PacketCodec;
 import dev.funes.mqtt.wire.ReasonCode;
@@ -58,7 +59,8 @@ final class MqttConnection extends ProtocolConnection {
   private final MqttServer server;
   private final ClientLogin logins;
   private final PacketCodec codec = new PacketCodec();
-  private final MqttInput input = new MqttInput(codec);
+  private final int packetBytesMax;
+  private final MqttInput input;
   private final MqttOutput output;
   private final InactivityTimer silence = new InactivityTimer();
   private State state = State.NEW;
@@ -75,6 +77,8 @@ final class MqttConnection extends ProtocolConnection {
   MqttConnection(MqttServer server, AcceptedClient client, MemoryBudget memory) {
     super(client, memory);
     this.server = server;
+    this.packetBytesMax = MqttLimits.publishBytesMax(server.broker().limits().recordBytesMax());
+    this.input = new MqttInput(codec, packetBytesMax);
     this.logins = new ClientLogin(server.broker(), client);
     this.output = new MqttOutput(client.channel(), codec, () -> execute(() -> {}));
   }
@@ -93,6 +97,10 @@ final class MqttConnection extends ProtocolConnection {
     while (state != State.ENDED && isReading() && readPacket()) {}
     if (state == State.ENDED) {
       input.clear();
+      large.received();
+    }
+    if (session != null && session.acceptsPackets()) {
+      large.passedOn();
     }
     input.compact();
     // Only a read notices that a client has stopped waiting for its CONNACK. One that has sent more
@@ -102,9 +110,7 @@ final class MqttConnection extends ProtocolConnection {
 
   @Override
   protected long heldBytes() {
-    return input.capacityBytes()
-        + output.unreadBytes()
-        + (session == null ? 0 : session.heldBytes());
+    return input.capacityBytes() + output.heldBytes() + (session == null ? 0 : session.heldBytes());
   }
 
   @Override
@@ -173,7 +179,10 @@ final class MqttConnection extends ProtocolConnection {
     return switch (state) {
       case NEW, ENDED -> true;
       case OPENING -> false;
-      case RUNNING -> output.acceptsResponses() && Objects.requireNonNull(session).acceptsPackets();
+      case RUNNING ->
+          !large.isWaiting()
+              && output.acceptsResponses()
+              && Objects.requireNonNull(session).acceptsPackets();
     };
   }
 
@@ -181,7 +190,10 @@ final class MqttConnection extends ProtocolConnection {
     MqttMessage packet = null;
     try {
       packet = input.next();
-      if (packet != null) {
+      if (packet == null) {
+        large.announce(input.incomingBytes());
+      } else {
+        large.received();
         accept(packet);
       }
     } catch (MqttException e) {
@@ -207,7 +219,7 @@ final class MqttConnection extends ProtocolConnection {
 
   private void open(MqttConnectMessage packet) {
     output.adopt(packet.variableHeader());
-    ConnectPacket connect = ConnectPacket.of(packet, output.isVersion5());
+    ConnectPacket connect = ConnectPacket.of(packet, output.isVersion5(), packetBytesMax);
     clientId = connect.clientId();
     state = State.OPENING;
     keepAliveSeconds = connect.keepAliveSeconds();

@@ -4,6 +4,7 @@ import java.time.Duration;
 
 /** The limits of the listener. Those of sessions are the gateway's. */
 public final class MqttLimits {
+  /** Only the payload of a PUBLISH may exceed it. */
   public static final int PACKET_BYTES_MAX = 1 << 20;
 
   /** Of the first packet, which arrives before the client has logged in. */
@@ -20,4 +21,9 @@ public final class MqttLimits {
   public static final int QUEUE_SUBSCRIPTIONS_MAX = 32;
 
   private MqttLimits() {}
+
+  /** The limit of a PUBLISH, given the node's limit for a record. */
+  public static int publishBytesMax(int recordBytesMax) {
+    return Math.max(PACKET_BYTES_MAX, recordBytesMax);
+  }
 }

@@ -88,7 +88,8 @@ public final class MqttOutput extends SocketOutput {
 
   /** Returns false if the packet exceeds the client's Maximum Packet Size. */
   public boolean publish(MqttPublication publication, int packetId, boolean duplicate) {
-    return send(
+    byte[] payload = publication.payload();
+    var packet =
         new MqttPublishMessage(
             new MqttFixedHeader(
                 MqttMessageType.PUBLISH,
@@ -97,7 +98,31 @@ public final class MqttOutput extends SocketOutput {
                 publication.retain(),
                 0),
             new MqttPublishVariableHeader(publication.topic(), packetId, publication.properties()),
-            Unpooled.wrappedBuffer(publication.payload())));
+            isLarge(payload) ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(payload));
+    return (isLarge(payload) && isOpen()) ? sendLarge(packet, payload) : send(packet);
+  }
+
+  /** Encodes the packet without its payload, and corrects its length. */
+  private boolean sendLarge(MqttPublishMessage empty, byte[] payload) {
+    ByteBuf head = codec.encode(empty);
+    try {
+      ByteBuf fixed = Unpooled.buffer().writeByte(head.readByte());
+      while (head.readByte() < 0) {
+        // Skips the length.
+      }
+      int remaining = head.readableBytes() + payload.length;
+      for (int rest = remaining; rest > 0; rest >>>= 7) {
+        fixed.writeByte(rest > 0x7f ? rest | 0x80 : rest);
+      }
+      if ((long) fixed.readableBytes() + remaining > packetBytesMax) {
+        return false;
+      }
+      write(head.readableBytes(), false, out -> out.writeBytes(fixed).writeBytes(head));
+      writeBody(payload, false, BodyFraming.NONE);
+      return true;
+    } finally {
+      head.release();
+    }
   }
 
   /** Sends a PUBACK or PUBREC. Only MQTT 5 can report an error in it. */

@@ -1,5 +1,6 @@
 package dev.funes.mqtt.wire;
 
+import dev.funes.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.mqtt.MqttDecoder;
@@ -18,7 +19,7 @@ public final class PacketCodec {
       new EmbeddedChannel(
           MqttEncoder.INSTANCE,
           new MqttDecoder(
-              MqttLimits.PACKET_BYTES_MAX,
+              RecordBatch.BYTES_MAX,
               MqttLimits.CONNECT_BYTES_MAX,
               /* strictUtf8Validation= */ true));
 

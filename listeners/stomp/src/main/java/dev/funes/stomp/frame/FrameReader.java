@@ -2,6 +2,7 @@ package dev.funes.stomp.frame;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.broker.quota.LargeRequests;
 import dev.funes.gateway.GatewayLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -26,6 +27,7 @@ public final class FrameReader {
   public static final int HEADERS_MAX = 256;
 
   private static final int OVERHEAD_BYTES = 128;
+  private static final int READ_BYTES_MAX = 64 << 10;
   private static final byte[] EMPTY = new byte[0];
 
   private byte[] bytes = EMPTY;
@@ -41,18 +43,25 @@ public final class FrameReader {
   private int headerCount;
   private int headBytes;
   private boolean inBody;
+  private long declaredBytes = Integer.MAX_VALUE;
 
   /** Copies and releases the buffer. */
   public void add(ByteBuf input) {
     int length = input.readableBytes();
     if (length > bytes.length - end) {
       int unread = end - start;
-      bytes = Arrays.copyOfRange(bytes, start, start + Math.max(unread + length, unread * 3 / 2));
-      start = 0;
-      end = unread;
+      // A body of known size needs no spare room.
+      long grown = Math.min(unread * 3L / 2, declaredBytes + READ_BYTES_MAX);
+      resize((int) Math.max(unread + length, grown));
     }
     input.readBytes(bytes, end, length).release();
     end += length;
+  }
+
+  private void resize(int capacityBytes) {
+    bytes = Arrays.copyOfRange(bytes, start, start + capacityBytes);
+    end -= start;
+    start = 0;
   }
 
   /** Returns null until a frame is complete. After an exception, the stream cannot be read. */
@@ -73,12 +82,28 @@ public final class FrameReader {
     headerCount = 0;
     headBytes = 0;
     inBody = false;
+    declaredBytes = Integer.MAX_VALUE;
     return frame;
   }
 
   /** The {@code receipt} header of the incomplete frame, as far as it has been read. */
   public @Nullable String receipt() {
     return headers.get("receipt");
+  }
+
+  /**
+   * The size of the incomplete frame's body; 0 if its headers are incomplete too. A body without a
+   * {@code content-length} counts as the limit once it is large.
+   */
+  public long incomingBodyBytes(int bodyBytesMax) {
+    if (!inBody) {
+      return 0;
+    }
+    String declared = headers.get("content-length");
+    if (declared != null) {
+      return contentLength(declared);
+    }
+    return end - start < LargeRequests.BYTES_MIN ? end - start : bodyBytesMax;
   }
 
   public long heapBytes() {
@@ -173,6 +198,7 @@ public final class FrameReader {
       length = (long) (nul < 0 ? end : nul) - start;
     } else {
       length = contentLength(declared);
+      declaredBytes = length;
     }
     GatewayLimits.require("the bytes of a frame's body", length, bytesMax);
     if (length >= end - start) {
@@ -185,6 +211,9 @@ public final class FrameReader {
     }
     byte[] body = Arrays.copyOfRange(bytes, start, bodyEnd);
     consume(body.length + 1);
+    if (body.length >= LargeRequests.BYTES_MIN) {
+      resize(end - start); // The next frame may have to wait for its memory.
+    }
     return body;
   }
 

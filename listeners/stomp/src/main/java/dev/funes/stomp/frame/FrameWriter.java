@@ -8,7 +8,9 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.stomp.DefaultStompFrame;
+import io.netty.handler.codec.stomp.DefaultStompHeadersSubframe;
 import io.netty.handler.codec.stomp.StompCommand;
+import io.netty.handler.codec.stomp.StompHeadersSubframe;
 import io.netty.handler.codec.stomp.StompSubframeEncoder;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayList;
@@ -42,7 +44,15 @@ public final class FrameWriter extends SocketOutput {
   }
 
   public void deliver(Map<String, String> headers, byte[] body) {
-    write(body.length, false, out -> encode(StompCommand.MESSAGE, headers, body, out));
+    if (isLarge(body) && isByteStream()) {
+      var head = new DefaultStompHeadersSubframe(StompCommand.MESSAGE);
+      addHeaders(head, headers, body);
+      write(0, false, out -> encoder.append(socket.pipeline().lastContext(), head, out));
+      writeBody(body, false, BodyFraming.NONE);
+      write(0, false, out -> out.writeByte(0));
+    } else {
+      write(body.length, false, out -> encode(StompCommand.MESSAGE, headers, body, out));
+    }
   }
 
   /** Sends an ERROR frame. Other frames are dropped after that. */
@@ -59,6 +69,12 @@ public final class FrameWriter extends SocketOutput {
     var frame =
         new DefaultStompFrame(
             command, body == null ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body));
+    addHeaders(frame, headers, body);
+    encoder.append(socket.pipeline().lastContext(), frame, out);
+  }
+
+  private void addHeaders(
+      StompHeadersSubframe frame, Map<String, String> headers, byte @Nullable [] body) {
     headers.forEach(
         (name, value) -> {
           if (canWrite(name) && canWrite(value)) {
@@ -68,12 +84,11 @@ public final class FrameWriter extends SocketOutput {
     if (body != null) {
       frame.headers().addInt("content-length", body.length);
     }
-    encoder.append(socket.pipeline().lastContext(), frame, out);
   }
 
   /** Netty's encoder outside the pipeline, so that the frames of one turn share a buffer. */
   private static final class Encoder extends StompSubframeEncoder {
-    void append(ChannelHandlerContext context, DefaultStompFrame frame, ByteBuf out) {
+    void append(ChannelHandlerContext context, StompHeadersSubframe frame, ByteBuf out) {
       List<Object> encoded = new ArrayList<>(1);
       try {
         encode(context, frame, encoded);

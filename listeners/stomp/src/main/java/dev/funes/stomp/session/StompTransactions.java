@@ -1,5 +1,6 @@
 package dev.funes.stomp.session;
 
+import dev.funes.broker.quota.LargeRequests;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.stomp.frame.ClientFrame;
@@ -22,6 +23,7 @@ final class StompTransactions {
     final List<Supplier<FrameProgress>> sends = new ArrayList<>();
     final List<Supplier<FrameProgress>> settlements = new ArrayList<>();
     long heapBytes;
+    long largestBytes;
   }
 
   private final SessionContext context;
@@ -48,9 +50,13 @@ final class StompTransactions {
       return action.get();
     }
     Transaction transaction = find(frame);
+    if (frame.heapBytes() >= LargeRequests.BYTES_MIN) {
+      transaction.largestBytes = Math.max(transaction.largestBytes, frame.heapBytes());
+    }
+    // One large message does not count, so that a transaction can hold any message.
     GatewayLimits.require(
         "the bytes of a connection's open transactions (connection-bytes-max)",
-        heapBytes + frame.heapBytes(),
+        heapBytes + frame.heapBytes() - transaction.largestBytes,
         context.limits().connectionBytesMax());
     heapBytes += frame.heapBytes();
     transaction.heapBytes += frame.heapBytes();

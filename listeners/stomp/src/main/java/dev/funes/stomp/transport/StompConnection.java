@@ -84,7 +84,9 @@ final class StompConnection extends ProtocolConnection {
     while (!ending && isReading() && readFrame()) {}
     if (ending) {
       input.clear();
+      large.received();
     }
+    large.passedOn(); // A frame is published as soon as it has been read.
     if (!client.channel().isActive()
         && !waitsForStep
         && receipts.isEmpty()
@@ -95,19 +97,21 @@ final class StompConnection extends ProtocolConnection {
   }
 
   private boolean isReading() {
-    return !waitsForStep && !receipts.isFull() && output.acceptsResponses();
+    return !waitsForStep && !large.isWaiting() && !receipts.isFull() && output.acceptsResponses();
   }
 
   private boolean readFrame() {
     ClientFrame frame = null;
     FrameProgress step;
     try {
-      frame =
-          input.read(
-              session == null ? CONNECT_BODY_BYTES_MAX : server.broker().limits().recordBytesMax());
+      int bodyBytesMax =
+          session == null ? CONNECT_BODY_BYTES_MAX : server.broker().limits().recordBytesMax();
+      frame = input.read(bodyBytesMax);
       if (frame == null) {
+        large.announce(input.incomingBodyBytes(bodyBytesMax));
         return false;
       }
+      large.received();
       step = start(frame);
     } catch (GatewayException e) {
       step = FrameProgress.blocking(CompletableFuture.failedFuture(e));
@@ -212,7 +216,7 @@ final class StompConnection extends ProtocolConnection {
   @Override
   protected long heldBytes() {
     return input.heapBytes()
-        + output.unreadBytes()
+        + output.heldBytes()
         + receipts.heapBytes()
         + (session == null ? 0 : session.heapBytes());
   }

@@ -22,6 +22,11 @@ public final class ConsumerProtocol {
 
   private ConsumerProtocol() {}
 
+  /** True if the members of a group of this type have subscriptions that this class can read. */
+  public static boolean isUsedBy(String protocolType) {
+    return protocolType.equals(TYPE);
+  }
+
   /** The topics in a member's metadata. */
   public static SortedSet<String> topics(String protocolType, OpaqueBytes metadata) {
     SortedSet<String> topics = new TreeSet<>();

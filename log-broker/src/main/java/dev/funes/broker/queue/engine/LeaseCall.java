@@ -78,6 +78,7 @@ final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
         step.nowMillis() + step.rules().leaseMillis(request.getLeaseMillis()),
         (int) Math.min(recordsMax, recordsMax()),
         bytesMax,
+        request.getRecordBytesMax() > 0 ? request.getRecordBytesMax() : Integer.MAX_VALUE,
         request.getBatchKeys());
   }
 

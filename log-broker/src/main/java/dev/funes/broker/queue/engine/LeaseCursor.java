@@ -129,6 +129,9 @@ final class LeaseCursor {
     UnsettledRange range = inWindow(step);
     if (range != null) {
       LogRecord record = state.log().recordAt(range.from(), QueuePartitionLog.Cursor.BEHIND);
+      if (record != null && !grant.accepts(record)) {
+        return false;
+      }
       behind = null;
       if (record != null) {
         grant.add(step, state, state.window().extractFirst(range, 1), record);
@@ -141,7 +144,7 @@ final class LeaseCursor {
     LogRecord record = state.log().recordAt(state.next(), QueuePartitionLog.Cursor.NEXT);
     if (record == null) {
       unread = null;
-    } else {
+    } else if (grant.accepts(record)) {
       step.countWindowRecord();
       grant.add(step, state, pass(), record);
     }
@@ -160,7 +163,9 @@ final class LeaseCursor {
       if (range != null
           && record != null
           && (range.redriven() || step.rules().expiresMillis(record) > step.nowMillis())) {
-        grant.add(step, state, state.window().extractFirst(range, 1), record);
+        if (grant.accepts(record)) {
+          grant.add(step, state, state.window().extractFirst(range, 1), record);
+        }
         return true;
       }
     }

@@ -27,10 +27,13 @@ final class LeaseGrant {
   private final long deadlineMillis;
   private final int recordsMax;
   private final int bytesMax;
+  private final int recordBytesMax;
   private final List<Delivery> deliveries = new ArrayList<>();
   private final boolean batchesKeys;
   private final Map<Long, Long> batchedKeys = new LinkedHashMap<>();
   private long bytes;
+  private int declinedBytes;
+  private boolean full;
 
   /** The partition that is being read, and its leased records that are not in its window yet. */
   private @Nullable QueuePartitionState state;
@@ -45,6 +48,7 @@ final class LeaseGrant {
       long deadlineMillis,
       int recordsMax,
       int bytesMax,
+      int recordBytesMax,
       boolean batchesKeys) {
     this.batchesKeys = batchesKeys;
     this.queueId = queueId;
@@ -52,6 +56,7 @@ final class LeaseGrant {
     this.deadlineMillis = deadlineMillis;
     this.recordsMax = recordsMax;
     this.bytesMax = bytesMax;
+    this.recordBytesMax = recordBytesMax;
   }
 
   /** The approximate size of a record in a response. */
@@ -75,7 +80,20 @@ final class LeaseGrant {
   }
 
   boolean hasCapacity() {
-    return deliveries.size() < recordsMax && bytes < bytesMax;
+    return !full && deliveries.size() < recordsMax && bytes < bytesMax;
+  }
+
+  /** Returns false, and ends the grant, if the record does not fit. The first may be larger. */
+  boolean accepts(LogRecord record) {
+    int size = sizeBytes(record);
+    declinedBytes = size > recordBytesMax ? size : 0;
+    full = declinedBytes > 0 || (!deliveries.isEmpty() && bytes + size > bytesMax);
+    return !full;
+  }
+
+  /** The size of the next record if it exceeds the caller's limit for one record; otherwise 0. */
+  int declinedBytes() {
+    return declinedBytes;
   }
 
   /** Leases a record that has been removed from its place. */

@@ -70,7 +70,7 @@ final class LeaseWaiters {
     if (calls.isEmpty()) {
       return;
     }
-    Map<LeaseCall, List<Delivery>> served = lease(step);
+    Map<LeaseCall, LeaseGrant> served = lease(step);
     List<QueuePartitionState> withRecords = withRecords(step);
 
     long unannounced = ready(withRecords);
@@ -79,8 +79,11 @@ final class LeaseWaiters {
       boolean available = isAvailable(step, call, withRecords);
       long leftMillis = call.deadlineMillis() - step.elapsedMillis();
       boolean over = leftMillis <= (step.isUnfinished() ? -UNFINISHED_MILLIS_MAX : 0);
-      List<Delivery> deliveries = served.getOrDefault(call, List.of());
+      LeaseGrant grant = served.get(call);
+      List<Delivery> deliveries = grant == null ? List.of() : grant.deliveries();
+      int declinedBytes = grant == null ? 0 : grant.declinedBytes();
       if (!deliveries.isEmpty()
+          || declinedBytes > 0
           || over
           || isAbandoned(call)
           || (available && call.recordsMax() == 0 && unannounced-- > 0)) {
@@ -89,6 +92,7 @@ final class LeaseWaiters {
             LeaseRecordsResponse.newBuilder()
                 .addAllDeliveries(deliveries)
                 .setAvailable(available)
+                .setDeclinedBytes(declinedBytes)
                 .build());
       } else {
         call.waits();
@@ -99,19 +103,19 @@ final class LeaseWaiters {
     calls = staying;
   }
 
-  private Map<LeaseCall, List<Delivery>> lease(QueueStep step) {
+  private Map<LeaseCall, LeaseGrant> lease(QueueStep step) {
     List<QueuePartitionState> withRecords = withRecords(step);
     if (withRecords.isEmpty()) {
       return Map.of();
     }
-    Map<LeaseCall, List<Delivery>> served = new HashMap<>();
+    Map<LeaseCall, LeaseGrant> served = new HashMap<>();
     List<LeaseCall> takers = calls.stream().filter(call -> isTaker(step, call)).toList();
     long ready = ready(withRecords);
     for (LeaseCall call : takers) {
       LeaseGrant grant =
           call.newGrant(step, Math.max(1, Math.ceilDiv(ready, takers.size() - served.size())));
       fill(step, call, grant, withRecords);
-      served.put(call, grant.deliveries());
+      served.put(call, grant);
       ready -= grant.deliveries().size();
       if (grant.hasCapacity() && call.readsAll()) {
         break; // Nothing is left for the others.

@@ -5,6 +5,7 @@ import dev.funes.broker.AppendResult;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.PeerClient;
 import dev.funes.cluster.NodeId;
+import dev.funes.proto.ProduceParts;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.ProduceRequest;
 import dev.funes.proto.v1.ProduceResponse;
@@ -41,7 +42,7 @@ final class ProduceForward implements PeerClient.AppendStream, StreamObserver<Pr
     ProduceRequest message = ProduceMessages.forwarded(++lastId, request);
     CompletableFuture<AppendResult> result = new CompletableFuture<>();
     inFlight.put(message.getCorrelationId(), result);
-    requests.onNext(message);
+    ProduceParts.send(message, requests::onNext);
     if (broken) {
       failAll("the connection was lost"); // It may have broken before the put.
     }

@@ -21,6 +21,7 @@ import dev.funes.server.grpc.transport.MalformedRequests;
 import dev.funes.server.grpc.transport.PeerChannels;
 import dev.funes.server.grpc.transport.PeerDialer;
 import dev.funes.server.grpc.transport.RecordMessages;
+import dev.funes.server.grpc.transport.RequestSizes;
 import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
@@ -50,9 +51,6 @@ public final class GrpcListener implements Listener {
    * MiB, for connections that fill it.
    */
   private static final int FLOW_CONTROL_BYTES = 512 << 10;
-
-  /** The allowance for names, ids and framing in a request, in addition to its batch. */
-  private static final int MESSAGE_SLACK_BYTES = 64 << 10;
 
   private static final int CLOSE_MILLIS_MAX = 2_000;
 
@@ -156,8 +154,8 @@ public final class GrpcListener implements Listener {
         .forEach(host -> builder.addListenAddress(new InetSocketAddress(host, port)));
     return builder
         .maxConcurrentCallsPerConnection(limits.connectionStreamsMax())
-        // A batch of up to twice the limit gets an error response; a larger one ends its stream.
-        .maxInboundMessageSize(2 * limits.batchBytesMax() + MESSAGE_SLACK_BYTES)
+        .maxInboundMessageSize(RequestSizes.BYTES_MAX)
+        .addStreamTracerFactory(new RequestSizes(limits.batchBytesMax()))
         .maxInboundMetadataSize(METADATA_BYTES_MAX)
         .initialFlowControlWindow(FLOW_CONTROL_BYTES)
         .maxRstFramesPerWindow(RotatingChannel.RESETS_MAX, RotatingChannel.RESET_WINDOW_SECONDS)

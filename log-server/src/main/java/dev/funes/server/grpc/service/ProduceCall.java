@@ -3,10 +3,12 @@ package dev.funes.server.grpc.service;
 import dev.funes.broker.AppendResult;
 import dev.funes.broker.Appender;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.ConnectionThrottle;
+import dev.funes.broker.quota.LargeRequests;
 import dev.funes.proto.v1.ProduceRequest;
 import dev.funes.proto.v1.ProduceResponse;
 import dev.funes.server.grpc.transport.ErrorMapping;
@@ -48,6 +50,7 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
 
   private final AtomicBoolean inputEnded = new AtomicBoolean();
   private volatile @Nullable BrokerError revocation;
+  private volatile @Nullable AnnouncedBatch announced;
 
   private ProduceCall(
       LogApi log,
@@ -84,14 +87,78 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
     if (inputEnded.get()) {
       return;
     }
-    RequestContext context;
     try {
-      context = caller.context(request.getForwarded());
+      AnnouncedBatch incomplete = announced;
+      if (incomplete != null) {
+        addPart(incomplete, request);
+      } else if (request.hasBatchBytes()) {
+        announce(request);
+      } else {
+        append(request);
+      }
     } catch (BrokerException e) {
-      close();
-      responder.fail(ErrorMapping.status(e.error()));
+      fail(e.error());
+    }
+  }
+
+  private void announce(ProduceRequest request) {
+    RequestContext context = caller.context(request.getForwarded());
+    AnnouncedBatch batch = new AnnouncedBatch(request);
+    BrokerError tooLarge = records.sizeError(request.getBatchBytes());
+    if (tooLarge == null) {
+      batch.reserve(context.connection().quota(), new PartReader());
+    } else {
+      responder.send(
+          ProduceMessages.encode(request.getCorrelationId(), new AppendResult.Failed(tooLarge)));
+      responses.request(1);
+    }
+    announced = batch;
+    if (inputEnded.get()) {
+      batch.close(); // The stream was revoked meanwhile.
+    }
+  }
+
+  private void addPart(AnnouncedBatch batch, ProduceRequest part) {
+    if (!batch.add(part)) {
+      responses.request(1);
       return;
     }
+    announced = null;
+    try (batch) { // From now on, the batch counts as an append in flight.
+      ProduceRequest whole = batch.request();
+      if (whole == null) {
+        wantMore();
+      } else {
+        append(whole);
+      }
+    }
+  }
+
+  /** Reads the parts of a batch once the node has the memory for it. */
+  private final class PartReader implements LargeRequests.Reader {
+    @Override
+    public void granted() {
+      responses.request(1);
+    }
+
+    @Override
+    public void stillWaiting() {
+      onThrottled.run();
+    }
+
+    @Override
+    public void overdue() {
+      fail(BrokerErrors.unavailable("the stream was closed because " + LargeRequests.TOO_SLOW));
+    }
+  }
+
+  private void fail(BrokerError error) {
+    close();
+    responder.fail(ErrorMapping.status(error));
+  }
+
+  private void append(ProduceRequest request) {
+    RequestContext context = caller.context(request.getForwarded());
     open.incrementAndGet();
     long id = request.getCorrelationId();
     if (throttle.isLimited()) {
@@ -143,8 +210,13 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
   }
 
   private void close() {
+    inputEnded.set(true);
     withinQuota.cancel(false);
     appender.close();
+    AnnouncedBatch incomplete = announced;
+    if (incomplete != null) {
+      incomplete.close();
+    }
   }
 
   private void sendNotice() {

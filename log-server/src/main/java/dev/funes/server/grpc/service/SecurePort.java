@@ -7,7 +7,6 @@ import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.grpc.tls.PendingConnections;
 import dev.funes.server.grpc.tls.TlsPort;
 import dev.funes.server.grpc.transport.ErrorMapping;
-import dev.funes.server.grpc.transport.UnauthenticatedRequests;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -28,7 +27,6 @@ final class SecurePort {
   static NettyServerBuilder builder(InetSocketAddress address, NodeTls tls, ApiLimits limits) {
     PendingLogins pending = PendingLogins.of(limits.connectionsMax());
     return NettyServerBuilder.forAddress(address, TlsPort.credentials(tls, pending))
-        .addStreamTracerFactory(new UnauthenticatedRequests())
         .intercept(new ConfirmConnection());
   }
 

@@ -86,7 +86,7 @@ public final class ProduceMessages {
     return switch (request.getPayloadCase()) {
       case BATCH -> ByteViews.of(request.getBatch());
       case RECORDS -> records.toBatch(request.getRecords());
-      case PAYLOAD_NOT_SET ->
+      case BATCH_BYTES, PART, PAYLOAD_NOT_SET ->
           throw new BrokerException(
               BrokerErrors.invalid("payload", "payload must be a batch or records, was neither"));
     };

@@ -113,6 +113,17 @@ public final class RecordMessages {
     }
   }
 
+  /** Returns the error for a batch of this size, or null if the node's limit allows it. */
+  public @Nullable BrokerError sizeError(int batchBytes) {
+    return batchBytes <= limits.batchBytesMax()
+        ? null
+        : BrokerErrors.overLimit(
+            ErrorCode.BATCH_TOO_LARGE,
+            "batch.length",
+            "the batch has %d bytes; the limit is %d".formatted(batchBytes, limits.batchBytesMax()),
+            limits.batchBytesMax());
+  }
+
   private BrokerError batchTooLarge() {
     return BrokerErrors.overLimit(
         ErrorCode.BATCH_TOO_LARGE,

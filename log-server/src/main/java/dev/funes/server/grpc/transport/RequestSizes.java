@@ -1,28 +1,59 @@
 package dev.funes.server.grpc.transport;
 
+import dev.funes.proto.v1.DeduplicationPeerServiceGrpc;
+import dev.funes.record.RecordBatch;
 import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 
 /**
- * Limits the request of a call that needs no identity. gRPC has one size limit for all methods,
- * which admits whole batches, and shows a message to interceptors only when it is complete. A
- * tracer sees the bytes as they arrive.
+ * Limits the size of a request by its method. gRPC has one limit for all methods, and shows a
+ * message to interceptors only when it is complete. A tracer sees the bytes as they arrive.
  */
-public final class UnauthenticatedRequests extends ServerStreamTracer.Factory {
+public final class RequestSizes extends ServerStreamTracer.Factory {
+  /** The allowance for names, ids and framing in a request, in addition to its batch. */
+  private static final int SLACK_BYTES = 64 << 10;
 
-  private static final int BYTES_MAX = 1 << 10;
+  /** The limit of gRPC itself. Only nodes send requests of this size, one at a time. */
+  public static final int BYTES_MAX = RecordBatch.BYTES_MAX + SLACK_BYTES;
+
+  private static final int ANONYMOUS_BYTES_MAX = 1 << 10;
+  private static final String APPEND_ONCE =
+      DeduplicationPeerServiceGrpc.getAppendOnceMethod().getFullMethodName();
   private static final ServerStreamTracer UNLIMITED = new ServerStreamTracer() {};
+
+  private final int bytesMax;
+
+  public RequestSizes(int batchBytesMax) {
+    // A batch of up to twice the limit gets an error response; a larger one ends its stream.
+    this.bytesMax = 2 * Math.min(batchBytesMax, RecordBatch.UNSPLIT_BYTES_MAX) + SLACK_BYTES;
+  }
 
   @Override
   public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
-    return RpcAccess.DECLARED.get(method) == RpcAccess.ANYONE ? new Limited() : UNLIMITED;
+    if (RpcAccess.DECLARED.get(method) == RpcAccess.ANYONE) {
+      return new Limited("a health request", ANONYMOUS_BYTES_MAX);
+    }
+    return method.equals(APPEND_ONCE) ? UNLIMITED : new Limited("a request", bytesMax);
   }
 
   /** Throws where gRPC enforces its own limit, so the call ends in the same way. */
   private static final class Limited extends ServerStreamTracer {
+    private final String subject;
+    private final int bytesMax;
     private long wireBytes;
     private long uncompressedBytes;
+
+    Limited(String subject, int bytesMax) {
+      this.subject = subject;
+      this.bytesMax = bytesMax;
+    }
+
+    @Override
+    public synchronized void inboundMessageRead(int number, long wireSize, long uncompressedSize) {
+      wireBytes = 0;
+      uncompressedBytes = 0;
+    }
 
     @Override
     public synchronized void inboundWireSize(long bytes) {
@@ -36,10 +67,10 @@ public final class UnauthenticatedRequests extends ServerStreamTracer.Factory {
       requireWithinLimit(uncompressedBytes);
     }
 
-    private static void requireWithinLimit(long bytes) {
-      if (bytes > BYTES_MAX) {
+    private void requireWithinLimit(long bytes) {
+      if (bytes > bytesMax) {
         throw Status.RESOURCE_EXHAUSTED
-            .withDescription("a health request must have at most " + BYTES_MAX + " bytes")
+            .withDescription(subject + " must have at most " + bytesMax + " bytes")
             .asRuntimeException();
       }
     }

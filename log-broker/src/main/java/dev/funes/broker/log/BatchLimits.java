@@ -1,0 +1,104 @@
+package dev.funes.broker.log;
+
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.broker.routing.FeatureGate;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.Topic;
+import dev.funes.record.BatchValidator;
+import dev.funes.record.BatchValidator.Reason;
+import dev.funes.record.BatchValidator.Rules;
+import dev.funes.record.BatchValidator.Validation;
+import dev.funes.record.Compression;
+import dev.funes.record.Recompression;
+import dev.funes.record.RecordBatch;
+import java.nio.ByteBuffer;
+import java.util.function.IntSupplier;
+
+/**
+ * Validates batches within the node's limits. Below feature level 7, the limits of earlier releases
+ * also apply, because their nodes could not read a larger batch. Thread-safe.
+ */
+final class BatchLimits {
+  private static final int FORMER_UNCOMPRESSED_BYTES_MAX = 16 << 20;
+
+  private final BatchValidator current;
+  private final BatchValidator former;
+  private final int batchBytesMax;
+  private final IntSupplier level;
+  private final FeatureGate features;
+
+  BatchLimits(BrokerLimits limits, IntSupplier level, FeatureGate features) {
+    this.batchBytesMax = limits.batchBytesMax();
+    this.level = level;
+    this.features = features;
+    this.current = new BatchValidator(limits.recordBytesMax(), limits.batchBytesMax());
+    this.former =
+        new BatchValidator(
+            Math.min(limits.recordBytesMax(), RecordBatch.UNSPLIT_BYTES_MAX),
+            Math.min(limits.batchBytesMax(), RecordBatch.UNSPLIT_BYTES_MAX),
+            FORMER_UNCOMPRESSED_BYTES_MAX);
+  }
+
+  /** False if a request of this size must be validated before another node may get it. */
+  boolean mayForward(int requestBytes) {
+    return requestBytes <= RecordBatch.UNSPLIT_BYTES_MAX || allowsLargeBatches();
+  }
+
+  /**
+   * Returns a valid batch in the codec of its topic.
+   *
+   * @throws BrokerException if it would then exceed a limit
+   */
+  ByteBuffer inCodecOf(Topic topic, RecordBatch batch, ByteBuffer bytes) {
+    Compression codec = topic.compression();
+    if (codec == null || codec == batch.compression()) {
+      return bytes;
+    }
+    int ofLevel = allowsLargeBatches() ? RecordBatch.BYTES_MAX : RecordBatch.UNSPLIT_BYTES_MAX;
+    int limit = Math.min(topic.batchBytesMax(), Math.min(batchBytesMax, ofLevel));
+    ByteBuffer converted = Recompression.convert(batch, codec, limit);
+    if (converted != null) {
+      return converted;
+    }
+    if (batch.compression() == Compression.NONE) {
+      return bytes; // Every consumer can read it, and the topic's limit is checked later.
+    }
+    throw new BrokerException(
+        BrokerErrors.overLimit(
+            ErrorCode.BATCH_TOO_LARGE,
+            "compression.type",
+            "with the compression.type of topic %s, the batch exceeds the limit of %d bytes"
+                .formatted(topic.name(), limit),
+            limit));
+  }
+
+  /** Throws a retriable error if only the level is missing, and a new cluster is raising it. */
+  Validation validate(ByteBuffer batch, Rules rules) {
+    if (allowsLargeBatches()) {
+      return current.validate(batch, rules);
+    }
+    Validation result = former.validate(batch, rules);
+    if (!(result instanceof Validation.Invalid(Reason reason, var field, var message, long limit))
+        || limit == 0) {
+      return result;
+    }
+    if (current.validate(batch, rules) instanceof Validation.Invalid atAnyLevel) {
+      return atAnyLevel;
+    }
+    if (features.initialLevel() >= FeatureLevel.LARGE_BATCHES) {
+      features.requireApplied(FeatureLevel.LARGE_BATCHES, "a large batch");
+      return current.validate(batch, rules);
+    }
+    String advice =
+        "%s until the cluster is at feature level %d; upgrade every node, then run 'funes cluster upgrade'"
+            .formatted(message, FeatureLevel.LARGE_BATCHES);
+    return new Validation.Invalid(reason, field, advice, limit);
+  }
+
+  private boolean allowsLargeBatches() {
+    return level.getAsInt() >= FeatureLevel.LARGE_BATCHES;
+  }
+}
