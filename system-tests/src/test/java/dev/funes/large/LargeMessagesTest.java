@@ -1,5 +1,6 @@
 package dev.funes.large;
 
+import org.eclipse.paho.client.mqttv3.MqttException;
 import static dev.funes.large.Payloads.MIB;
 import static dev.funes.large.Payloads.digest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -167,12 +168,10 @@ class LargeMessagesTest {
 
   @Test
   void aRetainedMessageHasALowerLimit() throws Exception {
-    Stomp sender = stomp(1);
-    String head = "SEND\ndestination:/topic/kept\nfunes-retain:true\nreceipt:1\ncontent-length:";
-    sender.send(head + 3 * MIB / 2, Payloads.of(3 * MIB / 2));
-    assertThat(sender.head()).startsWith("RECEIPT");
-    sender.send(head + 3 * MIB, Payloads.of(3 * MIB));
-    assertThat(sender.head()).startsWith("ERROR").contains("retained message", "2031616");
+    MqttClient sender = mqtt("tcp", 1);
+    sender.publish("kept", Payloads.of(3 * MIB / 2), 1, true);
+    assertThatThrownBy(() -> sender.publish("kept", Payloads.of(3 * MIB), 1, true))
+        .isInstanceOf(MqttException.class);
 
     mqtt("tcp", 2).subscribe("kept", 1, (_, each) -> received.add(digest(each.getPayload())));
 
