@@ -1,6 +1,5 @@
 package dev.funes.large;
 
-import org.eclipse.paho.client.mqttv3.MqttException;
 import static dev.funes.large.Payloads.MIB;
 import static dev.funes.large.Payloads.digest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -26,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import org.eclipse.paho.client.mqttv3.MqttClient;
+import org.eclipse.paho.client.mqttv3.MqttException;
 import org.eclipse.paho.client.mqttv3.persist.MemoryPersistence;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

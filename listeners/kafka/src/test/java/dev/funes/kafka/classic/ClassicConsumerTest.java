@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.funes.client.Admin;
 import dev.funes.client.ClassicProtocol;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.CommittedOffset;
@@ -19,8 +18,7 @@ import dev.funes.client.GroupState;
 import dev.funes.client.ResetTo;
 import dev.funes.client.ResetTopic;
 import dev.funes.client.Subscription;
-import dev.funes.client.TopicSettings;
-import dev.funes.server.testing.FunesCluster;
+import dev.funes.kafka.TestBroker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,29 +41,25 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Classic groups of Java consumers, managed with Kafka's and with Funes's admin client. */
+@Tag("portable")
 final class ClassicConsumerTest {
-  @RegisterExtension
-  static final FunesCluster CLUSTER =
-      FunesCluster.ofNodes(1).withInitialRebalanceDelayMillis(0).withListener("kafka");
+  @RegisterExtension static final TestBroker BROKER = new TestBroker();
 
-  private static final String TOPIC = "orders";
+  private static final String TOPIC = TestBroker.newName();
   private static final List<ResetTopic> WHOLE_TOPIC = List.of(ResetTopic.all(TOPIC));
 
-  private static ClientConfig config;
-  private static Admin admin;
   private static AdminClient kafkaAdmin;
 
   /** Creates four partitions with two records each. */
   @BeforeAll
   static void fillTopic() {
-    config = ClientConfig.builder().servers(CLUSTER.addresses()).build();
-    admin = Admin.open(config);
-    admin.createTopic(TOPIC, 4, TopicSettings.DEFAULTS);
-    Map<String, Object> servers = Map.of("bootstrap.servers", CLUSTER.addresses("kafka"));
+    BROKER.topic(TOPIC, 4, Map.of());
+    Map<String, Object> servers = Map.of("bootstrap.servers", BROKER.address());
     kafkaAdmin = AdminClient.create(servers);
     try (var producer =
         new KafkaProducer<>(servers, new StringSerializer(), new StringSerializer())) {
@@ -78,7 +72,6 @@ final class ClassicConsumerTest {
   @AfterAll
   static void closeAdmins() {
     kafkaAdmin.close();
-    admin.close();
   }
 
   @Test
@@ -126,7 +119,7 @@ final class ClassicConsumerTest {
       pollUntilEachHas(2, successor, other);
 
       assertThat(successor.consumer.assignment()).isEqualTo(assignment);
-      assertThat(admin.describeGroup("static").generation()).isEqualTo(generation);
+      assertThat(BROKER.funes().describeGroup("static").generation()).isEqualTo(generation);
       // The client picks the exception by whether its heartbeat thread was fenced first.
       assertThatThrownBy(() -> leader.commit(1, 1))
           .isInstanceOfAny(FencedInstanceIdException.class, CommitFailedException.class);
@@ -144,11 +137,11 @@ final class ClassicConsumerTest {
       pollUntilEachHas(4, zombie);
       zombie.commit(0, 1);
       String kicked = zombie.id();
-      admin.kickMember("zombie", kicked);
+      BROKER.funes().kickMember("zombie", kicked);
 
       assertThatThrownBy(() -> zombie.commit(0, 2)).isInstanceOf(CommitFailedException.class);
       assertThat(offsets("zombie")).containsExactly(1L);
-      assertRejected(() -> admin.kickMember("zombie", kicked), "has no member");
+      assertRejected(() -> BROKER.funes().kickMember("zombie", kicked), "has no member");
 
       pollUntil(() -> assertThat(zombie.lost).hasSize(4), zombie);
       pollUntilEachHas(4, zombie);
@@ -162,9 +155,10 @@ final class ClassicConsumerTest {
       pollUntilEachHas(4, member);
       member.commit(1, 1);
 
-      GroupDescription group = admin.describeGroup("described");
+      GroupDescription group = BROKER.funes().describeGroup("described");
       ClassicProtocol protocol = new ClassicProtocol("consumer", "range");
-      assertThat(admin.describeGroupWithDetails("described").classic()).isEqualTo(protocol);
+      assertThat(BROKER.funes().describeGroupWithDetails("described").classic())
+          .isEqualTo(protocol);
       assertThat(group.members())
           .extracting(m -> m.clientId(), m -> m.topics())
           .containsExactly(tuple("shipper", List.of(TOPIC)));
@@ -172,7 +166,7 @@ final class ClassicConsumerTest {
           .allMatch(each -> each.memberId().equals(member.id()))
           .extracting(GroupPartition::lagRecords)
           .containsExactly(null, 1L, null, null);
-      assertThat(admin.listGroupsWithDetails())
+      assertThat(BROKER.funes().listGroupsWithDetails())
           .extracting(listed -> listed.info(), listed -> listed.classic())
           .contains(tuple(new GroupInfo("described", GroupState.STABLE, 1, 1), protocol));
 
@@ -203,14 +197,14 @@ final class ClassicConsumerTest {
     try (PollingMember member = member(group, Map.of())) {
       pollUntil(() -> assertThat(member.values).hasSize(8), member);
       member.consumer.commitSync();
-      admin.putBookmark(group, "done", false);
+      BROKER.funes().putBookmark(group, "done", false);
 
       assertRejected(
-          () -> admin.resetOffsets(group, WHOLE_TOPIC, new ResetTo.Start(), false),
+          () -> BROKER.funes().resetOffsets(group, WHOLE_TOPIC, new ResetTo.Start(), false),
           "stop them first");
-      assertRejected(() -> admin.deleteOffsets(group, List.of(TOPIC)), "stop them first");
-      assertRejected(() -> admin.deleteGroup(group), "stop them first");
-      assertRejected(() -> admin.pauseGroup(group), "cannot pause");
+      assertRejected(() -> BROKER.funes().deleteOffsets(group, List.of(TOPIC)), "stop them first");
+      assertRejected(() -> BROKER.funes().deleteGroup(group), "stop them first");
+      assertRejected(() -> BROKER.funes().pauseGroup(group), "cannot pause");
       assertThatThrownBy(() -> kafkaAdmin.deleteConsumerGroups(List.of(group)).all().get())
           .hasCauseInstanceOf(GroupNotEmptyException.class);
       assertThatThrownBy(
@@ -224,18 +218,18 @@ final class ClassicConsumerTest {
       assertThat(offsets(group)).containsExactly(2L, 2L, 2L, 2L);
     }
 
-    admin.resetOffsets(group, WHOLE_TOPIC, new ResetTo.Start(), false);
+    BROKER.funes().resetOffsets(group, WHOLE_TOPIC, new ResetTo.Start(), false);
     try (PollingMember member = member(group, Map.of())) {
       pollUntil(() -> assertThat(member.values).hasSize(8), member);
-      assertRejected(() -> admin.undoReset(group, false), "stop them first");
+      assertRejected(() -> BROKER.funes().undoReset(group, false), "stop them first");
     }
-    admin.undoReset(group, false);
+    BROKER.funes().undoReset(group, false);
 
     assertThat(offsets(group)).containsExactly(2L, 2L, 2L, 2L);
-    assertThat(admin.describeGroupWithDetails(group).classic())
+    assertThat(BROKER.funes().describeGroupWithDetails(group).classic())
         .isEqualTo(new ClassicProtocol("consumer", ""));
-    admin.deleteGroup(group);
-    assertThat(admin.listGroups()).extracting(GroupInfo::name).doesNotContain(group);
+    BROKER.funes().deleteGroup(group);
+    assertThat(BROKER.funes().listGroups()).extracting(GroupInfo::name).doesNotContain(group);
   }
 
   @Test
@@ -250,7 +244,7 @@ final class ClassicConsumerTest {
     try (Consumer member = nativeMember("kinds");
         PollingMember rejected = member("kinds", Map.of())) {
       pollUntil(() -> assertThat(member.poll(Duration.ofMillis(100))).isNotEmpty());
-      assertThat(admin.describeGroupWithDetails("kinds").classic()).isNull();
+      assertThat(BROKER.funes().describeGroupWithDetails("kinds").classic()).isNull();
       assertThatThrownBy(() -> rejected.consumer.poll(PollingMember.TIMEOUT))
           .isInstanceOf(InconsistentGroupProtocolException.class);
     }
@@ -261,17 +255,18 @@ final class ClassicConsumerTest {
   }
 
   private static PollingMember member(String group, Map<String, String> settings) {
-    return new PollingMember(CLUSTER.addresses("kafka"), group, TOPIC, settings);
+    return new PollingMember(BROKER.address(), group, TOPIC, settings);
   }
 
   private static Consumer nativeMember(String group) {
-    Consumer consumer = Consumer.open(config, group);
+    Consumer consumer =
+        Consumer.open(ClientConfig.builder().servers(BROKER.cluster().addresses()).build(), group);
     consumer.subscribe(Subscription.to(TOPIC));
     return consumer;
   }
 
   private static List<Long> offsets(String group) {
-    return admin.committedOffsets(group).stream().map(CommittedOffset::offset).toList();
+    return BROKER.funes().committedOffsets(group).stream().map(CommittedOffset::offset).toList();
   }
 
   private static void assertRejected(ThrowingCallable call, String message) {

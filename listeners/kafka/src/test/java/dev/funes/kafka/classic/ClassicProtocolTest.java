@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
-import dev.funes.client.TopicSettings;
 import dev.funes.kafka.KafkaSocket;
-import dev.funes.server.testing.FunesCluster;
+import dev.funes.kafka.TestBroker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
@@ -32,14 +32,14 @@ import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssi
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The APIs of classic groups at every version, and requests that the Java client does not send. */
+@Tag("portable")
 final class ClassicProtocolTest {
-  @RegisterExtension
-  static final FunesCluster CLUSTER =
-      FunesCluster.ofNodes(1).withInitialRebalanceDelayMillis(0).withListener("kafka");
+  @RegisterExtension static final TestBroker BROKER = new TestBroker();
 
   /** Not a valid subscription or assignment: it announces far more topics than follow. */
   private static final byte[] OPAQUE = {0, 0, 127, -1, -1, -1, -1, -1, 7};
@@ -47,7 +47,7 @@ final class ClassicProtocolTest {
   private static final Set<Errors> RETRIABLE =
       Set.of(Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE);
 
-  private final KafkaSocket socket = new KafkaSocket(CLUSTER.addresses("kafka"));
+  private final KafkaSocket socket = new KafkaSocket(BROKER.address());
 
   @AfterEach
   void closeSocket() throws IOException {
@@ -87,9 +87,7 @@ final class ClassicProtocolTest {
 
   @Test
   void aCommitIsValidatedByInstanceIdGenerationAndPhase() {
-    try (Admin admin = Admin.open(ClientConfig.builder().servers(CLUSTER.addresses()).build())) {
-      admin.createTopic("orders", 1, TopicSettings.DEFAULTS);
-    }
+    BROKER.topic("orders", 1, Map.of());
     String former = join(request("commits").setGroupInstanceId("a"), 5).memberId();
     assertThat(commit(former, 1)).isEqualTo(Errors.REBALANCE_IN_PROGRESS);
     assertThat(sync("commits", former, 1, 5).errorCode()).isZero();
@@ -127,7 +125,8 @@ final class ClassicProtocolTest {
     String id = join(request("opaque"), 0).memberId();
     assertThat(sync("opaque", id, 1, 0).errorCode()).isZero();
 
-    try (Admin admin = Admin.open(ClientConfig.builder().servers(CLUSTER.addresses()).build())) {
+    try (Admin admin =
+        Admin.open(ClientConfig.builder().servers(BROKER.cluster().addresses()).build())) {
       var group = admin.describeGroup("opaque");
       assertThat(group.members().getFirst().topics()).isEmpty();
       assertThat(group.partitions()).isEmpty();

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.funes.client.GroupState;
 import dev.funes.client.ResetTo;
+import dev.funes.kafka.TestBroker;
 import dev.funes.kafka.consumer.GroupFixture.Member;
-import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +19,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Reset, undo, pause and kick on a group of running Java consumers. */
 final class ConsumerControlTest {
-  @RegisterExtension
-  static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("kafka");
+  @RegisterExtension static final TestBroker BROKER = new TestBroker();
 
   @Test
   void aRunningMemberResumesFromAResetAndFromItsUndo() {
-    try (GroupFixture group = new GroupFixture(CLUSTER, "reset")) {
+    try (GroupFixture group = new GroupFixture(BROKER, "reset")) {
       group.produce(3);
       Member member = group.join(Map.of("auto.commit.interval.ms", 10));
       group.pollUntil(
@@ -39,7 +38,7 @@ final class ConsumerControlTest {
       group.produce(1);
       group.pollUntil(() -> member.read.size() >= 4);
       member.read.clear();
-      group.pollDuring(() -> group.admin.undoReset(group.name, false));
+      group.pollDuring(() -> group.admin().undoReset(group.name, false));
       group.pollUntil(() -> member.read.size() >= 4);
       assertThat(member.read).containsExactlyInAnyOrderElementsOf(records(3, 4));
       assertThat(member.lost).isEmpty();
@@ -48,7 +47,7 @@ final class ConsumerControlTest {
 
   @Test
   void aResetWaitsForAMemberThatIsStillProcessing() {
-    try (GroupFixture group = new GroupFixture(CLUSTER, "busy")) {
+    try (GroupFixture group = new GroupFixture(BROKER, "busy")) {
       group.produce(2);
       Member member = group.consumer(Map.of("enable.auto.commit", false));
       member.consumer.subscribe(List.of(group.name));
@@ -63,7 +62,7 @@ final class ConsumerControlTest {
           .pollInSameThread()
           .until(() -> member.consumer.groupMetadata().generationId() > epoch);
       member.consumer.commitSync();
-      assertThat(group.admin.describeGroup(group.name).state()).isEqualTo(GroupState.RESETTING);
+      assertThat(group.admin().describeGroup(group.name).state()).isEqualTo(GroupState.RESETTING);
 
       group.pollUntil(() -> done.isDone() && member.read.size() >= 8);
       done.join();
@@ -74,20 +73,20 @@ final class ConsumerControlTest {
 
   @Test
   void aPausedGroupReadsNothingAndCanBeReset() {
-    try (GroupFixture group = new GroupFixture(CLUSTER, "pause")) {
+    try (GroupFixture group = new GroupFixture(BROKER, "pause")) {
       group.produce(2);
       Member member = group.join();
       group.pollUntil(() -> member.read.size() >= 8);
       member.read.clear();
 
-      group.admin.pauseGroup(group.name);
+      group.admin().pauseGroup(group.name);
       group.pollUntil(member.owned::isEmpty);
       assertThat(group.committed()).containsExactly(2L, 2L, 2L, 2L);
       group.produce(1);
       group.pollDuring(() -> reset(group, new ResetTo.Offset(1)));
       assertThat(member.read).isEmpty();
 
-      group.admin.resumeGroup(group.name);
+      group.admin().resumeGroup(group.name);
       group.pollUntil(() -> member.read.size() >= 8);
       assertThat(member.read).containsExactlyInAnyOrderElementsOf(records(1, 3));
     }
@@ -95,18 +94,18 @@ final class ConsumerControlTest {
 
   @Test
   void aKickedMemberFailsInsteadOfRejoining() {
-    try (GroupFixture group = new GroupFixture(CLUSTER, "kick")) {
+    try (GroupFixture group = new GroupFixture(BROKER, "kick")) {
       Member member = group.join();
       group.pollUntil(() -> member.owned.size() == 4);
-      group.admin.kickMember(group.name, member.consumer.groupMetadata().memberId());
+      group.admin().kickMember(group.name, member.consumer.groupMetadata().memberId());
       assertThatThrownBy(() -> group.pollUntil(() -> false))
           .isInstanceOf(FencedInstanceIdException.class)
           .hasMessageContaining("removed by an operator");
-      assertThat(group.admin.describeGroup(group.name).members()).isEmpty();
+      assertThat(group.admin().describeGroup(group.name).members()).isEmpty();
     }
   }
 
   private static void reset(GroupFixture group, ResetTo to) {
-    group.admin.resetOffsets(group.name, List.of(), to, false);
+    group.admin().resetOffsets(group.name, List.of(), to, false);
   }
 }

@@ -8,9 +8,8 @@ import dev.funes.client.ClientConfig;
 import dev.funes.client.Consumer;
 import dev.funes.client.GroupMember;
 import dev.funes.client.Subscription;
-import dev.funes.client.TopicSettings;
+import dev.funes.kafka.TestBroker;
 import dev.funes.kafka.consumer.GroupFixture.Member;
-import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,17 +23,18 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnreleasedInstanceIdException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Membership of Java consumers with {@code group.protocol=consumer}. */
+@Tag("portable")
 final class ConsumerProtocolTest {
-  @RegisterExtension
-  static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("kafka");
+  @RegisterExtension static final TestBroker BROKER = new TestBroker();
 
   @Test
   void membersHandOverPartitionsWithoutRepeatingRecords() {
-    try (GroupFixture group = new GroupFixture(CLUSTER, "handover")) {
+    try (GroupFixture group = new GroupFixture(BROKER, "handover")) {
       group.produce(2);
       Member first = group.join();
       group.pollUntil(() -> first.read.size() >= 8);
@@ -53,15 +53,15 @@ final class ConsumerProtocolTest {
       assertThat(second.revoked).isEmpty();
       second.close();
       assertThat(group.committed()).containsExactly(4L, 4L, 4L, 4L);
-      assertThat(group.admin.describeGroup(group.name).members()).isEmpty();
+      assertThat(group.admin().describeGroup(group.name).members()).isEmpty();
     }
   }
 
   @Test
   void kafkaAndNativeMembersShareAGroup() throws Exception {
-    ClientConfig config = ClientConfig.builder().servers(CLUSTER.addresses()).build();
-    try (GroupFixture group = new GroupFixture(CLUSTER, "mixed");
-        Admin admin = Admin.create(Map.of("bootstrap.servers", CLUSTER.addresses("kafka")));
+    ClientConfig config = ClientConfig.builder().servers(BROKER.cluster().addresses()).build();
+    try (GroupFixture group = new GroupFixture(BROKER, "mixed");
+        Admin admin = Admin.create(Map.of("bootstrap.servers", BROKER.address()));
         Consumer funes = Consumer.open(config, group.name)) {
       group.produce(1);
       Member kafka = group.join(Map.of("group.remote.assignor", "range", "client.id", "java"));
@@ -87,7 +87,7 @@ final class ConsumerProtocolTest {
       read.addAll(kafka.read);
       assertThat(read).containsExactlyInAnyOrderElementsOf(records(0, 2));
 
-      assertThat(group.admin.describeGroup(group.name).members())
+      assertThat(group.admin().describeGroup(group.name).members())
           .hasSize(2)
           .allMatch(GroupMember::connected);
       ConsumerGroupDescription described =
@@ -111,7 +111,7 @@ final class ConsumerProtocolTest {
 
   @Test
   void aStoppedClassicGroupContinuesWithThisProtocol() {
-    try (GroupFixture group = new GroupFixture(CLUSTER, "migration")) {
+    try (GroupFixture group = new GroupFixture(BROKER, "migration")) {
       group.produce(1);
       Member classic = group.join(Map.of("group.protocol", "classic"));
       group.pollUntil(() -> classic.read.size() >= 4);
@@ -129,7 +129,7 @@ final class ConsumerProtocolTest {
 
   @Test
   void aStaticMemberRestartsWithoutARebalance() {
-    try (GroupFixture group = new GroupFixture(CLUSTER, "static")) {
+    try (GroupFixture group = new GroupFixture(BROKER, "static")) {
       Map<String, Object> instance = Map.of("group.instance.id", "one");
       Member before = group.join(instance);
       Member other = group.join();
@@ -143,7 +143,7 @@ final class ConsumerProtocolTest {
       duplicate.close();
 
       before.close();
-      assertThat(group.admin.describeGroup(group.name).members())
+      assertThat(group.admin().describeGroup(group.name).members())
           .extracting(GroupMember::connected)
           .containsExactlyInAnyOrder(true, false);
       Member after = group.join(instance);
@@ -156,15 +156,15 @@ final class ConsumerProtocolTest {
 
   @Test
   void theAssignmentFollowsPatternsTopicsAndSubscriptions() {
-    try (GroupFixture group = new GroupFixture(CLUSTER, "regex-1")) {
-      group.admin.createTopic("regex-other", 1, TopicSettings.DEFAULTS);
+    try (GroupFixture group = new GroupFixture(BROKER, "regex-1")) {
+      BROKER.topic("regex-other", 1, Map.of());
       Member member = group.consumer(Map.of());
       member.consumer.subscribe(new SubscriptionPattern("regex-\\d"), member);
       group.pollUntil(() -> member.owned.size() == 4);
 
-      group.admin.createTopic("regex-2", 2, TopicSettings.DEFAULTS);
+      BROKER.topic("regex-2", 2, Map.of());
       group.pollUntil(() -> member.owned.size() == 6);
-      group.admin.deleteTopic("regex-2");
+      BROKER.deleteTopic("regex-2");
       group.pollUntil(() -> member.owned.size() == 4);
 
       member.consumer.subscribe(new SubscriptionPattern(".*x-other"), member);

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.client.GroupMember;
+import dev.funes.kafka.TestBroker;
 import dev.funes.kafka.consumer.GroupFixture.Member;
 import dev.funes.server.testing.FunesCluster;
 import java.util.stream.Stream;
@@ -15,11 +16,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("slow")
 final class CoordinatorFailoverTest {
   @RegisterExtension
-  static final FunesCluster CLUSTER = FunesCluster.ofNodes(3).withListener("kafka");
+  static final TestBroker BROKER = new TestBroker(FunesCluster.ofNodes(3).withListener("kafka"));
 
   @Test
   void membersKeepTheirPartitionsWhenTheCoordinatorIsKilled() {
-    try (GroupFixture group = new GroupFixture(CLUSTER, "failover")) {
+    try (GroupFixture group = new GroupFixture(BROKER, "failover")) {
       Member first = group.join();
       Member second = group.join();
       group.pollUntil(() -> first.owned.size() == 2 && second.owned.size() == 2);
@@ -28,7 +29,9 @@ final class CoordinatorFailoverTest {
       first.revoked.clear();
       second.revoked.clear();
 
-      CLUSTER.kill(requireNonNull(group.admin.describeGroup(group.name).coordinator()).nodeId());
+      BROKER
+          .cluster()
+          .kill(requireNonNull(group.admin().describeGroup(group.name).coordinator()).nodeId());
       group.produce(1);
       group.pollUntil(() -> first.read.size() >= 4 && second.read.size() >= 4);
       first.consumer.commitSync();
@@ -36,7 +39,7 @@ final class CoordinatorFailoverTest {
       assertThat(group.committed()).containsExactly(2L, 2L, 2L, 2L);
       group.pollUntil(
           () ->
-              group.admin.describeGroup(group.name).members().stream()
+              group.admin().describeGroup(group.name).members().stream()
                   .allMatch(GroupMember::connected));
       assertThat(Stream.of(first.revoked, first.lost, second.revoked, second.lost))
           .allMatch(each -> each.isEmpty());

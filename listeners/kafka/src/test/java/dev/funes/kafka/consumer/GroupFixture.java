@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.client.Admin;
-import dev.funes.client.ClientConfig;
-import dev.funes.client.CommittedOffset;
-import dev.funes.client.TopicSettings;
-import dev.funes.server.testing.FunesCluster;
+import dev.funes.kafka.TestBroker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,8 +32,7 @@ final class GroupFixture implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   final String name;
-  final Admin admin;
-  private final FunesCluster cluster;
+  private final TestBroker broker;
   private final List<Member> members = new ArrayList<>();
 
   /** A consumer, and what has happened to it. */
@@ -83,11 +80,14 @@ final class GroupFixture implements AutoCloseable {
     }
   }
 
-  GroupFixture(FunesCluster cluster, String name) {
-    this.cluster = cluster;
+  GroupFixture(TestBroker broker, String name) {
+    this.broker = broker;
     this.name = name;
-    this.admin = Admin.open(ClientConfig.builder().servers(cluster.addresses()).build());
-    admin.createTopic(name, PARTITIONS, TopicSettings.DEFAULTS);
+    broker.topic(name, PARTITIONS, Map.of());
+  }
+
+  Admin admin() {
+    return broker.funes();
   }
 
   /**
@@ -95,7 +95,7 @@ final class GroupFixture implements AutoCloseable {
    */
   Member consumer(Map<String, Object> settings) {
     Map<String, Object> config = new HashMap<>();
-    config.put("bootstrap.servers", cluster.addresses("kafka"));
+    config.put("bootstrap.servers", broker.address());
     config.put("group.id", name);
     config.put("group.protocol", "consumer");
     config.put("auto.offset.reset", "earliest");
@@ -119,7 +119,7 @@ final class GroupFixture implements AutoCloseable {
 
   /** Appends this many records to each partition. */
   void produce(int count) {
-    Map<String, Object> config = Map.of("bootstrap.servers", cluster.addresses("kafka"));
+    Map<String, Object> config = Map.of("bootstrap.servers", broker.address());
     try (var producer =
         new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
       var sent =
@@ -150,7 +150,11 @@ final class GroupFixture implements AutoCloseable {
   }
 
   List<Long> committed() {
-    return admin.committedOffsets(name).stream().map(CommittedOffset::offset).toList();
+    var offsets = broker.admin().listConsumerGroupOffsets(name).partitionsToOffsetAndMetadata();
+    return offsets.toCompletionStage().toCompletableFuture().join().entrySet().stream()
+        .sorted(Comparator.comparing(each -> each.getKey().partition()))
+        .map(each -> each.getValue().offset())
+        .toList();
   }
 
   /** The records of every partition in a range of offsets, as in {@link Member#read}. */
@@ -163,6 +167,5 @@ final class GroupFixture implements AutoCloseable {
   @Override
   public void close() {
     members.forEach(member -> member.consumer.close(CloseOptions.timeout(Duration.ofSeconds(5))));
-    admin.close();
   }
 }

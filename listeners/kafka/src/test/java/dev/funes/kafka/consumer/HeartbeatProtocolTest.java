@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.funes.client.GroupMember;
 import dev.funes.client.ResetTo;
 import dev.funes.kafka.KafkaSocket;
-import dev.funes.server.testing.FunesCluster;
+import dev.funes.kafka.TestBroker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -22,17 +22,18 @@ import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitReque
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Requests that the Java client does not send, or not at a moment that a test can choose. */
+@Tag("portable")
 final class HeartbeatProtocolTest {
-  @RegisterExtension
-  static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("kafka");
+  @RegisterExtension static final TestBroker BROKER = new TestBroker();
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-  private final KafkaSocket socket = new KafkaSocket(CLUSTER.addresses("kafka"));
+  private final KafkaSocket socket = new KafkaSocket(BROKER.address());
 
   @AfterEach
   void closeSocket() throws IOException {
@@ -42,7 +43,7 @@ final class HeartbeatProtocolTest {
   @Test
   void anInvalidHeartbeatNamesItsFieldAndCreatesNoGroup() {
     String name = "invalid";
-    try (GroupFixture group = new GroupFixture(CLUSTER, name)) {
+    try (GroupFixture group = new GroupFixture(BROKER, name)) {
       rejected(join(name, ""), Errors.INVALID_REQUEST, "MemberId");
       rejected(join(name, "a".repeat(101)), Errors.INVALID_REQUEST, "member_id");
       rejected(join("", "a"), Errors.INVALID_GROUP_ID, "group");
@@ -66,14 +67,14 @@ final class HeartbeatProtocolTest {
       rejected(beat(name, "a", -3), Errors.INVALID_REQUEST, "epoch");
       rejected(beat(name, "a", -2), Errors.INVALID_REQUEST, "InstanceId");
       rejected(beat(name, "a", 1), Errors.UNKNOWN_MEMBER_ID, "no member a");
-      assertThat(group.admin.listGroups()).noneMatch(each -> each.name().equals(name));
+      assertThat(group.admin().listGroups()).noneMatch(each -> each.name().equals(name));
       assertThat(describe(name, 1).errorCode()).isEqualTo(Errors.GROUP_ID_NOT_FOUND.code());
     }
   }
 
   @Test
   void aNameThatNoTopicCanHaveMatchesNothing() {
-    try (GroupFixture group = new GroupFixture(CLUSTER, "impossible")) {
+    try (GroupFixture group = new GroupFixture(BROKER, "impossible")) {
       var joined = send(join(group.name, "a").setSubscribedTopicNames(List.of("a#b")), 1);
 
       assertThat(Errors.forCode(joined.errorCode())).isEqualTo(Errors.NONE);
@@ -83,7 +84,7 @@ final class HeartbeatProtocolTest {
 
   @Test
   void version0GetsItsMemberIdFromTheCoordinator() {
-    try (GroupFixture group = new GroupFixture(CLUSTER, "version0")) {
+    try (GroupFixture group = new GroupFixture(BROKER, "version0")) {
       var joined = send(join(group.name, "").setSubscribedTopicNames(List.of("missing")), 0);
       assertThat(joined.memberId()).startsWith("test-");
       assertThat(joined.memberEpoch()).isPositive();
@@ -96,19 +97,19 @@ final class HeartbeatProtocolTest {
           Errors.FENCED_MEMBER_EPOCH,
           "rejoin");
       assertThat(send(beat(group.name, joined.memberId(), -1), 0).memberEpoch()).isEqualTo(-1);
-      assertThat(group.admin.describeGroup(group.name).members()).isEmpty();
+      assertThat(group.admin().describeGroup(group.name).members()).isEmpty();
     }
   }
 
   @Test
   void aSuspendedMemberDelaysNoResetAndIsFencedByItsSuccessor() {
-    try (GroupFixture group = new GroupFixture(CLUSTER, "suspended")) {
+    try (GroupFixture group = new GroupFixture(BROKER, "suspended")) {
       int epoch = send(join(group.name, "old").setInstanceId("i"), 1).memberEpoch();
       assertThat(commit(group.name, "old", epoch, 0)).containsOnly(Errors.NONE);
       assertThat(send(beat(group.name, "old", -2).setInstanceId("i"), 1).memberEpoch())
           .isEqualTo(-2);
-      group.admin.resetOffsets(group.name, List.of(), new ResetTo.Start(), false);
-      assertThat(group.admin.describeGroup(group.name).members())
+      group.admin().resetOffsets(group.name, List.of(), new ResetTo.Start(), false);
+      assertThat(group.admin().describeGroup(group.name).members())
           .extracting(GroupMember::instanceId)
           .containsExactly("i");
 
@@ -124,9 +125,9 @@ final class HeartbeatProtocolTest {
 
   @Test
   void aKickedMemberIsToldToDropItsPartitionsAndCannotRejoin() {
-    try (GroupFixture group = new GroupFixture(CLUSTER, "kicked")) {
+    try (GroupFixture group = new GroupFixture(BROKER, "kicked")) {
       int epoch = send(join(group.name, "a"), 1).memberEpoch();
-      group.admin.kickMember(group.name, "a");
+      group.admin().kickMember(group.name, "a");
       rejected(beat(group.name, "a", epoch), Errors.UNKNOWN_MEMBER_ID, "operator");
       rejected(join(group.name, "a"), Errors.FENCED_INSTANCE_ID, "operator");
     }
@@ -134,13 +135,13 @@ final class HeartbeatProtocolTest {
 
   @Test
   void aLateCommitCannotOverwriteAReset() {
-    try (GroupFixture group = new GroupFixture(CLUSTER, "late")) {
+    try (GroupFixture group = new GroupFixture(BROKER, "late")) {
       group.produce(2);
       int epoch = send(join(group.name, "a"), 1).memberEpoch();
       assertThat(commit(group.name, "a", epoch, 1)).containsOnly(Errors.NONE);
       var reset =
           CompletableFuture.runAsync(
-              () -> group.admin.resetOffsets(group.name, List.of(), new ResetTo.Start(), false));
+              () -> group.admin().resetOffsets(group.name, List.of(), new ResetTo.Start(), false));
       int revoked =
           await()
               .atMost(PATIENCE)
@@ -157,7 +158,7 @@ final class HeartbeatProtocolTest {
 
   @Test
   void aCommitStoresOnlyThePartitionsThatTheMemberOwns() {
-    try (GroupFixture group = new GroupFixture(CLUSTER, "partial")) {
+    try (GroupFixture group = new GroupFixture(BROKER, "partial")) {
       int first = send(join(group.name, "a").setServerAssignor("range"), 1).memberEpoch();
       send(join(group.name, "b"), 1);
       int epoch = send(beat(group.name, "a", first), 1).memberEpoch();

@@ -1,17 +1,16 @@
 package dev.funes.kafka.group;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.CommittedOffset;
 import dev.funes.client.Consumer;
 import dev.funes.client.GroupOptions;
 import dev.funes.client.Subscription;
-import dev.funes.client.TopicSettings;
 import dev.funes.kafka.KafkaSocket;
-import dev.funes.server.testing.FunesCluster;
+import dev.funes.kafka.TestBroker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,32 +30,24 @@ import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The offset APIs at every version, and requests that the Java client does not send. */
+@Tag("portable")
 final class OffsetProtocolTest {
-  @RegisterExtension
-  static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("kafka");
+  @RegisterExtension static final TestBroker BROKER = new TestBroker();
 
-  private static final String TOPIC = "orders";
+  private static final String TOPIC = TestBroker.newName();
 
-  private static Admin admin;
-
-  private final KafkaSocket socket = new KafkaSocket(CLUSTER.addresses("kafka"));
+  private final KafkaSocket socket = new KafkaSocket(BROKER.address());
 
   @BeforeAll
   static void createTopic() {
-    admin = Admin.open(ClientConfig.builder().servers(CLUSTER.addresses()).build());
-    admin.createTopic(TOPIC, 4, TopicSettings.DEFAULTS);
-  }
-
-  @AfterAll
-  static void closeAdmin() {
-    admin.close();
+    BROKER.topic(TOPIC, 4, Map.of());
   }
 
   @AfterEach
@@ -118,11 +109,11 @@ final class OffsetProtocolTest {
             Errors.UNKNOWN_TOPIC_OR_PARTITION,
             Errors.UNKNOWN_TOPIC_OR_PARTITION,
             Errors.UNKNOWN_TOPIC_OR_PARTITION);
-    assertThat(admin.committedOffsets("mixed"))
+    assertThat(BROKER.funes().committedOffsets("mixed"))
         .extracting(each -> each.partition().partition(), CommittedOffset::offset)
         .containsExactly(tuple(0, 5L), tuple(3, Long.MAX_VALUE));
-    assertThat(admin.offsetHistory("mixed", 0, 10, false).entries()).hasSize(1);
-    assertThat(admin.describeGroup("mixed").partitions()).hasSizeGreaterThanOrEqualTo(2);
+    assertThat(BROKER.funes().offsetHistory("mixed", 0, 10, false).entries()).hasSize(1);
+    assertThat(BROKER.funes().describeGroup("mixed").partitions()).hasSizeGreaterThanOrEqualTo(2);
   }
 
   @Test
@@ -132,12 +123,12 @@ final class OffsetProtocolTest {
           request("strangers", offset(0, 1)).setMemberId(member).setGenerationIdOrMemberEpoch(3);
       assertThat(commit(request, 9)).containsExactly(Errors.UNKNOWN_MEMBER_ID);
     }
-    assertThat(admin.committedOffsets("strangers")).isEmpty();
+    assertThat(BROKER.funes().committedOffsets("strangers")).isEmpty();
   }
 
   @Test
   void aCommitOfAReplacedStaticMemberIsFenced() {
-    ClientConfig config = ClientConfig.builder().servers(CLUSTER.addresses()).build();
+    ClientConfig config = ClientConfig.builder().servers(BROKER.cluster().addresses()).build();
     try (Consumer successor =
         Consumer.open(config, "static", GroupOptions.builder().instanceId("a").build())) {
       successor.subscribe(Subscription.to(TOPIC));
@@ -149,7 +140,7 @@ final class OffsetProtocolTest {
               .setGroupInstanceId("a")
               .setGenerationIdOrMemberEpoch(1);
       assertThat(commit(request, 9)).containsExactly(Errors.FENCED_INSTANCE_ID);
-      assertThat(admin.committedOffsets("static")).isEmpty();
+      assertThat(BROKER.funes().committedOffsets("static")).isEmpty();
     }
   }
 

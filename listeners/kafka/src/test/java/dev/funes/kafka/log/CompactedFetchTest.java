@@ -18,10 +18,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A fetch returns no empty batch. kafka-go would restart at offset 1 after one. */
+@Tag("portable")
 class CompactedFetchTest {
   private static final int KAFKA_GO_VERSION = 10;
 

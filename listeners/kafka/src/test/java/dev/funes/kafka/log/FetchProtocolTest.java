@@ -17,9 +17,8 @@ import static org.apache.kafka.common.requests.ListOffsetsRequest.MAX_TIMESTAMP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.PollSpec;
-import dev.funes.client.Admin;
-import dev.funes.client.LogPosition;
 import dev.funes.kafka.KafkaSocket;
+import dev.funes.kafka.TestBroker;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.ScrubLimits;
 import dev.funes.server.grpc.ApiLimits;
@@ -32,7 +31,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -40,6 +38,7 @@ import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -48,17 +47,19 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The timeout is below the fetches' longest wait, so a test fails if a fetch is not woken. */
 @Timeout(50)
+@Tag("portable")
 class FetchProtocolTest {
   private static final int NO_LIMIT = Integer.MAX_VALUE;
 
   @RegisterExtension
-  static final FunesCluster CLUSTER =
-      FunesCluster.ofNodes(1)
-          .withListener("kafka")
-          .with(ApiLimits.DEFAULTS.withBytes(8 << 20, 16 << 20, 1 << 20))
-          .with(ReplicaLimits.DEFAULTS.withScrub(new ScrubLimits(1L << 30, 0, 0)));
+  static final TestBroker BROKER =
+      new TestBroker(
+          FunesCluster.ofNodes(1)
+              .withListener("kafka")
+              .with(ApiLimits.DEFAULTS.withBytes(8 << 20, 16 << 20, 1 << 20))
+              .with(ReplicaLimits.DEFAULTS.withScrub(new ScrubLimits(1L << 30, 0, 0))));
 
-  private final LogFixture fixture = new LogFixture(CLUSTER);
+  private final LogFixture fixture = new LogFixture(BROKER);
   private final KafkaSocket socket = fixture.socket(1);
   private final KafkaSocket other = fixture.socket(1);
   private final String topic = fixture.topic(3);
@@ -161,9 +162,7 @@ class FetchProtocolTest {
   void aWaitingFetchEndsWhenItsTopicIsDeleted() {
     produce(socket, topic, batch("a"));
     other.send(waiting(1), FETCH_VERSION);
-    try (Admin admin = fixture.admin()) {
-      admin.deleteTopic(topic);
-    }
+    BROKER.deleteTopic(topic);
     assertThat(error(fetched(other, FETCH_VERSION).getFirst()))
         .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
 
@@ -215,7 +214,7 @@ class FetchProtocolTest {
   void aCorruptBatchIsAStorageError() throws IOException {
     produce(socket, topic, batch("intact"));
     produce(socket, topic, batch("corrupt"));
-    try (Stream<Path> files = Files.walk(CLUSTER.node(1).config().data());
+    try (Stream<Path> files = Files.walk(BROKER.cluster().node(1).config().data());
         RandomAccessFile segment =
             new RandomAccessFile(
                 files
@@ -291,9 +290,7 @@ class FetchProtocolTest {
   }
 
   private void trim(long offset) {
-    try (Admin admin = fixture.admin()) {
-      admin.trimTopic(topic, Map.of(0, new LogPosition.At(offset)), false);
-    }
+    BROKER.trim(topic, offset);
   }
 
   private FetchRequestData waiting(long... offsets) {

@@ -20,12 +20,14 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A batch that breaks a rule of its topic is rejected, and the response names the records. */
+@Tag("portable")
 class InvalidRecordsTest {
   private static final long HOUR_MILLIS = 3_600_000;
   private static final byte[] BYTES = {1};

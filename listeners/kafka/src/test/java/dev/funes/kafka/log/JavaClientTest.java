@@ -6,10 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.funes.client.Admin;
 import dev.funes.client.Consumer;
-import dev.funes.client.LogPosition;
 import dev.funes.client.Producer;
+import dev.funes.kafka.TestBroker;
 import dev.funes.record.Compression;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
@@ -32,6 +31,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,14 +39,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's Java client against one node, whose Raft groups become busy at 256 KiB in flight. */
+@Tag("portable")
 class JavaClientTest {
   @RegisterExtension
-  static final FunesCluster CLUSTER =
-      FunesCluster.ofNodes(1)
-          .withListener("kafka")
-          .with(ReplicaLimits.DEFAULTS.withProposals(256 << 10, 128 << 10, 4, 30_000));
+  static final TestBroker BROKER =
+      new TestBroker(
+          FunesCluster.ofNodes(1)
+              .withListener("kafka")
+              .with(ReplicaLimits.DEFAULTS.withProposals(256 << 10, 128 << 10, 4, 30_000)));
 
-  private final LogFixture fixture = new LogFixture(CLUSTER);
+  private final LogFixture fixture = new LogFixture(BROKER);
 
   @ParameterizedTest
   @EnumSource
@@ -178,8 +180,7 @@ class JavaClientTest {
   @Test
   void aProducerContinuesAfterAnOversizedRecordAndAfterItsTopicIsRecreated() throws Exception {
     String topic = fixture.topic(1);
-    try (var producer = fixture.producer(Map.of("max.request.size", 3 << 20));
-        Admin admin = fixture.admin()) {
+    try (var producer = fixture.producer(Map.of("max.request.size", 3 << 20))) {
       producer.send(new ProducerRecord<>(topic, "first")).get();
       assertThatThrownBy(
               () -> producer.send(new ProducerRecord<>(topic, "x".repeat(2 << 20))).get())
@@ -187,7 +188,7 @@ class JavaClientTest {
           .hasMessageContaining("1048576");
       assertThat(producer.send(new ProducerRecord<>(topic, "second")).get().offset()).isEqualTo(1);
 
-      admin.deleteTopic(topic);
+      BROKER.deleteTopic(topic);
       fixture.create(topic, 1);
 
       assertThat(producer.send(new ProducerRecord<>(topic, "third")).get().offset()).isZero();
@@ -198,12 +199,11 @@ class JavaClientTest {
   void aConsumerResetsWhenOutOfRangeAndFindsOffsetsByTime() throws Exception {
     String topic = fixture.topic(1);
     TopicPartition partition = new TopicPartition(topic, 0);
-    try (var producer = fixture.producer(Map.of());
-        Admin admin = fixture.admin()) {
+    try (var producer = fixture.producer(Map.of())) {
       for (long timestamp : List.of(100L, 200L, 400L, 300L)) {
         producer.send(new ProducerRecord<>(topic, 0, timestamp, null, "v")).get();
       }
-      admin.trimTopic(topic, new LogPosition.At(1), false);
+      BROKER.trim(topic, 1);
     }
 
     try (var consumer = fixture.consumer(topic, 1, Map.of())) {

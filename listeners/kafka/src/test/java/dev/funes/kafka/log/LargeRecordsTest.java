@@ -4,7 +4,6 @@ import static dev.funes.kafka.log.Messages.produce;
 import static dev.funes.kafka.log.Messages.produceRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.funes.kafka.KafkaSocket;
 import dev.funes.kafka.TestBroker;
@@ -23,6 +22,7 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(180)
+@Tag("portable")
 class LargeRecordsTest {
   private static final int MIB = 1 << 20;
   private static final Map<String, Object> LARGE_REQUESTS =
@@ -91,7 +92,7 @@ class LargeRecordsTest {
   @ParameterizedTest
   @ValueSource(ints = {7, 12})
   void aRequestAbove100MibGetsAnErrorForEachPartition(int version) throws Exception {
-    assumeTrue(TestBroker.isFunes(), "Kafka closes the connection");
+    TestBroker.onlyFunes("Kafka closes the connection");
     String topic = BROKER.topic(2, Map.of()).name();
     ProduceRequestData request = produceRequest(topic, batch(1), batch(100 * MIB));
     request

@@ -7,6 +7,7 @@ import dev.funes.client.ClientConfig;
 import dev.funes.client.TopicSettings;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.kafka.KafkaSocket;
+import dev.funes.kafka.TestBroker;
 import dev.funes.replication.node.Replica;
 import dev.funes.server.FunesNode;
 import dev.funes.server.testing.FunesCluster;
@@ -26,8 +27,25 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
-/** Topics and clients for one cluster. */
-public record LogFixture(FunesCluster cluster) {
+/** Topics and clients for a cluster, or for a broker that may be Kafka. */
+public final class LogFixture {
+  private final FunesCluster nodes;
+  private final TestBroker broker;
+
+  public LogFixture(FunesCluster nodes) {
+    this.nodes = nodes;
+    this.broker = null;
+  }
+
+  public LogFixture(TestBroker broker) {
+    this.nodes = null;
+    this.broker = broker;
+  }
+
+  public FunesCluster cluster() {
+    return broker == null ? nodes : broker.cluster();
+  }
+
   public static ConditionFactory eventually() {
     return Awaitility.await()
         .atMost(Duration.ofSeconds(90))
@@ -50,7 +68,7 @@ public record LogFixture(FunesCluster cluster) {
   }
 
   ClientConfig config() {
-    return ClientConfig.builder().servers(cluster.addresses()).build();
+    return ClientConfig.builder().servers(cluster().addresses()).build();
   }
 
   public Admin admin() {
@@ -65,9 +83,13 @@ public record LogFixture(FunesCluster cluster) {
   }
 
   void create(String name, int partitions) {
+    if (broker != null && !TestBroker.isFunes()) {
+      broker.topic(name, partitions, Map.of());
+      return;
+    }
     try (Admin admin = admin()) {
       long id = admin.createTopic(name, partitions, TopicSettings.DEFAULTS).topicId();
-      for (FunesNode node : cluster.nodes()) {
+      for (FunesNode node : cluster().nodes()) {
         Replica replica = node.replica();
         eventually()
             .until(
@@ -82,14 +104,14 @@ public record LogFixture(FunesCluster cluster) {
 
   /** The Raft group of the topic's first partition. */
   RaftGroupId raftGroup(String topic) {
-    Replica replica = cluster.nodes().getFirst().replica();
+    Replica replica = cluster().nodes().getFirst().replica();
     return replica
         .placement()
         .raftGroupOf(Objects.requireNonNull(replica.view().topic(topic)).partition(0));
   }
 
   public KafkaSocket socket(int node) {
-    return new KafkaSocket(cluster.address("kafka", node));
+    return broker == null ? new KafkaSocket(nodes.address("kafka", node)) : broker.socket();
   }
 
   public KafkaProducer<String, String> producer(Map<String, Object> settings) {
@@ -128,7 +150,7 @@ public record LogFixture(FunesCluster cluster) {
 
   public Map<String, Object> withServers(Map<String, Object> settings) {
     Map<String, Object> all = new HashMap<>(settings);
-    all.put("bootstrap.servers", cluster.addresses("kafka"));
+    all.put("bootstrap.servers", broker == null ? nodes.addresses("kafka") : broker.address());
     return all;
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogKind;
+import dev.funes.kafka.TestBroker;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.testing.FunesCluster;
@@ -16,15 +17,16 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Group ids that have only configs, on a node with a retention of one second. */
 final class ShareConfigExpiryTest {
   @RegisterExtension
-  static final FunesCluster CLUSTER =
-      FunesCluster.ofNodes(1)
-          .withListener("kafka")
-          .with(ReplicaLimits.DEFAULTS.withGroups(new GroupLimits(10, 10, 10, 1_000, 1_000)));
+  static final TestBroker BROKER =
+      new TestBroker(
+          FunesCluster.ofNodes(1)
+              .withListener("kafka")
+              .with(ReplicaLimits.DEFAULTS.withGroups(new GroupLimits(10, 10, 10, 1_000, 1_000))));
 
   @Test
   void oldConfigsExpireOnlyOnceHalfOfTheLimitIsInUse() throws Exception {
-    var metadata = CLUSTER.node(1).replica().metadata();
-    try (ShareFixture first = new ShareFixture(CLUSTER, "first", 1)) {
+    var metadata = BROKER.cluster().node(1).replica().metadata();
+    try (ShareFixture first = new ShareFixture(BROKER, "first", 1)) {
       metadata.changeCatalog(withIdle(CatalogChange.NONE, "ancient", 0)).join();
       ShareFixture.configure(first.admin, "second", "share.auto.offset.reset", "earliest");
       eventually().until(() -> stored("second").idle() != null);
@@ -48,7 +50,8 @@ final class ShareConfigExpiryTest {
 
   private static ShareGroup stored(String id) {
     return ShareGroups.decode(
-        id, CLUSTER.node(1).replica().metadata().catalog().get(CatalogKind.SHARE_GROUP, id));
+        id,
+        BROKER.cluster().node(1).replica().metadata().catalog().get(CatalogKind.SHARE_GROUP, id));
   }
 
   private static CatalogChange withIdle(CatalogChange change, String id, long sinceMillis) {

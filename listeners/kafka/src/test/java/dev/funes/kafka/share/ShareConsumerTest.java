@@ -17,7 +17,7 @@ import dev.funes.client.QueueOptions;
 import dev.funes.client.QueuePosition;
 import dev.funes.client.QueueRecord;
 import dev.funes.client.QueueSettings;
-import dev.funes.server.testing.FunesCluster;
+import dev.funes.kafka.TestBroker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,13 +52,14 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kafka's own share consumer and admin client against one node. */
+@Tag("portable")
 final class ShareConsumerTest {
-  @RegisterExtension
-  static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("kafka");
+  @RegisterExtension static final TestBroker BROKER = new TestBroker();
 
   private static final Map<String, Object> ONE_AT_A_TIME =
       Map.of("share.acquire.mode", "record_limit", "max.poll.records", 1);
@@ -68,7 +69,7 @@ final class ShareConsumerTest {
     var stamped =
         new NewTopic("stamped", 1, (short) 1)
             .configs(Map.of("message.timestamp.type", "LogAppendTime"));
-    try (ShareFixture group = new ShareFixture(CLUSTER, "implicit", 2)) {
+    try (ShareFixture group = new ShareFixture(BROKER, "implicit", 2)) {
       group.admin.createTopics(List.of(stamped)).all().get();
       List<Header> headers =
           List.of(new RecordHeader("h", "x".getBytes(UTF_8)), new RecordHeader("h", null));
@@ -108,7 +109,7 @@ final class ShareConsumerTest {
                 assertThat(Stream.of("implicit", "implicit.stamped"))
                     .map(
                         queue ->
-                            group.funes.queues().describe(queue).summary().figures().ackedTotal())
+                            group.funes().queues().describe(queue).summary().figures().ackedTotal())
                     .containsExactly(3L, 1L);
               });
     }
@@ -116,7 +117,7 @@ final class ShareConsumerTest {
 
   @Test
   void releasedRecordsReturnUntilTheLimitAndRejectedOnesAreDeadLetters() throws Exception {
-    try (ShareFixture group = new ShareFixture(CLUSTER, "explicit", 1)) {
+    try (ShareFixture group = new ShareFixture(BROKER, "explicit", 1)) {
       group.configure("explicit", "share.delivery.count.limit", "3");
       group.produce("ACCEPT", "RELEASE", "REJECT");
       var consumer = group.join(EXPLICIT);
@@ -129,7 +130,7 @@ final class ShareConsumerTest {
           .map(r -> r.value() + " " + r.deliveryCount().orElseThrow())
           .containsExactly("ACCEPT 1", "RELEASE 1", "REJECT 1", "RELEASE 2", "RELEASE 3");
       assertThat(
-              group.funes.queues().deadLetters("explicit", QueuePosition.FIRST, 10).deadLetters())
+              group.funes().queues().deadLetters("explicit", QueuePosition.FIRST, 10).deadLetters())
           .map(DeadLetter::reason)
           .containsExactly(DeadLetterReason.DELIVERY_LIMIT, DeadLetterReason.REJECTED);
     }
@@ -137,8 +138,8 @@ final class ShareConsumerTest {
 
   @Test
   void kafkaAndNativeConsumersHoldRecordsOfOnePartitionAtOnce() throws Exception {
-    try (ShareFixture group = new ShareFixture(CLUSTER, "many", 1)) {
-      group.funes.queues().create("many", QueueSettings.DEFAULTS.withLeaseMillis(600_000));
+    try (ShareFixture group = new ShareFixture(BROKER, "many", 1)) {
+      group.funes().queues().create("many", QueueSettings.DEFAULTS.withLeaseMillis(600_000));
       group.produce(IntStream.range(0, 20).mapToObj(Integer::toString).toArray(String[]::new));
       List<String> held = new ArrayList<>();
       var consumers = Stream.generate(() -> group.join(ONE_AT_A_TIME)).limit(3).toList();
@@ -167,7 +168,7 @@ final class ShareConsumerTest {
 
   @Test
   void aRenewedRecordStaysWithItsConsumerAndClosingReleasesIt() throws Exception {
-    try (ShareFixture group = new ShareFixture(CLUSTER, "renewed", 1)) {
+    try (ShareFixture group = new ShareFixture(BROKER, "renewed", 1)) {
       group.configure("renewed", "share.record.lock.duration.ms", "600000");
       group.produce("slow");
       var first = group.join(EXPLICIT);
@@ -185,7 +186,7 @@ final class ShareConsumerTest {
   @Test
   void onlyCommittedRecordsThatCompactionKeptAreDelivered() throws Exception {
     var topic = new NewTopic("gaps", 1, (short) 1).configs(Map.of("cleanup.policy", "compact"));
-    try (ShareFixture group = new ShareFixture(CLUSTER, topic);
+    try (ShareFixture group = new ShareFixture(BROKER, topic);
         var producer = group.producer(Map.of("transactional.id", "gaps"))) {
       producer.initTransactions();
       for (String value : List.of("kept", "aborted", "old", "new")) {
@@ -225,7 +226,7 @@ final class ShareConsumerTest {
   void anAdminListsDescribesResetsAndDeletesAGroup() throws Exception {
     String id = "team one/jobs";
     TopicPartition partition = new TopicPartition("managed", 0);
-    try (ShareFixture group = new ShareFixture(CLUSTER, "managed", 1)) {
+    try (ShareFixture group = new ShareFixture(BROKER, "managed", 1)) {
       Admin admin = group.admin;
       group.produce("before");
       var consumer = group.join(Map.of("group.id", id, "client.id", "worker"));
@@ -273,7 +274,7 @@ final class ShareConsumerTest {
 
   @Test
   void groupConfigsTakeEffectOrAreRejectedByName() throws Exception {
-    try (ShareFixture group = new ShareFixture(CLUSTER, "configured", 2)) {
+    try (ShareFixture group = new ShareFixture(BROKER, "configured", 2)) {
       group.configure("configured", "share.auto.offset.reset", " by_duration:PT1H\n");
       group.send(
           List.of(
@@ -285,7 +286,7 @@ final class ShareConsumerTest {
 
       group.configure("configured", "share.record.lock.duration.ms", "45000");
       QueueSettings settings =
-          group.funes.queues().describe("configured").summary().info().settings();
+          group.funes().queues().describe("configured").summary().info().settings();
       assertThat(settings.leaseMillis()).isEqualTo(45_000);
       assertThat(settings.deliveriesMax()).isEqualTo(5);
       ConfigResource resource = ShareFixture.resource("configured");
@@ -310,7 +311,7 @@ final class ShareConsumerTest {
 
   @Test
   void aGroupIdBelongsToOneKindOfGroup() throws Exception {
-    try (ShareFixture group = new ShareFixture(CLUSTER, "kinds", 1)) {
+    try (ShareFixture group = new ShareFixture(BROKER, "kinds", 1)) {
       var offsets = Map.of(new TopicPartition("kinds", 0), new OffsetAndMetadata(0));
       group.admin.alterConsumerGroupOffsets("readers", offsets).all().get();
       assertThatThrownBy(() -> readValues(group.join(Map.of("group.id", "readers")), 1))

@@ -3,6 +3,7 @@ package dev.funes.kafka.share;
 import static dev.funes.kafka.share.ShareFixture.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.kafka.TestBroker;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.testing.FunesCluster;
@@ -15,16 +16,17 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Share groups on a node that keeps unused groups for one second. */
 final class ShareExpiryTest {
   @RegisterExtension
-  static final FunesCluster CLUSTER =
-      FunesCluster.ofNodes(1)
-          .withListener("kafka")
-          .with(ReplicaLimits.DEFAULTS.withGroups(new GroupLimits(10, 10, 10, 1_000, 1_000)));
+  static final TestBroker BROKER =
+      new TestBroker(
+          FunesCluster.ofNodes(1)
+              .withListener("kafka")
+              .with(ReplicaLimits.DEFAULTS.withGroups(new GroupLimits(10, 10, 10, 1_000, 1_000))));
 
   @Test
   void onlyAGroupWithoutMembersAndDeadLettersExpiresAndItsConfigsStay() throws Exception {
-    try (ShareFixture live = new ShareFixture(CLUSTER, "live", 1);
-        ShareFixture failed = new ShareFixture(CLUSTER, "failed", 1);
-        ShareFixture unused = new ShareFixture(CLUSTER, "unused", 1)) {
+    try (ShareFixture live = new ShareFixture(BROKER, "live", 1);
+        ShareFixture failed = new ShareFixture(BROKER, "failed", 1);
+        ShareFixture unused = new ShareFixture(BROKER, "unused", 1)) {
       live.produce("a");
       ShareFixture.readValues(live.join(Map.of()), 1);
       settleOneAndLeave(failed, AcknowledgeType.REJECT);
@@ -37,7 +39,7 @@ final class ShareExpiryTest {
                       .map(GroupListing::groupId)
                       .containsOnly("live", "failed"));
 
-      assertThat(unused.funes.queues().list("unused")).isEmpty();
+      assertThat(unused.funes().queues().list("unused")).isEmpty();
       assertThat(failed.figures().dead()).isEqualTo(1);
       assertThat(live.figures().deliveredTotal()).isPositive();
       assertThat(ShareFixture.readValues(unused.join(Map.of()), 1)).containsExactly("a");

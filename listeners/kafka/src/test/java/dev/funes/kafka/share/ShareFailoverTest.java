@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.kafka.TestBroker;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.HashMap;
@@ -20,12 +21,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 final class ShareFailoverTest {
   @RegisterExtension
-  static final FunesCluster CLUSTER = FunesCluster.ofNodes(3).withListener("kafka");
+  static final TestBroker BROKER = new TestBroker(FunesCluster.ofNodes(3).withListener("kafka"));
 
   @Test
   void acknowledgementsAndDeliveryCountsSurviveTheLossOfLeaderAndCoordinator() throws Exception {
-    try (ShareFixture group = new ShareFixture(CLUSTER, "failover", 1)) {
-      ClusterView view = CLUSTER.node(1).replica().view();
+    try (ShareFixture group = new ShareFixture(BROKER, "failover", 1)) {
+      ClusterView view = BROKER.cluster().node(1).replica().view();
       Placement placement = view.placement();
       RaftGroupId raftGroup = placement.raftGroupOf(view.topic("failover").partition(0));
       String id =
@@ -50,16 +51,16 @@ final class ShareFailoverTest {
                       r, r.offset() == 0 ? AcknowledgeType.ACCEPT : AcknowledgeType.RELEASE);
                 }
                 consumer.commitSync();
-                return !group.funes.queues().list("failover").isEmpty()
-                    && group.funes.queues().describe(id).summary().figures().ackedTotal() == 1;
+                return !group.funes().queues().list("failover").isEmpty()
+                    && group.funes().queues().describe(id).summary().figures().ackedTotal() == 1;
               });
 
       int leader =
           eventually()
               .until(
-                  () -> group.funes.queues().describe(id).partitions().getFirst().leaderNodeId(),
+                  () -> group.funes().queues().describe(id).partitions().getFirst().leaderNodeId(),
                   node -> node > 0);
-      CLUSTER.kill(leader);
+      BROKER.cluster().kill(leader);
       group.produce("later");
 
       Map<String, Short> counts = new HashMap<>();
@@ -73,7 +74,7 @@ final class ShareFailoverTest {
           .untilAsserted(
               () -> {
                 consumer.poll(Duration.ofMillis(20)).forEach(consumer::acknowledge);
-                assertThat(group.funes.queues().describe(id).summary().figures().ackedTotal())
+                assertThat(group.funes().queues().describe(id).summary().figures().ackedTotal())
                     .isEqualTo(3);
                 assertThat(
                         group.admin.describeShareGroups(List.of(id)).all().get().get(id).members())

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.QueueFigures;
 import dev.funes.kafka.KafkaSocket;
-import dev.funes.server.testing.FunesCluster;
+import dev.funes.kafka.TestBroker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,21 +41,19 @@ final class ShareFixture implements AutoCloseable {
 
   final String name;
   final Admin admin;
-  final dev.funes.client.Admin funes;
-  private final FunesCluster cluster;
+  private final TestBroker broker;
   private final List<KafkaShareConsumer<String, String>> consumers = new ArrayList<>();
 
-  ShareFixture(FunesCluster cluster, NewTopic topic) throws Exception {
-    this.cluster = cluster;
+  ShareFixture(TestBroker broker, NewTopic topic) throws Exception {
+    this.broker = broker;
     this.name = topic.name();
     this.admin = Admin.create(config(Map.of()));
-    this.funes = dev.funes.client.Admin.open(nativeConfig());
     admin.createTopics(List.of(topic)).all().get();
     configure(name, "share.auto.offset.reset", "earliest");
   }
 
-  ShareFixture(FunesCluster cluster, String name, int partitions) throws Exception {
-    this(cluster, new NewTopic(name, partitions, (short) 1));
+  ShareFixture(TestBroker broker, String name, int partitions) throws Exception {
+    this(broker, new NewTopic(name, partitions, (short) 1));
   }
 
   static ConditionFactory eventually() {
@@ -98,13 +96,17 @@ final class ShareFixture implements AutoCloseable {
     configure(admin, group, key, value);
   }
 
+  dev.funes.client.Admin funes() {
+    return broker.funes();
+  }
+
   ClientConfig nativeConfig() {
-    return ClientConfig.builder().servers(cluster.addresses()).build();
+    return ClientConfig.builder().servers(broker.cluster().addresses()).build();
   }
 
   Map<String, Object> config(Map<String, Object> settings) {
     Map<String, Object> config = new HashMap<>(settings);
-    config.put("bootstrap.servers", cluster.addresses("kafka"));
+    config.put("bootstrap.servers", broker.address());
     config.put("retry.backoff.ms", 10);
     return config;
   }
@@ -140,7 +142,7 @@ final class ShareFixture implements AutoCloseable {
 
   /** Waits until the first partition no longer has a record at this offset. */
   void awaitCompactionOf(long offset) throws IOException {
-    try (KafkaSocket socket = new KafkaSocket(cluster.addresses("kafka"))) {
+    try (KafkaSocket socket = new KafkaSocket(broker.address())) {
       var topics =
           List.of(
               new FetchTopic()
@@ -163,7 +165,7 @@ final class ShareFixture implements AutoCloseable {
   }
 
   QueueFigures figures() {
-    return funes.queues().describe(name).summary().figures();
+    return funes().queues().describe(name).summary().figures();
   }
 
   @Override
@@ -171,6 +173,5 @@ final class ShareFixture implements AutoCloseable {
     // A consumer that had a session on a killed node waits until the timeout.
     consumers.forEach(consumer -> consumer.close(Duration.ofMillis(300)));
     admin.close();
-    funes.close();
   }
 }

@@ -13,10 +13,12 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What tools that place replicas themselves send. The only broker has the id 1. */
+@Tag("portable")
 class ReplicaAssignmentTest {
   private static final List<Integer> ONE = List.of(1);
 

@@ -5,8 +5,8 @@ import static dev.funes.kafka.transaction.TransactionFixture.READ_COMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.funes.kafka.TestBroker;
 import dev.funes.kafka.log.LogFixture;
-import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,18 +29,18 @@ import org.apache.kafka.common.errors.InvalidRegularExpression;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transactions with the Java client, which uses the protocol of KIP-890. */
+@Tag("portable")
 final class JavaTransactionsTest {
-  @RegisterExtension
-  static final FunesCluster CLUSTER =
-      FunesCluster.ofNodes(1).withListener("kafka").withInitialRebalanceDelayMillis(0);
+  @RegisterExtension static final TestBroker BROKER = new TestBroker();
 
-  private final LogFixture log = new LogFixture(CLUSTER);
+  private final LogFixture log = new LogFixture(BROKER);
   private final TransactionFixture fixture = new TransactionFixture(log);
   private final String topic = log.topic(2);
   private final TopicPartition first = new TopicPartition(topic, 0);

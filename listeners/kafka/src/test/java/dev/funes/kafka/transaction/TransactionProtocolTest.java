@@ -11,9 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.funes.kafka.KafkaSocket;
+import dev.funes.kafka.TestBroker;
 import dev.funes.kafka.log.LogFixture;
 import dev.funes.kafka.log.Messages;
-import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -28,17 +28,18 @@ import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchRespon
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both transaction protocols, with requests that a correct client sends only by accident. */
+@Tag("portable")
 final class TransactionProtocolTest {
-  @RegisterExtension
-  static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("kafka");
+  @RegisterExtension static final TestBroker BROKER = new TestBroker();
 
-  private final LogFixture log = new LogFixture(CLUSTER);
+  private final LogFixture log = new LogFixture(BROKER);
   private final TransactionFixture fixture = new TransactionFixture(log);
   private final String topic = log.topic(1);
   private final String id = "id-" + UUID.randomUUID();
