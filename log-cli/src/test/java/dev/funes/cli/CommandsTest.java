@@ -243,13 +243,13 @@ class CommandsTest {
   @Test
   void namesTheLineThatIsTooLargeAndTheLimit() {
     create(1);
-    String large = "x".repeat((1 << 20) + 1);
+    String large = "x".repeat(33 << 20);
 
     Cli.Result result =
         cli.runWithInput(("small\n" + large + "\n").getBytes(UTF_8), "produce", topic);
 
     result.failedWith(ExitCode.FAILED, "line 2: ");
-    assertThat(result.err()).contains(Integer.toString(1 << 20));
+    assertThat(result.err()).contains(Integer.toString(33 << 20));
     assertThat(consume()).containsExactly("small");
     cli.run("produce", topic, "and it goes on").succeeded();
   }

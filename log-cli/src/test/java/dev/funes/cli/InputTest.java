@@ -148,7 +148,7 @@ class InputTest {
     produce("", "--whole", "--file", file.toString(), "-k", "letter").succeeded();
     produce("", "--whole").succeeded();
     produce(new byte[LineSource.LINE_BYTES_MAX + 1], "--whole")
-        .failedWith(ExitCode.USAGE, "exceeds the limit of 4194304 bytes; 0 records were written");
+        .failedWith(ExitCode.USAGE, "exceeds the limit of 34603008 bytes; 0 records were written");
 
     assertThat(stored("%k=%v|").text()).isEqualTo("letter=one\ntwo\n|=|");
   }

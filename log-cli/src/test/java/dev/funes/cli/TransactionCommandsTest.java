@@ -88,7 +88,7 @@ class TransactionCommandsTest {
   @Test
   void aRejectedRecordAbortsAndNamesItsLine() {
     Cli.Result result =
-        produce("a\n" + "x".repeat(1 << 20) + "\nc\n", "-p", "0")
+        produce("a\n" + "x".repeat(33 << 20) + "\nc\n", "-p", "0")
             .failedWith(ExitCode.FAILED, "line 2: record size exceeds");
 
     assertThat(result.err()).contains("nothing was committed");

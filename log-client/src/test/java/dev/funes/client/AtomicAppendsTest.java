@@ -271,11 +271,10 @@ class AtomicAppendsTest {
 
   @Test
   void rejectsInvalidAppendsWithoutWriting() {
-    byte[] mebibyte = new byte[1 << 20];
     List<ProducerRecord> six =
         IntStream.range(0, 6)
             .mapToObj(
-                i -> new ProducerRecord("orders", null, null, new byte[900_000], List.of(), 1))
+                i -> new ProducerRecord("orders", null, null, new byte[8_000_000], List.of(), 1))
             .toList();
     try (Producer producer = producer()) {
       assertFails(producer.appendAt(ORDERS, -1, records("a")), ErrorCode.INVALID_ARGUMENT, "-1");
@@ -303,13 +302,14 @@ class AtomicAppendsTest {
           ErrorCode.INVALID_ARGUMENT,
           "record 1 is for orders/1");
       assertFails(
-          producer.appendAtomically(ORDERS, List.of(ProducerRecord.of("orders", null, mebibyte))),
+          producer.appendAtomically(
+              ORDERS, List.of(ProducerRecord.of("orders", null, new byte[33 << 20]))),
           ErrorCode.RECORD_TOO_LARGE,
-          "1048576");
+          "34603008");
       assertFails(
           producer.appendAtomically(ORDERS, six),
           ErrorCode.BATCH_TOO_LARGE,
-          "4194304 bytes; only the first 4 fit");
+          "34603008 bytes; only the first 4 fit");
     }
     assertThat(values(0)).isEmpty();
     assertThat(cluster.nodes).allMatch(node -> node.produceRequests.get() == 0);

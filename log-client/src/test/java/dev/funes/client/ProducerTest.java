@@ -193,7 +193,7 @@ class ProducerTest {
 
   @Test
   void failsARecordOverTheLimitAloneAndNamesTheLimit() throws Exception {
-    try (Producer producer = Producer.open(cluster.config().build())) {
+    try (Producer producer = Producer.open(cluster.config().recordBytesMax(1 << 20).build())) {
       var before = producer.send(ProducerRecord.of("orders", bytes("a"), bytes("1")));
       var tooLarge = producer.send(ProducerRecord.of("orders", bytes("a"), new byte[1 << 20]));
       var largest =

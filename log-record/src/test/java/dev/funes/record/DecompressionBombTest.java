@@ -17,8 +17,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.xerial.snappy.Snappy;
 
 class DecompressionBombTest {
-  private static final int UNCOMPRESSED_BYTES = 2 * RecordBatch.UNCOMPRESSED_BYTES_MAX;
-  private static final BatchValidator GENEROUS = new BatchValidator(Integer.MAX_VALUE, 1 << 24);
+  private static final int LIMIT = 16 << 20;
+  private static final int UNCOMPRESSED_BYTES = 2 * LIMIT;
+  private static final BatchValidator GENEROUS = new BatchValidator(Integer.MAX_VALUE, LIMIT);
 
   /** The JDK recurses for each empty gzip member, until the stack overflows. */
   @Test
@@ -42,7 +43,7 @@ class DecompressionBombTest {
 
     assertThat(GENEROUS.validate(bomb)).isInstanceOf(Validation.Invalid.class);
     assertThatExceptionOfType(InvalidBatchException.class)
-        .isThrownBy(() -> RecordBatch.at(bomb, 0).records(RecordBatch.UNCOMPRESSED_BYTES_MAX))
+        .isThrownBy(() -> RecordBatch.at(bomb, 0).records(LIMIT))
         .matches(e -> e.field().equals("batch.records") || e.field().equals("record.length"));
   }
 

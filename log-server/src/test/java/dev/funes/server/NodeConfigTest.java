@@ -156,7 +156,7 @@ class NodeConfigTest {
             + " allowed here: record-bytes-max,",
         "replication-factor: 3 | limits: 5 | 'limits' must be a mapping",
         "replication-factor: 3 | limits: {record-bytes-max: 3000000, batch-bytes-max: 2000000} |"
-            + " 'limits.batch-bytes-max' must be from 3000000 to 4194304",
+            + " 'limits.batch-bytes-max' must be from 3000000 to 34603008",
         "replication-factor: 3 | limits: {bookmarks-max: 0} | 'limits.bookmarks-max' must be from 1",
         "replication-factor: 3 | offset-history-millis: soon | 'offset-history-millis' must be a duration",
         "replication-factor: 3 | offsets-retention-millis: 999 | 'offsets-retention-millis' must be"

@@ -336,7 +336,7 @@ class RequestReplyTest {
               if (text(request.value()).equals("bad")) {
                 throw new IllegalStateException("no answer to that");
               }
-              return text(request.value()).equals("huge") ? new byte[2 << 20] : bytes("fine");
+              return text(request.value()).equals("huge") ? new byte[33 << 20] : bytes("fine");
             });
     try (Requester requester = Requester.open(config)) {
       Reply bad = requester.request(topic, null, bytes("bad"), LONG).get();
@@ -345,7 +345,7 @@ class RequestReplyTest {
 
       assertThat(bad.isError()).isTrue();
       assertThat(bad.errorMessage()).isEqualTo("no answer to that");
-      assertThat(huge.errorMessage()).contains("too large").contains("1048576");
+      assertThat(huge.errorMessage()).contains("too large").contains("34603008");
       assertThat(text(good.value())).isEqualTo("fine");
     }
     assertThat(replier.ended).isNotDone();
@@ -392,9 +392,9 @@ class RequestReplyTest {
           requester.request("nowhere", null, null, LONG), ErrorCode.UNKNOWN_TOPIC, "nowhere");
       assertFails(requester.request("a/b", null, null, LONG), ErrorCode.INVALID_ARGUMENT, "topic");
       assertFails(
-          requester.request(topic, null, new byte[2 << 20], LONG),
+          requester.request(topic, null, new byte[33 << 20], LONG),
           ErrorCode.RECORD_TOO_LARGE,
-          "1048576");
+          "34603008");
       assertFails(requester.await("nowhere", "1", LONG), ErrorCode.UNKNOWN_TOPIC, "nowhere");
       assertThatThrownBy(() -> requester.find("nowhere", "1"))
           .isInstanceOf(FunesException.class)

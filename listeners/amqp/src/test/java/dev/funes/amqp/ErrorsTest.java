@@ -178,10 +178,11 @@ class ErrorsTest {
     onlyFunes();
     String queue = queue(connection.createChannel());
 
-    assertThat(errorOf(c -> c.basicPublish("", queue, null, new byte[3 << 20])))
-        .contains("channel 406", "message size 3145728 is larger than configured max size 1048576");
-    assertThat(errorOf(c -> c.basicPublish("", queue, null, new byte[1 << 20])))
-        .contains("channel 406", "1048576");
+    assertThat(errorOf(c -> c.basicPublish("", queue, null, new byte[34 << 20])))
+        .contains(
+            "channel 406", "message size 35651584 is larger than configured max size 34603008");
+    assertThat(errorOf(c -> c.basicPublish("", queue, null, new byte[33 << 20])))
+        .contains("channel 406", "34603008");
     assertThat(publishError(headers(Map.of("funes-exchange", "forged"))))
         .contains("channel 406", "'funes-exchange' has the reserved prefix");
     assertThat(publishError(headers(Map.of("CC", Collections.nCopies(101, "key")))))

@@ -71,7 +71,7 @@ class ErrorsTest {
         "3604 0001 61 00 | 81 malformed packet",
         "3004 0001 23 00 | 81 malformed packet",
         "30ffffffff01 | 81 malformed packet: its length has more than four bytes",
-        "30808040 | 95 a packet must not exceed 1048576 bytes, was 1048580",
+        "308080c010 | 95 a packet must not exceed 34603008 bytes, was 34603013",
         "3007 0001 61 03 230041 | 94 the Topic Alias must be from 1 to 64, was 65",
         "3006 0000 03 230001 | 82 the Topic Alias 1 has no topic name yet",
         "8203 0001 00 | 82 a SUBSCRIBE or UNSUBSCRIBE must have a topic filter",

@@ -299,8 +299,8 @@ class StompTest {
     try (Socket socket = socket();
         TestClient client = new TestClient(socket)) {
       client.raw(request("Host: localhost:1\r\nOrigin: http://localhost:1"));
-      socket.getOutputStream().write(new byte[] {(byte) 0x82, -1, 0, 0, 0, 0, 1, 0, 0, 0});
-      assertThat(client.rest()).contains("101", "s3pPLMBiTxaQ9kYGzzhZRbK+xOo=", "8388608");
+      socket.getOutputStream().write(new byte[] {(byte) 0x82, -1, 0, 0, 0, 0, 8, 0, 0, 0});
+      assertThat(client.rest()).contains("101", "s3pPLMBiTxaQ9kYGzzhZRbK+xOo=", "69206016");
     }
   }
 

@@ -25,6 +25,7 @@ import dev.funes.replication.node.Replica;
 import dev.funes.state.GroupOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -158,6 +159,9 @@ final class PartitionOffsets {
     members(group).stream()
         .filter(member -> member.id().equals(committer.memberId()))
         .forEach(member -> owned.putAll(member.held()));
+    boolean anyPartition = view.featureLevel() >= FeatureLevel.KAFKA_RANGES;
+    Set<PartitionId> assigned = new HashSet<>();
+    members(group).forEach(member -> assigned.addAll(member.held().keySet()));
     Map<NamedPartition, OffsetCommit> rest = new LinkedHashMap<>(offsets);
     rest.keySet().removeAll(rejected.keySet());
     for (NamedPartition partition : rest.keySet()) {
@@ -165,13 +169,14 @@ final class PartitionOffsets {
       OwnedPartition held = owned.get(id);
       boolean stale =
           held == null
-              ? view.featureLevel() < FeatureLevel.KAFKA_RANGES
+              ? !anyPartition || assigned.contains(id)
               : held.grantedGeneration() > committer.generation();
       if (stale || id.equals(lost)) {
         BrokerError error =
             OutcomeMapping.error(replica.placement(), group, new Outcome.NotOwner(id));
         rejected.put(
-            partition, held == null ? error : error.withField(OffsetCommitter.STALE_FIELD));
+            partition,
+            held == null && !anyPartition ? error : error.withField(OffsetCommitter.STALE_FIELD));
       }
     }
     rest.keySet().removeAll(rejected.keySet());

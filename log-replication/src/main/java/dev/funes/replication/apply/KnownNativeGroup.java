@@ -58,10 +58,19 @@ final class KnownNativeGroup implements KnownGroup {
     }
     for (PartitionId partition : partitions) {
       OwnedPartition held = member.held().get(partition);
-      if (held == null ? !commit.anyPartition() : commit.generation() < held.grantedGeneration()) {
+      boolean allowed =
+          held == null
+              ? commit.anyPartition() && (isCurrent(commit) || !holders.containsKey(partition))
+              : commit.generation() >= held.grantedGeneration();
+      if (!allowed) {
         return new NotOwner(partition);
       }
     }
     return null;
+  }
+
+  /** A commit from an earlier generation must not overwrite what the new owner has committed. */
+  private boolean isCurrent(CommitOffsets commit) {
+    return record != null && commit.generation() >= record.generation();
   }
 }

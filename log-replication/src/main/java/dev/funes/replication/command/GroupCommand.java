@@ -22,7 +22,8 @@ public sealed interface GroupCommand extends Command {
    * @param instanceId the instance id of a static member of a classic group; otherwise empty. A
    *     command that has one needs {@code FeatureLevel.KAFKA}.
    * @param anyPartition true to let a member commit partitions that it does not hold, as in Kafka.
-   *     It needs {@code FeatureLevel.KAFKA_RANGES}, and is not part of {@link StageOffsets}.
+   *     Another member's partition needs the current generation. It needs {@code
+   *     FeatureLevel.KAFKA_RANGES}, and is not part of {@link StageOffsets}.
    */
   record CommitOffsets(
       String group,

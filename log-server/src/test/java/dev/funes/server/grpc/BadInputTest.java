@@ -60,7 +60,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * remain usable.
  */
 class BadInputTest {
-  @RegisterExtension static final FunesCluster NODE = FunesCluster.ofNodes(1);
+  private static final ApiLimits LIMITS = ApiLimits.DEFAULTS.withSizes(1 << 20, 4 << 20);
+
+  @RegisterExtension static final FunesCluster NODE = FunesCluster.ofNodes(1).with(LIMITS);
 
   private static final String TOPIC = "there";
   private static final List<String> BAD_NAMES =
@@ -174,8 +176,8 @@ class BadInputTest {
     long before = end();
     try (ProduceCalls calls = new ProduceCalls(channel)) {
       for (Compression codec : List.of(Compression.GZIP, Compression.ZSTD)) {
-        RecordBatchBuilder bomb = new RecordBatchBuilder(codec, 64 << 20);
-        for (int i = 0; i < 40; i++) {
+        RecordBatchBuilder bomb = new RecordBatchBuilder(codec, 300 << 20);
+        for (int i = 0; i < 300; i++) {
           assertThat(bomb.append(1, null, new byte[900_000], List.of())).isTrue();
         }
         assertError(
@@ -188,21 +190,20 @@ class BadInputTest {
   @Test
   void tooLarge() throws InterruptedException {
     long before = end();
-    ApiLimits limits = ApiLimits.DEFAULTS;
     try (ProduceCalls calls = new ProduceCalls(channel)) {
       Error batchError =
           assertError(
               calls.ask(batch(TOPIC, batchOf(500_000, 9))), ErrorCode.BATCH_TOO_LARGE, "batch.");
-      assertThat(batchError.getLimit()).isEqualTo(limits.batchBytesMax());
+      assertThat(batchError.getLimit()).isEqualTo(LIMITS.batchBytesMax());
       Error recordError =
           assertError(
-              calls.ask(batch(TOPIC, batchOf(limits.recordBytesMax() + 1, 1))),
+              calls.ask(batch(TOPIC, batchOf(LIMITS.recordBytesMax() + 1, 1))),
               ErrorCode.RECORD_TOO_LARGE,
               "record.");
-      assertThat(recordError.getLimit()).isEqualTo(limits.recordBytesMax());
-      assertThat(recordError.getMessage()).contains("" + limits.recordBytesMax());
+      assertThat(recordError.getLimit()).isEqualTo(LIMITS.recordBytesMax());
+      assertThat(recordError.getMessage()).contains("" + LIMITS.recordBytesMax());
       assertError(
-          calls.ask(plain(TOPIC, 0, "x".repeat(limits.recordBytesMax() + 1))),
+          calls.ask(plain(TOPIC, 0, "x".repeat(LIMITS.recordBytesMax() + 1))),
           ErrorCode.RECORD_TOO_LARGE,
           "records[0]");
 

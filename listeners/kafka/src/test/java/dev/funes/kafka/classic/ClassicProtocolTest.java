@@ -111,9 +111,12 @@ final class ClassicProtocolTest {
           .isEqualTo(Errors.INCONSISTENT_GROUP_PROTOCOL);
       assertThat(error(request("bad").setMemberId("invented"), version))
           .isEqualTo(Errors.UNKNOWN_MEMBER_ID);
-      assertThat(error(tooLarge, version)).isEqualTo(Errors.INVALID_REQUEST);
+      if (TestBroker.isFunes()) {
+        assertThat(error(tooLarge, version)).isEqualTo(Errors.INVALID_REQUEST);
+      }
     }
 
+    TestBroker.onlyFunes("Kafka keeps an empty group");
     assertThat(describe("bad", 5))
         .extracting(DescribedGroup::groupState, DescribedGroup::errorCode)
         .containsExactly("Dead", (short) 0);
@@ -136,7 +139,11 @@ final class ClassicProtocolTest {
   @Test
   void aSessionExpiresWithoutAnyFurtherRequestOfTheMember() {
     assertThat(
-            error(request("silent").setSessionTimeoutMs(1_000).setRebalanceTimeoutMs(600_000), 1))
+            error(
+                request("silent")
+                    .setSessionTimeoutMs(TestBroker.isFunes() ? 1_000 : 6_000)
+                    .setRebalanceTimeoutMs(600_000),
+                1))
         .isEqualTo(Errors.NONE);
 
     await()
@@ -149,7 +156,9 @@ final class ClassicProtocolTest {
         new JoinGroupRequestData()
             .setGroupId(group)
             .setSessionTimeoutMs(600_000)
-            .setProtocolType("consumer");
+            .setRebalanceTimeoutMs(600_000)
+            // Kafka fails on a subscription that it cannot parse.
+            .setProtocolType(TestBroker.isFunes() ? "consumer" : "custom");
     request.protocols().add(new JoinGroupRequestProtocol().setName("custom").setMetadata(OPAQUE));
     return request;
   }
@@ -174,6 +183,8 @@ final class ClassicProtocolTest {
             .setGroupId(group)
             .setMemberId(id)
             .setGenerationId(generation)
+            .setProtocolType(request(group).protocolType())
+            .setProtocolName("custom")
             .setAssignments(
                 List.of(new SyncGroupRequestAssignment().setMemberId(id).setAssignment(OPAQUE)));
     return socket.call(request, Math.min(version, 5), new SyncGroupResponseData());

@@ -115,9 +115,11 @@ final class ConsumerProtocolTest {
       group.produce(1);
       Member classic = group.join(Map.of("group.protocol", "classic"));
       group.pollUntil(() -> classic.read.size() >= 4);
-      Member early = group.join();
-      assertThatThrownBy(() -> group.pollUntil(() -> false)).hasMessageContaining("classic");
-      early.close();
+      if (TestBroker.isFunes()) { // Kafka migrates a running group.
+        Member early = group.join();
+        assertThatThrownBy(() -> group.pollUntil(() -> false)).hasMessageContaining("classic");
+        early.close();
+      }
       classic.close();
 
       group.produce(1);
@@ -162,6 +164,7 @@ final class ConsumerProtocolTest {
       member.consumer.subscribe(new SubscriptionPattern("regex-\\d"), member);
       group.pollUntil(() -> member.owned.size() == 4);
 
+      TestBroker.onlyFunes("Kafka matches patterns again only after minutes");
       BROKER.topic("regex-2", 2, Map.of());
       group.pollUntil(() -> member.owned.size() == 6);
       BROKER.deleteTopic("regex-2");

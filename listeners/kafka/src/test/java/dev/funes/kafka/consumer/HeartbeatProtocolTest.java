@@ -9,7 +9,9 @@ import dev.funes.kafka.KafkaSocket;
 import dev.funes.kafka.TestBroker;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
@@ -42,6 +44,7 @@ final class HeartbeatProtocolTest {
 
   @Test
   void anInvalidHeartbeatNamesItsFieldAndCreatesNoGroup() {
+    TestBroker.onlyFunes("Kafka has fewer limits and other messages");
     String name = "invalid";
     try (GroupFixture group = new GroupFixture(BROKER, name)) {
       rejected(join(name, ""), Errors.INVALID_REQUEST, "MemberId");
@@ -86,7 +89,7 @@ final class HeartbeatProtocolTest {
   void version0GetsItsMemberIdFromTheCoordinator() {
     try (GroupFixture group = new GroupFixture(BROKER, "version0")) {
       var joined = send(join(group.name, "").setSubscribedTopicNames(List.of("missing")), 0);
-      assertThat(joined.memberId()).startsWith("test-");
+      assertThat(joined.memberId()).startsWith(TestBroker.isFunes() ? "test-" : "").isNotEmpty();
       assertThat(joined.memberEpoch()).isPositive();
       assertThat(joined.assignment().topicPartitions()).isEmpty();
       assertThat(describe(group.name, 0).members())
@@ -135,6 +138,7 @@ final class HeartbeatProtocolTest {
 
   @Test
   void aLateCommitCannotOverwriteAReset() {
+    TestBroker.onlyFunes("Kafka cannot reset a running group");
     try (GroupFixture group = new GroupFixture(BROKER, "late")) {
       group.produce(2);
       int epoch = send(join(group.name, "a"), 1).memberEpoch();
@@ -157,25 +161,54 @@ final class HeartbeatProtocolTest {
   }
 
   @Test
-  void aCommitStoresOnlyThePartitionsThatTheMemberOwns() {
+  void aCommitForThePartitionOfAnotherMemberNeedsTheCurrentEpoch() {
     try (GroupFixture group = new GroupFixture(BROKER, "partial")) {
-      int first = send(join(group.name, "a").setServerAssignor("range"), 1).memberEpoch();
-      send(join(group.name, "b"), 1);
-      int epoch = send(beat(group.name, "a", first), 1).memberEpoch();
-      var topic = send(beat(group.name, "a", first), 1).assignment().topicPartitions().getFirst();
-      assertThat(topic.partitions()).containsExactly(0, 1);
-      var owned =
-          new ConsumerGroupHeartbeatRequestData.TopicPartitions()
-              .setTopicId(topic.topicId())
-              .setPartitions(topic.partitions());
-      send(beat(group.name, "a", epoch).setTopicPartitions(List.of(owned)), 1);
-      await().atMost(PATIENCE).until(() -> describe(group.name, 1).groupState().equals("Stable"));
+      Map<String, ConsumerGroupHeartbeatRequestData> next = new HashMap<>();
+      next.put("a", join(group.name, "a").setServerAssignor("range"));
+      reconcile(next, 4);
+      int first = next.get("a").memberEpoch();
+      next.put("b", join(group.name, "b").setServerAssignor("range"));
+      reconcile(next, 2);
 
-      assertThat(commit(group.name, "a", epoch, 7))
-          .containsExactly(
-              Errors.NONE, Errors.NONE, Errors.UNKNOWN_MEMBER_ID, Errors.UNKNOWN_MEMBER_ID);
-      assertThat(group.committed()).containsExactly(7L, 7L);
+      assertThat(commit(group.name, "a", first, 5).subList(2, 4))
+          .containsOnly(Errors.STALE_MEMBER_EPOCH);
+      assertThat(commit(group.name, "a", next.get("a").memberEpoch(), 7)).containsOnly(Errors.NONE);
+      assertThat(group.committed()).containsExactly(7L, 7L, 7L, 7L);
     }
+  }
+
+  /** Sends each member's next heartbeat until all have this many partitions at the same epoch. */
+  private void reconcile(Map<String, ConsumerGroupHeartbeatRequestData> next, int partitions) {
+    await()
+        .atMost(PATIENCE)
+        .pollInSameThread()
+        .until(
+            () -> {
+              next.replaceAll((_, request) -> following(request));
+              return next.values().stream().map(each -> each.memberEpoch()).distinct().count() == 1
+                  && next.values().stream()
+                      .map(each -> each.topicPartitions())
+                      .allMatch(
+                          owned ->
+                              owned.size() == 1
+                                  && owned.getFirst().partitions().size() == partitions);
+            });
+  }
+
+  /** Sends a heartbeat, and returns the one that accepts the response's assignment. */
+  private ConsumerGroupHeartbeatRequestData following(ConsumerGroupHeartbeatRequestData request) {
+    var response = send(request, 1);
+    return beat(request.groupId(), request.memberId(), response.memberEpoch())
+        .setTopicPartitions(
+            response.assignment() == null
+                ? request.topicPartitions()
+                : response.assignment().topicPartitions().stream()
+                    .map(
+                        each ->
+                            new ConsumerGroupHeartbeatRequestData.TopicPartitions()
+                                .setTopicId(each.topicId())
+                                .setPartitions(each.partitions()))
+                    .toList());
   }
 
   /** Joins with a subscription to the topic that has the group's name. */
@@ -203,7 +236,9 @@ final class HeartbeatProtocolTest {
   private void rejected(ConsumerGroupHeartbeatRequestData request, Errors error, String message) {
     var response = socket.call(request, 1, new ConsumerGroupHeartbeatResponseData());
     assertThat(Errors.forCode(response.errorCode())).isEqualTo(error);
-    assertThat(response.errorMessage()).contains(message);
+    if (TestBroker.isFunes()) {
+      assertThat(response.errorMessage()).contains(message);
+    }
   }
 
   private ConsumerGroupDescribeResponseData.DescribedGroup describe(String group, int version) {

@@ -1,6 +1,5 @@
 package dev.funes.kafka.group;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -15,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
@@ -82,6 +82,7 @@ final class OffsetProtocolTest {
 
   @Test
   void aCommitStoresItsValidPartitionsAsOneHistoryEntry() {
+    TestBroker.onlyFunes("Kafka counts characters, and has no history");
     OffsetCommitRequestData request =
         request(
             "mixed",
@@ -103,7 +104,7 @@ final class OffsetProtocolTest {
         .containsExactly(
             Errors.NONE,
             Errors.OFFSET_METADATA_TOO_LARGE,
-            Errors.INVALID_REQUEST,
+            Errors.NONE,
             Errors.NONE,
             Errors.NONE,
             Errors.UNKNOWN_TOPIC_OR_PARTITION,
@@ -121,9 +122,13 @@ final class OffsetProtocolTest {
     for (String member : List.of("stranger", "")) {
       var request =
           request("strangers", offset(0, 1)).setMemberId(member).setGenerationIdOrMemberEpoch(3);
-      assertThat(commit(request, 9)).containsExactly(Errors.UNKNOWN_MEMBER_ID);
+      assertThat(commit(request, 9))
+          .containsExactly(
+              TestBroker.isFunes() ? Errors.UNKNOWN_MEMBER_ID : Errors.GROUP_ID_NOT_FOUND);
     }
-    assertThat(BROKER.funes().committedOffsets("strangers")).isEmpty();
+    assertThat(
+            fetch("strangers", 8, 0).topics().getFirst().partitions().getFirst().committedOffset())
+        .isEqualTo(-1);
   }
 
   @Test
@@ -146,6 +151,7 @@ final class OffsetProtocolTest {
 
   @Test
   void invalidGroupIdsAreRejected() {
+    TestBroker.onlyFunes("Kafka accepts any id");
     for (String group :
         List.of("", "a\nb", "\u001b[2J", "a\u202eb", "a\ufffd", "x".repeat(1_025))) {
       assertThat(commit(request(group, offset(0, 1)), 8)).containsExactly(Errors.INVALID_GROUP_ID);
@@ -164,6 +170,7 @@ final class OffsetProtocolTest {
 
   @Test
   void aFetchReturnsEachGroupAndPartitionOnce() {
+    TestBroker.onlyFunes("Kafka repeats them");
     assertThat(commit(request("many-7", offset(0, 1)), 8)).containsExactly(Errors.NONE);
     List<OffsetFetchRequestGroup> groups = new ArrayList<>();
     for (int i = 0; i < 500; i++) {

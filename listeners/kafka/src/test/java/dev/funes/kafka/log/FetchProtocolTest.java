@@ -106,6 +106,7 @@ class FetchProtocolTest {
   @Test
   @EnabledOnOs(OS.LINUX)
   void aClientThatDoesNotReadHoldsTheFilesOfOneResponseUntilItDisconnects() throws IOException {
+    TestBroker.onlyFunes("it counts the node's files");
     MemoryRecords large = batch("x".repeat(PollSpec.FILE_BYTES_MIN));
     produce(socket, topic, large);
 
@@ -190,6 +191,7 @@ class FetchProtocolTest {
 
   @Test
   void responsesAreLimitedAndShrinkWhileAClientDoesNotRead() throws IOException {
+    TestBroker.onlyFunes("Kafka has no such limit");
     // One unread batch exceeds fetch-bytes-max.
     MemoryRecords large = batch("x".repeat(550_000), "y".repeat(550_000));
     for (int i = 0; i < 3; i++) {
@@ -253,7 +255,9 @@ class FetchProtocolTest {
     assertThat(lookUp(901)).containsExactly(-1L, -1L);
     assertThat(lookUp(MAX_TIMESTAMP)).containsExactly(1L, 900L);
     trim(2);
-    assertThat(lookUp(MAX_TIMESTAMP)).containsExactly(3L, 700L);
+    if (TestBroker.isFunes()) { // Kafka returns the deleted record.
+      assertThat(lookUp(MAX_TIMESTAMP)).containsExactly(3L, 700L);
+    }
     for (int version = 1; version <= LIST_OFFSETS_VERSION; version++) {
       assertThat(listOffset(socket, topic, EARLIEST_TIMESTAMP, version).offset()).isEqualTo(2);
     }

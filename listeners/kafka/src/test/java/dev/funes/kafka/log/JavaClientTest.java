@@ -179,13 +179,13 @@ class JavaClientTest {
 
   @Test
   void aProducerContinuesAfterAnOversizedRecordAndAfterItsTopicIsRecreated() throws Exception {
-    String topic = fixture.topic(1);
+    String topic = BROKER.topic(1, Map.of("max.message.bytes", "1048576")).name();
     try (var producer = fixture.producer(Map.of("max.request.size", 3 << 20))) {
       producer.send(new ProducerRecord<>(topic, "first")).get();
       assertThatThrownBy(
               () -> producer.send(new ProducerRecord<>(topic, "x".repeat(2 << 20))).get())
           .hasCauseInstanceOf(RecordTooLargeException.class)
-          .hasMessageContaining("1048576");
+          .hasMessageContaining(TestBroker.isFunes() ? "1048576" : "larger");
       assertThat(producer.send(new ProducerRecord<>(topic, "second")).get().offset()).isEqualTo(1);
 
       BROKER.deleteTopic(topic);

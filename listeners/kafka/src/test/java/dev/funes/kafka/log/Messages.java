@@ -6,6 +6,7 @@ import dev.funes.kafka.KafkaSocket;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -72,7 +73,10 @@ public final class Messages {
         .responses()
         .iterator()
         .next()
-        .partitionResponses();
+        .partitionResponses()
+        .stream()
+        .sorted(Comparator.comparingInt(PartitionProduceResponse::index))
+        .toList();
   }
 
   static PartitionProduceResponse produce(

@@ -18,6 +18,8 @@ import dev.funes.kafka.TestBroker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -41,9 +43,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ProduceProtocolTest {
   @RegisterExtension static final TestBroker BROKER = new TestBroker();
 
+  private static final Set<String> FUNES_ONLY =
+      Set.of("truncated", "huge length", "transactional", "control");
+
   private final LogFixture fixture = new LogFixture(BROKER);
   private final KafkaSocket socket = fixture.socket(1);
-  private final String topic = fixture.topic(2);
+  private final String topic = BROKER.topic(2, Map.of("max.message.bytes", "16000000")).name();
 
   @AfterEach
   void close() throws IOException {
@@ -72,7 +77,7 @@ class ProduceProtocolTest {
   static Stream<BadBatch> badBatches() {
     MemoryRecords flipped = batch("value");
     flipped.buffer().put(flipped.sizeInBytes() - 2, (byte) 0);
-    String large = "x".repeat(900_000);
+    String large = "x".repeat(3_300_000);
     return Stream.of(
         new BadBatch("checksum", flipped, Errors.CORRUPT_MESSAGE, "checksum"),
         new BadBatch(
@@ -114,27 +119,27 @@ class ProduceProtocolTest {
             Errors.INVALID_RECORD,
             "control"),
         new BadBatch(
-            "gzip bomb", bomb(Compression.gzip().build()), Errors.MESSAGE_TOO_LARGE, "16777216"),
+            "gzip bomb", bomb(Compression.gzip().build()), Errors.MESSAGE_TOO_LARGE, "268435456"),
         new BadBatch(
-            "zstd bomb", bomb(Compression.zstd().build()), Errors.MESSAGE_TOO_LARGE, "16777216"),
+            "zstd bomb", bomb(Compression.zstd().build()), Errors.MESSAGE_TOO_LARGE, "268435456"),
         new BadBatch(
             "snappy bomb",
             bomb(Compression.snappy().build()),
             Errors.MESSAGE_TOO_LARGE,
-            "16777216"),
+            "268435456"),
         new BadBatch(
-            "lz4 bomb", bomb(Compression.lz4().build()), Errors.MESSAGE_TOO_LARGE, "16777216"),
-        new BadBatch("large record", batch(large + large), Errors.MESSAGE_TOO_LARGE, "1048576"),
+            "lz4 bomb", bomb(Compression.lz4().build()), Errors.MESSAGE_TOO_LARGE, "268435456"),
+        new BadBatch("large record", batch(large.repeat(5)), Errors.MESSAGE_TOO_LARGE, "16000000"),
         new BadBatch(
             "large batch",
             batch(large, large, large, large, large),
             Errors.MESSAGE_TOO_LARGE,
-            "4194304"));
+            "16000000"));
   }
 
-  /** A small batch whose records are each within the limit, and together 36 MB. */
+  /** A small batch whose records are each within the limit, and together 270 MB. */
   private static MemoryRecords bomb(Compression codec) {
-    SimpleRecord[] records = new SimpleRecord[40];
+    SimpleRecord[] records = new SimpleRecord[300];
     Arrays.fill(records, new SimpleRecord(1, new byte[900_000]));
     return MemoryRecords.withRecords(codec, records);
   }
@@ -142,11 +147,16 @@ class ProduceProtocolTest {
   @ParameterizedTest
   @MethodSource("badBatches")
   void aBadBatchWritesNothingAndDoesNotAffectOtherPartitions(BadBatch bad) {
+    if (bad.name.endsWith("bomb") || FUNES_ONLY.contains(bad.name)) {
+      TestBroker.onlyFunes("Kafka has no such limit, or another error code");
+    }
     socket.send(produceRequest(topic, bad.records, batch("good")), PRODUCE_VERSION);
     var partitions = produced(socket, PRODUCE_VERSION);
 
     assertThat(error(partitions.get(0))).isEqualTo(bad.error);
-    assertThat(partitions.get(0).errorMessage()).contains(bad.message);
+    if (TestBroker.isFunes()) {
+      assertThat(partitions.get(0).errorMessage()).contains(bad.message);
+    }
     assertThat(partitions.get(0).baseOffset()).isEqualTo(-1);
     assertThat(error(partitions.get(1))).isEqualTo(Errors.NONE);
     assertThat(produce(socket, topic, batch("next")).baseOffset()).isZero();
@@ -172,9 +182,11 @@ class ProduceProtocolTest {
   void checksTheSequencesOfAnIdempotentProducer() {
     long id = initProducerId(new InitProducerIdRequestData().setTransactionalId(null)).producerId();
 
-    PartitionProduceResponse unknown = produce(socket, topic, idempotent(id, 0, 3));
-    assertThat(error(unknown)).isEqualTo(Errors.UNKNOWN_PRODUCER_ID);
-    assertThat(unknown.logStartOffset()).isZero();
+    if (TestBroker.isFunes()) { // Kafka accepts any first sequence.
+      PartitionProduceResponse unknown = produce(socket, topic, idempotent(id, 0, 3));
+      assertThat(error(unknown)).isEqualTo(Errors.UNKNOWN_PRODUCER_ID);
+      assertThat(unknown.logStartOffset()).isZero();
+    }
     assertThat(produce(socket, topic, idempotent(id, 0, 0)).baseOffset()).isZero();
     assertThat(produce(socket, topic, idempotent(id, 0, 1)).baseOffset()).isEqualTo(1);
     assertThat(produce(socket, topic, idempotent(id, 0, 0)).baseOffset())
@@ -190,6 +202,7 @@ class ProduceProtocolTest {
 
   @Test
   void aBatchBehindOneWithARetriableErrorGetsThatError() {
+    TestBroker.onlyFunes("Kafka lets the second batch overtake the first");
     String later = topic + "-later";
     assertThat(error(produce(socket, later, idempotent(7, 0, 0))))
         .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);

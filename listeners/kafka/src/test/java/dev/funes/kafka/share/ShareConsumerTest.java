@@ -169,7 +169,7 @@ final class ShareConsumerTest {
   @Test
   void aRenewedRecordStaysWithItsConsumerAndClosingReleasesIt() throws Exception {
     try (ShareFixture group = new ShareFixture(BROKER, "renewed", 1)) {
-      group.configure("renewed", "share.record.lock.duration.ms", "600000");
+      group.configure("renewed", "share.record.lock.duration.ms", "60000");
       group.produce("slow");
       var first = group.join(EXPLICIT);
 
@@ -188,6 +188,7 @@ final class ShareConsumerTest {
     var topic = new NewTopic("gaps", 1, (short) 1).configs(Map.of("cleanup.policy", "compact"));
     try (ShareFixture group = new ShareFixture(BROKER, topic);
         var producer = group.producer(Map.of("transactional.id", "gaps"))) {
+      group.configure("gaps", "share.isolation.level", "read_committed");
       producer.initTransactions();
       for (String value : List.of("kept", "aborted", "old", "new")) {
         producer.beginTransaction();
@@ -203,6 +204,7 @@ final class ShareConsumerTest {
       commit(before);
       before.close();
 
+      TestBroker.onlyFunes("Kafka does not compact the active segment");
       var lag = new ConfigEntry("max.compaction.lag.ms", "1000");
       group
           .admin
@@ -224,6 +226,7 @@ final class ShareConsumerTest {
 
   @Test
   void anAdminListsDescribesResetsAndDeletesAGroup() throws Exception {
+    TestBroker.onlyFunes("Kafka lists no start offset for a partition without acknowledgements");
     String id = "team one/jobs";
     TopicPartition partition = new TopicPartition("managed", 0);
     try (ShareFixture group = new ShareFixture(BROKER, "managed", 1)) {
@@ -315,8 +318,12 @@ final class ShareConsumerTest {
       var offsets = Map.of(new TopicPartition("kinds", 0), new OffsetAndMetadata(0));
       group.admin.alterConsumerGroupOffsets("readers", offsets).all().get();
       assertThatThrownBy(() -> readValues(group.join(Map.of("group.id", "readers")), 1))
-          .hasMessageContaining("readers is a consumer group, not a share group");
+          .hasMessageContaining(
+              TestBroker.isFunes()
+                  ? "readers is a consumer group, not a share group"
+                  : "not a share group");
 
+      TestBroker.onlyFunes("Kafka sets offsets only for a share group that exists");
       group
           .admin
           .alterShareGroupOffsets("kinds", Map.of(new TopicPartition("kinds", 0), 0L))

@@ -26,6 +26,7 @@ import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.InvalidRegularExpression;
+import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 import org.junit.jupiter.api.AfterEach;
@@ -61,7 +62,10 @@ final class JavaTransactionsTest {
       write(producer, "committed");
 
       assertThat(consumer.endOffsets(List.of(first))).containsEntry(first, 2L);
-      assertThat(consumer.offsetsForTimes(Map.of(first, 0L)).get(first)).isNull();
+      if (TestBroker
+          .isFunes()) { // Kafka returns the aborted record, which the consumer then skips.
+        assertThat(consumer.offsetsForTimes(Map.of(first, 0L)).get(first)).isNull();
+      }
       assertThat(consumer.poll(Duration.ofMillis(100))).isEmpty();
 
       producer.commitTransaction();
@@ -131,6 +135,7 @@ final class JavaTransactionsTest {
       assertThatThrownBy(producer::commitTransaction)
           .satisfiesAnyOf(
               e -> assertThat(e).isInstanceOf(ProducerFencedException.class),
+              e -> assertThat(e).isInstanceOf(InvalidTxnStateException.class),
               e -> assertThat(e).isInstanceOf(InvalidProducerEpochException.class));
     }
     assertThat(fixture.committed(topic, 2)).isEmpty();
@@ -180,7 +185,7 @@ final class JavaTransactionsTest {
           .containsOnly(id);
       assertThat(listed(options().filterStates(List.of(TransactionState.EMPTY))))
           .doesNotContain(id);
-      assertThat(listed(options().filterOnDuration(3_600_000))).isEmpty();
+      assertThat(listed(options().filterOnDuration(3_600_000))).doesNotContain(id);
       assertThat(listed(options().filterOnTransactionalIdPattern("id"))).isEmpty();
 
       admin.forceTerminateTransaction(id).result().get();

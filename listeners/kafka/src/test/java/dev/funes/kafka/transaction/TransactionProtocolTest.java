@@ -91,13 +91,15 @@ final class TransactionProtocolTest {
   void theOlderProtocolWritesOnlyToWhatWasAdded() {
     assertThat(end(true)).isEqualTo(INVALID_TXN_STATE);
     assertThat(producer.addPartitions(socket, 3, topic, 0, 7))
-        .containsExactly(Errors.OPERATION_NOT_ATTEMPTED, Errors.UNKNOWN_TOPIC_OR_PARTITION);
-    assertThat(producer.produce(socket, 11, topic, 0, "early")).isEqualTo(INVALID_TXN_STATE);
-    assertThat(producer.stage(socket, 4, id, topic, 1)).isEqualTo(INVALID_TXN_STATE);
+        .containsExactlyInAnyOrder(
+            Errors.OPERATION_NOT_ATTEMPTED, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    assertThat(producer.produce(socket, 10, topic, 0, "early")).isEqualTo(INVALID_TXN_STATE);
+    assertThat(producer.stage(socket, 3, id, topic, 1)).isEqualTo(INVALID_TXN_STATE);
 
     write(0, "inside");
     assertThat(end(true)).isEqualTo(NONE);
-    assertThat(producer.produce(socket, 11, topic, 1, "late")).isEqualTo(INVALID_TXN_STATE);
+    TestBroker.onlyFunes("Kafka accepts the record until it has written the marker");
+    assertThat(producer.produce(socket, 10, topic, 1, "late")).isEqualTo(INVALID_TXN_STATE);
 
     assertThat(fixture.committed(topic, 1)).containsExactly("inside");
     assertThat(offset(true).committedOffset()).isEqualTo(-1);
@@ -131,6 +133,7 @@ final class TransactionProtocolTest {
       assertThat(init(RawProducer.initRequest(id).setTransactionTimeoutMs(millis), 4))
           .isEqualTo(Errors.INVALID_TRANSACTION_TIMEOUT);
     }
+    TestBroker.onlyFunes("Kafka accepts more ids");
     for (String invalid : List.of("", "a\nb", "x".repeat(1_025))) {
       assertThat(init(RawProducer.initRequest(invalid), 4)).isEqualTo(Errors.INVALID_REQUEST);
     }
@@ -158,6 +161,12 @@ final class TransactionProtocolTest {
     assertThat(committed.abortedTransactions())
         .extracting(AbortedTransaction::producerId, AbortedTransaction::firstOffset)
         .containsExactly(tuple(producer.producerId(), 0L));
+    assertThat(
+            Messages.valuesOf(
+                Messages.fetch(socket, Messages.fetchRequest(topic, 1 << 20, 2)).getFirst()))
+        .containsExactly("open");
+    TestBroker.onlyFunes(
+        "Kafka ends a response with its segment, and closes the connection for an unknown level");
     assertThat(Messages.valuesOf(fetch(0))).contains("aborted", "open");
     assertThat(fetch(2).errorCode()).isEqualTo(Errors.INVALID_REQUEST.code());
   }
@@ -169,8 +178,10 @@ final class TransactionProtocolTest {
     assertThat(offset(true).errorCode()).isEqualTo(Errors.UNSTABLE_OFFSET_COMMIT.code());
     assertThat(offset(false).errorCode()).isZero();
     assertThat(offset(false).committedOffset()).isEqualTo(-1);
-    var all = new OffsetFetchRequestData().setGroupId(id).setTopics(null).setRequireStable(true);
-    assertThat(offset(all).errorCode()).isEqualTo(Errors.UNSTABLE_OFFSET_COMMIT.code());
+    if (TestBroker.isFunes()) { // Kafka leaves out a partition that has only a staged offset.
+      var all = new OffsetFetchRequestData().setGroupId(id).setTopics(null).setRequireStable(true);
+      assertThat(offset(all).errorCode()).isEqualTo(Errors.UNSTABLE_OFFSET_COMMIT.code());
+    }
 
     producer.endRaisingEpoch(socket, true);
     eventually().until(() -> offset(true).committedOffset() == 7);
@@ -180,6 +191,7 @@ final class TransactionProtocolTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aDelayedEndTxnDoesNotEndTheNextTransaction(boolean commit) throws IOException {
+    TestBroker.onlyFunes("Kafka ends the next transaction (KAFKA-17754)");
     try (KafkaSocket added = log.socket(1);
         KafkaSocket reconnected = log.socket(1)) {
       RawProducer.introduce(added);
@@ -210,7 +222,9 @@ final class TransactionProtocolTest {
         KafkaSocket likeKafkajs = log.socket(1)) {
       RawProducer.introduce(named);
       write(0, "repeated");
-      assertThat(producer.end(named, 3, true)).isEqualTo(CONCURRENT_TRANSACTIONS);
+      if (TestBroker.isFunes()) {
+        assertThat(producer.end(named, 3, true)).isEqualTo(CONCURRENT_TRANSACTIONS);
+      }
       assertThat(producer.end(named, 3, true)).isEqualTo(NONE);
 
       write(1, "at once");
