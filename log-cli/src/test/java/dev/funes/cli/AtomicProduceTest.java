@@ -81,7 +81,7 @@ class AtomicProduceTest {
 
   @Test
   void rejectsInputThatIsNotOneBatchAndWritesNothing() {
-    String fields = "x".repeat(8_000_000) + "\n";
+    String fields = "x".repeat(1_000_000) + "\n";
     produce("anna:1\nbert:2\n", "-K", ":", "--atomic")
         .failedWith(ExitCode.USAGE, "has 3: use -p, or give all records the same key");
     produce("1\n2\n", "--atomic")
@@ -99,7 +99,7 @@ class AtomicProduceTest {
         .failedWith(ExitCode.USAGE, "line 2: invalid JSON");
     produce(fields.repeat(5), "--atomic", "-p", "0")
         .failedWith(
-            ExitCode.FAILED, "line 5: the input exceeds the batch size limit of 34603008 bytes");
+            ExitCode.FAILED, "line 5: the input exceeds the batch size limit of 4194304 bytes");
     for (int partition = 0; partition < 3; partition++) {
       assertThat(consume(partition)).isEmpty();
     }

@@ -274,7 +274,7 @@ class AtomicAppendsTest {
     List<ProducerRecord> six =
         IntStream.range(0, 6)
             .mapToObj(
-                i -> new ProducerRecord("orders", null, null, new byte[8_000_000], List.of(), 1))
+                i -> new ProducerRecord("orders", null, null, new byte[900_000], List.of(), 1))
             .toList();
     try (Producer producer = producer()) {
       assertFails(producer.appendAt(ORDERS, -1, records("a")), ErrorCode.INVALID_ARGUMENT, "-1");
@@ -309,7 +309,7 @@ class AtomicAppendsTest {
       assertFails(
           producer.appendAtomically(ORDERS, six),
           ErrorCode.BATCH_TOO_LARGE,
-          "34603008 bytes; only the first 4 fit");
+          "4194304 bytes; only the first 4 fit");
     }
     assertThat(values(0)).isEmpty();
     assertThat(cluster.nodes).allMatch(node -> node.produceRequests.get() == 0);

@@ -22,6 +22,7 @@ import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.ProduceRequest;
 import dev.funes.proto.v1.ProduceResponse;
 import dev.funes.proto.v1.SecurityServiceGrpc;
+import dev.funes.proto.v1.UserCondition;
 import dev.funes.record.Compression;
 import dev.funes.record.RecordBatchBuilder;
 import dev.funes.security.SecurityView;
@@ -88,6 +89,25 @@ class SecurityMetadataTest {
     for (FunesNode node : CLUSTER.nodes()) {
       assertThat(raftLogsContain(node, "user-through-3")).isTrue();
       assertThat(raftLogsContain(node, password)).isFalse();
+    }
+  }
+
+  @Test
+  void aRetriedCreationOfAUserSucceedsOnAnyNodeButAnotherCreationFails() throws IOException {
+    AlterUserRequest request =
+        AlterUserRequest.newBuilder()
+            .setName("retried")
+            .setPassword("long enough")
+            .setSalt(ByteString.copyFromUtf8("the first attempt's"))
+            .setCondition(UserCondition.USER_CONDITION_ABSENT)
+            .build();
+    for (int node = 1; node <= 3; node++) {
+      var users = SecurityServiceGrpc.newBlockingStub(channel("admin", node));
+
+      assertThat(users.alterUser(request).getUser().getName()).isEqualTo("retried");
+      var other =
+          request.toBuilder().setSalt(ByteString.copyFromUtf8("another operator's")).build();
+      assertThatThrownBy(() -> users.alterUser(other)).hasMessageContaining("ALREADY_EXISTS");
     }
   }
 
