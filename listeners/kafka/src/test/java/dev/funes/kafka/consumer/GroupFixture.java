@@ -152,7 +152,7 @@ final class GroupFixture implements AutoCloseable {
   List<Long> committed() {
     var offsets = broker.admin().listConsumerGroupOffsets(name).partitionsToOffsetAndMetadata();
     return offsets.toCompletionStage().toCompletableFuture().join().entrySet().stream()
-        .sorted(Comparator.comparing(each -> each.getKey().partition()))
+        .sorted(Comparator.comparingInt(each -> each.getKey().partition()))
         .map(each -> each.getValue().offset())
         .toList();
   }
