@@ -171,8 +171,8 @@ class ClusterCommandsTest {
         .contains("SUPPORTED LEVEL", CLUSTER.address(3))
         .endsWith("the cluster is already at feature level 7\n");
     assertThat(cli.run("cluster", "upgrade", "--dry-run", "-f", "json").succeeded().text())
-        .startsWith("{\"done\":false,\"previousFeatureLevel\":6,\"featureLevel\":6,\"nodeList\":[")
-        .contains("\"supportedFeatureLevel\":6");
+        .startsWith("{\"done\":false,\"previousFeatureLevel\":7,\"featureLevel\":7,\"nodeList\":[")
+        .contains("\"supportedFeatureLevel\":7");
     cli.run("cluster", "upgrade", "--dry-run", "--yes")
         .failedWith(ExitCode.USAGE, "mutually exclusive");
   }

@@ -222,7 +222,7 @@ class ProducerTest {
     try (Producer producer = Producer.open(cluster.config().build())) {
       producer.send(ProducerRecord.of("orders", bytes("a"), bytes("1")), note);
       producer.flush();
-      producer.send(ProducerRecord.of("orders", bytes("a"), new byte[1 << 20]), note);
+      producer.send(ProducerRecord.of("orders", bytes("a"), new byte[33 << 20]), note);
       producer.send(
           ProducerRecord.of("orders", bytes("a"), bytes("2")),
           (position, failure) -> {

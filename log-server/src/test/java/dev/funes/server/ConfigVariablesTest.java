@@ -43,7 +43,7 @@ class ConfigVariablesTest {
     NodeConfig config = load(FILE, "DATA=", "LIMITS__RECORD_BYTES_MAX=null");
 
     assertThat(config.data()).isEqualTo(Path.of("/d"));
-    assertThat(config.limits().recordBytesMax()).isEqualTo(1 << 20);
+    assertThat(config.limits().recordBytesMax()).isEqualTo(33 << 20);
   }
 
   @Test

@@ -178,7 +178,7 @@ class ReplayCopyTest {
     create("large", 1);
     create("large-copy", 1);
     try (Producer producer = Producer.open(config())) {
-      byte[] value = new byte[(1 << 20) - 40];
+      byte[] value = new byte[(33 << 20) - 100];
       producer.send(ProducerRecord.of("large", null, value)).join();
     }
     assertThatThrownBy(() -> copy("large", "large-copy"))

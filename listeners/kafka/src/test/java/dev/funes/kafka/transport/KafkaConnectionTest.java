@@ -185,7 +185,7 @@ final class KafkaConnectionTest {
   @Test
   void stalledRequestsAreEvictedAboveTheSharedLimit() {
     EmbeddedChannel idle = connect();
-    byte[] half = Arrays.copyOf(produce(0, 2 * MIB), MIB);
+    byte[] half = Arrays.copyOf(produce(0, MIB + MIB / 2), MIB);
     for (int i = 0; i < 20; i++) {
       send(connect(), half);
       assertThat(transport.requests().bytes()).isLessThanOrEqualTo(8 * MIB);
@@ -266,7 +266,7 @@ final class KafkaConnectionTest {
         .satisfiesExactly(
             line -> assertThat(line).contains("TLS"),
             line -> assertThat(line).contains("HTTP"),
-            line -> assertThat(line).endsWith("a request must have 8 to 8454144 bytes, has -1"),
+            line -> assertThat(line).endsWith("a request must have 8 to 8454144 bytes, or up to 104857600 for Produce, has -1"),
             line ->
                 assertThat(line)
                     .contains("\"a??[2J{}%sxxx")
