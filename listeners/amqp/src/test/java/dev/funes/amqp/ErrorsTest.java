@@ -182,7 +182,7 @@ class ErrorsTest {
         .contains(
             "channel 406", "message size 35651584 is larger than configured max size 34603008");
     assertThat(errorOf(c -> c.basicPublish("", queue, null, new byte[33 << 20])))
-        .contains("channel 406", "34603008");
+        .contains("channel 406", "with its headers, more than the limit");
     assertThat(publishError(headers(Map.of("funes-exchange", "forged"))))
         .contains("channel 406", "'funes-exchange' has the reserved prefix");
     assertThat(publishError(headers(Map.of("CC", Collections.nCopies(101, "key")))))

@@ -215,7 +215,7 @@ class StompTest {
             Map.entry("SEND funes-dedup-id:1 " + queue, "reserved prefix"),
             Map.entry("SEND x-max-priority:5 " + queue, "x-max-priority"),
             Map.entry("SEND transaction:t " + queue, "'t' is not open"),
-            Map.entry("SEND content-length:9999999 " + queue, "body must not exceed"),
+            Map.entry("SEND content-length:99999999 " + queue, "body must not exceed"),
             Map.entry("SUBSCRIBE id:0 selector:a=1 " + queue, "selectors"),
             Map.entry("SUBSCRIBE id:0 ack:manual " + queue, "auto, client or client-individual"),
             Map.entry("UNSUBSCRIBE id:0", "no subscription '0'"),

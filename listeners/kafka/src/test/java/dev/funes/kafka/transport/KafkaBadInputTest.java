@@ -86,7 +86,8 @@ final class KafkaBadInputTest {
             "ffffffff", // Negative.
             "80000000",
             "7fffffff", // Oversized.
-            "%08x".formatted(FrameHeader.LENGTH_MAX + 1),
+            "%08x".formatted(FrameHeader.REJECTED_LENGTH_MAX + 1),
+            "%08x00030001".formatted(FrameHeader.LENGTH_MAX + 1), // Only Produce may be so large.
             "001000007fff0000", // Unknown API.
             "00100000ffff0000",
             "0010000000340000", // Vote, an API between Kafka's controllers.
