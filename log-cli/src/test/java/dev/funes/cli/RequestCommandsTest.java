@@ -128,7 +128,7 @@ class RequestCommandsTest {
         .failedWith(ExitCode.USAGE, "--exec-timeout");
     cli.run("request", topic, "x", "--await", "1").failedWith(ExitCode.USAGE, "--await");
     cli.run("request", topic, "x", "-H", "=").failedWith(ExitCode.USAGE, "-H");
-    cli.runWithInput(new byte[33 << 20], "request", topic)
+    cli.runWithInput(new byte[34 << 20], "request", topic)
         .failedWith(ExitCode.FAILED, "record size exceeds the limit of 34603008 bytes");
     assertThat(cli.run("consume", topic, "-e").succeeded().text()).isEmpty();
   }

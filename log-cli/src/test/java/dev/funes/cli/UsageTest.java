@@ -302,7 +302,7 @@ class UsageTest {
         "perf produce --partitions 0 | --partitions must be at least 1, was 0",
         "perf produce --interval 1ms | --interval must be at least 100ms",
         "perf produce --record-size 0 | --record-size: 0 is not between 1 and",
-        "perf produce --record-size 2MiB | --record-size: 2097152 is not between 1 and",
+        "perf produce --record-size 33MiB | --record-size: 34603008 is not between 1 and",
         "perf produce --record-size big | 'big' is not a size",
         "perf produce --record-size 1KiB --payload-file f | --payload-file or --record-size, not both",
         "perf produce --keys -1 | --keys: -1 is not between 0 and",

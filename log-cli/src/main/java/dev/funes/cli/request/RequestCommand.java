@@ -1,5 +1,6 @@
 package dev.funes.cli.request;
 
+import dev.funes.record.RecordBatch;
 import dev.funes.cli.common.ArgumentRules;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
@@ -166,7 +167,7 @@ public final class RequestCommand implements Callable<Integer> {
     }
     try {
       // The client rejects a value that is over the limit.
-      return text.value(streams.in(), Producer.ATOMIC_BYTES_MAX);
+      return text.value(streams.in(), RecordBatch.BYTES_MAX);
     } catch (BadInputException e) {
       throw InputFiles.badLine("standard input", e);
     }

@@ -1,5 +1,6 @@
 package dev.funes.cli.request;
 
+import dev.funes.record.RecordBatch;
 import dev.funes.cli.common.ShellCommand;
 import dev.funes.client.Producer;
 import dev.funes.client.Request;
@@ -73,16 +74,16 @@ final class ShellHandler implements RequestHandler {
   private byte[] answer(Process process, byte @Nullable [] value)
       throws InterruptedException, ExecutionException, CommandException {
     long deadlineNanos = System.nanoTime() + timeout.toNanos();
-    FutureTask<byte[]> output = read(process.getInputStream(), Producer.ATOMIC_BYTES_MAX + 1);
+    FutureTask<byte[]> output = read(process.getInputStream(), RecordBatch.BYTES_MAX + 1);
     FutureTask<byte[]> errors = read(process.getErrorStream(), ERROR_BYTES_MAX);
     ShellCommand.feed(process, value);
     byte[] printed;
     String error;
     try {
       printed = output.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-      if (printed.length > Producer.ATOMIC_BYTES_MAX) {
+      if (printed.length > RecordBatch.BYTES_MAX) {
         throw new CommandException(
-            "the command printed more than " + Producer.ATOMIC_BYTES_MAX + " bytes");
+            "the command printed more than " + RecordBatch.BYTES_MAX + " bytes");
       }
       error =
           new String(

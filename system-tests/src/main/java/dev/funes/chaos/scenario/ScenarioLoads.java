@@ -91,7 +91,7 @@ final class ScenarioLoads {
           100,
           new BulkLoad(BULK_TOPIC, 4 * MIB, 16 * MIB),
           TopicPlan.of("chaos-a", 3, MIB),
-          TopicPlan.of(BULK_TOPIC, 1, 16 * MIB).keeping(96 * MIB));
+          TopicPlan.of(BULK_TOPIC, 1, 32 * MIB).keeping(96 * MIB));
 
   /**
    * For a build that loses bulk batches. There is one partition, because the final read retries

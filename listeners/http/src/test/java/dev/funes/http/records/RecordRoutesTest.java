@@ -1,5 +1,6 @@
 package dev.funes.http.records;
 
+import dev.funes.server.grpc.ApiLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(120)
 class RecordRoutesTest {
   @RegisterExtension
-  static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("http").withSecurity();
+  static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("http").withSecurity().with(ApiLimits.DEFAULTS.withSizes(1 << 20, 4 << 20));
 
   private static TestHttp http;
   private static Admin admin;
