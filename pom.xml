@@ -100,6 +100,8 @@
     <!-- The version that Micrometer is built with. -->
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <!-- The version that gRPC is built with. -->
+    <protobuf.common.version>2.64.1</protobuf.common.version>
     <ratis.version>3.3.0</ratis.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
     <re2j.version>1.8</re2j.version>
@@ -128,6 +130,11 @@
         <version>${grpc.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.api.grpc</groupId>
+        <artifactId>proto-google-common-protos</artifactId>
+        <version>${protobuf.common.version}</version>
       </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>listener-stomp</artifactId>
   <name>Funes listener-stomp</name>
-  <description>The listener for STOMP 1.1 and 1.2 clients.</description>
+  <description>The listener for STOMP 1.0 to 1.2 clients.</description>
 
   <properties>
     <funes.test.forks>2</funes.test.forks>

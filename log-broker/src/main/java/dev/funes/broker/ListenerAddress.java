@@ -56,4 +56,9 @@ public record ListenerAddress(
   public List<String> setting(String name) {
     return settings.getOrDefault(name, List.of());
   }
+
+  /** True if the node's configuration lists this value in {@code LISTENER-options}. */
+  public boolean hasOption(String option) {
+    return setting("options").contains(option);
+  }
 }

@@ -24,13 +24,14 @@ public final class ExchangeInfo {
     return message.getExchange().getName();
   }
 
-  /** Returns the type as AMQP names it: direct, fanout, topic or headers. */
+  /** Returns the type of routing: direct, fanout, topic, headers or consistent-hash. */
   public String type() {
     return message
         .getExchange()
         .getType()
         .name()
         .replace("EXCHANGE_TYPE_", "")
+        .replace('_', '-')
         .toLowerCase(Locale.ROOT);
   }
 

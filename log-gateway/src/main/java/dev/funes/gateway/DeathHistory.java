@@ -73,6 +73,26 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first) {
     return headers;
   }
 
+  /** The {@code x-first-death-*} headers of RabbitMQ. */
+  public Map<String, String> firstHeaders() {
+    return first == null ? Map.of() : summary("x-first-death-", first);
+  }
+
+  /** The {@code x-last-death-*} headers of RabbitMQ. */
+  public Map<String, String> lastHeaders() {
+    return deaths.isEmpty() ? Map.of() : summary("x-last-death-", deaths.getFirst());
+  }
+
+  private static Map<String, String> summary(String prefix, Death death) {
+    return Map.of(
+        prefix + "exchange",
+        death.exchange,
+        prefix + "queue",
+        death.queue,
+        prefix + "reason",
+        death.reason);
+  }
+
   /** Returns the history after one more death. */
   public DeathHistory with(Death death) {
     List<Death> changed = new ArrayList<>(List.of(death));

@@ -2,6 +2,7 @@ package dev.funes.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.proto.v1.ExchangeType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -9,10 +10,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the arguments of queues, exchanges and consumers. An argument that starts with {@code x-}
- * takes effect, is known not to affect delivery, or is rejected. Others are the application's own.
+ * Reads the arguments of queues, exchanges and consumers. An argument that affects delivery in
+ * RabbitMQ takes effect or is rejected. Others are ignored, as they are there.
  */
 public final class DeclarationArguments {
   public static final String ALTERNATE_EXCHANGE = "alternate-exchange";
@@ -25,19 +27,16 @@ public final class DeclarationArguments {
   public static final String DEAD_LETTER_ROUTING_KEY = "x-dead-letter-routing-key";
   public static final String SINGLE_ACTIVE_CONSUMER = "x-single-active-consumer";
 
-  /** These only choose how RabbitMQ stores and replicates a queue. */
-  private static final Set<String> STORAGE =
+  private static final String OVERFLOW = "x-overflow";
+  private static final String DELAYED_TYPE = "x-delayed-type";
+  private static final String HASH_PROPERTY = "hash-property";
+  private static final Set<String> UNSUPPORTED =
       Set.of(
-          "x-dead-letter-strategy",
-          "x-ha-policy",
-          "x-max-in-memory-bytes",
-          "x-max-in-memory-length",
-          "x-queue-leader-locator",
-          "x-queue-master-locator",
-          "x-queue-mode",
-          "x-queue-version",
-          "x-quorum-initial-group-size",
-          "x-quorum-target-group-size");
+          "x-max-age",
+          "x-max-length-bytes",
+          "x-max-priority",
+          "x-stream-filter",
+          "x-stream-offset");
 
   private final Map<String, Object> unread;
   private final String subject;
@@ -54,7 +53,11 @@ public final class DeclarationArguments {
 
   public QueueArguments ofQueue() {
     allowOnly("x-queue-type", "classic", "quorum");
-    allowOnly("x-overflow", "drop-head");
+    if (unread.containsKey(MAX_LENGTH)) {
+      allowOnly(OVERFLOW, "drop-head");
+    } else {
+      allowOnly(OVERFLOW, "drop-head", "reject-publish", "reject-publish-dlx");
+    }
     OptionalLong redeliveries = number(DELIVERY_LIMIT, -1, Integer.MAX_VALUE - 1);
     QueueArguments queue =
         new QueueArguments(
@@ -73,20 +76,51 @@ public final class DeclarationArguments {
       // RabbitMQ hands such a message to a waiting consumer. Here every message would expire.
       throw invalid(MESSAGE_TTL, "Funes does not support the value '0'");
     }
-    rejectAllBut(STORAGE);
+    rejectUnsupported();
     return queue;
   }
 
-  /** Returns the alternate exchange. */
-  public Optional<String> ofExchange() {
-    rejectAllBut(Set.of());
-    return string(ALTERNATE_EXCHANGE);
+  /**
+   * Returns a declaration.
+   *
+   * @param type null for {@code x-delayed-message}, which names the type in an argument
+   */
+  public ExchangeSpec ofExchange(
+      String name,
+      @Nullable ExchangeType type,
+      boolean durable,
+      boolean autoDelete,
+      boolean internal) {
+    ExchangeType routing =
+        type != null
+            ? type
+            : string(DELAYED_TYPE)
+                .flatMap(ExchangeTypes::parse)
+                .orElseThrow(() -> invalid(DELAYED_TYPE, "expected the name of an exchange type"));
+    boolean hashes = routing == ExchangeType.EXCHANGE_TYPE_CONSISTENT_HASH;
+    Optional<String> header = hashes ? string("hash-header") : Optional.empty();
+    Optional<String> property = hashes ? string(HASH_PROPERTY) : Optional.empty();
+    if (property.isPresent()
+        && (header.isPresent() || !property.get().matches("message_id|correlation_id|timestamp"))) {
+      throw invalid(
+          HASH_PROPERTY, "expected message_id, correlation_id or timestamp, and no hash-header");
+    }
+    return new ExchangeSpec(
+        name,
+        routing,
+        durable,
+        autoDelete,
+        internal,
+        string(ALTERNATE_EXCHANGE),
+        type == null,
+        header,
+        property);
   }
 
   /** Returns this, because a consumer has no arguments that take effect. */
   public DeclarationArguments checkConsumer() {
     allowOnly("x-priority", "0");
-    rejectAllBut(Set.of("x-cancel-on-ha-failover"));
+    rejectUnsupported();
     return this;
   }
 
@@ -129,10 +163,10 @@ public final class DeclarationArguments {
     }
   }
 
-  private void rejectAllBut(Set<String> harmless) {
+  private void rejectUnsupported() {
     for (String name : unread.keySet()) {
-      if (name.startsWith("x-") && !harmless.contains(name)) {
-        throw invalid(GatewayException.shown(name), "Funes does not support this argument");
+      if (UNSUPPORTED.contains(name)) {
+        throw invalid(name, "Funes does not support this argument");
       }
     }
   }

@@ -9,6 +9,8 @@ import java.util.Optional;
  * @param autoDelete true if the exchange is deleted when its last binding is
  * @param internal true if only other exchanges may publish to it
  * @param alternateExchange receives the messages that no binding matches
+ * @param delayed true if it was declared as {@code x-delayed-message}
+ * @param hashHeader what a consistent hash uses instead of the routing key; likewise the property
  */
 public record ExchangeSpec(
     String name,
@@ -16,4 +18,28 @@ public record ExchangeSpec(
     boolean durable,
     boolean autoDelete,
     boolean internal,
-    Optional<String> alternateExchange) {}
+    Optional<String> alternateExchange,
+    boolean delayed,
+    Optional<String> hashHeader,
+    Optional<String> hashProperty) {
+
+  /** Describes an exchange of one of the standard types. */
+  public ExchangeSpec(
+      String name,
+      ExchangeType type,
+      boolean durable,
+      boolean autoDelete,
+      boolean internal,
+      Optional<String> alternateExchange) {
+    this(
+        name,
+        type,
+        durable,
+        autoDelete,
+        internal,
+        alternateExchange,
+        false,
+        Optional.empty(),
+        Optional.empty());
+  }
+}

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.funes.gateway.GatewayException.Kind;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
@@ -97,6 +98,13 @@ public final class FilterPolicy {
     }
   }
 
+  /** Like {@link #read}, for the body of a message. */
+  public static JsonNode readBody(byte[] json) {
+    JsonNode body = read(json);
+    DottedKeys.expand(body);
+    return body;
+  }
+
   /** Only an object can match. Throws LIMIT if that takes too much work. */
   public boolean matches(JsonNode document, FilterWork work) {
     return document.isObject() && test.test(document, work);
@@ -124,25 +132,27 @@ public final class FilterPolicy {
       }
       return value.valueStream().map(each -> object(each, mayNest)).reduce(Rule::or).orElseThrow();
     }
+    List<String> path = mayNest ? DottedKeys.parts(name) : List.of(name);
     if (value.isObject()) {
       if (!mayNest) {
         throw invalid("has a nested object in " + shown + ", which only a policy on the body may");
       }
       Rule nested = object(value, true);
-      return new Rule(
-          (node, work) -> anyElement(node.path(name), nested.test(), work),
-          nested.keys(),
-          nested.combinations());
+      return new Rule(at(path, nested.test()), nested.keys(), nested.combinations());
     }
     if (!value.isArray() || value.isEmpty()) {
       throw invalid("must have a list with at least one value in " + shown);
     }
     Rule conditions =
         value.valueStream().map(each -> condition(shown, each)).reduce(Rule::or).orElseThrow();
-    return new Rule(
-        (node, work) -> anyElement(node.path(name), conditions.test(), work),
-        1,
-        conditions.combinations());
+    return new Rule(at(path, conditions.test()), 1, conditions.combinations());
+  }
+
+  private static BiPredicate<JsonNode, FilterWork> at(
+      List<String> path, BiPredicate<JsonNode, FilterWork> test) {
+    String key = path.getFirst();
+    var rest = path.size() == 1 ? test : at(path.subList(1, path.size()), test);
+    return (node, work) -> anyElement(node.path(key), rest, work);
   }
 
   private static Rule condition(String shownKey, JsonNode condition) {

@@ -105,4 +105,7 @@ public interface GatewayClient {
    * client's exclusive queues. Never fails.
    */
   CompletableFuture<Void> close();
+
+  /** True if the exchange is of the type x-delayed-message, or not known to this node yet. */
+  boolean isDelayedExchange(String name);
 }

@@ -9,6 +9,9 @@ public final class GatewayLimits {
   /** Of a virtual host, exchange, queue or routing key, in UTF-8. */
   public static final int NAME_BYTES_MAX = 255;
 
+  /** Of a routing key or a pattern of the exchange that sessions use, in UTF-8. */
+  public static final int TOPIC_BYTES_MAX = 1_024;
+
   public static final int EXCHANGES_MAX = 5_000;
   public static final int BINDINGS_MAX = 50_000;
   public static final int EXCHANGE_BINDINGS_MAX = 10_000;
@@ -47,8 +50,16 @@ public final class GatewayLimits {
   }
 
   public static void requireKey(String what, String key) {
+    requireKey(what, key, "");
+  }
+
+  /** Throws LIMIT if the routing key or pattern is too long for the exchange. */
+  public static void requireKey(String what, String key, String exchange) {
     if (key.length() > NAME_BYTES_MAX / 3) { // A char takes at most three bytes.
-      require("the bytes of " + what, key.getBytes(UTF_8).length, NAME_BYTES_MAX);
+      require(
+          "the bytes of " + what,
+          key.getBytes(UTF_8).length,
+          exchange.equals(TopicSession.EXCHANGE) ? TOPIC_BYTES_MAX : NAME_BYTES_MAX);
     }
   }
 

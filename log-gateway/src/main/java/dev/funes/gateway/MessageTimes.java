@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between the delay and time to live that clients write and the times of a record. */
@@ -14,28 +16,42 @@ public final class MessageTimes {
   /** The header in which AMQP and STOMP clients give a delay. */
   public static final String DELAY = "x-delay";
 
+  /** The value of a listener's {@code options} that limits x-delay to delayed exchanges. */
+  public static final String IGNORE_DELAY_OPTION = "ignore-x-delay";
+
+  private static final Pattern NUMBER = Pattern.compile("[+-]?\\d+(\\.\\d+)?(E\\d+)?");
   private static final long DELAY_MILLIS_MAX = Duration.ofDays(7).toMillis();
   private static final long EXPIRATION_MILLIS_MAX = Duration.ofDays(3650).toMillis();
 
   private MessageTimes() {}
 
   /**
-   * Adds the record headers for a delay and a time to live, which starts when the delay ends. Both
-   * are in milliseconds. Throws INVALID if one is not a number within its limit.
+   * Returns the message with the times that its delay and time to live have if they start now. The
+   * time to live starts when the delay ends. A delay that is no number has no effect.
+   *
+   * @param delays false to ignore the delay
+   * @throws GatewayException INVALID if one exceeds its limit, or the time to live is no number
    */
-  public static void add(
-      @Nullable String delay, @Nullable String expiration, long now, List<Header> headers) {
-    long due = now;
-    if (delay != null) {
-      due += Math.max(0, millis(DELAY, delay, Long.MIN_VALUE, DELAY_MILLIS_MAX));
+  public static Message start(Message message, boolean delays, long now) {
+    String delay = delays ? text(message, DELAY) : null;
+    String expiration = text(message, MessageHeaders.EXPIRATION);
+    if (delay == null && expiration == null) {
+      return message;
     }
+    List<Header> headers = new ArrayList<>(message.headers());
+    headers.removeIf(
+        each ->
+            each.name().equals(MessageHeaders.DELIVER_AT)
+                || each.name().equals(MessageHeaders.EXPIRES_AT));
+    long due = now + (delay == null ? 0 : delayMillis(delay));
     if (due > now) {
       headers.add(time(MessageHeaders.DELIVER_AT, due));
     }
     if (expiration != null) {
-      long ttl = millis("expiration", expiration, 0, EXPIRATION_MILLIS_MAX);
-      headers.add(time(MessageHeaders.EXPIRES_AT, due + ttl));
+      headers.add(time(MessageHeaders.EXPIRES_AT, due + expirationMillis(expiration)));
     }
+    return new Message(
+        message.exchange(), message.routingKey(), message.key(), message.value(), headers);
   }
 
   /** Returns the milliseconds until a time in a record header; empty if it is no number. */
@@ -49,16 +65,33 @@ public final class MessageTimes {
     }
   }
 
-  private static long millis(String name, String text, long min, long max) {
+  private static @Nullable String text(Message message, String header) {
+    byte[] value = MessageHeaders.value(message.headers(), header);
+    return value == null ? null : new String(value, UTF_8);
+  }
+
+  private static long delayMillis(String text) {
+    double millis = NUMBER.matcher(text).matches() ? Double.parseDouble(text) : 0;
+    if (millis > (double) DELAY_MILLIS_MAX) {
+      throw invalid(DELAY, text, DELAY_MILLIS_MAX);
+    }
+    return (long) Math.max(0, millis);
+  }
+
+  private static long expirationMillis(String text) {
     try {
       long millis = Long.parseLong(text);
-      if (millis >= min && millis <= max) {
+      if (millis >= 0 && millis <= EXPIRATION_MILLIS_MAX) {
         return millis;
       }
     } catch (NumberFormatException e) {
       // Reported below.
     }
-    throw new GatewayException(
+    throw invalid("expiration", text, EXPIRATION_MILLIS_MAX);
+  }
+
+  private static GatewayException invalid(String name, String text, long max) {
+    return new GatewayException(
         GatewayException.Kind.INVALID,
         "invalid %s '%s': expected 0 to %d milliseconds"
             .formatted(name, GatewayException.shown(text), max));

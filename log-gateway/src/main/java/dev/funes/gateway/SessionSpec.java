@@ -26,7 +26,7 @@ public record SessionSpec(
   public static final int ID_MAX = 32_767;
 
   /** The subscriptions of a session, and also its notes. */
-  public static final int SUBSCRIPTIONS_MAX = 1_000;
+  public static final int SUBSCRIPTIONS_MAX = 5_000;
 
   public static final int WILDCARDS_MAX = 16;
 

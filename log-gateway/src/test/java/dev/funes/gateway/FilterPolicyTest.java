@@ -36,6 +36,21 @@ final class FilterPolicyTest {
   }
 
   @Test
+  void dotsAndNestingAreTheSame() {
+    for (String policy :
+        new String[] {"{'a.b.c':[1]}", "{'a':{'b.c':[1]}}", "{'a':{'b':{'c':[1]}}}"}) {
+      matches(
+          policy,
+          "{'a':{'b':{'c':1}}}",
+          "{'a.b.c':1}",
+          "{'a':[{'b.c':1}]}",
+          "{'a':2,'a.b':{'c':1}}",
+          "{'a':{'b':{'c':2}},'a.b.c':1}");
+      misses(policy, "{'a':{'b':1}}", "{'a.b.c':2}", "{'" + ".".repeat(40_000) + "':1}");
+    }
+  }
+
+  @Test
   void textOperators() {
     String policy =
         "{'a':[{'prefix':'ab'},{'suffix':'.png'},{'equals-ignore-case':'Tea'},{'wildcard':'x*y*yz'}]}";
@@ -145,6 +160,7 @@ final class FilterPolicyTest {
 
   private static boolean test(String policy, String document) {
     return FilterPolicy.parse(policy.replace('\'', '"'), true)
-        .matches(FilterPolicy.read(document.replace('\'', '"').getBytes(UTF_8)), new FilterWork());
+        .matches(
+            FilterPolicy.readBody(document.replace('\'', '"').getBytes(UTF_8)), new FilterWork());
   }
 }

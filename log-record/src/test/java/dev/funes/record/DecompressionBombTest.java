@@ -19,7 +19,8 @@ import org.xerial.snappy.Snappy;
 class DecompressionBombTest {
   private static final int LIMIT = 16 << 20;
   private static final int UNCOMPRESSED_BYTES = 2 * LIMIT;
-  private static final BatchValidator GENEROUS = new BatchValidator(Integer.MAX_VALUE, LIMIT, LIMIT);
+  private static final BatchValidator GENEROUS =
+      new BatchValidator(Integer.MAX_VALUE, LIMIT, LIMIT);
 
   /** The JDK recurses for each empty gzip member, until the stack overflows. */
   @Test

@@ -61,6 +61,9 @@ public final class FeatureLevel {
    */
   public static final int KAFKA_RANGES = 7;
 
+  /** Adds exchanges that route by a consistent hash. */
+  public static final int HASH_EXCHANGES = 7;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = LARGE_BATCHES;
 

@@ -149,9 +149,7 @@ class ErrorsTest {
             "x-queue-type",
             "stream",
             "x-overflow",
-            "reject-publish",
-            "x-unheard-of",
-            true);
+            "unheard-of");
     for (var argument : unsupported.entrySet()) {
       assertThat(errorOf(c -> queue(c, Map.ofEntries(argument))))
           .startsWith("channel 406 PRECONDITION_FAILED - invalid arg '" + argument.getKey())
@@ -164,13 +162,10 @@ class ErrorsTest {
                     c.basicConsume(
                         queue, true, Map.of("x-priority", 1), (_, _) -> {}, (String _) -> {})))
         .contains("406", "'x-priority'");
-    assertThat(
-            errorOf(
-                c ->
-                    c.basicConsume(
-                        queue, true, "", true, false, null, (_, _) -> {}, (String _) -> {})))
-        .isEqualTo("connection 540 NOT_IMPLEMENTED - no_local=true");
-    assertThat(errorOf(c -> exchange(c, "x-consistent-hash"))).contains("540", "x-consistent-hash");
+    assertThat(errorOf(c -> queue(c, Map.of("x-overflow", "reject-publish", "x-max-length", 1))))
+        .contains("406", "'x-overflow'");
+    assertThat(errorOf(c -> exchange(c, "x-random"))).contains("540", "x-random");
+    assertThat(errorOf(c -> exchange(c, "x-delayed-message"))).contains("406", "'x-delayed-type'");
   }
 
   @Test

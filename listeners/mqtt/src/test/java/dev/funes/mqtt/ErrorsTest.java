@@ -91,9 +91,9 @@ class ErrorsTest {
 
     assertThat(client.tryPublish("$SYS/x", "", false))
         .isEqualTo("90 clients must not publish under $SYS or $share");
-    assertThat(client.tryPublish(topic + "/" + "x".repeat(250), "", false))
+    assertThat(client.tryPublish(topic + "/" + "x".repeat(1_020), "", false))
         .startsWith("90")
-        .endsWith("must not exceed 255 bytes");
+        .endsWith("must not exceed 1024 bytes");
     assertThat(client.tryPublish(topic + "/\n", "", false))
         .startsWith("90")
         .contains("control characters")
@@ -104,6 +104,18 @@ class ErrorsTest {
         .isEqualTo("83 the user property 'funes-dedup-id' has the reserved prefix 'funes-'");
 
     assertThat(client.publish(topic, "valid").bodies(1)).containsExactly("valid");
+  }
+
+  @Test
+  void exceedingTheReceiveMaximumEndsTheConnection() {
+    RawClient client = node.client();
+    for (int id = 1; id <= 1_001; id++) {
+      client.send(message(topic, "", 2, false, id));
+    }
+
+    List<MqttMessage> responses = client.rest();
+    assertThat(responses).hasSize(1_001);
+    assertThat(RawClient.outcome(responses.getLast())).startsWith("93");
   }
 
   @Test

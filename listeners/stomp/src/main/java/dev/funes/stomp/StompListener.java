@@ -7,7 +7,7 @@ import dev.funes.stomp.transport.StompServer;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Serves STOMP 1.1 and 1.2 on nodes that have a {@code stomp-port}. */
+/** Serves STOMP 1.0 to 1.2 on nodes that have a {@code stomp-port}. */
 public final class StompListener implements Listener {
   private static final String NAME = "stomp";
 

@@ -106,6 +106,22 @@ class StompTest {
   }
 
   @Test
+  void version10NeedsNoSubscriptionIdAndHasNoEscapes() throws IOException {
+    TestClient old = open().connect("login:guest");
+    old.call("SEND " + queue + " path:C:\\new", "first");
+    connect().call("SEND " + queue + " lines:a\\nb", "second");
+    old.call("SUBSCRIBE ack:client " + queue);
+
+    assertThat(old.message().header("path")).isEqualTo("C:\\new");
+    Reply second = old.message();
+    assertThat(second.header("x-funes-omitted-headers")).isEqualTo("1");
+    old.call("ACK message-id:" + second.header("message-id"));
+    old.call("UNSUBSCRIBE " + queue);
+    old.call("DISCONNECT");
+    assertThat(drain()).isEmpty();
+  }
+
+  @Test
   void noLaterMessageOvertakesARequeuedOne() throws IOException {
     TestClient client = connect();
     String[] bodies = IntStream.range(0, 200).mapToObj(String::valueOf).toArray(String[]::new);
@@ -210,7 +226,7 @@ class StompTest {
             Map.entry("SEND destination:orders", "must be /queue/NAME"),
             Map.entry("SEND destination:/amq/queue/none", "no queue 'none'"),
             Map.entry("SEND destination:/exchange/none/k", "no exchange 'none'"),
-            Map.entry("SEND destination:/topic/" + "x".repeat(256), "must not exceed 255"),
+            Map.entry("SEND destination:/topic/" + "x".repeat(1_025), "must not exceed 1024"),
             Map.entry("SEND expiration:soon " + queue, "invalid expiration 'soon'"),
             Map.entry("SEND funes-dedup-id:1 " + queue, "reserved prefix"),
             Map.entry("SEND x-max-priority:5 " + queue, "x-max-priority"),
@@ -224,7 +240,8 @@ class StompTest {
     for (var cause : causes.entrySet()) {
       assertThat(connect().rejected(cause.getKey())).contains(cause.getValue());
     }
-    assertThat(open().rejected("CONNECT")).contains("must include 1.1 or 1.2");
+    assertThat(open().rejected("CONNECT accept-version:2.0"))
+        .contains("must include 1.0, 1.1 or 1.2");
     assertThat(open().rejected("SEND " + queue)).contains("must be CONNECT");
 
     TestClient client = connect();

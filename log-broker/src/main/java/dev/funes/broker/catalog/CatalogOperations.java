@@ -68,7 +68,12 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
 
   @Override
   public CompletableFuture<Void> requireFeatureLevel() {
-    return routing.features().require(FeatureLevel.QUEUES, "a queue or exchange");
+    return requireFeatureLevel(FeatureLevel.QUEUES, "a queue or exchange");
+  }
+
+  @Override
+  public CompletableFuture<Void> requireFeatureLevel(int level, String entry) {
+    return routing.features().require(level, entry);
   }
 
   @Override

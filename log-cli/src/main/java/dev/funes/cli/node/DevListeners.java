@@ -129,7 +129,7 @@ final class DevListeners {
   Map<String, List<String>> settings(String listener) {
     return switch (listener) {
       case MQTT, STOMP -> Map.of(ORIGINS, origins);
-      case AWS -> Map.of(URLS, urls);
+      case AWS -> Map.of(URLS, urls, "options", List.of("accept-unenforced-attributes"));
       default -> Map.of();
     };
   }

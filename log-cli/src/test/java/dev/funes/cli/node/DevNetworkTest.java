@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.funes.server.dev.DevListener;
 import java.io.IOException;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -53,9 +54,9 @@ class DevNetworkTest {
 
     assertThat(network.addresses(true).listeners())
         .filteredOn(listener -> !listener.settings().isEmpty())
-        .extracting(listener -> listener.name() + listener.settings())
+        .extracting(listener -> listener.name() + new TreeMap<>(listener.settings()))
         .containsExactly(
-            "aws{allowed-urls=[http://localhost:8080/]}",
+            "aws{allowed-urls=[http://localhost:8080/], options=[accept-unenforced-attributes]}",
             "mqtt{allowed-origins=[http://localhost:3000]}",
             "stomp{allowed-origins=[http://localhost:3000]}");
     assertThatThrownBy(() -> parse("--allowed-origin=localhost"))

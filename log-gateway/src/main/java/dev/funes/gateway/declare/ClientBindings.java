@@ -65,7 +65,7 @@ public final class ClientBindings {
                         use(spec.exchange())
                             .thenCompose(
                                 source -> {
-                                  BindingRouter.validate(source.getType(), spec.arguments());
+                                  BindingRouter.validate(source.getType(), spec);
                                   return add(stored(spec, destination), destination.id());
                                 })));
   }

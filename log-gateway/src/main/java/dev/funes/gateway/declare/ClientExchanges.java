@@ -6,6 +6,7 @@ import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.ExchangeSpec;
 import dev.funes.gateway.GatewayCaller;
@@ -77,6 +78,14 @@ public final class ClientExchanges {
             });
   }
 
+  /** True also if this node does not know the exchange yet, so that no delay is skipped. */
+  public boolean mayBeDelayed(String name) {
+    Exchange known = routes.exchangeOfTopic(caller.exchangeTopic(name));
+    return known == null
+        ? !name.isEmpty() && !name.startsWith(DefinitionWriter.RESERVED_PREFIX)
+        : known.getDelayed();
+  }
+
   public CompletableFuture<Void> delete(String name, boolean ifUnused) {
     requireNotDefault(name);
     requireNotReserved(name);
@@ -119,6 +128,18 @@ public final class ClientExchanges {
     requireNotReserved(wanted.getName());
     Resource topic = Resource.topic(wanted.getTopic());
     CompletableFuture<Void> allowed = requireCreate(topic);
+    if (wanted.getType() == ExchangeType.EXCHANGE_TYPE_CONSISTENT_HASH) {
+      allowed =
+          allowed.thenCompose(
+              _ ->
+                  BrokerCalls.retryIdempotent(
+                      () ->
+                          caller
+                              .broker()
+                              .catalog()
+                              .requireFeatureLevel(
+                                  FeatureLevel.HASH_EXCHANGES, "an x-consistent-hash exchange")));
+    }
     if (wanted.hasAlternateExchange()) { // It acts as a binding.
       allowed =
           allowed
@@ -162,7 +183,10 @@ public final class ClientExchanges {
             .setTopic(caller.exchangeTopic(spec.name()))
             .setDurable(spec.durable())
             .setAutoDelete(spec.autoDelete())
-            .setInternal(spec.internal());
+            .setInternal(spec.internal())
+            .setDelayed(spec.delayed());
+    spec.hashHeader().ifPresent(exchange::setHashHeader);
+    spec.hashProperty().ifPresent(exchange::setHashProperty);
     spec.alternateExchange()
         .ifPresent(
             name -> {

@@ -1,5 +1,6 @@
 package dev.funes.gateway.declare;
 
+import dev.funes.gateway.ExchangeTypes;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayException.Difference;
 import dev.funes.gateway.GatewayException.Setting;
@@ -36,8 +37,7 @@ final class DeclarationEquivalence {
 
   static Map<Setting, String> settings(Exchange exchange) {
     Map<Setting, String> settings = new EnumMap<>(Setting.class);
-    String type = exchange.getType().name();
-    settings.put(Setting.TYPE, type.substring(type.lastIndexOf('_') + 1).toLowerCase(Locale.ROOT));
+    settings.put(Setting.TYPE, ExchangeTypes.name(exchange));
     settings.put(Setting.DURABLE, Boolean.toString(exchange.getDurable()));
     settings.put(Setting.AUTO_DELETE, Boolean.toString(exchange.getAutoDelete()));
     settings.put(Setting.INTERNAL, Boolean.toString(exchange.getInternal()));

@@ -91,6 +91,11 @@ final class LocalClient implements GatewayClient {
   }
 
   @Override
+  public boolean isDelayedExchange(String name) {
+    return exchanges.mayBeDelayed(name);
+  }
+
+  @Override
   public CompletableFuture<Void> deleteExchange(String name, boolean ifUnused) {
     return run(() -> exchanges.delete(name, ifUnused));
   }

@@ -177,7 +177,8 @@ public final class ClientPublisher {
   }
 
   private CompletableFuture<RouteTargets> route(Message message, List<String> keys, Author author) {
-    Supplier<RouteTargets> lookup = () -> router.route(caller.virtualHost(), message, keys, author);
+    Supplier<RouteTargets> lookup =
+        () -> router.route(caller.virtualHost(), message, keys, author, true);
     boolean byName = message.exchange().isEmpty();
     CompletableFuture<RouteTargets> found =
         (byName ? routes.ready() : authorizeExchange(message.exchange()))
@@ -277,7 +278,7 @@ public final class ClientPublisher {
         more.isEmpty()
             ? List.of(message.routingKey())
             : Stream.concat(Stream.of(message.routingKey()), more.stream()).distinct().toList();
-    keys.forEach(key -> GatewayLimits.requireKey("a routing key", key));
+    keys.forEach(key -> GatewayLimits.requireKey("a routing key", key, message.exchange()));
     return keys;
   }
 }

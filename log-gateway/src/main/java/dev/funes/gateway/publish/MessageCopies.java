@@ -25,6 +25,7 @@ final class MessageCopies {
   private final List<MessageCopy> copies = new ArrayList<>(2);
   private final Map<String, List<String>> queuesByTopic = HashMap.newHashMap(1);
   private @Nullable MessageCopy ofExchange;
+  private @Nullable MessageCopy ofSessions;
   private @Nullable RuntimeException exchangeRejection;
 
   MessageCopies(RouteTargets targets, AcceptanceRule acceptance) {
@@ -48,6 +49,12 @@ final class MessageCopies {
       }
       queues.add(queue);
     }
+  }
+
+  /** Sessions may not subscribe to the message, so this copy does not make it routed. */
+  void addForSessions(MessageCopy copy) {
+    ofSessions = copy;
+    copies.add(copy);
   }
 
   /** Call it last. */
@@ -100,6 +107,7 @@ final class MessageCopies {
       throw cause;
     }
     copies.remove(copy);
+    ofSessions = copy.equals(ofSessions) ? null : ofSessions;
     if (copy.equals(ofExchange)) {
       ofExchange = null;
       exchangeRejection = cause;
@@ -131,7 +139,7 @@ final class MessageCopies {
   }
 
   boolean isRouted() {
-    return copies.size() > (ofExchange == null ? 0 : 1)
+    return copies.size() > (ofExchange == null ? 0 : 1) + (ofSessions == null ? 0 : 1)
         || (targets.reachesUrl() && exchangeRejection == null);
   }
 
@@ -141,7 +149,10 @@ final class MessageCopies {
       return;
     }
     targets.refusals().forEach(refusal -> drops.count(refusal.queue(), refusal.reason()));
-    if (!isRouted() && targets.refusals().isEmpty() && !targets.hasReaders()) {
+    if (!isRouted()
+        && targets.refusals().isEmpty()
+        && !targets.hasReaders()
+        && ofSessions == null) {
       drops.count(targets.router(), RoutingDropReason.UNROUTABLE);
     }
   }

@@ -121,7 +121,7 @@ public final class MessageDispatcher implements AutoCloseable {
 
   /** Returns the targets of a message, for a forwarder. See {@link BindingRouter#route}. */
   public RouteTargets route(String virtualHost, Message message, Author author) {
-    return router.route(virtualHost, message, List.of(message.routingKey()), author);
+    return router.route(virtualHost, message, List.of(message.routingKey()), author, false);
   }
 
   public DeclarationAuthors authors() {
@@ -221,6 +221,11 @@ public final class MessageDispatcher implements AutoCloseable {
     }
     if (!targets.transientQueues().isEmpty()) {
       copies.addForTransientQueues(record, targets.transientQueues(), node.broker().view());
+    }
+    String sessionTopic = targets.sessionTopic();
+    Topic ofSessions = sessionTopic == null ? null : node.broker().view().topic(sessionTopic);
+    if (ofSessions != null) {
+      copies.addForSessions(new MessageCopy(ofSessions, record, bytes));
     }
     Topic kept = exchangeTopic == null ? null : node.broker().view().topic(exchangeTopic);
     if (kept != null) {

@@ -1,9 +1,12 @@
 package dev.funes.gateway.pubsub;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.PatternTrie;
 import dev.funes.gateway.SessionSpec;
+import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.TopicSubscription;
 import dev.funes.proto.v1.StoredSubscriptions.Entry;
 import java.util.ArrayList;
@@ -16,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The subscriptions of one session. Not thread-safe. */
 final class SessionSubscriptions {
-  private static final int WORDS_MAX = 10_000;
+  private static final int WORDS_MAX = 30_000;
+
+  /** Of all patterns, which a stored session has in one row. */
+  private static final int PATTERN_BYTES_MAX = 512 << 10;
 
   /** A word of a pattern takes about 400 bytes in the tries of its session and of its feed. */
   static final long NODE_WORDS_MAX = Runtime.getRuntime().maxMemory() / 2_048;
@@ -32,6 +38,7 @@ final class SessionSubscriptions {
   private final PatternTrie<String> trie = new PatternTrie<>();
   private final AtomicLong nodeWords;
   private int wordCount;
+  private int patternBytes;
   private int noLocalCount;
   private boolean closed;
 
@@ -53,7 +60,7 @@ final class SessionSubscriptions {
   /** Throws if the session cannot have these subscriptions too. */
   void validate(List<TopicSubscription> added) {
     for (TopicSubscription each : added) {
-      GatewayLimits.requireKey("a pattern", each.pattern());
+      GatewayLimits.requireKey("a pattern", each.pattern(), TopicSession.EXCHANGE);
       GatewayLimits.require(
           "the wildcards of a pattern",
           words(each.pattern()).stream().filter(PatternTrie::isWildcard).count(),
@@ -74,6 +81,10 @@ final class SessionSubscriptions {
         (long) size() + more.size(),
         SessionSpec.SUBSCRIPTIONS_MAX);
     if (!more.isEmpty()) {
+      GatewayLimits.require(
+          "the bytes of a session's subscriptions",
+          patternBytes + more.stream().mapToLong(each -> each.getBytes(UTF_8).length).sum(),
+          PATTERN_BYTES_MAX);
       requireRoom(more.stream().mapToLong(pattern -> words(pattern).size()).sum());
     }
   }
@@ -114,6 +125,7 @@ final class SessionSubscriptions {
     byPattern.put(entry.getPattern(), parsed);
     trie.add(parsed.words, entry.getPattern());
     count(parsed.words.size());
+    patternBytes += entry.getPatternBytes().size();
     noLocalCount += entry.getNoLocal() ? 1 : 0;
   }
 
@@ -122,6 +134,7 @@ final class SessionSubscriptions {
     if (removed != null) {
       trie.remove(removed.words, pattern);
       count(-removed.words.size());
+      patternBytes -= removed.entry.getPatternBytes().size();
       noLocalCount -= removed.entry.getNoLocal() ? 1 : 0;
     }
     return removed != null;

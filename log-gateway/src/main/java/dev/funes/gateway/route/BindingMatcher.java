@@ -1,6 +1,6 @@
 package dev.funes.gateway.route;
 
-import dev.funes.proto.v1.ExchangeType;
+import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.record.Header;
 import java.util.List;
@@ -12,14 +12,15 @@ import java.util.function.UnaryOperator;
  * any thread may match.
  */
 interface BindingMatcher {
-  static BindingMatcher of(ExchangeType type) {
-    return switch (type) {
+  static BindingMatcher of(Exchange exchange) {
+    return switch (exchange.getType()) {
       case EXCHANGE_TYPE_DIRECT -> new KeyMatcher(UnaryOperator.identity());
       case EXCHANGE_TYPE_FANOUT -> new KeyMatcher(_ -> "");
       case EXCHANGE_TYPE_TOPIC -> new TopicMatcher();
       case EXCHANGE_TYPE_HEADERS -> new HeadersMatcher();
+      case EXCHANGE_TYPE_CONSISTENT_HASH -> new ConsistentHashMatcher(exchange);
       case EXCHANGE_TYPE_UNSPECIFIED, UNRECOGNIZED ->
-          throw new IllegalArgumentException("unknown exchange type " + type);
+          throw new IllegalArgumentException("unknown exchange type " + exchange.getType());
     };
   }
 

@@ -3,6 +3,7 @@ package dev.funes.gateway.route;
 import dev.funes.broker.InternalNames;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.Topic;
+import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.FilterWork;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
@@ -24,7 +25,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -47,9 +47,12 @@ public final class BindingRouter {
     this.clock = clock;
   }
 
-  /** Throws INVALID if a binding from an exchange of this type cannot have the arguments. */
-  public static void validate(ExchangeType type, Map<String, String> arguments) {
-    String mode = arguments.get(HeadersMatcher.MODE);
+  /** Throws INVALID if a binding from an exchange of this type cannot have the key or arguments. */
+  public static void validate(ExchangeType type, BindingSpec binding) {
+    if (type == ExchangeType.EXCHANGE_TYPE_CONSISTENT_HASH) {
+      var _ = ConsistentHashMatcher.weight(binding.routingKey());
+    }
+    String mode = binding.arguments().get(HeadersMatcher.MODE);
     if (type == ExchangeType.EXCHANGE_TYPE_HEADERS
         && mode != null
         && !HeadersMatcher.MODES.contains(mode)) {
@@ -64,9 +67,11 @@ public final class BindingRouter {
    * Visits each exchange once, so cycles end. An exchange that does not exist routes nothing.
    *
    * @param author of the declaration that publishes the message; empty if the caller authorizes it
+   * @param isFromClient true if the content type is a property, which bindings do not match
    * @throws GatewayException ACCESS_DENIED if the author could not publish the message
    */
-  public RouteTargets route(String virtualHost, Message message, List<String> keys, Author author) {
+  public RouteTargets route(
+      String virtualHost, Message message, List<String> keys, Author author, boolean isFromClient) {
     String exchange = message.exchange();
     String firstTopic = ResourceNames.exchangeTopic(virtualHost, exchange);
     RoutingTable.Source first = routes.source(firstTopic);
@@ -93,10 +98,20 @@ public final class BindingRouter {
       if (isFirst) {
         targets.setOrdered(source.exchange().getOrdered());
         targets.setHasReaders(exchange.equals(TopicSession.EXCHANGE));
+      } else if (source.exchange().getName().equals(TopicSession.EXCHANGE)) {
+        targets.setSessionTopic(topic);
       }
       boolean notified = notifySubscribers(source, message, isFirst, targets);
       List<StoredBinding> bindings = new ArrayList<>();
-      source.matcher().match(matched, message.headers(), bindings::add);
+      boolean byHeaders = source.exchange().getType() == ExchangeType.EXCHANGE_TYPE_HEADERS;
+      source
+          .matcher()
+          .match(
+              matched,
+              byHeaders
+                  ? HeadersMatcher.visible(message.headers(), isFromClient)
+                  : message.headers(),
+              bindings::add);
       boolean followed = false;
       for (StoredBinding binding : bindings) {
         followed |= follow(binding, targets, topics);

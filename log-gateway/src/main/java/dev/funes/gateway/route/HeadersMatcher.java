@@ -2,9 +2,12 @@ package dev.funes.gateway.route;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.gateway.AmqpHeader;
+import dev.funes.gateway.DeathHistory;
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.record.Header;
+import dev.funes.record.MessageHeaders;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +50,25 @@ final class HeadersMatcher implements BindingMatcher {
   }
 
   private final Map<StoredBinding, Condition> conditions = new ConcurrentHashMap<>();
+
+  /** Returns the headers as an AMQP consumer would see them. */
+  static List<Header> visible(List<Header> stored, boolean isFromClient) {
+    List<Header> visible = new ArrayList<>(stored);
+    if (isFromClient
+        && MessageHeaders.value(stored, MessageHeaders.CONTENT_TYPE) != null
+        && AmqpHeader.of(stored).hint(MessageHeaders.CONTENT_TYPE) == null) {
+      visible.removeIf(header -> header.name().equals(MessageHeaders.CONTENT_TYPE));
+    }
+    DeathHistory history = DeathHistory.of(stored);
+    // The last header of a name counts. A first death that the publisher has named stays.
+    history
+        .firstHeaders()
+        .forEach((name, text) -> visible.addFirst(new Header(name, text.getBytes(UTF_8))));
+    history
+        .lastHeaders()
+        .forEach((name, text) -> visible.add(new Header(name, text.getBytes(UTF_8))));
+    return visible;
+  }
 
   @Override
   public void add(StoredBinding binding) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Where a message is routed to, each place once. Not thread-safe. */
 public final class RouteTargets {
@@ -31,6 +32,7 @@ public final class RouteTargets {
   private boolean reachesUrl;
   private boolean isOrdered;
   private boolean hasReaders;
+  private @Nullable String sessionTopic;
   private final String router;
 
   /**
@@ -92,6 +94,15 @@ public final class RouteTargets {
   /** True if sessions read the exchange's topic, so that a message needs no binding. */
   public boolean hasReaders() {
     return hasReaders;
+  }
+
+  /** The topic that sessions read, if the message has reached its exchange through another one. */
+  public @Nullable String sessionTopic() {
+    return sessionTopic;
+  }
+
+  void setSessionTopic(String topic) {
+    sessionTopic = topic;
   }
 
   void setHasReaders(boolean readers) {

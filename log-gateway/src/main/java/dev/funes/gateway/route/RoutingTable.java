@@ -225,7 +225,7 @@ public final class RoutingTable {
     return new Source(
         entry.id(),
         exchange,
-        BindingMatcher.of(exchange.getType()),
+        BindingMatcher.of(exchange),
         new ConcurrentHashMap<>(),
         new AtomicInteger());
   }

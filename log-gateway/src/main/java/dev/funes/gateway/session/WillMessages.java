@@ -57,7 +57,7 @@ final class WillMessages {
   /** Fails unless the client could publish the message itself. */
   CompletableFuture<Void> authorize(GatewayCaller caller, Message message) {
     String key = message.routingKey();
-    GatewayLimits.requireKey("the routing key of a will", key);
+    GatewayLimits.requireKey("the routing key of a will", key, message.exchange());
     if (!message.exchange().isEmpty()) {
       return caller.requireOnExchange(Operation.WRITE, message.exchange());
     }

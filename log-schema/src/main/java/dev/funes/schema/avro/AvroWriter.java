@@ -152,6 +152,9 @@ final class AvroWriter {
     int start = out.size();
     boolean hasDouble =
         branches.stream().anyMatch(branch -> branch.getType() == Schema.Type.DOUBLE);
+    // Many words are valid base64, so text prefers a string to bytes.
+    boolean skipsBytes =
+        !inDefault && branches.stream().anyMatch(branch -> branch.getType() == Schema.Type.STRING);
     List<InvalidValueException> failures = new ArrayList<>();
     budget.spend(branches.size());
     for (boolean wrapped : new boolean[] {true, false}) {
@@ -160,7 +163,8 @@ final class AvroWriter {
         JsonNode content = wrapped ? unwrap(branch, branches, value) : value;
         if (content == null
             || (branch.getType() == Schema.Type.NULL && !content.isNull())
-            || (branch.getType() == Schema.Type.FLOAT && hasDouble && !wrapped)) {
+            || (branch.getType() == Schema.Type.FLOAT && hasDouble && !wrapped)
+            || (isBase64(branch) && skipsBytes && !wrapped)) {
           continue;
         }
         try {
@@ -180,6 +184,11 @@ final class AvroWriter {
     }
     throw JsonInput.expected(
         "one of " + SafeText.brief(branches.stream().map(Schema::getName).toList()), value);
+  }
+
+  private static boolean isBase64(Schema type) {
+    return (type.getType() == Schema.Type.BYTES || type.getType() == Schema.Type.FIXED)
+        && !(type.getLogicalType() instanceof LogicalTypes.Decimal);
   }
 
   private static @Nullable JsonNode unwrap(Schema branch, List<Schema> branches, JsonNode value) {

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses one pattern into a {@link RegexTree}. The engine that runs it finds other mistakes. */
 final class RegexParser {
-  private static final int CHARS_MAX = 4000;
   private static final Pattern COUNT = Pattern.compile("\\{(\\d+)(,(\\d*))?}");
-  private static final Pattern CODE_UNIT = Pattern.compile("\\p{XDigit}{4}");
+  private static final Pattern CODE_POINT =
+      Pattern.compile("(?i)d[89ab]\\p{XDigit}{2}(?-i:\\\\u)d[c-f]\\p{XDigit}{2}|\\p{XDigit}{4}");
   private static final Pattern CODE_BYTE = Pattern.compile("\\p{XDigit}{2}");
   private static final Pattern GROUP_PREFIX = Pattern.compile("\\?(:|<\\w+>)");
 
@@ -26,8 +26,8 @@ final class RegexParser {
   }
 
   RegexTree parse() {
-    if (pattern.length() > CHARS_MAX) {
-      throw invalid("it is longer than " + CHARS_MAX + " characters");
+    if (pattern.length() > RegexTree.CHARS_MAX) {
+      throw invalid("it is longer than " + RegexTree.CHARS_MAX + " characters");
     }
     RegexTree tree = choice(0);
     if (at < pattern.length()) {
@@ -96,7 +96,7 @@ final class RegexParser {
       throw invalid("backreferences and \\Q are not available");
     }
     if (escaped && next == 'u') {
-      match(CODE_UNIT);
+      match(CODE_POINT);
     }
     if (escaped && next == 'x') {
       match(CODE_BYTE);

@@ -11,6 +11,9 @@ import java.util.List;
 public sealed interface RegexTree {
   int UNBOUNDED = -1;
 
+  /** The length of a pattern. */
+  int CHARS_MAX = 4000;
+
   /** The limit of {@link #size} for one pattern. */
   int SIZE_MAX = 2500;
 

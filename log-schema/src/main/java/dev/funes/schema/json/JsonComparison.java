@@ -252,12 +252,10 @@ final class JsonComparison {
     names.addAll(writer.names("properties"));
     for (String name : names) {
       boolean written = writer.get("properties").has(name);
-      // A pattern of the writer may allow the name, whatever additionalProperties says.
-      JsonShape theirs =
-          !written && writer.has("patternProperties") ? JsonShape.ANY : property(writer, name);
+      JsonShape theirs = property(writer, name);
       List<Problem> found =
           covers(property(reader, name), theirs, BreakingChanges.child(path, name));
-      if (!found.isEmpty() && !written && theirs.isAny()) {
+      if (!found.isEmpty() && !written && theirs.isAny() && !writer.has("additionalProperties")) {
         found =
             problem(
                 BreakingChanges.child(path, name),
@@ -276,10 +274,17 @@ final class JsonComparison {
     }
   }
 
-  private static JsonShape property(JsonShape shape, String name) {
-    return shape.get("properties").has(name)
-        ? shape.child("properties", name)
-        : shape.child("additionalProperties");
+  /** Returns a subschema that applies to the name. That of a pattern may apply as well. */
+  private JsonShape property(JsonShape shape, String name) {
+    Schema schema = shape.schema();
+    if (schema == null || shape.get("properties").has(name)) {
+      return shape.child("properties", name);
+    }
+    return shape.names("patternProperties").stream()
+        .filter(pattern -> JsonValidation.matches(schema, pattern, name, budget))
+        .findFirst()
+        .map(pattern -> shape.child("patternProperties", pattern))
+        .orElseGet(() -> shape.child("additionalProperties"));
   }
 
   private static JsonNode tuple(JsonShape shape) {

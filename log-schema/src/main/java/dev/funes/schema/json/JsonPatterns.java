@@ -10,14 +10,11 @@ import dev.funes.schema.common.RegexTree;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
-/** Runs the patterns of one JSON Schema on RE2, which takes linear time. */
+/** Runs the patterns of one JSON Schema on RE2, which takes linear time, as far as it can. */
 final class JsonPatterns implements RegularExpressionFactory {
   private static final int PARTS_PER_STEP = 16;
-  private static final java.util.regex.Pattern ESCAPE =
-      java.util.regex.Pattern.compile("(?s)\\\\(?:u(\\p{XDigit}{4})|u\\{(\\p{XDigit}+)}|.)");
 
   private final Map<String, RegularExpression> compiled = new ConcurrentHashMap<>();
   private final AtomicLong totalSize = new AtomicLong();
@@ -33,24 +30,27 @@ final class JsonPatterns implements RegularExpressionFactory {
   }
 
   private RegularExpression compile(String source) {
-    RegexTree tree = RegexTree.parse(source, false);
-    long size = tree.size();
-    RegexTree.checkTotal(totalSize.addAndGet(size));
+    long size;
+    Pattern pattern;
     try {
-      Pattern pattern = Pattern.compile(toRe2(tree));
-      return value -> {
-        JsonValidation.spend(1 + value.length() * (size + PARTS_PER_STEP / 2) / PARTS_PER_STEP);
-        return pattern.matcher(value).find();
-      };
-    } catch (PatternSyntaxException e) {
-      throw RegexTree.invalid(source, e.getDescription());
+      RegexTree tree = RegexTree.parse(source, false);
+      size = tree.size();
+      pattern = Pattern.compile(toRe2(tree));
+    } catch (InvalidSchemaException | PatternSyntaxException e) {
+      RegexTree.checkTotal(totalSize.addAndGet(source.length()));
+      return new BacktrackingPattern(source);
     }
+    RegexTree.checkTotal(totalSize.addAndGet(size));
+    return value -> {
+      JsonValidation.spend(1 + value.length() * (size + PARTS_PER_STEP / 2) / PARTS_PER_STEP);
+      return pattern.matcher(value).find();
+    };
   }
 
   /** Writes the tree whose size was checked, so that RE2 cannot see another structure. */
   private static String toRe2(RegexTree tree) {
     return switch (tree) {
-      case RegexTree.Atom(String source) -> atom(source);
+      case RegexTree.Atom(String source) -> EcmaPatterns.atom(source, false);
       case RegexTree.Sequence(var parts) ->
           parts.stream().map(JsonPatterns::toRe2).collect(Collectors.joining());
       case RegexTree.Choice(var branches) ->
@@ -63,23 +63,5 @@ final class JsonPatterns implements RegularExpressionFactory {
               + (max == RegexTree.UNBOUNDED ? "" : max)
               + "}";
     };
-  }
-
-  private static String atom(String source) {
-    String translated =
-        switch (source) {
-          case "[]" -> "[^\\s\\S]";
-          case "[^]" -> "[\\s\\S]";
-          case "{" -> "\\{";
-          default ->
-              source.startsWith("[") ? "[" + source.substring(1).replace("[:", "[\\:") : source;
-        };
-    return ESCAPE
-        .matcher(translated)
-        .replaceAll(
-            escape -> {
-              String code = escape.group(1) != null ? escape.group(1) : escape.group(2);
-              return Matcher.quoteReplacement(code == null ? escape.group() : "\\x{" + code + "}");
-            });
   }
 }

@@ -75,6 +75,14 @@ final class JsonValidation extends ExecutionContext {
     return run.getErrors();
   }
 
+  /** Tests a text against one of the schema's patterns. */
+  static boolean matches(Schema schema, String pattern, String text, WorkBudget budget) {
+    var patterns =
+        schema.getSchemaContext().getSchemaRegistryConfig().getRegularExpressionFactory();
+    return ScopedValue.where(BUDGET, budget)
+        .call(() -> patterns.getRegularExpression(pattern).matches(text));
+  }
+
   /** Charges the run of the current thread. */
   static void spend(long steps) {
     BUDGET.get().spend(steps);

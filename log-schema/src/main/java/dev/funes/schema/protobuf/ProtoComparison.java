@@ -52,24 +52,16 @@ final class ProtoComparison {
     if (!compared.add(List.of(reader, writer))) {
       return;
     }
+    writer.getRealOneofs().forEach(oneof -> members(reader, oneof));
     Map<OneofDescriptor, Object> origins = new HashMap<>();
     for (FieldDescriptor field : reader.getFields()) {
       budget.spend(1);
       String path = reader.getName() + "." + field.getName();
       FieldDescriptor written = writer.findFieldByNumber(field.getNumber());
-      FieldDescriptor namesake = writer.findFieldByName(field.getName());
       if (field.isRequired() && (written == null || !written.isRequired())) {
         problems.add(path, "the reader requires it, but the writer does not");
       }
-      if (namesake != null && namesake.getNumber() != field.getNumber()) {
-        problems.add(
-            path,
-            "its number is "
-                + field.getNumber()
-                + " in the reader and "
-                + namesake.getNumber()
-                + " in the writer");
-      } else if (written != null) {
+      if (written != null) {
         field(field, written, path);
         OneofDescriptor oneof = field.getRealContainingOneof();
         Object origin = Objects.requireNonNullElse(written.getRealContainingOneof(), written);
@@ -79,6 +71,24 @@ final class ProtoComparison {
               "the reader's oneof "
                   + oneof.getName()
                   + " joins fields that the writer may set together");
+        }
+      }
+    }
+  }
+
+  /** A reader that lacks a member could not tell it from a oneof that is not set. */
+  private void members(Descriptor reader, OneofDescriptor written) {
+    budget.spend(reader.getOneofs().size() + written.getFieldCount());
+    for (OneofDescriptor oneof : reader.getRealOneofs()) {
+      if (!oneof.getName().equals(written.getName())) {
+        continue;
+      }
+      for (FieldDescriptor member : written.getFields()) {
+        FieldDescriptor field = reader.findFieldByNumber(member.getNumber());
+        if (field == null || !oneof.equals(field.getRealContainingOneof())) {
+          problems.add(
+              reader.getName() + "." + member.getName(),
+              "the reader's oneof " + oneof.getName() + " lacks this member");
         }
       }
     }

@@ -14,6 +14,23 @@ import com.google.protobuf.StructProto;
 import com.google.protobuf.TimestampProto;
 import com.google.protobuf.TypeProto;
 import com.google.protobuf.WrappersProto;
+import com.google.type.CalendarPeriodProto;
+import com.google.type.ColorProto;
+import com.google.type.DateProto;
+import com.google.type.DateTimeProto;
+import com.google.type.DayOfWeekProto;
+import com.google.type.DecimalProto;
+import com.google.type.ExprProto;
+import com.google.type.FractionProto;
+import com.google.type.IntervalProto;
+import com.google.type.LatLngProto;
+import com.google.type.LocalizedTextProto;
+import com.google.type.MoneyProto;
+import com.google.type.MonthProto;
+import com.google.type.PhoneNumberProto;
+import com.google.type.PostalAddressProto;
+import com.google.type.QuaternionProto;
+import com.google.type.TimeOfDayProto;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -45,25 +62,30 @@ final class ProtoWellKnown {
             StructProto.getDescriptor(),
             TimestampProto.getDescriptor(),
             TypeProto.getDescriptor(),
-            WrappersProto.getDescriptor())
+            WrappersProto.getDescriptor(),
+            CalendarPeriodProto.getDescriptor(),
+            ColorProto.getDescriptor(),
+            DateProto.getDescriptor(),
+            DateTimeProto.getDescriptor(),
+            DayOfWeekProto.getDescriptor(),
+            DecimalProto.getDescriptor(),
+            ExprProto.getDescriptor(),
+            FractionProto.getDescriptor(),
+            IntervalProto.getDescriptor(),
+            LatLngProto.getDescriptor(),
+            LocalizedTextProto.getDescriptor(),
+            MoneyProto.getDescriptor(),
+            MonthProto.getDescriptor(),
+            PhoneNumberProto.getDescriptor(),
+            PostalAddressProto.getDescriptor(),
+            QuaternionProto.getDescriptor(),
+            TimeOfDayProto.getDescriptor())
         .forEach(file -> FILES.put(file.getName(), file));
     // Confluent's serializers also send no references for these.
     define("confluent/meta.proto", "package confluent;");
     define(
         "confluent/type/decimal.proto",
         "package confluent.type; message Decimal { bytes value = 1; uint32 precision = 2; int32 scale = 3; }");
-    define(
-        "google/type/date.proto",
-        "package google.type; message Date { int32 year = 1; int32 month = 2; int32 day = 3; }");
-    define(
-        "google/type/timeofday.proto",
-        "package google.type; message TimeOfDay { int32 hours = 1; int32 minutes = 2; int32 seconds = 3; int32 nanos = 4; }");
-    define(
-        "google/type/money.proto",
-        "package google.type; message Money { string currency_code = 1; int64 units = 2; int32 nanos = 3; }");
-    define(
-        "google/type/latlng.proto",
-        "package google.type; message LatLng { double latitude = 1; double longitude = 2; }");
   }
 
   private ProtoWellKnown() {}

@@ -157,6 +157,14 @@ class AvroSchemaTest {
         .isEqualTo(id.canonical());
   }
 
+  @Test
+  void textThatLooksLikeBase64StaysAString() {
+    Schema schema = parse(AVRO, "['bytes','string']");
+
+    assertThat(schema.fromJson(bytes("'paid'").array())).containsExactly(2, 8, 'p', 'a', 'i', 'd');
+    assertThat(schema.fromJson(bytes("{'bytes':'paid'}").array())).startsWith(0, 6);
+  }
+
   private static String record(String fields) {
     return "{'type':'record','name':'R','fields':[" + fields + "]}";
   }

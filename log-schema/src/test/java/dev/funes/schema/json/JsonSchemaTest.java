@@ -72,8 +72,12 @@ class JsonSchemaTest {
   void boundsPatternsAndReferences() {
     rejectsValue(
         parse(JSON, "{'pattern':'^(a+)+$'}"), "'" + "a".repeat(5000) + "!'", "does not match");
-    rejectsSchema(JSON, "{'pattern':'((a{999}){999}){999}'}", "2500 parts");
-    rejectsSchema(JSON, "{'patternProperties':{'(?=a)':{}}}", "lookahead");
+    rejectsValue(pattern("^(?=a)(a+)+\\1$"), "'" + "a".repeat(60) + "!'", "limit");
+    rejectsValue(pattern("(?:|)".repeat(60) + "(?!)"), "''", "limit");
+    rejectsValue(pattern("(?:(?:(?:){99999}){99999}){99999}b"), "'a'", "limit");
+    rejectsValue(pattern("^(?=a)(a|b)*$"), "'" + "a".repeat(1_000_000) + "'", "too long");
+    rejectsSchema(JSON, "{'pattern':'(?i)a'}", "flag");
+    rejectsSchema(JSON, "{'pattern':'(?=a'}", "not supported");
     rejectsSchema(JSON, "{'$ref':'#'}", "deeper than 400");
     rejectsSchema(JSON, "{'$ref':'#/nope'}", "/nope");
     rejectsSchema(JSON, chain(6000, "{'$ref':'#/$defs/%d'}"), "deeper than 400");
@@ -116,6 +120,8 @@ class JsonSchemaTest {
       {'oneOf':[{'type':'integer'},{'type':'number'}]} | {'type':'integer'} | oneOf
       {'items':{'$ref':'#'},'maxItems':3} | {'items':{'$ref':'#'},'maxItems':2} |
       {'$ref':'#/$defs/a','$defs':{'a':{'type':'null'}}} | {'$ref':'#/$defs/a','$defs':{'a':{'type':'string'}}} | does not include
+      {'patternProperties':{'^n_':{'type':'integer'}},'properties':{'n_a':{'type':'number'}},'additionalProperties':false} | {'patternProperties':{'^n_':{'type':'integer'}},'additionalProperties':false} |
+      {'patternProperties':{'^n_':{'type':'integer'}},'properties':{'n_a':{'minimum':1}}} | {'patternProperties':{'^n_':{'type':'integer'}}} | minimum
       {'not':{'const':1}} | {'not':{'const':2}} | involves not
       {'not':{'const':1},'minimum':0} | {'not':{'const':1},'minimum':1} |
       """)
@@ -126,6 +132,36 @@ class JsonSchemaTest {
     } else {
       assertThat(problems).singleElement().asString().contains(problem);
     }
+  }
+
+  /** Each pattern also runs behind a lookahead, which needs the other engine. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      ^(?!\\s*$).+ | a | \\u00a0
+      ^\\p{Letter}+$ | é | 1
+      ^\\p{Script=Greek}$ | λ | l
+      ^[a-z]{1,2048}$ | abc | abc\\n
+      ^\\S+$ | a | a\\u00a0
+      ^[^\\s]+$ | a | \\ufeff
+      ^[\\S&&]$ | & | \\u2028
+      ^.$ | \\u0085 | \\r
+      ^[[a]+$ | [a | b
+      ^\\ud83d\\ude00$ | 😀 | a
+      ^(?<the_letter>[ab])\\k<the_letter>\\1$ | aaa | aab
+      (?<=a)b{2}? | abb | cbb
+      """)
+  void patternsFollowEcma262(String source, String matching, String other) {
+    for (Schema schema : List.of(pattern(source), pattern("(?=)" + source))) {
+      schema.validate(bytes("'" + matching + "'"));
+      rejectsValue(schema, "'" + other + "'", "does not match");
+    }
+  }
+
+  private static Schema pattern(String source) {
+    return parse(JSON, "{'pattern':'" + source.replace("\\", "\\\\") + "'}");
   }
 
   private static String chain(int length, String link) {

@@ -149,10 +149,36 @@ class ProtobufSchemaTest {
         .singleElement()
         .asString()
         .contains("A.a", "string", "int32");
-    assertThat(change.apply("int32 a = 3;")).singleElement().asString().contains("number is 3");
+    assertThat(change.apply("reserved 1; string a = 3;")).isEmpty();
     assertThat(change.apply("oneof o { int32 a = 1; int32 b = 2; }"))
         .singleElement()
         .asString()
         .contains("oneof o");
+  }
+
+  @Test
+  void aOneofMayGainMembersButNotLoseThem() {
+    Schema one = parse(PROTOBUF, "syntax = 'proto3'; message A { oneof o { int32 a = 1; } }");
+    Schema two =
+        parse(PROTOBUF, "syntax = 'proto3'; message A { oneof o { int32 a = 1; bool b = 2; } }");
+
+    assertThat(two.problemsReading(one)).isEmpty();
+    assertThat(one.problemsReading(two)).singleElement().asString().contains("A.b", "oneof o");
+  }
+
+  @Test
+  void googleTypesNeedNoReference() {
+    String imports =
+        "calendar_period color date datetime dayofweek decimal expr fraction interval latlng money month phone_number postal_address quaternion timeofday"
+            .replaceAll("(\\w+)", "import 'google/type/$1.proto';");
+    Schema schema =
+        parse(
+            PROTOBUF,
+            "syntax = 'proto3'; "
+                + imports
+                + " message A { google.type.Decimal d = 1; google.type.DayOfWeek day = 2; }");
+
+    assertThat(roundTrip(schema, "{'d':{'value':'1.5'},'day':'MONDAY'}"))
+        .isEqualTo("{'d':{'value':'1.5'},'day':'MONDAY'}");
   }
 }

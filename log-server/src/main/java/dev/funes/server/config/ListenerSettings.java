@@ -36,6 +36,9 @@ public final class ListenerSettings {
               "allowed-urls",
               IS_URL_PREFIX,
               "URLs such as https://app.example.com/hooks/, without a wildcard or query"),
+          option("amqp", "ignore-x-delay"),
+          option("stomp", "ignore-x-delay"),
+          option("aws", "accept-unenforced-attributes"),
           new Setting("mqtt", "allowed-origins", IS_ORIGIN, ORIGINS),
           new Setting("stomp", "allowed-origins", IS_ORIGIN, ORIGINS));
 
@@ -75,5 +78,9 @@ public final class ListenerSettings {
       }
     }
     return entries;
+  }
+
+  private static Setting option(String listener, String value) {
+    return new Setting(listener, "options", value::equals, value);
   }
 }

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
  *
  * @param loop runs a task on the connection's event loop, which owns the state of every channel
  * @param user the name that the property {@code user-id} must have
+ * @param ignoresDelay true if only delayed exchanges act on the header {@code x-delay}
  */
 public record AmqpSession(
     GatewayClient gateway,
@@ -25,7 +26,8 @@ public record AmqpSession(
     ClientTraits traits,
     BrokerLimits limits,
     AmqpMeters meters,
-    InstantSource clock) {
+    InstantSource clock,
+    boolean ignoresDelay) {
   static final CompletableFuture<Void> DONE = completedFuture(null);
 
   /** Continues on the event loop when an operation has succeeded. */

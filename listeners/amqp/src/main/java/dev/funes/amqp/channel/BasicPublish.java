@@ -47,10 +47,19 @@ record BasicPublish(
       properties.put(AmqpProperty.REPLY_TO, FieldValue.of(replyAddress));
     }
     return new BasicPublish(
-        InboundAmqpMessage.of(
-            exchange, routingKey, properties, content.body(), session.clock().millis()),
-        flags.has(0) ? content : null,
-        command.heapBytes());
+            InboundAmqpMessage.of(exchange, routingKey, properties, content.body()),
+            flags.has(0) ? content : null,
+            command.heapBytes())
+        .started(session);
+  }
+
+  /** Starts the delay and the time to live, or starts them again. */
+  BasicPublish started(AmqpSession session) {
+    boolean delays =
+        !session.ignoresDelay()
+            || session.gateway().isDelayedExchange(published.message().exchange());
+    return new BasicPublish(
+        published.startedAt(session.clock().millis(), delays), returnable, heapBytes);
   }
 
   private static void checkUser(@Nullable FieldValue claimed, String user) {

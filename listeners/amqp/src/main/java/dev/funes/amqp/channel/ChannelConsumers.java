@@ -87,14 +87,11 @@ final class ChannelConsumers {
 
   CompletableFuture<Void> consume(String queue, WireReader in) {
     String given = in.string();
-    WireReader.Bits flags = in.bits(); // no-local, no-ack, exclusive, no-wait
+    WireReader.Bits flags = in.bits(); // no-local (ignored), no-ack, exclusive, no-wait
     String subject = GatewayException.subject("queue", session.virtualHost(), queue);
     var _ =
         AmqpArguments.read(
             in.table(), "a consumer of " + subject, DeclarationArguments::checkConsumer);
-    if (flags.has(0)) {
-      throw ReplyCode.NOT_IMPLEMENTED.error("no_local=true");
-    }
     String tag = given.isEmpty() ? "amq.ctag-" + UUID.randomUUID() : given;
     AmqpConsumer consumer = new AmqpConsumer(this, session, tag, flags.has(1), consumerPrefetch);
     add(consumer, queue.equals(REPLY_QUEUE));

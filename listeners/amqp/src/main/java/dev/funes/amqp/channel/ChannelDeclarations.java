@@ -11,6 +11,7 @@ import dev.funes.amqp.wire.WireWriter;
 import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.DeclarationArguments;
 import dev.funes.gateway.ExchangeSpec;
+import dev.funes.gateway.ExchangeTypes;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.QueueArguments;
@@ -50,14 +51,13 @@ final class ChannelDeclarations {
           gateway.checkExchange(name), flags.has(4), AmqpMethod.EXCHANGE_DECLARE_OK);
     }
     String subject = subject("exchange", name);
+    ExchangeType routing = type.equals(ExchangeTypes.DELAYED) ? null : exchangeType(type);
     ExchangeSpec exchange =
-        new ExchangeSpec(
-            name,
-            exchangeType(type),
-            flags.has(1),
-            flags.has(2),
-            flags.has(3),
-            AmqpArguments.read(in.table(), subject, DeclarationArguments::ofExchange));
+        AmqpArguments.read(
+            in.table(),
+            subject,
+            arguments ->
+                arguments.ofExchange(name, routing, flags.has(1), flags.has(2), flags.has(3)));
     var declared = AmqpFailures.ofDeclaration(gateway.declareExchange(exchange), subject);
     return responder.ok(declared, flags.has(4), AmqpMethod.EXCHANGE_DECLARE_OK);
   }
@@ -86,7 +86,7 @@ final class ChannelDeclarations {
     CompletableFuture<QueueStatus> status;
     if (name.equals(ChannelConsumers.REPLY_QUEUE)) { // Clients declare it to detect the feature.
       status = completedFuture(new QueueStatus(name, 0, 1));
-    } else if (flags.has(0)) {
+    } else if (flags.has(0) || name.startsWith(ChannelConsumers.REPLY_QUEUE + ".")) {
       status = gateway.checkQueue(orLastQueue(name));
     } else {
       String subject = subject("queue", name);
@@ -155,17 +155,13 @@ final class ChannelDeclarations {
   }
 
   private static ExchangeType exchangeType(String type) {
-    return switch (type) {
-      case "direct" -> ExchangeType.EXCHANGE_TYPE_DIRECT;
-      case "fanout" -> ExchangeType.EXCHANGE_TYPE_FANOUT;
-      case "topic" -> ExchangeType.EXCHANGE_TYPE_TOPIC;
-      case "headers" -> ExchangeType.EXCHANGE_TYPE_HEADERS;
-      default ->
-          throw type.startsWith("x-")
-              ? ReplyCode.NOT_IMPLEMENTED.error(
-                  "Funes does not support the exchange type '" + type + "'")
-              : ReplyCode.COMMAND_INVALID.error("invalid exchange type '" + type + "'");
-    };
+    return ExchangeTypes.parse(type)
+        .orElseThrow(
+            () ->
+                type.startsWith("x-")
+                    ? ReplyCode.NOT_IMPLEMENTED.error(
+                        "Funes does not support the exchange type '" + type + "'")
+                    : ReplyCode.COMMAND_INVALID.error("invalid exchange type '" + type + "'"));
   }
 
   private static BindingSpec binding(

@@ -249,7 +249,7 @@ final class ChannelMethods {
    */
   private CompletableFuture<Void> commit(ChannelTransaction open) {
     while (!open.publishes.isEmpty()) {
-      CompletableFuture<Void> sent = send(open.publishes.remove());
+      CompletableFuture<Void> sent = send(open.publishes.remove().started(session));
       if (!sent.isDone()) {
         return after(sent, () -> commit(open));
       }

@@ -33,12 +33,8 @@ final class DeathHeaders {
     }
     entries.addAll(earlier.values());
     headers.put(DEATH, FieldValue.array(entries));
-    DeathHistory.Death first = history.first();
-    if (first != null) {
-      headers.putIfAbsent("x-first-death-exchange", FieldValue.of(first.exchange()));
-      headers.putIfAbsent("x-first-death-queue", FieldValue.of(first.queue()));
-      headers.putIfAbsent("x-first-death-reason", FieldValue.of(first.reason()));
-    }
+    history.firstHeaders().forEach((name, text) -> headers.putIfAbsent(name, FieldValue.of(text)));
+    history.lastHeaders().forEach((name, text) -> headers.put(name, FieldValue.of(text)));
   }
 
   private static List<FieldValue> identity(Map<String, FieldValue> entry) {

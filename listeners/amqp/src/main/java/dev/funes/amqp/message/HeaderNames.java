@@ -10,7 +10,7 @@ final class HeaderNames {
   static final String CC = "CC";
   static final String BCC = "BCC";
 
-  /** The properties that have a record header of their own. The others are {@link AmqpHeader}. */
+  /** The properties that have a record header of their own. The others are in funes-amqp. */
   static final Map<AmqpProperty, String> OF_PROPERTIES =
       Map.of(
           AmqpProperty.CONTENT_TYPE, MessageHeaders.CONTENT_TYPE,

@@ -4,6 +4,7 @@ import dev.funes.amqp.wire.AmqpException;
 import dev.funes.amqp.wire.AmqpProperty;
 import dev.funes.amqp.wire.FieldValue;
 import dev.funes.amqp.wire.ReplyCode;
+import dev.funes.gateway.AmqpHeader;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageTimes;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A message from an AMQP client, in the form that the gateway stores.
@@ -23,11 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record InboundAmqpMessage(Message message, List<String> moreRoutingKeys) {
   /** Throws an {@link AmqpException} if a property or header is invalid. */
   public static InboundAmqpMessage of(
-      String exchange,
-      String routingKey,
-      Map<AmqpProperty, FieldValue> properties,
-      byte[] body,
-      long now) {
+      String exchange, String routingKey, Map<AmqpProperty, FieldValue> properties, byte[] body) {
     List<Header> headers = new ArrayList<>();
     AmqpHeader.Builder notes = new AmqpHeader.Builder();
     properties.forEach((property, field) -> addProperty(property, field, headers, notes));
@@ -53,12 +49,20 @@ public record InboundAmqpMessage(Message message, List<String> moreRoutingKeys) 
         notes.hint(name, FieldText.hint(field, plain));
       }
     }
-    addTimes(table.get(MessageTimes.DELAY), properties.get(AmqpProperty.EXPIRATION), now, headers);
     if (!notes.isEmpty()) {
       headers.add(new Header(AmqpHeader.HEADER, notes.toBytes()));
     }
     return new InboundAmqpMessage(
         new Message(exchange, routingKey, key, body, headers), routingKeys(table));
+  }
+
+  /** See {@link MessageTimes#start}. Throws an {@link AmqpException} if a time is invalid. */
+  public InboundAmqpMessage startedAt(long now, boolean delays) {
+    try {
+      return new InboundAmqpMessage(MessageTimes.start(message, delays, now), moreRoutingKeys);
+    } catch (GatewayException e) {
+      throw invalid(e.getMessage());
+    }
   }
 
   private static void addProperty(
@@ -71,19 +75,6 @@ public record InboundAmqpMessage(Message message, List<String> moreRoutingKeys) 
     } else if (field.value().length == 0) {
       notes.property(property.label(), field.value());
     }
-  }
-
-  private static void addTimes(
-      @Nullable FieldValue delay, @Nullable FieldValue expiration, long now, List<Header> headers) {
-    try {
-      MessageTimes.add(text(delay), text(expiration), now, headers);
-    } catch (GatewayException e) {
-      throw invalid(e.getMessage());
-    }
-  }
-
-  private static @Nullable String text(@Nullable FieldValue field) {
-    return field == null ? null : FieldText.text(field);
   }
 
   private static List<String> routingKeys(Map<String, FieldValue> table) {

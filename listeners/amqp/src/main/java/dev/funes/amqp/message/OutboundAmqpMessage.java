@@ -7,6 +7,7 @@ import dev.funes.amqp.wire.AmqpProperty;
 import dev.funes.amqp.wire.ContentHeader;
 import dev.funes.amqp.wire.FieldValue;
 import dev.funes.amqp.wire.WireWriter;
+import dev.funes.gateway.AmqpHeader;
 import dev.funes.gateway.DeathHistory;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageTimes;
@@ -103,7 +104,7 @@ public final class OutboundAmqpMessage {
   private void addHeader(String name, byte @Nullable [] value, AmqpHeader notes) {
     if (name.getBytes(UTF_8).length > WireWriter.SHORT_BYTES_MAX) {
       omitted++;
-    } else {
+    } else if (!AmqpHeader.PROPERTY_HINT.equals(notes.hint(name))) {
       table.put(name, FieldText.restore(value, notes.hint(name)));
     }
   }

@@ -188,9 +188,22 @@ final class AmqpConnection extends ProtocolConnection {
           step.whenComplete(
               (session, failure) -> execute(() -> handshakeStepDone(method, session, failure)));
     } else if (method == AmqpMethod.CONNECTION_UPDATE_SECRET) {
-      fail(ReplyCode.NOT_IMPLEMENTED.error("Funes does not support " + method), method.id());
+      var verified = handshake.verifySecret(in.longBytes());
+      inHandshakeStep = true;
+      var _ = verified.whenComplete((_, failure) -> execute(() -> secretVerified(failure == null)));
     } else {
       fail(ReplyCode.CHANNEL_ERROR.error("unexpected '" + method + "' on channel 0"), method.id());
+    }
+  }
+
+  private void secretVerified(boolean isValid) {
+    inHandshakeStep = false;
+    if (isValid) {
+      output.send(0, WireWriter.of(AmqpMethod.CONNECTION_UPDATE_SECRET_OK));
+    } else {
+      fail(
+          ReplyCode.NOT_ALLOWED.error("the new secret was rejected"),
+          AmqpMethod.CONNECTION_UPDATE_SECRET.id());
     }
   }
 

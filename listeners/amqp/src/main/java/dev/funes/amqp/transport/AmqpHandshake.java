@@ -118,6 +118,12 @@ final class AmqpHandshake {
     return channelMax;
   }
 
+  /** Checks a new password of the connection's user. The connection keeps its permissions. */
+  CompletableFuture<?> verifySecret(byte[] secret) {
+    return logins.password(
+        "PLAIN", Objects.requireNonNull(login).user(), new String(secret, UTF_8));
+  }
+
   boolean isRevoked() {
     return login != null && logins.isRevoked(login.principal());
   }
@@ -195,7 +201,8 @@ final class AmqpHandshake {
                     traits,
                     server.broker().limits(),
                     server.meters(),
-                    server.clock()));
+                    server.clock(),
+                    server.ignoresDelay()));
   }
 
   private static GatewayClient rejectVirtualHost(Throwable failure) {

@@ -6,12 +6,14 @@ import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.ListenerContext;
 import dev.funes.gateway.Gateway;
+import dev.funes.gateway.MessageTimes;
 import dev.funes.listener.ProtocolServer;
 import java.io.IOException;
 import java.time.InstantSource;
 
 /** What all connections of the listener share. */
-public record AmqpServer(Broker broker, Gateway gateway, InstantSource clock, AmqpMeters meters) {
+public record AmqpServer(
+    Broker broker, Gateway gateway, InstantSource clock, AmqpMeters meters, boolean ignoresDelay) {
   /**
    * Listens on every bind address.
    *
@@ -20,7 +22,13 @@ public record AmqpServer(Broker broker, Gateway gateway, InstantSource clock, Am
   public static Listener.Running start(ListenerContext node, ListenerAddress address)
       throws IOException {
     AmqpMeters meters = new AmqpMeters(node.broker().metrics().registry());
-    var server = new AmqpServer(node.broker(), node.component(Gateway.class), node.clock(), meters);
+    var server =
+        new AmqpServer(
+            node.broker(),
+            node.component(Gateway.class),
+            node.clock(),
+            meters,
+            address.hasOption(MessageTimes.IGNORE_DELAY_OPTION));
     return new ProtocolServer(
         "AMQP",
         node,

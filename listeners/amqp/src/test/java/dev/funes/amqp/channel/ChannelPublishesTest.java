@@ -72,7 +72,7 @@ class ChannelPublishesTest {
   }
 
   private void publish(int count) {
-    InboundAmqpMessage message = InboundAmqpMessage.of("", "q", Map.of(), new byte[0], 0);
+    InboundAmqpMessage message = InboundAmqpMessage.of("", "q", Map.of(), new byte[0]);
     for (int i = 0; i < count; i++) {
       assertThat(publishes.send(new BasicPublish(message, null, 0))).isDone();
     }
@@ -114,6 +114,7 @@ class ChannelPublishesTest {
         ClientTraits.of(Map.of()),
         new BrokerLimits(1 << 20, 1 << 20, 1 << 20, 1, 1 << 20, 1 << 20, 1),
         new AmqpMeters(registry),
-        InstantSource.system());
+        InstantSource.system(),
+        false);
   }
 }

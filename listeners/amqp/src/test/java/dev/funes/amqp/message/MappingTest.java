@@ -8,6 +8,7 @@ import dev.funes.amqp.wire.ContentHeader;
 import dev.funes.amqp.wire.FieldValue;
 import dev.funes.gateway.Message;
 import dev.funes.record.Header;
+import dev.funes.record.MessageHeaders;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +131,7 @@ class MappingTest {
   }
 
   private static Message publish(Map<AmqpProperty, FieldValue> properties) {
-    return InboundAmqpMessage.of("", "q", properties, new byte[0], NOW).message();
+    return InboundAmqpMessage.of("", "q", properties, new byte[0]).startedAt(NOW, true).message();
   }
 
   private static Map<AmqpProperty, FieldValue> deliver(Header... headers) {
@@ -143,7 +144,7 @@ class MappingTest {
   }
 
   private static String amqpNotes(Message message) {
-    return new String(message.headers().getLast().value(), UTF_8);
+    return new String(MessageHeaders.value(message.headers(), "funes-amqp"), UTF_8);
   }
 
   private static Header header(String name, String value) {

@@ -18,6 +18,11 @@ public final class Arns {
     return "arn:aws:" + service + ":" + REGION + ":" + ACCOUNT + ":" + resource;
   }
 
+  /** Returns the ARN that a client has given, if it still names the resource. */
+  public static String asGiven(String service, String resource, String given) {
+    return resource(service, given).equals(Optional.of(resource)) ? given : of(service, resource);
+  }
+
   /** Returns what follows the account; empty unless the text is an ARN of the service. */
   public static Optional<String> resource(String service, String arn) {
     String[] parts = arn.split(":", 6);

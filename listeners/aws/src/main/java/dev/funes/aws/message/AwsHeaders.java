@@ -27,6 +27,9 @@ public final class AwsHeaders {
   /** The system attribute AWSTraceHeader. */
   public static final String TRACE = "funes-aws-trace";
 
+  /** Marks an SNS message whose routing key only repeats its MessageGroupId. */
+  public static final String GROUP_AS_KEY = "funes-aws-group-as-key";
+
   /** The attribute that marks a body as base64. */
   public static final String ENCODING = "funes-encoding";
 

@@ -61,7 +61,7 @@ final class PublishActions {
       AwsCall call, Exchange topic, SnsPublication message) {
     String id = AwsText.newId();
     return call.gateway()
-        .publishAndLocate(message.to(topic, id), List.of())
+        .publishAndLocate(message.to(topic, id, call.traceId()), List.of())
         .thenApply(
             published -> {
               PublishResult.Position position =

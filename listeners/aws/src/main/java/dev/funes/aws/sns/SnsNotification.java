@@ -41,6 +41,7 @@ final class SnsNotification implements Notification {
           MessageHeaders.DELIVER_AT,
           MessageHeaders.EXPIRES_AT,
           AwsHeaders.DEDUPLICATION_ID,
+          AwsHeaders.GROUP_AS_KEY,
           AwsHeaders.TRACE);
 
   private record Form(String protocol, boolean raw) {}
@@ -65,7 +66,7 @@ final class SnsNotification implements Notification {
     if (subscriber.getFiltersBody()) {
       return parsedBodies.computeIfAbsent(
           SubscriptionAttributes.protocol(subscriber),
-          protocol -> FilterPolicy.read(body(protocol)));
+          protocol -> FilterPolicy.readBody(body(protocol)));
     }
     if (parsedAttributes == null) {
       ObjectNode values = JsonNodeFactory.instance.objectNode();

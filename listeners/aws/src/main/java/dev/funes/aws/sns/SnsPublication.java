@@ -59,12 +59,15 @@ final class SnsPublication {
     body = structure.isPresent() ? split(SnsValues.object("Message", text), headers) : given;
     group = FifoIds.read(params, "MessageGroupId");
     deduplicationId = FifoIds.read(params, "MessageDeduplicationId");
-    routingKey =
+    Optional<String> givenKey =
         attributes.all().stream()
             .filter(each -> each.name().equals(MessageHeaders.ROUTING_KEY))
             .map(MessageAttribute::text)
-            .findAny()
-            .orElse(group.orElse(""));
+            .findAny();
+    routingKey = givenKey.or(() -> group).orElse("");
+    if (givenKey.isEmpty() && group.isPresent()) {
+      headers.add(AwsHeaders.text(AwsHeaders.GROUP_AS_KEY, "true"));
+    }
   }
 
   static SnsPublication read(ActionParams params) {
@@ -77,8 +80,9 @@ final class SnsPublication {
   }
 
   /** Throws if the ids do not suit the topic. */
-  Message to(Exchange topic, String messageId) {
+  Message to(Exchange topic, String messageId, Optional<String> traceId) {
     List<Header> all = new ArrayList<>(headers);
+    traceId.ifPresent(trace -> all.add(AwsHeaders.text(AwsHeaders.TRACE, trace)));
     all.add(AwsHeaders.text(MessageHeaders.MESSAGE_ID, messageId));
     if (topic.getOrdered()) {
       String groupId =

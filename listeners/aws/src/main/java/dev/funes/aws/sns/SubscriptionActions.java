@@ -40,7 +40,7 @@ final class SubscriptionActions {
             })
         .thenApply(
             current -> {
-              if (!SubscriptionAttributes.with(current, given).equals(current)) {
+              if (!SubscriptionAttributes.has(current, given)) {
                 throw SnsErrors.invalid(
                     "the subscription already exists with different attributes");
               }
@@ -133,10 +133,12 @@ final class SubscriptionActions {
   private static Subscriber destination(AwsCall call) {
     String protocol = call.params().required("Protocol");
     return switch (protocol) {
-      case "sqs" ->
-          Subscriber.newBuilder()
-              .setQueue(SnsArns.resource("sqs", "Endpoint", call.params().required("Endpoint")))
-              .build();
+      case "sqs" -> {
+        String arn = call.params().required("Endpoint");
+        var subscriber = Subscriber.newBuilder().setQueue(SnsArns.resource("sqs", "Endpoint", arn));
+        SubscriptionAttributes.keepArn(subscriber, SubscriptionAttributes.ENDPOINT, arn);
+        yield subscriber.build();
+      }
       case "http", "https" -> {
         String url = call.params().required("Endpoint");
         if (!url.startsWith(protocol + "://")) {

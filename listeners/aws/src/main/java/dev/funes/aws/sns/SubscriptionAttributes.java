@@ -14,6 +14,9 @@ final class SubscriptionAttributes {
   /** The address of the node that the subscriber used, for the links in messages. */
   static final String SERVICE_URL = "ServiceUrl";
 
+  /** The ARN of the queue as it was given, with its region and account. */
+  static final String ENDPOINT = "Endpoint";
+
   private static final String DELIVERY_POLICY = "DeliveryPolicy";
   private static final String BODY = "MessageBody";
   private static final String ATTRIBUTES = "MessageAttributes";
@@ -26,6 +29,23 @@ final class SubscriptionAttributes {
     Subscriber.Builder changed = current.toBuilder();
     given.forEach((name, value) -> set(changed, name, SnsValues.stripped(value)));
     return changed.build();
+  }
+
+  /** True if the given attributes change nothing but the region or account of an ARN. */
+  static boolean has(Subscriber current, Map<String, String> given) {
+    return with(current, given).toBuilder()
+        .removeAttributes(TARGET)
+        .build()
+        .equals(current.toBuilder().removeAttributes(TARGET).build());
+  }
+
+  /** Stores the ARN of a queue, unless it has the default region and account. */
+  static void keepArn(Subscriber.Builder subscriber, String attribute, String arn) {
+    if (arn.isEmpty() || arn.startsWith(Arns.of("sqs", ""))) {
+      subscriber.removeAttributes(attribute);
+    } else {
+      subscriber.putAttributes(attribute, arn);
+    }
   }
 
   static Map<String, String> shown(Exchange topic, Subscriber subscriber) {
@@ -47,7 +67,12 @@ final class SubscriptionAttributes {
           "RedrivePolicy",
           JsonNodeFactory.instance
               .objectNode()
-              .put(TARGET, Arns.of("sqs", subscriber.getDeadLetterQueue()))
+              .put(
+                  TARGET,
+                  Arns.asGiven(
+                      "sqs",
+                      subscriber.getDeadLetterQueue(),
+                      subscriber.getAttributesOrDefault(TARGET, "")))
               .toString());
     }
     if (!deliveryPolicy(subscriber).isEmpty()) {
@@ -66,7 +91,10 @@ final class SubscriptionAttributes {
   }
 
   static String endpoint(Subscriber subscriber) {
-    return subscriber.hasQueue() ? Arns.of("sqs", subscriber.getQueue()) : subscriber.getUrl();
+    return subscriber.hasQueue()
+        ? Arns.asGiven(
+            "sqs", subscriber.getQueue(), subscriber.getAttributesOrDefault(ENDPOINT, ""))
+        : subscriber.getUrl();
   }
 
   static String deliveryPolicy(Subscriber subscriber) {
@@ -81,11 +109,9 @@ final class SubscriptionAttributes {
       case "FilterPolicy" ->
           subscriber.setFilterPolicy(filterPolicy(text, subscriber.getFilterPolicy()));
       case "RedrivePolicy" -> {
-        String queue =
-            text.isEmpty()
-                ? ""
-                : SnsArns.resource(
-                    "sqs", TARGET, SnsValues.object(name, text).path(TARGET).asText());
+        String arn = text.isEmpty() ? "" : SnsValues.object(name, text).path(TARGET).asText();
+        String queue = text.isEmpty() ? "" : SnsArns.resource("sqs", TARGET, arn);
+        keepArn(subscriber, TARGET, arn);
         if (!queue.equals(subscriber.getDeadLetterQueue())) {
           subscriber.setDeadLetterQueue(queue).clearDeadLetterQueueId();
         }

@@ -40,7 +40,8 @@ final class TopicActions {
     }
     Map<String, String> tags = SnsTags.read(params);
     UnaryOperator<Map<String, String>> configure =
-        stored -> SnsTags.with(TopicAttributes.with(stored, given, fifo), tags);
+        stored ->
+            SnsTags.with(TopicAttributes.with(stored, given, fifo, call.acceptsUnenforced()), tags);
     return call.gateway()
         .notifications()
         .create(name, fifo, configure.apply(Map.of()))
@@ -105,7 +106,9 @@ final class TopicActions {
         .notifications()
         .alter(
             SnsArns.topicName(params, "TopicArn"),
-            topic -> TopicAttributes.with(topic.getAttributesMap(), given, topic.getOrdered()))
+            topic ->
+                TopicAttributes.with(
+                    topic.getAttributesMap(), given, topic.getOrdered(), call.acceptsUnenforced()))
         .thenApply(_ -> ActionResult.none());
   }
 }

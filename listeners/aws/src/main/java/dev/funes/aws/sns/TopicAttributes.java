@@ -1,6 +1,7 @@
 package dev.funes.aws.sns;
 
 import dev.funes.aws.api.Arns;
+import dev.funes.aws.api.AwsCall;
 import dev.funes.aws.api.AwsText;
 import dev.funes.proto.v1.Exchange;
 import java.util.HashMap;
@@ -23,11 +24,15 @@ final class TopicAttributes {
 
   /** Returns the exchange's attributes with the given ones, which it checks. */
   static Map<String, String> with(
-      Map<String, String> stored, Map<String, String> given, boolean fifo) {
+      Map<String, String> stored,
+      Map<String, String> given,
+      boolean fifo,
+      boolean acceptsUnenforced) {
     Map<String, String> changed = new HashMap<>(stored);
     given.forEach(
         (name, value) -> {
-          String checked = checked(name, value, stored.getOrDefault(PREFIX + name, ""), fifo);
+          String checked =
+              checked(name, value, stored.getOrDefault(PREFIX + name, ""), fifo, acceptsUnenforced);
           changed.compute(PREFIX + name, (_, _) -> checked.isEmpty() ? null : checked);
         });
     return changed;
@@ -43,6 +48,7 @@ final class TopicAttributes {
     if (topic.getOrdered()) {
       shown.put("FifoTopic", "true");
       shown.put(BY_CONTENT, "false");
+      shown.put(SCOPE, "Topic");
     }
     topic
         .getAttributesMap()
@@ -68,7 +74,8 @@ final class TopicAttributes {
   }
 
   /** Returns the value to store; empty for the default. */
-  private static String checked(String name, String value, String current, boolean fifo) {
+  private static String checked(
+      String name, String value, String current, boolean fifo, boolean acceptsUnenforced) {
     String text = SnsValues.stripped(value);
     return switch (name) {
       case BY_CONTENT -> onlyFifo(name, SnsValues.bool(name, text), "true", fifo);
@@ -79,12 +86,19 @@ final class TopicAttributes {
               text,
               fifo);
       case "DisplayName", "TracingConfig" -> shortText(name, value);
-      case "Policy" -> text.isEmpty() ? "" : policy(text, current);
+      case "Policy" -> text.isEmpty() ? "" : policy(text, current, acceptsUnenforced);
       case DELIVERY_POLICY -> {
         var _ = DeliveryPolicy.of(text, "");
         yield text.isEmpty() ? "" : SnsValues.json(name, text, current);
       }
-      case "KmsMasterKeyId", "SignatureVersion", "ArchivePolicy" -> {
+      case "KmsMasterKeyId" -> {
+        if (!text.isEmpty() && !acceptsUnenforced) {
+          throw SnsErrors.unsupported(
+              "the attribute KmsMasterKeyId, unless aws-options has " + AwsCall.ACCEPT_OPTION);
+        }
+        yield shortText(name, text);
+      }
+      case "SignatureVersion", "ArchivePolicy" -> {
         if (!text.isEmpty()) {
           throw SnsErrors.unsupported("the attribute " + name);
         }
@@ -116,11 +130,14 @@ final class TopicAttributes {
     return value;
   }
 
-  private static String policy(String text, String current) {
+  private static String policy(String text, String current, boolean mayDeny) {
     if (SnsValues.object("Policy", text).findValuesAsText("Effect").stream()
-        .anyMatch("Deny"::equalsIgnoreCase)) {
+            .anyMatch("Deny"::equalsIgnoreCase)
+        && !mayDeny) {
       throw SnsErrors.unsupported(
-          "a Policy that denies, because it does not enforce policies; use access rules");
+          "a Policy that denies, because it does not enforce policies; use access rules, and add "
+              + AwsCall.ACCEPT_OPTION
+              + " to aws-options");
     }
     return SnsValues.json("Policy", text, current);
   }

@@ -3,6 +3,7 @@ package dev.funes.aws.sqs;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import dev.funes.aws.api.AwsCall;
 import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsText;
 import dev.funes.gateway.GatewayCaller;
@@ -35,11 +36,13 @@ final class AttributeChange {
   final List<String> removed = new ArrayList<>();
 
   private final boolean fifo;
+  private final boolean acceptsUnenforced;
   private SqsPolicies.@Nullable Redrive redrive;
 
   /** Throws {@link AwsException} if an attribute is invalid. */
-  AttributeChange(Map<String, String> attributes, boolean fifo) {
+  AttributeChange(Map<String, String> attributes, boolean fifo, boolean acceptsUnenforced) {
     this.fifo = fifo;
+    this.acceptsUnenforced = acceptsUnenforced;
     attributes.forEach(this::set);
   }
 
@@ -85,6 +88,9 @@ final class AttributeChange {
   SqsQueue appliedTo(SqsQueue queue) {
     Queue.Builder changed = queue.definition().toBuilder().putAllAttributes(stored);
     removed.forEach(changed::removeAttributes);
+    // Any region and account name the same dead-letter queue.
+    changed.putAttributes(
+        SqsQueue.STORED_PREFIX + SqsQueue.TARGET_ARN, queue.stored(SqsQueue.TARGET_ARN).orElse(""));
     return new SqsQueue(changed.setSettings(over(changed.getSettings())).build());
   }
 
@@ -130,20 +136,21 @@ final class AttributeChange {
       case "DeduplicationScope" -> store(name, choice(name, value, "queue", "messageGroup"));
       case "FifoThroughputLimit" ->
           store(name, choice(name, value, "perQueue", "perMessageGroupId"));
-      case "Policy" -> store(name, SqsPolicies.access(value));
+      case "Policy" -> store(name, SqsPolicies.access(value, acceptsUnenforced));
       case "RedriveAllowPolicy" -> store(name, SqsPolicies.redriveAllow(value));
       case "RedrivePolicy" -> {
         redrive = SqsPolicies.redrive(value).orElse(null);
         settings.mergeFrom(NO_REDRIVE);
+        store(SqsQueue.TARGET_ARN, redrive == null ? "" : redrive.arn());
       }
       case "FifoQueue" -> {
         if (Boolean.parseBoolean(choice(name, value, "true", "false")) != fifo) {
           throw SqsErrors.attributeValue("FifoQueue cannot be changed; create a new queue");
         }
       }
-      case "KmsMasterKeyId" -> requireNoEncryption(name, value.isEmpty());
+      case "KmsMasterKeyId" -> storeEncryption(name, value);
       case "SqsManagedSseEnabled" ->
-          requireNoEncryption(name, choice(name, value, "true", "false").equals("false"));
+          storeEncryption(name, choice(name, value, "true", "false").equals("true") ? "true" : "");
       default ->
           throw SqsErrors.attributeName(
               AwsText.quoted(name) + " is not an attribute that can be set");
@@ -154,12 +161,13 @@ final class AttributeChange {
     store(name, Integer.toString(number(name, value, min, max)));
   }
 
-  private static void requireNoEncryption(String name, boolean isOff) {
-    if (!isOff) {
+  private void storeEncryption(String name, String value) {
+    if (!value.isEmpty() && !acceptsUnenforced) {
       throw SqsErrors.unsupported(
-          name
-              + " is not supported, because Funes does not encrypt stored messages; encrypt the disks instead");
+          "%s is not supported, because Funes does not encrypt stored messages; encrypt the disks, and add %s to aws-options"
+              .formatted(name, AwsCall.ACCEPT_OPTION));
     }
+    store(name, value);
   }
 
   private static int number(String name, String value, int min, int max) {

@@ -22,16 +22,18 @@ final class AttributeView {
           "FifoQueue", "ContentBasedDeduplication", "DeduplicationScope", "FifoThroughputLimit");
 
   private static final List<String> VERBATIM =
-      List.of("Policy", "RedriveAllowPolicy", "KmsDataKeyReusePeriodSeconds");
+      List.of(
+          "Policy",
+          "RedriveAllowPolicy",
+          "KmsDataKeyReusePeriodSeconds",
+          "KmsMasterKeyId",
+          "SqsManagedSseEnabled");
 
   private AttributeView() {}
 
   /** True for the names of attributes that a queue may lack. */
   static boolean isOptional(String name) {
-    return FIFO_ONLY.contains(name)
-        || VERBATIM.contains(name)
-        || name.equals("RedrivePolicy")
-        || name.equals("KmsMasterKeyId");
+    return FIFO_ONLY.contains(name) || VERBATIM.contains(name) || name.equals("RedrivePolicy");
   }
 
   /** Returns a new map of everything except the counts. */
@@ -59,15 +61,15 @@ final class AttributeView {
         .ifPresent(
             target -> {
               Queue known = lookup.byName(target);
+              String name = known == null ? target : new SqsQueue(known).name();
               view.put(
                   "RedrivePolicy",
                   JsonNodeFactory.instance
                       .objectNode()
                       .put(
                           "deadLetterTargetArn",
-                          known == null
-                              ? Arns.of(SqsService.NAME, target)
-                              : new SqsQueue(known).arn())
+                          Arns.asGiven(
+                              SqsService.NAME, name, queue.stored(SqsQueue.TARGET_ARN).orElse("")))
                       .put("maxReceiveCount", settings.getDeliveriesMax())
                       .toString());
             });

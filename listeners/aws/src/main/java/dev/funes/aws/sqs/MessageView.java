@@ -131,6 +131,7 @@ final class MessageView {
     }
     if (!message.exchange().isEmpty()
         && !message.routingKey().isEmpty()
+        && AwsHeaders.find(message.headers(), AwsHeaders.GROUP_AS_KEY).isEmpty()
         && AwsText.firstForbidden(message.routingKey()) < 0) {
       all.putIfAbsent(
           MessageHeaders.ROUTING_KEY,

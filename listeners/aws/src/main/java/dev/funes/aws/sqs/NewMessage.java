@@ -62,7 +62,21 @@ final class NewMessage {
                     queue.isFifo() && queue.deduplicatesByContent()
                         ? Optional.of(AwsText.sha256(body))
                         : Optional.empty());
+    requireFifoIds(queue, params);
     check();
+  }
+
+  /** In a batch, this error rejects the whole request, so that no message skips an earlier one. */
+  static void requireFifoIds(SqsQueue queue, ActionParams params) {
+    if (queue.isFifo() && params.text("MessageGroupId").isEmpty()) {
+      throw AwsException.missing("MessageGroupId");
+    }
+    if (queue.isFifo()
+        && !queue.deduplicatesByContent()
+        && params.text("MessageDeduplicationId").isEmpty()) {
+      throw AwsException.invalid(
+          "the message needs a MessageDeduplicationId, unless the queue has ContentBasedDeduplication");
+    }
   }
 
   /** The size that SQS limits. */
@@ -70,12 +84,15 @@ final class NewMessage {
     return body.length + attributes.bytes();
   }
 
-  Message toMessage(long nowMillis) {
+  Message toMessage(long nowMillis, Optional<String> traceId) {
     List<Header> headers = AwsHeaders.of(attributes);
     headers.add(AwsHeaders.text(MessageHeaders.MESSAGE_ID, id));
     systemAttributes
         .all()
         .forEach(trace -> headers.add(new Header(AwsHeaders.TRACE, trace.value())));
+    if (systemAttributes.isEmpty()) {
+      traceId.ifPresent(trace -> headers.add(AwsHeaders.text(AwsHeaders.TRACE, trace)));
+    }
     if (deduplicationId.isPresent()) {
       // An id has no spaces, so different pairs of group and id stay different.
       String scope = queue.deduplicatesByGroup() ? group.orElse("") : "";
@@ -83,7 +100,13 @@ final class NewMessage {
       headers.add(
           AwsHeaders.text(
               MessageHeaders.DEDUP_ID,
-              "sqs " + queue.id() + " " + scope + " " + deduplicationId.get()));
+              "sqs "
+                  + queue.id()
+                  + queue.stored(SqsQueue.PURGE).orElse("")
+                  + " "
+                  + scope
+                  + " "
+                  + deduplicationId.get()));
     }
     if (!queue.isFifo() && delaySeconds.isPresent()) {
       // Without a delay, a clock that is ahead of the leader's must not cause one.
@@ -130,11 +153,6 @@ final class NewMessage {
       if (deduplicationId.isPresent()) {
         throw AwsException.invalid("MessageDeduplicationId is valid only for FIFO queues");
       }
-    } else if (group.isEmpty()) {
-      throw AwsException.missing("MessageGroupId");
-    } else if (deduplicationId.isEmpty()) {
-      throw AwsException.invalid(
-          "the message needs a MessageDeduplicationId, unless the queue has ContentBasedDeduplication");
     } else if (delaySeconds.orElse(0) > 0) {
       throw AwsException.invalid(
           "a message for a FIFO queue cannot have DelaySeconds; set it on the queue");

@@ -37,6 +37,7 @@ final class SendActions {
     return SqsQueueLookup.findToWrite(call.caller(), SqsQueueLookup.nameIn(call))
         .thenCompose(
             queue -> {
+              entries.forEach(entry -> NewMessage.requireFifoIds(queue, entry));
               List<CompletableFuture<NewMessage>> messages =
                   BatchActionRules.read(entries, entry -> new NewMessage(queue, entry));
               BatchActionRules.checkBytes(
@@ -54,7 +55,7 @@ final class SendActions {
 
   private CompletableFuture<ActionResult> publish(AwsCall call, NewMessage message) {
     return call.gateway()
-        .publishAndLocate(message.toMessage(clock.millis()), List.of())
+        .publishAndLocate(message.toMessage(clock.millis(), call.traceId()), List.of())
         .thenApply(
             published -> {
               PublishResult.Position position =

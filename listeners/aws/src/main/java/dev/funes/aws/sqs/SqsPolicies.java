@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.aws.api.Arns;
+import dev.funes.aws.api.AwsCall;
 import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsText;
 import dev.funes.aws.api.CollectionShape;
@@ -19,8 +20,8 @@ final class SqsPolicies {
   private static final int SOURCES_MAX = 10;
   private static final CollectionShape SOURCES = CollectionShape.list("sourceQueueArns", "");
 
-  /** A RedrivePolicy, with the name of its dead-letter queue. */
-  record Redrive(String target, int receivesMax) {}
+  /** A RedrivePolicy, with the name and ARN of its dead-letter queue. */
+  record Redrive(String target, String arn, int receivesMax) {}
 
   private SqsPolicies() {}
 
@@ -39,17 +40,20 @@ final class SqsPolicies {
     return Optional.of(
         new Redrive(
             target,
+            json.path("deadLetterTargetArn").asText(),
             JsonParams.of(json)
                 .integer("maxReceiveCount", 1, RECEIVES_MAX)
                 .orElse(RECEIVES_DEFAULT)));
   }
 
   /** Returns the text to store. A policy is not enforced, so one that denies would mislead. */
-  static String access(String text) {
+  static String access(String text, boolean mayDeny) {
     JsonNode json = parse("Policy", text);
-    if (json.findValuesAsText("Effect").stream().anyMatch("Deny"::equalsIgnoreCase)) {
+    if (!mayDeny && json.findValuesAsText("Effect").stream().anyMatch("Deny"::equalsIgnoreCase)) {
       throw SqsErrors.unsupported(
-          "a Policy that denies is not supported, because policies are not enforced; use the access rules of Funes");
+          "a Policy that denies is not supported, because policies are not enforced; use the access rules of Funes, and add "
+              + AwsCall.ACCEPT_OPTION
+              + " to aws-options");
     }
     return json.isEmpty() ? "" : json.toString();
   }

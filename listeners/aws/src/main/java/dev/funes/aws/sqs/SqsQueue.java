@@ -18,6 +18,13 @@ record SqsQueue(Queue definition) {
   static final String FIFO_SUFFIX = QueueAttributes.FIFO_SUFFIX;
   static final String STORED_PREFIX = "sqs.";
   static final String MODIFIED = "LastModifiedTimestamp";
+
+  /** Changes with each purge of a FIFO queue. It is part of the stored deduplication ids. */
+  static final String PURGE = "LastPurge";
+
+  /** The ARN in the RedrivePolicy as it was given, with its region and account. */
+  static final String TARGET_ARN = "DeadLetterTargetArn";
+
   static final int MESSAGE_BYTES_MIN = 1 << 10;
   static final int MESSAGE_BYTES_MAX = 1 << 20;
   static final int WAIT_SECONDS_MAX = 20;

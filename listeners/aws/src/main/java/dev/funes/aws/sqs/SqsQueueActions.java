@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -64,7 +65,7 @@ final class SqsQueueActions {
       throw AwsException.invalid(
           "QueueName must end with .fifo if, and only if, the attribute FifoQueue is true");
     }
-    AttributeChange change = new AttributeChange(attributes, fifo);
+    AttributeChange change = new AttributeChange(attributes, fifo, call.acceptsUnenforced());
     Map<String, String> tags = SqsTags.ofNewQueue(call.params());
     return change
         .resolve(call.caller(), name)
@@ -188,7 +189,8 @@ final class SqsQueueActions {
     return SqsQueueLookup.find(call)
         .thenCompose(
             queue -> {
-              AttributeChange change = new AttributeChange(attributes, queue.isFifo());
+              AttributeChange change =
+                  new AttributeChange(attributes, queue.isFifo(), call.acceptsUnenforced());
               change.store(SqsQueue.MODIFIED, Long.toString(clock.millis() / 1_000));
               return change
                   .resolve(call.caller(), queue.name())
@@ -242,7 +244,19 @@ final class SqsQueueActions {
                         PurgeQueueRequest.newBuilder()
                             .setQueue(queue.resource())
                             .setIncludeLeased(true)
-                            .build()))
-        .thenApply(_ -> ActionResult.none());
+                            .build())
+                    .thenCompose(_ -> forgetDeduplicationIds(call, queue)));
+  }
+
+  private static CompletableFuture<ActionResult> forgetDeduplicationIds(
+      AwsCall call, SqsQueue queue) {
+    String mark = "/" + Long.toHexString(UUID.randomUUID().getLeastSignificantBits());
+    return queue.isFifo()
+        ? alter(
+            call,
+            queue,
+            AlterQueueRequest.newBuilder()
+                .putAttributes(SqsQueue.STORED_PREFIX + SqsQueue.PURGE, mark))
+        : completedFuture(ActionResult.none());
   }
 }

@@ -32,10 +32,12 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 
 /** One request and its response. Its steps never overlap. */
 final class AwsHttpExchange {
   private static final String TARGET = "X-Amz-Target";
+  private static final Pattern TRACE_ID = Pattern.compile("[ -~]{1,1024}");
 
   private final AwsTransport transport;
   private final AcceptedClient client;
@@ -122,7 +124,16 @@ final class AwsHttpExchange {
                                   ResourceNames.DEFAULT_VIRTUAL_HOST);
                           return operation
                               .action()
-                              .run(new AwsCall(params, caller, gateway, endpoint, path, abandoned));
+                              .run(
+                                  new AwsCall(
+                                      params,
+                                      caller,
+                                      gateway,
+                                      endpoint,
+                                      path,
+                                      traceId(),
+                                      transport.acceptsUnenforced(),
+                                      abandoned));
                         }))
         .thenApply(
             result ->
@@ -166,6 +177,11 @@ final class AwsHttpExchange {
       throw denied(
           action + " needs POST or an Authorization header, so that a link cannot invoke it");
     }
+  }
+
+  private Optional<String> traceId() {
+    return Optional.ofNullable(request.headers().get("X-Amzn-Trace-Id"))
+        .filter(TRACE_ID.asMatchPredicate());
   }
 
   private boolean isJson() {

@@ -1,5 +1,6 @@
 package dev.funes.aws.transport;
 
+import dev.funes.aws.api.AwsCall;
 import dev.funes.aws.api.AwsService;
 import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
@@ -24,7 +25,12 @@ public final class AwsServer implements Listener.Running {
       throws IOException {
     services = new ActionDispatcher(served, node.broker().metrics().registry());
     AwsTransport transport =
-        new AwsTransport(node, node.component(Gateway.class), services, new KnownHosts(address));
+        new AwsTransport(
+            node,
+            node.component(Gateway.class),
+            services,
+            new KnownHosts(address),
+            address.hasOption(AwsCall.ACCEPT_OPTION));
     try {
       server =
           new ProtocolServer(

@@ -6,4 +6,8 @@ import dev.funes.listener.KnownHosts;
 
 /** What the connections of the port share. */
 record AwsTransport(
-    ListenerContext node, Gateway gateway, ActionDispatcher services, KnownHosts hosts) {}
+    ListenerContext node,
+    Gateway gateway,
+    ActionDispatcher services,
+    KnownHosts hosts,
+    boolean acceptsUnenforced) {}

@@ -337,4 +337,42 @@ class SqsTest {
   private static MessageAttributeValue value(String type, String text) {
     return MessageAttributeValue.builder().dataType(type).stringValue(text).build();
   }
+
+  @Test
+  void aPurgeForgetsTheDeduplicationIds() {
+    String url = sqs.queue("FifoQueue", "true");
+    sqs.sendInGroups(url, "a1");
+    client.purgeQueue(r -> r.queueUrl(url));
+
+    sqs.sendInGroups(url, "a1", "a1", "a2");
+
+    assertThat(Sqs.bodies(sqs.receive(url, 2))).containsExactly("a1", "a2");
+  }
+
+  @Test
+  void aFifoBatchWithoutADeduplicationIdStoresNothing() {
+    String url = sqs.queue("FifoQueue", "true");
+    var entry = SendMessageBatchRequestEntry.builder().messageBody("b").messageGroupId("g");
+    var entries = List.of(entry.id("1").build(), entry.id("2").messageDeduplicationId("d").build());
+
+    assertThat(Sqs.error(() -> client.sendMessageBatch(r -> r.queueUrl(url).entries(entries))))
+        .contains("MessageDeduplicationId");
+    assertThat(sqs.poll(url, 10)).isEmpty();
+  }
+
+  @Test
+  void aMessageOfTheMaximumSizeCarriesItsRequestsTraceHeader() {
+    String url = sqs.queue();
+    String body = "x".repeat(1 << 20);
+
+    client.sendMessage(
+        r ->
+            r.queueUrl(url)
+                .messageBody(body)
+                .overrideConfiguration(c -> c.putHeader("X-Amzn-Trace-Id", "Root=1-a")));
+
+    Message message = sqs.receive(url);
+    assertThat(message.body()).hasSameSizeAs(body);
+    assertThat(message.attributesAsStrings()).containsEntry("AWSTraceHeader", "Root=1-a");
+  }
 }

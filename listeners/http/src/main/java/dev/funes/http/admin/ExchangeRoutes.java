@@ -48,7 +48,12 @@ record ExchangeRoutes(Broker broker) {
       return new Summary(
           exchange.getVirtualHost(),
           exchange.getName(),
-          ApiValues.name(exchange.getType()),
+          exchange
+              .getType()
+              .name()
+              .replace("EXCHANGE_TYPE_", "")
+              .replace('_', '-')
+              .toLowerCase(Locale.ROOT),
           exchange.getTopic(),
           exchange.getDurable(),
           exchange.getAutoDelete(),

@@ -46,7 +46,7 @@ components:
       properties:
         vhost: {type: string}
         name: {type: string}
-        type: {type: string, enum: [direct, fanout, topic, headers]}
+        type: {type: string, enum: [direct, fanout, topic, headers, consistent-hash]}
         topic: {type: string, description: "The topic that keeps what is published to the exchange."}
         durable: {type: boolean}
         autoDelete: {type: boolean}
@@ -59,7 +59,7 @@ components:
       properties:
         vhost: {type: string}
         name: {type: string}
-        type: {type: string, enum: [direct, fanout, topic, headers]}
+        type: {type: string, enum: [direct, fanout, topic, headers, consistent-hash]}
         topic: {$ref: "#/components/schemas/ExchangeSummary/properties/topic"}
         durable: {type: boolean}
         autoDelete: {type: boolean}

@@ -87,7 +87,8 @@ class TopicAdminTest {
     assertFails(create(new NewTopic("no", 0, (short) 1)), Errors.INVALID_PARTITIONS, "was 0");
     assertFails(create(new NewTopic("no", 1, (short) 0)), Errors.INVALID_REPLICATION_FACTOR, "0");
     assertFails(create(topic("no", Map.of("retention", "1"))), Errors.INVALID_CONFIG, "retention");
-    assertFails(create(topic("no", Map.of("segment.ms", "0"))), Errors.INVALID_CONFIG, "segment.ms");
+    assertFails(
+        create(topic("no", Map.of("segment.ms", "0"))), Errors.INVALID_CONFIG, "segment.ms");
     CreateTopicsOptions validate = new CreateTopicsOptions().validateOnly(true);
     assertFails(
         admin.createTopics(List.of(new NewTopic("no", 1 << 30, (short) 1)), validate).all(),

@@ -266,7 +266,10 @@ final class KafkaConnectionTest {
         .satisfiesExactly(
             line -> assertThat(line).contains("TLS"),
             line -> assertThat(line).contains("HTTP"),
-            line -> assertThat(line).endsWith("a request must have 8 to 8454144 bytes, or up to 104857600 for Produce, has -1"),
+            line ->
+                assertThat(line)
+                    .endsWith(
+                        "a request must have 8 to 8454144 bytes, or up to 104857600 for Produce, has -1"),
             line ->
                 assertThat(line)
                     .contains("\"a??[2J{}%sxxx")

@@ -22,10 +22,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a PUBLISH or a will to the message that the gateway stores. */
 public final class InboundMqttMessage {
+  /** Where a Mosquitto bridge reports whether it is connected. */
+  private static final Pattern BRIDGE_STATE =
+      Pattern.compile("\\$SYS/broker/connection/[^/]+/state");
+
   private final List<Header> headers = new ArrayList<>();
   private byte @Nullable [] key;
 
@@ -78,7 +83,7 @@ public final class InboundMqttMessage {
       String topic, byte[] payload, int qos, boolean retain, MqttProperties properties) {
     MqttTopicNames.requireName("topic name", topic);
     if (topic.equals("$SYS")
-        || topic.startsWith("$SYS/")
+        || (topic.startsWith("$SYS/") && !BRIDGE_STATE.matcher(topic).matches())
         || topic.startsWith(MqttTopicNames.SHARE)) {
       throw ReasonCode.TOPIC_NAME_INVALID.error("clients must not publish under $SYS or $share");
     }

@@ -35,8 +35,8 @@ final class MqttTopicNames {
     if (text.isEmpty()) {
       return "must not be empty";
     }
-    if (ByteBufUtil.utf8Bytes(text) > GatewayLimits.NAME_BYTES_MAX) {
-      return "must not exceed " + GatewayLimits.NAME_BYTES_MAX + " bytes";
+    if (ByteBufUtil.utf8Bytes(text) > GatewayLimits.TOPIC_BYTES_MAX) {
+      return "must not exceed " + GatewayLimits.TOPIC_BYTES_MAX + " bytes";
     }
     if (!MqttStrings.isValid(text)) {
       return "must not contain control characters or noncharacters";

@@ -7,6 +7,7 @@ import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.ReplyAddress;
+import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.TopicSession;
 import dev.funes.mqtt.message.InboundMqttMessage;
 import dev.funes.mqtt.wire.MqttException;
@@ -20,7 +21,9 @@ import io.netty.handler.codec.mqtt.MqttPublishVariableHeader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -39,6 +42,10 @@ final class MqttPublishes {
   private final TopicSession session;
   private final Map<Long, String> aliases = new HashMap<>();
   private final Deque<Pending> pending = new ArrayDeque<>(1);
+
+  /** The packet ids of QoS 2 that this connection has used and not released. */
+  private final Set<Integer> unreleased = HashSet.newHashSet(0);
+
   private CompletableFuture<Void> idle = MqttSessionContext.DONE;
   private int releasing;
 
@@ -76,6 +83,7 @@ final class MqttPublishes {
 
   /** Handles a PUBREL. Later packets wait for it only if too many are in flight. */
   CompletableFuture<?> release(int packetId) {
+    unreleased.remove(packetId);
     releasing++;
     CompletableFuture<?> responded =
         session
@@ -112,7 +120,7 @@ final class MqttPublishes {
     if (!name.isEmpty()) {
       // A name that is too long stays too long, but takes little memory.
       aliases.put(
-          alias, name.substring(0, Math.min(name.length(), GatewayLimits.NAME_BYTES_MAX + 1)));
+          alias, name.substring(0, Math.min(name.length(), GatewayLimits.TOPIC_BYTES_MAX + 1)));
     }
     String known = aliases.get(alias);
     if (known == null) {
@@ -122,6 +130,14 @@ final class MqttPublishes {
   }
 
   private CompletableFuture<?> publish(int qos, int packetId, Message message) {
+    if (qos == 2 && unreleased.add(packetId) && unreleased.size() > SessionSpec.UNRELEASED_MAX) {
+      var exceeded =
+          ReasonCode.RECEIVE_MAXIMUM_EXCEEDED.error(
+              "more than %d messages of QoS 2 are unreleased"
+                  .formatted(SessionSpec.UNRELEASED_MAX));
+      add(new Pending(qos, packetId, failedFuture(exceeded)));
+      return idle;
+    }
     CompletableFuture<Void> stored =
         qos == 2 ? session.publishOnce(packetId, message) : session.publish(message);
     add(
@@ -187,6 +203,7 @@ final class MqttPublishes {
       link.fail(error);
     } else if (message.qos > 0) {
       if (error != null) {
+        unreleased.remove(message.packetId);
         link.meters().countError(error.reason());
       }
       link.output().acknowledge(message.qos, message.packetId, error);

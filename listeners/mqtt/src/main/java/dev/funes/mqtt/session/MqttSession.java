@@ -41,7 +41,8 @@ public final class MqttSession {
       boolean persistent,
       TopicSession session,
       MqttOutbox outbox,
-      TopicFeed topics) {
+      TopicFeed topics,
+      boolean isBridge) {
     this.link = link;
     this.persistent = persistent;
     this.session = session;
@@ -50,19 +51,21 @@ public final class MqttSession {
     this.queues = new QueueFeeds(link, session, outbox);
     this.commands = new MqttCommandQueue(link);
     this.publishes = new MqttPublishes(link, session);
-    this.subscriptions = new MqttSubscriptions(link, session, queues);
+    this.subscriptions = new MqttSubscriptions(link, session, queues, isBridge);
     link.meters().sessions.incrementAndGet();
     outbox.whenReady(this::resume);
   }
 
   /** Opens the gateway's session. Any thread. */
-  public static CompletableFuture<MqttSession> open(MqttSessionContext link, SessionSpec spec) {
+  public static CompletableFuture<MqttSession> open(
+      MqttSessionContext link, SessionSpec spec, boolean isBridge) {
     MqttOutbox outbox = new MqttOutbox(link, spec.inFlightMax());
     TopicFeed topics = new TopicFeed(link, outbox);
     return link.gateway()
         .openSession(spec, topics)
         .thenApply(
-            opened -> new MqttSession(link, !spec.expiry().isZero(), opened, outbox, topics));
+            opened ->
+                new MqttSession(link, !spec.expiry().isZero(), opened, outbox, topics, isBridge));
   }
 
   public boolean isResumed() {

@@ -26,7 +26,12 @@ final class MqttSubscriptions {
   private final TopicSession session;
   private final QueueFeeds queues;
 
-  MqttSubscriptions(MqttSessionContext link, TopicSession session, QueueFeeds queues) {
+  /** A bridge does not get its own messages back, and gets the retain flag as it was published. */
+  private final boolean isBridge;
+
+  MqttSubscriptions(
+      MqttSessionContext link, TopicSession session, QueueFeeds queues, boolean isBridge) {
+    this.isBridge = isBridge;
     this.link = link;
     this.session = session;
     this.queues = queues;
@@ -129,8 +134,8 @@ final class MqttSubscriptions {
               new TopicSubscription(
                   pattern,
                   qos,
-                  option.isNoLocal(),
-                  option.isRetainAsPublished(),
+                  isBridge || option.isNoLocal(),
+                  isBridge || option.isRetainAsPublished(),
                   retained(option),
                   identifier));
         }

@@ -275,7 +275,7 @@ final class MqttConnection extends ProtocolConnection {
     }
     MqttSessionContext link =
         new MqttSessionContext(gateway, output, this, server.clock(), server.meters(), this::fail);
-    return MqttSession.open(link, spec)
+    return MqttSession.open(link, spec, input.isBridge())
         .exceptionallyCompose(failure -> gateway.close().thenCompose(_ -> failedFuture(failure)));
   }
 

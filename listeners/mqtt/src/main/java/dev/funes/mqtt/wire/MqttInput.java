@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Splits the unread bytes of a connection into packets. One thread calls it. */
 public final class MqttInput {
   private static final int LENGTH_BYTES_MAX = 4;
+  private static final int BRIDGE_BIT = 0x80;
   private static final int QOS_BITS = 0x06;
   private static final int CONNECT_BYTE = MqttMessageType.CONNECT.value() << 4;
 
@@ -21,6 +22,7 @@ public final class MqttInput {
   private ByteBuf bytes = Unpooled.EMPTY_BUFFER;
   private boolean first = true;
   private boolean version5;
+  private boolean bridge;
 
   public MqttInput(PacketCodec codec, int publishBytesMax) {
     this.publishBytesMax = publishBytesMax;
@@ -44,6 +46,9 @@ public final class MqttInput {
     if (length < 0 || length > bytes.readableBytes()) {
       return null;
     }
+    if (first) {
+      readBridgeBit(length);
+    }
     first = false;
     if (length > MqttLimits.PACKET_BYTES_MAX) {
       return decodeLarge(length);
@@ -53,6 +58,28 @@ public final class MqttInput {
       version5 = connect.variableHeader().version() == MqttVersion.MQTT_5.protocolLevel();
     }
     return packet;
+  }
+
+  /** True if the CONNECT came from a bridge that uses Mosquitto's extension of MQTT 3. */
+  public boolean isBridge() {
+    return bridge;
+  }
+
+  /** Clears the bit in the protocol level, which the decoder would reject. */
+  private void readBridgeBit(int length) {
+    ByteBuf connect = bytes.slice(bytes.readerIndex(), length).skipBytes(1);
+    var _ = readLength(connect);
+    int nameBytes = connect.readableBytes() < Short.BYTES ? length : connect.readUnsignedShort();
+    if (nameBytes < connect.readableBytes()) {
+      int index = connect.readerIndex() + nameBytes;
+      int level = connect.getUnsignedByte(index) ^ BRIDGE_BIT;
+      bridge =
+          level == MqttVersion.MQTT_3_1.protocolLevel()
+              || level == MqttVersion.MQTT_3_1_1.protocolLevel();
+      if (bridge) {
+        connect.setByte(index, level);
+      }
+    }
   }
 
   /** After {@link #next} has returned null, the size of the incomplete packet if it is known. */

@@ -31,6 +31,7 @@ public final class FrameReader {
   private static final byte[] EMPTY = new byte[0];
 
   private byte[] bytes = EMPTY;
+  private boolean unescapes = true;
   private int start;
   private int end;
 
@@ -44,6 +45,11 @@ public final class FrameReader {
   private int headBytes;
   private boolean inBody;
   private long declaredBytes = Integer.MAX_VALUE;
+
+  /** In STOMP 1.0, a backslash is an ordinary character. */
+  public void use(StompVersion agreed) {
+    unescapes = agreed != StompVersion.V1_0;
+  }
 
   /** Copies and releases the buffer. */
   public void add(ByteBuf input) {
@@ -171,7 +177,7 @@ public final class FrameReader {
   }
 
   private String unescape(String text) {
-    if (command == StompCommand.CONNECT || text.indexOf('\\') < 0) {
+    if (command == StompCommand.CONNECT || !unescapes || text.indexOf('\\') < 0) {
       return text;
     }
     StringBuilder plain = new StringBuilder(text.length());

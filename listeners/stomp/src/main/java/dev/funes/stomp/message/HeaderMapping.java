@@ -2,6 +2,7 @@ package dev.funes.stomp.message;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.gateway.DeathHistory;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageTimes;
 import dev.funes.gateway.ReplyAddress;
@@ -18,7 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between the headers of frames and those of records, which any protocol may write. */
@@ -57,10 +58,10 @@ public final class HeaderMapping {
   private HeaderMapping() {}
 
   /**
-   * Returns the message of a SEND frame. Throws INVALID if a header is. For a temporary queue in
-   * {@code reply-to}, see {@link #withReplyAddress}.
+   * Returns the message of a SEND frame, whose times have not started. Throws INVALID if a header
+   * is. For a temporary queue in {@code reply-to}, see {@link #withReplyAddress}.
    */
-  public static Message toMessage(ClientFrame send, StompDestination to, long now) {
+  public static Message toMessage(ClientFrame send, StompDestination to, String user) {
     List<Header> headers = new ArrayList<>();
     byte[] key = null;
     for (Map.Entry<String, String> header : send.headers().entrySet()) {
@@ -77,7 +78,7 @@ public final class HeaderMapping {
         headers.add(header(RECORD_NAMES.getOrDefault(name, name), header.getValue()));
       }
     }
-    MessageTimes.add(send.header(MessageTimes.DELAY), send.header(EXPIRATION), now, headers);
+    AmqpProperties.addToRecord(send, user, headers);
     return new Message(to.exchange(), to.key(), key, send.body(), headers);
   }
 
@@ -102,10 +103,10 @@ public final class HeaderMapping {
   /**
    * Adds a message's own headers to those of a MESSAGE frame.
    *
-   * @param canWrite tells whether a header can hold a text
+   * @param canWrite tells whether a header can hold a name and a value
    */
   public static void addToFrame(
-      Message message, long now, Predicate<String> canWrite, Map<String, String> frame) {
+      Message message, long now, BiPredicate<String, String> canWrite, Map<String, String> frame) {
     Map<String, byte @Nullable []> stored = new LinkedHashMap<>();
     message.headers().forEach(header -> stored.put(header.name(), header.value()));
     int omitted = 0;
@@ -114,7 +115,7 @@ public final class HeaderMapping {
       byte[] value = Objects.requireNonNullElse(header.getValue(), new byte[0]);
       String text = new String(value, UTF_8);
       boolean isText = Arrays.equals(text.getBytes(UTF_8), value);
-      if (isText && canWrite.test(name + text) && !name.isEmpty() && !OF_FRAME.contains(name)) {
+      if (isText && canWrite.test(name, text) && !name.isEmpty() && !OF_FRAME.contains(name)) {
         frame.put(name, text);
       } else {
         omitted++;
@@ -130,6 +131,14 @@ public final class HeaderMapping {
     Map<String, byte @Nullable []> visible = new LinkedHashMap<>(stored);
     visible.keySet().removeIf(name -> name.startsWith(MessageHeaders.RESERVED_PREFIX));
     RECORD_NAMES.forEach((name, recordName) -> putIfPresent(visible, name, stored.get(recordName)));
+    AmqpProperties.addToFrame(stored, visible);
+    if (stored.containsKey(DeathHistory.DEATH)) {
+      DeathHistory history = DeathHistory.of(message.headers());
+      history
+          .firstHeaders()
+          .forEach((name, text) -> visible.putIfAbsent(name, text.getBytes(UTF_8)));
+      history.lastHeaders().forEach((name, text) -> visible.put(name, text.getBytes(UTF_8)));
+    }
     putIfPresent(visible, MessageHeaders.KEY, message.key());
     putIfPresent(visible, REPLY_TO, replyTo(message, stored));
     OptionalLong left = MessageTimes.millisLeft(stored.get(MessageHeaders.EXPIRES_AT), now);

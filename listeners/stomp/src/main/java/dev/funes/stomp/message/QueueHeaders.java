@@ -14,7 +14,7 @@ public final class QueueHeaders {
       Set.of(
           DeclarationArguments.DEAD_LETTER_EXCHANGE, DeclarationArguments.DEAD_LETTER_ROUTING_KEY);
 
-  /** The last seven are listed so that they are rejected instead of ignored. */
+  /** Some are listed so that they are rejected instead of ignored. */
   private static final Set<String> OTHERS =
       Set.of(
           DeclarationArguments.MESSAGE_TTL,

@@ -61,7 +61,7 @@ public record StompDestination(Type type, String exchange, String key) {
           "a destination that starts with /exchange/ must name an exchange");
     }
     GatewayLimits.requireKey("the name in a destination", exchange);
-    GatewayLimits.requireKey("the name in a destination", key);
+    GatewayLimits.requireKey("the name in a destination", key, exchange);
     return new StompDestination(type, exchange, key);
   }
 
@@ -93,7 +93,9 @@ public record StompDestination(Type type, String exchange, String key) {
   }
 
   public String text() {
-    return type.prefix + (type == Type.EXCHANGE ? exchange.replace("/", "%2F") + "/" : "") + key;
+    return type.prefix
+        + (type == Type.EXCHANGE ? exchange.replace("/", "%2F") + (key.isEmpty() ? "" : "/") : "")
+        + key;
   }
 
   private static String decode(String text) {

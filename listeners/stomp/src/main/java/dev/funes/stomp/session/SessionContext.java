@@ -6,6 +6,7 @@ import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.stomp.frame.FrameWriter;
+import dev.funes.stomp.frame.StompVersion;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -18,6 +19,7 @@ import java.util.function.Function;
  * @param loop runs a task on the connection's event loop, which owns the session's state
  * @param fail ends the connection with an ERROR frame; call it on the event loop
  * @param id differs from that of every other connection
+ * @param ignoresDelay true if only delayed exchanges act on the header {@code x-delay}
  */
 public record SessionContext(
     GatewayClient gateway,
@@ -26,10 +28,11 @@ public record SessionContext(
     Consumer<GatewayException> fail,
     String id,
     String user,
-    boolean isVersion11,
+    StompVersion version,
     BrokerLimits limits,
     StompMeters meters,
-    InstantSource clock) {
+    InstantSource clock,
+    boolean ignoresDelay) {
   static final CompletableFuture<Void> DONE = completedFuture(null);
 
   /** Continues on the event loop when an operation has succeeded; at once if it already has. */

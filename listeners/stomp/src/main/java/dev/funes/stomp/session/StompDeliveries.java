@@ -4,6 +4,7 @@ import dev.funes.gateway.Disposition;
 import dev.funes.gateway.Message;
 import dev.funes.stomp.frame.ClientFrame;
 import dev.funes.stomp.frame.StompRejections;
+import dev.funes.stomp.frame.StompVersion;
 import dev.funes.stomp.message.HeaderMapping;
 import dev.funes.stomp.message.StompDestination;
 import io.netty.handler.codec.stomp.StompCommand;
@@ -46,13 +47,19 @@ final class StompDeliveries {
     Map<String, String> headers = new LinkedHashMap<>();
     headers.put("subscription", subscriber.options.id());
     // A record's key can be any bytes, but every MESSAGE frame needs a destination.
-    headers.put("destination", sentTo.text().replace('\0', '?').replace('\r', '?'));
+    headers.put(
+        "destination",
+        sentTo
+            .text()
+            .replace('\0', '?')
+            .replace('\r', '?')
+            .replace('\n', context.version() == StompVersion.V1_0 ? '?' : '\n'));
     headers.put("message-id", idPrefix + delivery);
     headers.put("redelivered", Boolean.toString(redelivered));
     if (subscriber.options.mode() != StompSubscriber.AckMode.AUTO) {
       unacked.put(delivery, subscriber);
       subscriber.hold(delivery, handle);
-      if (!context.isVersion11()) {
+      if (context.version() == StompVersion.V1_2) {
         headers.put("ack", idPrefix + delivery);
       }
     }
@@ -64,7 +71,7 @@ final class StompDeliveries {
 
   /** Validates an ACK or NACK frame, and returns the action that applies it. */
   Supplier<FrameProgress> prepareSettlement(ClientFrame frame) {
-    String id = frame.required(context.isVersion11() ? "message-id" : "id");
+    String id = frame.required(context.version() == StompVersion.V1_2 ? "id" : "message-id");
     long delivery = number(id);
     if (delivery < 1 || delivery > last) {
       throw StompRejections.invalid(

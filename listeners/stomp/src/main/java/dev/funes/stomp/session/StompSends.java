@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageTimes;
 import dev.funes.gateway.QueueSpec;
 import dev.funes.gateway.TopicSession;
 import dev.funes.stomp.frame.ClientFrame;
@@ -43,24 +44,34 @@ final class StompSends {
     }
     QueueSpec queue =
         to.type() == StompDestination.Type.QUEUE ? QueueHeaders.named(frame, to.key()) : null;
-    Message message = HeaderMapping.toMessage(frame, to, context.clock().millis());
+    Message message = started(HeaderMapping.toMessage(frame, to, context.user()));
+    // In a transaction, the times start again at the commit.
+    Supplier<Message> current =
+        frame.header("transaction") == null ? () -> message : () -> started(message);
     Optional<StompDestination> temporary =
         Optional.ofNullable(frame.header(HeaderMapping.REPLY_TO))
             .flatMap(StompDestination::find)
             .filter(replyTo -> replyTo.type() == StompDestination.Type.TEMP_QUEUE);
     if (temporary.isEmpty()) {
-      return () -> send(message, to, queue);
+      return () -> send(current.get(), to, queue);
     }
     return () -> {
       CompletableFuture<FrameProgress> step =
           subscriptions
               .replyAddress(temporary.get())
               .thenApplyAsync(
-                  address -> send(HeaderMapping.withReplyAddress(message, address), to, queue),
+                  address ->
+                      send(HeaderMapping.withReplyAddress(current.get(), address), to, queue),
                   context.loop());
       return new FrameProgress(
           step.thenCompose(FrameProgress::next), step.thenCompose(FrameProgress::result));
     };
+  }
+
+  private Message started(Message message) {
+    boolean delays =
+        !context.ignoresDelay() || context.gateway().isDelayedExchange(message.exchange());
+    return MessageTimes.start(message, delays, context.clock().millis());
   }
 
   private FrameProgress send(Message message, StompDestination to, @Nullable QueueSpec queue) {

@@ -28,7 +28,7 @@ abstract class StompSubscriber<T> {
   record Options(String id, StompDestination destination, AckMode mode, int prefetch) {
     static final int PREFETCH_MAX = 1_000;
 
-    static Options of(ClientFrame frame) {
+    static Options of(ClientFrame frame, String id) {
       AckMode mode =
           switch (frame.headers().getOrDefault("ack", "auto")) {
             case "auto" -> AckMode.AUTO;
@@ -42,7 +42,7 @@ abstract class StompSubscriber<T> {
       }
       int prefetch = mode == AckMode.AUTO ? 0 : Math.min(Integer.parseInt(count), PREFETCH_MAX);
       return new Options(
-          frame.identifier("id"),
+          id,
           StompDestination.parse(frame.required("destination")),
           mode,
           prefetch == 0 ? PREFETCH_MAX : prefetch);

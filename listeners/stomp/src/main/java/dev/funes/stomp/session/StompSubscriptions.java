@@ -13,6 +13,7 @@ import dev.funes.gateway.QueueSpec;
 import dev.funes.gateway.QueueStatus;
 import dev.funes.stomp.frame.ClientFrame;
 import dev.funes.stomp.frame.StompRejections;
+import dev.funes.stomp.frame.StompVersion;
 import dev.funes.stomp.message.QueueHeaders;
 import dev.funes.stomp.message.StompDestination;
 import java.util.HashMap;
@@ -57,7 +58,7 @@ final class StompSubscriptions {
     if (!frame.headers().getOrDefault("selector", "").isEmpty()) {
       throw StompRejections.unsupported("selectors");
     }
-    StompSubscriber.Options options = StompSubscriber.Options.of(frame);
+    StompSubscriber.Options options = StompSubscriber.Options.of(frame, id(frame));
     StompDestination from = options.destination();
     return switch (from.type()) {
       case QUEUE -> {
@@ -73,7 +74,7 @@ final class StompSubscriptions {
   }
 
   CompletableFuture<?> unsubscribe(ClientFrame frame) {
-    String id = frame.required("id");
+    String id = id(frame);
     boolean deletesQueue = isDurable(frame);
     Entry entry = byId.remove(id);
     if (entry == null) {
@@ -194,13 +195,26 @@ final class StompSubscriptions {
     return subscriber;
   }
 
+  /** In STOMP 1.0, the destination identifies a subscription that has no id. */
+  private String id(ClientFrame frame) {
+    return context.version() == StompVersion.V1_0 && frame.header("id") == null
+        ? frame.required("destination")
+        : frame.identifier("id");
+  }
+
   private static boolean isDurable(ClientFrame frame) {
     return frame.flag("durable", frame.flag("persistent", false));
   }
 
   /** Includes the user, because many clients number their subscriptions from 0. */
   private String durableName(StompSubscriber.Options options) {
-    String identity = String.join("\0", context.user(), options.id(), options.destination().text());
+    String destination = options.destination().text();
+    // The names of stored queues were derived with this slash.
+    boolean bare =
+        options.destination().type() == StompDestination.Type.EXCHANGE
+            && options.destination().key().isEmpty();
+    String identity =
+        String.join("\0", context.user(), options.id(), destination + (bare ? "/" : ""));
     return DURABLE_PREFIX + UUID.nameUUIDFromBytes(identity.getBytes(UTF_8));
   }
 }

@@ -5,6 +5,7 @@ import dev.funes.listener.KnownHosts;
 import dev.funes.listener.ProtocolConnection;
 import dev.funes.stomp.frame.ClientFrame;
 import dev.funes.stomp.frame.StompRejections;
+import dev.funes.stomp.frame.StompVersion;
 import io.netty.handler.codec.stomp.StompCommand;
 import java.util.Arrays;
 import java.util.List;
@@ -16,9 +17,10 @@ import java.util.Map;
  * @param sendMillis the interval of the listener's heartbeats; 0 for none
  * @param expectMillis the interval of the client's heartbeats; 0 for none
  */
-record NegotiatedTerms(String version, String virtualHost, long sendMillis, long expectMillis) {
+record NegotiatedTerms(
+    StompVersion version, String virtualHost, long sendMillis, long expectMillis) {
   /** In the order of preference. */
-  static final List<String> VERSIONS = List.of("1.2", "1.1");
+  static final List<StompVersion> VERSIONS = List.of(StompVersion.values()).reversed();
 
   /** Throws if the frame is no valid CONNECT. */
   static NegotiatedTerms of(ClientFrame connect, KnownHosts hosts) {
@@ -27,14 +29,14 @@ record NegotiatedTerms(String version, String virtualHost, long sendMillis, long
     }
     String accepted = connect.headers().getOrDefault("accept-version", "1.0");
     List<String> offered = Arrays.stream(accepted.split(",")).map(String::strip).toList();
-    String version =
+    StompVersion version =
         VERSIONS.stream()
-            .filter(offered::contains)
+            .filter(each -> offered.contains(each.text()))
             .findFirst()
             .orElseThrow(
                 () ->
                     StompRejections.unsupported(
-                        "STOMP %s; accept-version must include 1.1 or 1.2"
+                        "STOMP %s; accept-version must include 1.0, 1.1 or 1.2"
                             .formatted(StompRejections.quoted(accepted))));
     String heartbeat = connect.headers().getOrDefault("heart-beat", "0,0").replace(" ", "");
     if (!heartbeat.matches("\\d{1,10},\\d{1,10}")) {
@@ -46,14 +48,10 @@ record NegotiatedTerms(String version, String virtualHost, long sendMillis, long
         version, virtualHost(host, hosts), interval(intervals[1]), interval(intervals[0]));
   }
 
-  boolean isVersion11() {
-    return version.equals("1.1");
-  }
-
   Map<String, String> connected(String session) {
     return Map.of(
         "version",
-        version,
+        version.text(),
         "heart-beat",
         sendMillis + "," + expectMillis,
         "session",

@@ -178,13 +178,13 @@ final class StompConnection extends ProtocolConnection {
                 cause -> fail(cause, null),
                 id,
                 user.name(),
-                agreed.isVersion11(),
+                agreed.version(),
                 server.broker().limits(),
                 server.meters(),
-                server.clock()));
-    if (agreed.isVersion11()) {
-      output.useVersion11();
-    }
+                server.clock(),
+                server.ignoresDelay()));
+    input.use(agreed.version());
+    output.use(agreed.version());
     silence.reset();
     output.respond(StompCommand.CONNECTED, agreed.connected(id));
   }
@@ -280,7 +280,7 @@ final class StompConnection extends ProtocolConnection {
       headers.put("receipt-id", receipt);
     }
     if (session == null) {
-      headers.put("version", String.join(",", NegotiatedTerms.VERSIONS.reversed()));
+      headers.put("version", "1.0,1.1,1.2");
     }
     output.error(headers, cause.getMessage() + "\n");
     var _ = closeSession();

@@ -5,6 +5,7 @@ import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.ListenerContext;
 import dev.funes.gateway.Gateway;
+import dev.funes.gateway.MessageTimes;
 import dev.funes.listener.KnownHosts;
 import dev.funes.listener.ProtocolServer;
 import dev.funes.listener.WebSockets;
@@ -15,7 +16,12 @@ import java.util.List;
 
 /** What all connections of the listener share. */
 public record StompServer(
-    Broker broker, Gateway gateway, InstantSource clock, KnownHosts hosts, StompMeters meters) {
+    Broker broker,
+    Gateway gateway,
+    InstantSource clock,
+    KnownHosts hosts,
+    StompMeters meters,
+    boolean ignoresDelay) {
   /**
    * Listens on every bind address.
    *
@@ -30,9 +36,11 @@ public record StompServer(
             node.component(Gateway.class),
             node.clock(),
             new KnownHosts(address),
-            meters);
+            meters,
+            address.hasOption(MessageTimes.IGNORE_DELAY_OPTION));
     var webSockets =
-        new WebSockets(address, List.of("v12.stomp", "v11.stomp"), /* prefersText= */ true);
+        new WebSockets(
+            address, List.of("v12.stomp", "v11.stomp", "v10.stomp"), /* prefersText= */ true);
     return new ProtocolServer(
         "STOMP",
         node,

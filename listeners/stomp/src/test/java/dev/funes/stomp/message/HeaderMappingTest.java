@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageTimes;
 import dev.funes.record.Header;
 import dev.funes.stomp.frame.ClientFrame;
 import io.netty.handler.codec.stomp.StompCommand;
@@ -33,9 +34,12 @@ class HeaderMappingTest {
             "expiration",
             "10");
     Message message =
-        HeaderMapping.toMessage(
-            new ClientFrame(StompCommand.SEND, headers, new byte[0], 0),
-            StompDestination.parse("/topic/a.b"),
+        MessageTimes.start(
+            HeaderMapping.toMessage(
+                new ClientFrame(StompCommand.SEND, headers, new byte[0], 0),
+                StompDestination.parse("/topic/a.b"),
+                "user"),
+            true,
             100);
 
     assertThat(message.exchange() + " " + message.routingKey()).isEqualTo("amq.topic a.b");
@@ -67,7 +71,7 @@ class HeaderMappingTest {
     Map<String, String> frame = new HashMap<>();
 
     HeaderMapping.addToFrame(
-        new Message("", "q", null, null, headers), 100, text -> !text.contains("\0"), frame);
+        new Message("", "q", null, null, headers), 100, (_, text) -> !text.contains("\0"), frame);
 
     assertThat(frame)
         .isEqualTo(

@@ -1,21 +1,27 @@
-package dev.funes.amqp.message;
+package dev.funes.gateway;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.record.Header;
+import dev.funes.record.MessageHeaders;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The header {@code funes-amqp}, which holds what only AMQP needs, in the form of a URL query:
- * {@code delivery-mode=2&h.retries=I}. It has the properties without a header of their own, and the
- * {@linkplain FieldText hints} of the headers that are not strings.
+ * The header {@code funes-amqp}, which holds what only AMQP and STOMP need, in the form of a URL
+ * query: {@code delivery-mode=2&h.retries=I}. It has the properties without a header of their own,
+ * and the hints for the types of the headers that are not strings.
  */
-final class AmqpHeader {
-  static final String HEADER = "funes-amqp";
+public final class AmqpHeader {
+  public static final String HEADER = "funes-amqp";
+
+  /** The hint for a header that only repeats the property of the same name. */
+  public static final String PROPERTY_HINT = "P";
 
   private static final String HINT = "h.";
 
@@ -24,8 +30,12 @@ final class AmqpHeader {
 
   private AmqpHeader() {}
 
+  public static AmqpHeader of(List<Header> headers) {
+    return parse(MessageHeaders.value(headers, HEADER));
+  }
+
   /** Skips malformed entries, because any producer can write the header. */
-  static AmqpHeader parse(byte @Nullable [] header) {
+  public static AmqpHeader parse(byte @Nullable [] header) {
     AmqpHeader notes = new AmqpHeader();
     if (header != null) {
       for (String entry : new String(header, ISO_8859_1).split("&", -1)) {
@@ -40,12 +50,12 @@ final class AmqpHeader {
     return notes;
   }
 
-  byte @Nullable [] property(String label) {
+  public byte @Nullable [] property(String label) {
     String value = entries.get(label);
     return value == null ? null : value.getBytes(ISO_8859_1);
   }
 
-  @Nullable String hint(String header) {
+  public @Nullable String hint(String header) {
     return entries.get(hintName(header));
   }
 
@@ -62,22 +72,22 @@ final class AmqpHeader {
   }
 
   /** Builds the value of the header. */
-  static final class Builder {
+  public static final class Builder {
     private final StringBuilder query = new StringBuilder();
 
-    void property(String label, byte[] value) {
+    public void property(String label, byte[] value) {
       add(label, new String(value, ISO_8859_1));
     }
 
-    void hint(String header, String hint) {
+    public void hint(String header, String hint) {
       add(hintName(header), hint);
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
       return query.isEmpty();
     }
 
-    byte[] toBytes() {
+    public byte[] toBytes() {
       return query.toString().getBytes(ISO_8859_1);
     }
 

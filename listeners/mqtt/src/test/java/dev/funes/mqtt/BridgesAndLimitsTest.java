@@ -1,0 +1,71 @@
+package dev.funes.mqtt;
+
+import static dev.funes.mqtt.RawClient.connect;
+import static dev.funes.mqtt.RawClient.persistent;
+import static dev.funes.mqtt.RawClient.withWill;
+import static dev.funes.mqtt.TestNode.unique;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.handler.codec.mqtt.MqttMessageType;
+import io.netty.handler.codec.mqtt.MqttVersion;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** What Mosquitto bridges and large home automation systems need. */
+class BridgesAndLimitsTest {
+  private static final int PROTOCOL_LEVEL_INDEX = 8;
+
+  @RegisterExtension static final TestNode node = new TestNode();
+
+  private final String topic = unique();
+
+  @Test
+  void aBridgeReportsItsStateAndDoesNotGetItsOwnMessagesBack() {
+    String state = "$SYS/broker/connection/" + topic + "/state";
+    RawClient local = node.client().subscribe(1, state);
+    RawClient bridge = node.socket();
+    byte[] connect =
+        bridge.encode(
+            withWill(connect(topic).protocolVersion(MqttVersion.MQTT_3_1_1), state).build());
+    connect[PROTOCOL_LEVEL_INDEX] |= (byte) 0x80;
+    assertThat(RawClient.outcome(bridge.send(connect).next(MqttMessageType.CONNACK)))
+        .startsWith("00");
+
+    bridge.subscribe(1, topic).publish(state, "1").publish(topic, "own");
+    local.tryPublish(topic, "retained", true);
+
+    RawClient.Got got = bridge.receive();
+    assertThat(got.body()).isEqualTo("retained");
+    assertThat(got.retain()).isTrue();
+    bridge.close();
+    assertThat(local.bodies(2)).containsExactly("1", "gone");
+  }
+
+  @Test
+  void aStoredSessionHasThousandsOfSubscriptions() {
+    RawClient client = node.socket().connected(persistent(topic));
+    for (int from = 0; from < 1_500; from += 500) {
+      String[] filters =
+          IntStream.range(from, from + 500)
+              .mapToObj(i -> topic + "/device/" + i)
+              .toArray(String[]::new);
+      assertThat(client.trySubscribe(1, filters)).containsOnly(1);
+    }
+    client.disconnect();
+
+    node.client().publish(topic + "/device/1499", "last");
+
+    assertThat(node.socket().connected(persistent(topic)).bodies(1)).containsExactly("last");
+  }
+
+  @Test
+  void aLongTopicIsRetainedAndMatched() {
+    String name = topic + "/" + "温".repeat(300);
+    node.client().tryPublish(name, "21", true);
+
+    RawClient.Got got = node.client().subscribe(1, name).receive();
+
+    assertThat(got.topic() + got.body()).isEqualTo(name + "21");
+  }
+}
