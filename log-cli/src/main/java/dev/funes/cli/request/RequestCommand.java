@@ -1,6 +1,5 @@
 package dev.funes.cli.request;
 
-import dev.funes.record.RecordBatch;
 import dev.funes.cli.common.ArgumentRules;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
@@ -18,12 +17,12 @@ import dev.funes.cli.format.ByteSink;
 import dev.funes.cli.format.RecordFormat;
 import dev.funes.cli.format.TypedBytes;
 import dev.funes.client.Admin;
-import dev.funes.client.Producer;
 import dev.funes.client.Reply;
 import dev.funes.client.RequestHeaders;
 import dev.funes.client.RequestTimeoutException;
 import dev.funes.client.Requester;
 import dev.funes.record.Header;
+import dev.funes.record.RecordBatch;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

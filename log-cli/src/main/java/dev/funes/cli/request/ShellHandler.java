@@ -1,10 +1,9 @@
 package dev.funes.cli.request;
 
-import dev.funes.record.RecordBatch;
 import dev.funes.cli.common.ShellCommand;
-import dev.funes.client.Producer;
 import dev.funes.client.Request;
 import dev.funes.client.RequestHandler;
+import dev.funes.record.RecordBatch;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package dev.funes.http.records;
 
-import dev.funes.server.grpc.ApiLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +13,7 @@ import dev.funes.client.QuotaLimits;
 import dev.funes.client.Transaction;
 import dev.funes.client.TransactionalProducer;
 import dev.funes.http.TestHttp;
+import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.Collections;
@@ -33,7 +33,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(120)
 class RecordRoutesTest {
   @RegisterExtension
-  static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("http").withSecurity().with(ApiLimits.DEFAULTS.withSizes(1 << 20, 4 << 20));
+  static final FunesCluster CLUSTER =
+      FunesCluster.ofNodes(1)
+          .withListener("http")
+          .withSecurity()
+          .with(ApiLimits.DEFAULTS.withSizes(1 << 20, 4 << 20));
 
   private static TestHttp http;
   private static Admin admin;
