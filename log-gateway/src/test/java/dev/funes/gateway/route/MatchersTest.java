@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.proto.v1.Binding;
+import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.ExchangeType;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.record.Header;
@@ -20,7 +21,7 @@ class MatchersTest {
   @Test
   void everyShortPatternMatchesAsItsDefinitionSaysAlsoAfterRemovals() {
     List<List<String>> patterns = sequences(List.of("a", "b", "*", "#"), 4);
-    BindingMatcher matcher = BindingMatcher.of(ExchangeType.EXCHANGE_TYPE_TOPIC);
+    BindingMatcher matcher = matcher(ExchangeType.EXCHANGE_TYPE_TOPIC);
     patterns.forEach(pattern -> matcher.add(binding(String.join(".", pattern))));
     for (int round = 0; round < 3; round++) {
       for (List<String> key : sequences(List.of("a", "b", "*"), 4)) {
@@ -40,7 +41,7 @@ class MatchersTest {
 
   @Test
   void theEmptyKeyHasNoWordsButOtherKeysMayHaveEmptyOnes() {
-    BindingMatcher matcher = BindingMatcher.of(ExchangeType.EXCHANGE_TYPE_TOPIC);
+    BindingMatcher matcher = matcher(ExchangeType.EXCHANGE_TYPE_TOPIC);
     List.of("", "*", "#", "a.*", "a.#", "a.*.b").forEach(key -> matcher.add(binding(key)));
 
     assertThat(match(matcher, "")).containsOnly("", "#");
@@ -52,7 +53,7 @@ class MatchersTest {
   @Test
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void aPatternThatDefeatsBacktrackingIsMatched() {
-    BindingMatcher matcher = BindingMatcher.of(ExchangeType.EXCHANGE_TYPE_TOPIC);
+    BindingMatcher matcher = matcher(ExchangeType.EXCHANGE_TYPE_TOPIC);
     matcher.add(binding("#.a.".repeat(60) + "b"));
 
     assertThat(match(matcher, "a.".repeat(126) + "c")).isEmpty();
@@ -61,7 +62,7 @@ class MatchersTest {
 
   @Test
   void headersMatchAllOrAnyAndIgnoreXArgumentsUnlessAsked() {
-    BindingMatcher matcher = BindingMatcher.of(ExchangeType.EXCHANGE_TYPE_HEADERS);
+    BindingMatcher matcher = matcher(ExchangeType.EXCHANGE_TYPE_HEADERS);
     for (String mode : HeadersMatcher.MODES) {
       matcher.add(
           binding(
@@ -126,5 +127,9 @@ class MatchersTest {
 
   private static StoredBinding binding(Binding.Builder binding) {
     return StoredBinding.newBuilder().setBinding(binding).build();
+  }
+
+  private static BindingMatcher matcher(ExchangeType type) {
+    return BindingMatcher.of(Exchange.newBuilder().setType(type).build());
   }
 }
