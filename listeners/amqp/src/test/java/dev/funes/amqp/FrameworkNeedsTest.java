@@ -73,6 +73,21 @@ class FrameworkNeedsTest {
   }
 
   @Test
+  void aLengthLimitDropsNothingThatAWaitingConsumerHasRoomFor() throws Exception {
+    String queue = queue(channel, Map.of("x-max-length", 10));
+    Channel consumer = broker.channel();
+    consumer.basicQos(1_000);
+    Inbox inbox = new Inbox(consumer, queue, false);
+    send(channel, queue, "first");
+    inbox.next();
+
+    String[] bodies = IntStream.range(0, 900).mapToObj(Integer::toString).toArray(String[]::new);
+    send(channel, queue, bodies);
+
+    assertThat(inbox.bodies(900)).containsExactly(bodies);
+  }
+
+  @Test
   void deadLettersAreRoutedByTheirCause() throws Exception {
     String exchange = exchange(channel, "headers");
     String rejected = queue(channel);

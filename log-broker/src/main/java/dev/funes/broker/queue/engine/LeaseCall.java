@@ -48,6 +48,11 @@ final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
     return request.getRecordsMax();
   }
 
+  /** True if the caller follows each response with another call. */
+  boolean isSubscription() {
+    return !holder().isEmpty() && request.getWaitMillis() > 0;
+  }
+
   boolean readsAll() {
     return partitions.isEmpty();
   }

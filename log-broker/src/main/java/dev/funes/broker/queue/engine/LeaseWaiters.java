@@ -25,7 +25,16 @@ final class LeaseWaiters {
    */
   private static final long ANNOUNCE_AGAIN_MILLIS = 20;
 
+  /** How long the credit that a response has left unused counts, unless its holder calls again. */
+  private static final long SPARE_MILLIS = 5_000;
+
+  private record Spare(int records, long untilMillis) {}
+
   private final QueueStateMachine machine;
+
+  /** A consumer still has room between a response and its next call. Kept for a length limit. */
+  private final Map<String, Spare> spareByHolder = new HashMap<>();
+
   private List<LeaseCall> calls = new ArrayList<>();
   private int rotation;
 
@@ -50,19 +59,43 @@ final class LeaseWaiters {
   }
 
   /**
-   * Drops the calls that were cancelled or replaced. Returns the credit of those that have waited.
+   * Drops the calls that were cancelled or replaced. Returns the credit of the consumers that were
+   * waiting before this step.
    */
   long prune(QueueStep step) {
     long credit = 0;
     for (LeaseCall call : calls) {
+      boolean continues = spareByHolder.remove(call.holder()) != null;
       if (!machine.holders().isCurrent(call.holder(), call.epoch())) {
         call.failAsReplaced();
-      } else if (call.hasWaited() && isTaker(step, call)) {
+      } else if ((call.hasWaited() || continues) && isTaker(step, call)) {
         credit += call.recordsMax();
       }
     }
     calls.removeIf(call -> call.result().isDone());
+    return credit + spareCredit(step);
+  }
+
+  /** Returns the credit that consumers are about to bring back. */
+  long spareCredit(QueueStep step) {
+    spareByHolder.values().removeIf(spare -> spare.untilMillis <= step.elapsedMillis());
+    long credit = 0;
+    for (Spare spare : spareByHolder.values()) {
+      credit += spare.records;
+      step.wakeIn(spare.untilMillis - step.elapsedMillis());
+    }
     return credit;
+  }
+
+  private void keepSpare(QueueStep step, LeaseCall call, int delivered) {
+    if (step.rules().settings().getLengthMax() >= 0
+        && call.isSubscription()
+        && delivered > 0
+        && delivered < call.recordsMax()) {
+      spareByHolder.put(
+          call.holder(),
+          new Spare(call.recordsMax() - delivered, step.elapsedMillis() + SPARE_MILLIS));
+    }
   }
 
   /** Leases records, and responds to the calls that got some or have waited long enough. */
@@ -87,6 +120,7 @@ final class LeaseWaiters {
           || over
           || isAbandoned(call)
           || (available && call.recordsMax() == 0 && unannounced-- > 0)) {
+        keepSpare(step, call, deliveries.size());
         step.respond(
             call,
             LeaseRecordsResponse.newBuilder()

@@ -136,7 +136,8 @@ final class QueueStateMachine {
     step.beginPhase();
     waiters.serve(step);
     if (!responding.isEmpty() || credit > 0) {
-      inTurn.forEach(state -> state.cursor().removeIneligible(step, 0));
+      long spare = waiters.spareCredit(step);
+      inTurn.forEach(state -> state.cursor().removeIneligible(step, spare));
     }
 
     step.beginPhase();

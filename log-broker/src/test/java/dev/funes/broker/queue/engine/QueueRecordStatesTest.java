@@ -134,6 +134,25 @@ final class QueueRecordStatesTest {
   }
 
   @Test
+  void aConsumerKeepsItsRoomBetweenTwoCallsButNotForLong() {
+    test = new QueueFixture(1, settings -> settings.setLengthMax(1));
+    test.append(1, null);
+    test.settle(test.call(QueueFixture.leaseCall("a", 1, 10, 1_000)).getDeliveriesList(), ACK, 0);
+
+    test.append(5, null);
+    test.run();
+    List<Delivery> burst = test.call(QueueFixture.leaseCall("a", 1, 9, 1_000)).getDeliveriesList();
+    assertThat(burst).hasSize(5);
+    test.settle(burst, ACK, 0);
+    test.append(6, null);
+    test.run();
+    assertThat(reasons()).as("beyond the limit and the room for four").hasSize(1);
+
+    test.pass(5_000);
+    assertThat(reasons()).hasSize(5);
+  }
+
+  @Test
   void aKeyBlocksItsLaterRecordsThroughDelaysAndFailovers() {
     test = new QueueFixture(1, settings -> settings.setOrderedByKey(true));
     test.append(2, "x");
