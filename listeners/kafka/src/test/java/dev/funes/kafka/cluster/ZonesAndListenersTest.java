@@ -66,10 +66,16 @@ class ZonesAndListenersTest {
                     }))
         .forEachOrdered(NODES::add);
     try (Admin admin = admin(inside(1))) {
-      admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 3))).all().get();
+      // While the nodes connect to each other, a creation may end with an unknown outcome.
       eventually()
           .ignoreException(ExecutionException.class)
-          .until(() -> partition(admin).isr().size() == 3);
+          .until(
+              () -> {
+                if (!admin.listTopics().names().get().contains(TOPIC)) {
+                  admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 3))).all().get();
+                }
+                return partition(admin).isr().size() == 3;
+              });
     }
   }
 
