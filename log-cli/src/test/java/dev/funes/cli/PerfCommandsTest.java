@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.client.ClientConfig;
+import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs {@code funes perf} against three nodes. It asserts on counts, never on speed. */
 @Tag("slow")
 class PerfCommandsTest {
-  @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
+  @RegisterExtension
+  static final FunesCluster CLUSTER =
+      FunesCluster.ofNodes(3).with(ApiLimits.DEFAULTS.withSizes(1 << 20, 4 << 20));
 
   @TempDir Path directory;
   private Cli cli = new Cli("");
