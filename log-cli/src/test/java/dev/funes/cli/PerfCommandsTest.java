@@ -207,7 +207,7 @@ class PerfCommandsTest {
         perf("produce", topic, "--records", "3", "--record-size", "1MiB", "-f", "json");
 
     result.failedWith(
-        ExitCode.FAILED, "3 records failed; first error: record size exceeds the limit");
+        ExitCode.FAILED, "3 records failed; first error: record.length: a record has");
     assertThat(json(result).get("failed").asLong()).isEqualTo(3);
     assertThat(json(result).get("records").asLong()).isZero();
     perf("e2e", topic, "--records", "1", "--record-size", "1MiB")
@@ -219,7 +219,7 @@ class PerfCommandsTest {
     Cli.Result result =
         perf("produce", topic, "--records", "3", "--record-size", "1MiB", "--warm-up", "100ms");
 
-    result.failedWith(ExitCode.FAILED, "failed; first error: record size exceeds the limit");
+    result.failedWith(ExitCode.FAILED, "failed; first error: record.length: a record has");
     assertThat(result.out()).isEmpty();
   }
 
