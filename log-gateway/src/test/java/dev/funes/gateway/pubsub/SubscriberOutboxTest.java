@@ -124,7 +124,7 @@ class SubscriberOutboxTest {
   @Test
   void theLevelsOfPatternsAreLimitedForASessionAndForTheNode() {
     List<TopicSubscription> deep =
-        IntStream.range(0, 101).mapToObj(i -> retained(i + ".a".repeat(99), 0)).toList();
+        IntStream.range(0, 301).mapToObj(i -> retained(i + ".a".repeat(99), 0)).toList();
     assertThatThrownBy(() -> outbox.subscriptions.validate(deep))
         .hasMessageContaining("levels of a session");
     outbox.subscribe(deep.getFirst(), 0, false);
