@@ -45,7 +45,9 @@ class ZonesAndListenersTest {
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
     PORTS.addAll(FreePorts.pick(12));
-    var yaml = new StringBuilder("cluster: c\nraft-groups: 1\ndata: node-{id}\nnodes:\n");
+    var yaml =
+        new StringBuilder(
+            "cluster: c\nraft-groups: 1\ndata: '" + directory.resolve("node-{id}") + "'\nnodes:\n");
     for (int id = 1; id <= 3; id++) {
       yaml.append(
           """
