@@ -16,6 +16,7 @@ import dev.funes.client.QuotaLimits;
 import dev.funes.client.TopicSettings;
 import dev.funes.proto.v1.AllocateProducerIdRequest;
 import dev.funes.proto.v1.AlterUserRequest;
+import dev.funes.proto.v1.AlterUserResponse;
 import dev.funes.proto.v1.ErrorCode;
 import dev.funes.proto.v1.HashedPassword;
 import dev.funes.proto.v1.LogServiceGrpc;
@@ -32,6 +33,7 @@ import dev.funes.server.testing.FunesCluster;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
 import java.io.File;
@@ -102,12 +104,12 @@ class SecurityMetadataTest {
             .setCondition(UserCondition.USER_CONDITION_ABSENT)
             .build();
     for (int node = 1; node <= 3; node++) {
-      var users = SecurityServiceGrpc.newBlockingStub(channel("admin", node));
+      ManagedChannel channel = channel("admin", node);
 
-      assertThat(users.alterUser(request).getUser().getName()).isEqualTo("retried");
+      assertThat(alterUser(channel, request).getUser().getName()).isEqualTo("retried");
       var other =
           request.toBuilder().setSalt(ByteString.copyFromUtf8("another operator's")).build();
-      assertThatThrownBy(() -> users.alterUser(other)).hasMessageContaining("ALREADY_EXISTS");
+      assertThatThrownBy(() -> alterUser(channel, other)).hasMessageContaining("ALREADY_EXISTS");
     }
   }
 
@@ -189,6 +191,15 @@ class SecurityMetadataTest {
                     .allocateProducerId(AllocateProducerIdRequest.getDefaultInstance())
                     .getProducerId(),
             id -> id >= 0);
+  }
+
+  /** Retries while leadership moves, as it does after another test has restarted a node. */
+  private static AlterUserResponse alterUser(ManagedChannel channel, AlterUserRequest request) {
+    return await()
+        .atMost(WAIT_MAX)
+        .pollDelay(Duration.ZERO)
+        .ignoreExceptionsMatching(e -> Status.fromThrowable(e).getCode() == Status.Code.UNAVAILABLE)
+        .until(() -> SecurityServiceGrpc.newBlockingStub(channel).alterUser(request), _ -> true);
   }
 
   /** Retries while leadership moves. */
