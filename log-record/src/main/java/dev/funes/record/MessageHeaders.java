@@ -12,6 +12,9 @@ public final class MessageHeaders {
   /** The record expires at this time, in milliseconds since 1970, unless it is leased. */
   public static final String EXPIRES_AT = "funes-expires-at";
 
+  /** The record's priority in queues that have priorities: 0 to 255. The default is 0. */
+  public static final String PRIORITY = "funes-priority";
+
   /** The exchange that the record was published to. Only records that were routed have it. */
   public static final String EXCHANGE = "funes-exchange";
 

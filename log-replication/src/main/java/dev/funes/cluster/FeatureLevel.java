@@ -64,6 +64,9 @@ public final class FeatureLevel {
   /** Adds exchanges that route by a consistent hash. */
   public static final int HASH_EXCHANGES = 7;
 
+  /** Adds priorities, overflow policies, byte limits, long delays and large windows to queues. */
+  public static final int QUEUE_POLICIES = 7;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = LARGE_BATCHES;
 
