@@ -67,6 +67,12 @@ public final class FeatureLevel {
   /** Adds priorities, overflow policies, byte limits, long delays and large windows to queues. */
   public static final int QUEUE_POLICIES = 7;
 
+  /** Adds leases that the receipts of earlier deliveries can settle. */
+  public static final int SHARED_LEASES = 7;
+
+  /** Adds SNS subscriptions that exist without their queue. */
+  public static final int DETACHED_SUBSCRIBERS = 7;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = LARGE_BATCHES;
 

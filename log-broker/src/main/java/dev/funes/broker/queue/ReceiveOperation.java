@@ -148,6 +148,7 @@ final class ReceiveOperation {
         .setWaitMillis(waitMillis)
         .setLeaseMillis(request.getLeaseMillis())
         .setBatchKeys(request.getBatchKeys())
+        .setSharedLease(request.getSharedLease())
         .addAllPartitions(layout.among(request.getPartitionsList(), to));
   }
 

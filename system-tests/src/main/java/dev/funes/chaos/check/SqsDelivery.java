@@ -54,7 +54,7 @@ final class SqsDelivery implements Check {
         history.all(Op.Fault.class).stream().anyMatch(fault -> fault.name().startsWith("clock"));
     long hiddenNanos = clocksJump ? 0 : TimeUnit.SECONDS.toNanos(MessageOp.VISIBILITY_SECONDS);
     fifo.deliveries.values().forEach(all -> checkHidden(fifo, all, hiddenNanos, verdict));
-    history.all(Deleted.class).forEach(deleted -> checkGone(fifo, deleted, hiddenNanos, verdict));
+    history.all(Deleted.class).forEach(deleted -> checkGone(fifo, deleted, verdict));
     return verdict.done("deliveries");
   }
 
@@ -74,11 +74,10 @@ final class SqsDelivery implements Check {
     }
   }
 
-  /** A deletion after the visibility timeout may succeed without effect, as in SQS. */
-  private static void checkGone(
-      MessageFacts facts, Deleted deleted, long hiddenNanos, Verdict.Builder verdict) {
+  /** A FIFO queue rejects a late deletion, so every successful one is final. */
+  private static void checkGone(MessageFacts facts, Deleted deleted, Verdict.Builder verdict) {
     List<Received> all = facts.deliveries.get(deleted.id());
-    if (all != null && deleted.nanos() < deleted.requestedNanos() + hiddenNanos) {
+    if (all != null) {
       verdict.count("deletions compared", 1);
       if (all.stream().anyMatch(each -> each.requestedNanos() > deleted.nanos())) {
         facts.red(deleted.id(), "was delivered after its deletion", verdict);

@@ -8,7 +8,10 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageSystemAttributeName;
 
-/** Receives and deletes messages. At times it abandons them until their visibility timeout ends. */
+/**
+ * Receives and deletes messages. At times it abandons them until their visibility timeout ends, as
+ * it does with the rest of a batch after a deletion fails.
+ */
 final class SqsWorker extends SqsQueueClient {
   private static final int ABANDON_ONE_IN = 50;
   private static final int BATCH_MAX = 10;

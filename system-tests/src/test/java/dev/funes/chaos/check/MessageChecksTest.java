@@ -59,7 +59,6 @@ final class MessageChecksTest {
     ops.add(new Resumed(9, "subscriber", true));
     ops.add(received(9, MQTT_QOS_1, 1, 0));
     ops.add(new Deleted(seconds(8), seconds(7), 7));
-    ops.add(new Deleted(seconds(14), seconds(8), 8));
     ops.add(received(15, SQS_FIFO, 8, 2));
     return new KeyedHistory().build().with(ops);
   }
@@ -89,6 +88,7 @@ final class MessageChecksTest {
         adding("C25", "is corrupt", received(9, SQS_STANDARD, -1, 1)),
         adding("C25", "twice with the receive count 1", received(30, SQS_FIFO, 8, 1)),
         adding("C25", "within its visibility timeout", received(16, SQS_FIFO, 8, 3)),
+        adding("C25", "after its deletion", new Deleted(seconds(14), seconds(8), 8)),
         adding("C25", "after its deletion", received(30, SQS_FIFO, 7, 2)));
   }
 

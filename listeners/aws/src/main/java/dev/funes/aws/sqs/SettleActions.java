@@ -12,6 +12,7 @@ import dev.funes.proto.v1.Receipt;
 import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
+import dev.funes.proto.v1.Settlement.Validity;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -100,7 +101,10 @@ final class SettleActions {
         BatchActionRules.read(
             entries,
             entry ->
-                reader.read(entry, ReceiptHandles.decode(entry.required("ReceiptHandle"), queue)));
+                withValidity(
+                    queue,
+                    reader.read(
+                        entry, ReceiptHandles.decode(entry.required("ReceiptHandle"), queue))));
     return settle(call, queue, BatchActionRules.valid(read).toList())
         .thenApply(
             results -> {
@@ -111,12 +115,28 @@ final class SettleActions {
             });
   }
 
-  /** As in SQS, deleting with the handle of an earlier delivery succeeds and deletes nothing. */
+  /** SQS takes any handle of a standard message, but deletes a FIFO one only while it is hidden. */
+  private static Settlement withValidity(SqsQueue queue, Settlement settlement) {
+    Validity ofFifo =
+        settlement.getAction() == Settlement.Action.ACK
+            ? Validity.UNTIL_DEADLINE
+            : Validity.UNTIL_NEXT_LEASE;
+    return settlement.toBuilder()
+        .setValidity(queue.isFifo() ? ofFifo : Validity.ACROSS_SHARED_LEASES)
+        .build();
+  }
+
+  /** As in SQS, a deletion from a standard queue succeeds even if it comes too late. */
   private ActionResult outcome(Settlement settlement, SettleResponse.Result result) {
     boolean deletes = settlement.getAction() == Settlement.Action.ACK;
     switch (result) {
       case SETTLED -> meters.deleted.increment(deletes ? 1 : 0);
       case LEASE_LOST -> {
+        if (settlement.getValidity() == Validity.UNTIL_DEADLINE) {
+          // Applications recognize this error by the text of its reason.
+          throw AwsException.invalid(
+              "the visibility timeout of ReceiptHandle has ended. Reason: The receipt handle has expired.");
+        }
         if (!deletes) {
           throw SqsErrors.prefixed(
               "MessageNotInflight",

@@ -69,7 +69,7 @@ class SqsTest {
   }
 
   @Test
-  void onlyTheLatestReceiptDeletesAMessage() {
+  void anEarlierHandleOfAStandardMessageStillCounts() {
     String url = sqs.queue();
     sqs.send(url, "a");
     Message first = sqs.receive(url);
@@ -78,12 +78,35 @@ class SqsTest {
     sqs.hide(url, first, 0);
     Message second = sqs.receive(url);
 
-    sqs.delete(url, first);
+    sqs.hide(url, first, 0);
+    assertThat(sqs.counts(url)).containsExactly(1, 0, 0);
+    sqs.hide(url, first, 900);
     assertThat(sqs.counts(url)).containsExactly(0, 1, 0);
-    assertThat(error(() -> sqs.hide(url, first, 5))).startsWith("MessageNotInflightException");
+    sqs.delete(url, first);
+    assertThat(sqs.counts(url)).containsExactly(0, 0, 0);
+
+    sqs.delete(url, second);
+    assertThat(error(() -> sqs.hide(url, second, 5))).startsWith("MessageNotInflightException");
     assertThat(error(() -> sqs.delete(sqs.queue(), second)))
         .startsWith("ReceiptHandleIsInvalidException");
-    sqs.hide(url, second, 0);
+  }
+
+  @Test
+  void aFifoMessageIsDeletedOnlyWithinItsVisibilityTimeout() {
+    String url = sqs.queue("FifoQueue", "true");
+    sqs.sendInGroups(url, "a1");
+    Message first = sqs.receive(url);
+    sqs.hide(url, first, 1);
+    eventually().until(() -> sqs.counts(url).getFirst() == 1);
+
+    assertThat(error(() -> sqs.delete(url, first)))
+        .contains("InvalidParameterValue", "The receipt handle has expired");
+    Message second = sqs.receive(url);
+    assertThat(error(() -> sqs.delete(url, first))).contains("The receipt handle has expired");
+    assertThat(error(() -> sqs.hide(url, first, 0))).startsWith("MessageNotInflightException");
+    assertThat(sqs.counts(url)).containsExactly(0, 1, 0);
+
+    sqs.delete(url, second);
     sqs.delete(url, second);
     assertThat(sqs.counts(url)).containsExactly(0, 0, 0);
   }

@@ -2,6 +2,7 @@ package dev.funes.broker.queue.engine;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.LeaseRecordsResponse;
 import dev.funes.proto.v1.Settlement;
@@ -79,7 +80,9 @@ final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
         request.getBytesMax() > 0 ? Math.min(request.getBytesMax(), BYTES_MAX) : BYTES_MAX;
     return new LeaseGrant(
         step.rules().queue().getQueueId(),
-        holder(),
+        request.getSharedLease() && step.hasFeature(FeatureLevel.SHARED_LEASES)
+            ? SettleCall.SHARED_HOLDER
+            : holder(),
         step.nowMillis() + step.rules().leaseMillis(request.getLeaseMillis()),
         (int) Math.min(recordsMax, recordsMax()),
         bytesMax,

@@ -8,6 +8,9 @@ import java.util.List;
 
 /** Settles leased records. Equal settlements of consecutive records change their range once. */
 final class SettleCall extends QueueCall<SettleResponse> {
+  /** Stored as the holder of a shared lease, which has none. A real holder's name is printable. */
+  static final String SHARED_HOLDER = "\0";
+
   private final List<Settlement> settlements;
   private final SettleResponse.Builder response = SettleResponse.newBuilder();
 
@@ -48,8 +51,7 @@ final class SettleCall extends QueueCall<SettleResponse> {
           offset < state.log().start()
               || (settlement.getAction() == Settlement.Action.ACK && isDone(state, offset)),
           1);
-    } else if (range.leaseId() == 0
-        || range.leaseId() != receipt.getLeaseId()
+    } else if (!isValid(settlement, range, step.nowMillis())
         || isBlockedExtension(state, range, settlement)) {
       addResults(false, 1);
     } else {
@@ -87,6 +89,22 @@ final class SettleCall extends QueueCall<SettleResponse> {
     }
   }
 
+  private static boolean isValid(Settlement settlement, UnsettledRange range, long nowMillis) {
+    long leaseId = settlement.getReceipt().getLeaseId();
+    boolean isLatest = leaseId == range.leaseId();
+    return leaseId > 0
+        && switch (settlement.getValidity()) {
+          case UNTIL_NEXT_LEASE, UNRECOGNIZED -> isLatest;
+          // A step settles before it ends the leases that are due.
+          case UNTIL_DEADLINE ->
+              isLatest
+                  && range.state() == UnsettledRange.State.LEASED
+                  && range.millis() > nowMillis;
+          case ACROSS_SHARED_LEASES ->
+              isLatest || (leaseId < range.leaseId() && range.holder().equals(SHARED_HOLDER));
+        };
+  }
+
   private static boolean isDone(QueuePartitionState state, long offset) {
     return offset < state.next()
         && !state.waiting().contains(offset)
@@ -114,6 +132,7 @@ final class SettleCall extends QueueCall<SettleResponse> {
         && b.getPartition() == a.getPartition()
         && b.getQueueId() == a.getQueueId()
         && other.getActionValue() == first.getActionValue()
+        && other.getValidityValue() == first.getValidityValue()
         && other.getMillis() == first.getMillis()
         && other.getReason().isEmpty();
   }
