@@ -8,6 +8,7 @@ import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayException.Kind;
+import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.SubscriberApi;
 import dev.funes.gateway.route.RoutingTable;
 import dev.funes.gateway.route.SubscriberBinding;
@@ -132,12 +133,12 @@ public final class ClientSubscribers implements SubscriberApi {
             Futures.call(() -> subscribers.addUrl(exchange, subscriber, caller.author())))
         : writable(subscriber.getQueue())
             .thenCompose(
-                queue ->
+                queueId ->
                     exchanges.audited(
                         "Subscribe",
                         exchange.getName(),
-                        queue.getName(),
-                        subscribers.addQueue(exchange, subscriber, queue, caller.author())));
+                        caller.queueResource(subscriber.getQueue()),
+                        subscribers.addQueue(exchange, subscriber, queueId, caller.author())));
   }
 
   private CompletableFuture<SubscriberBinding> authorizeChange(String name, String id) {
@@ -149,7 +150,7 @@ public final class ClientSubscribers implements SubscriberApi {
               Subscriber subscriber = current.subscriber();
               CompletableFuture<?> allowed =
                   subscriber.hasQueue()
-                      ? writable(subscriber.getQueue())
+                      ? caller.requireWriteToQueue(subscriber.getQueue(), topicOf(current))
                       : subscriber.getOwner().equals(caller.context().principal().name())
                           ? completedFuture(null)
                           : caller.requireOnExchange(Operation.ALTER, name);
@@ -162,14 +163,22 @@ public final class ClientSubscribers implements SubscriberApi {
         ? completedFuture(subscriber)
         : writable(subscriber.getDeadLetterQueue())
             .thenApply(
-                queue ->
+                queueId ->
                     subscriber.toBuilder()
-                        .setDeadLetterQueueId(queue.getQueueId())
+                        .setDeadLetterQueueId(queueId)
                         .setDeadLetterAuthor(caller.author())
                         .build());
   }
 
-  private CompletableFuture<Queue> writable(String name) {
+  /** While the queue is missing, this is the topic that its successor must read. */
+  private String topicOf(SubscriberBinding subscribed) {
+    var target = subscribers.queueOf(subscribed.stored());
+    return target == null ? subscribed.stored().getBinding().getResource() : target.topic().name();
+  }
+
+  /** Returns the id of a queue that the caller may write to; 0 if it does not exist yet. */
+  private CompletableFuture<Long> writable(String name) {
+    GatewayLimits.requireName("the name of a queue", name);
     return queues
         .open(name)
         .thenCompose(
@@ -178,8 +187,18 @@ public final class ClientSubscribers implements SubscriberApi {
                 throw new GatewayException(Kind.LOCKED, caller.queue(name) + " is exclusive");
               }
               Queue queue = stored.declared().queue();
-              return caller.requireWriteToQueue(name, queue.getTopic()).thenApply(_ -> queue);
-            });
+              return caller
+                  .requireWriteToQueue(name, queue.getTopic())
+                  .thenApply(_ -> queue.getQueueId());
+            })
+        .exceptionallyCompose(
+            failure ->
+                GatewayException.from(failure).kind() == Kind.NOT_FOUND
+                        && subscribers.allowsMissingQueues()
+                    ? caller
+                        .requireWriteToQueue(name, caller.queueResource(name))
+                        .thenApply(_ -> 0L)
+                    : CompletableFuture.failedFuture(failure));
   }
 
   private SubscriberBinding find(String name, String id) {

@@ -6,10 +6,12 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.funes.broker.Broker;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.AllowedUrls;
 import dev.funes.gateway.GatewayException;
@@ -18,11 +20,11 @@ import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.route.DeclarationAuthors;
 import dev.funes.gateway.route.RoutingTable;
 import dev.funes.gateway.route.SubscriberBinding;
+import dev.funes.gateway.route.SubscriberQueues;
 import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.Binding.DestinationType;
 import dev.funes.proto.v1.Exchange;
-import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.proto.v1.Subscriber;
 import java.security.MessageDigest;
@@ -59,6 +61,7 @@ public final class SubscriberDefinitions {
   private final RoutingTable routes;
   private final DefinitionWriter definitions;
   private final AllowedUrls allowed;
+  private final DeclarationAuthors authors;
 
   public SubscriberDefinitions(
       Broker broker,
@@ -73,6 +76,7 @@ public final class SubscriberDefinitions {
     this.routes = routes;
     this.definitions = definitions;
     this.allowed = allowed;
+    this.authors = new DeclarationAuthors(broker, node::connection);
   }
 
   /** Deletes the subscriber, unless it has changed since the caller read it. */
@@ -83,14 +87,35 @@ public final class SubscriberDefinitions {
         : definitions.change(CatalogChange.NONE.delete(entry.key(), entry.version()));
   }
 
+  /** True if a subscriber may name a queue that does not exist. */
+  boolean allowsMissingQueues() {
+    return broker.view().featureLevel() >= FeatureLevel.DETACHED_SUBSCRIBERS;
+  }
+
+  /** True if the subscriber's queue exists, and its author may forward to it. */
+  private boolean isServed(StoredBinding stored) {
+    return authors.allows(stored) && (stored.getSubscriber().hasUrl() || queueOf(stored) != null);
+  }
+
+  SubscriberQueues.@Nullable Target queueOf(StoredBinding stored) {
+    return new SubscriberQueues(authors).destination(stored);
+  }
+
+  /**
+   * @param queueId of the queue that the caller has authorized; 0 if there is none
+   */
   CompletableFuture<Subscriber> addQueue(
-      Exchange exchange, Subscriber wanted, Queue queue, Author author) {
+      Exchange exchange, Subscriber wanted, long queueId, Author author) {
     var binding =
         Binding.newBuilder()
             .setDestinationType(DestinationType.QUEUE)
             .setDestination(wanted.getQueue())
-            .setResource(queue.getName());
-    CatalogEntry to = routes.catalog().get(queue.getQueueId());
+            .setResource(ResourceNames.queue(exchange.getVirtualHost(), wanted.getQueue()));
+    if (allowsMissingQueues()) {
+      return add(
+          stored(exchange, binding, wanted.toBuilder().setQueueId(queueId), author), List.of());
+    }
+    CatalogEntry to = routes.catalog().get(queueId);
     return to == null
         ? definitions.conflict()
         : add(stored(exchange, binding, wanted.toBuilder(), author), List.of(to));
@@ -175,9 +200,12 @@ public final class SubscriberDefinitions {
     if (existing != null) {
       StoredBinding stored = ExchangeEntries.binding(existing);
       Subscriber current = stored.getSubscriber();
-      if (!new DeclarationAuthors(broker, node::connection)
-          .allows(stored)) { // The caller takes it over.
-        byte[] value = stored.toBuilder().setAuthor(binding.getAuthor()).build().toByteArray();
+      if (!isServed(stored)) { // The caller takes it over.
+        StoredBinding.Builder taken = stored.toBuilder().setAuthor(binding.getAuthor());
+        if (current.hasQueueId()) {
+          taken.getSubscriberBuilder().setQueueId(binding.getSubscriber().getQueueId());
+        }
+        byte[] value = taken.build().toByteArray();
         return definitions
             .change(CatalogChange.NONE.put(key, existing.version(), value))
             .thenApply(_ -> current);

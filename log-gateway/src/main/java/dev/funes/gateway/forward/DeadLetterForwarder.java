@@ -54,7 +54,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
 
   /** Publishes a message to the target. */
   private interface Target {
-    CompletableFuture<DeadLetterResult> publish(DeadMessage dead);
+    CompletableFuture<DeadLetterResult> publish(DeadLetter letter, DeadMessage dead);
   }
 
   private final ForwardContext node;
@@ -164,7 +164,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
                                   .authors()
                                   .requireRead(
                                       source.queue().getDeadLetterAuthor(), source.queue());
-                              return target.publish(DeadMessage.of(source, letter));
+                              return target.publish(letter, DeadMessage.of(source, letter));
                             })
                         : completedFuture(DeadLetterResult.LOST))
             .toList();
@@ -222,7 +222,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
       ExchangeName name = exchange.get();
       if (name.name().isEmpty()
           || await(node.definitions().use(name.virtualHost(), name.name())).isPresent()) {
-        return dead -> publish(author, name, dead.to(name.name(), policy), dead.cycles());
+        return (_, dead) -> publish(author, name, dead.to(name.name(), policy), dead.cycles());
       }
       warn(
           source,
@@ -230,7 +230,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
     } else if (policy.getAction() == DeadLetterPolicy.Action.TO_QUEUE) {
       Queue queue = node.broker().queueLookup().byName(policy.getTarget());
       if (queue != null) {
-        return dead -> append(author, queue, dead);
+        return (letter, dead) -> append(author, queue, letter, dead);
       }
       warn(source, "its target, queue " + policy.getTarget() + ", does not exist");
     }
@@ -255,13 +255,19 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
   }
 
   private CompletableFuture<DeadLetterResult> append(
-      Author author, Queue target, DeadMessage dead) {
+      Author author, Queue target, DeadLetter letter, DeadMessage dead) {
     if (returnsTo(dead.cycles(), target.getName())) {
       return completedFuture(DeadLetterResult.CYCLE);
     }
     Message message = dead.message();
     return node.dispatcher()
-        .append(author, target.getTopic(), message.key(), message.value(), dead.recordHeaders())
+        .append(
+            author,
+            target.getTopic(),
+            message.key(),
+            message.value(),
+            dead.recordHeaders(),
+            TransferIds.ofDeadLetter(target, queueId, letter))
         .exceptionallyCompose(
             failure ->
                 explained(

@@ -220,6 +220,7 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
       }
       targets.queues().clear();
       targets.notified().clear();
+      targets.urlTopics().clear();
       targets.refusals().clear();
     }
     return node.dispatcher()

@@ -180,7 +180,13 @@ final class MoveTaskRunner implements ForwardingWorkers.Task {
                 : message.headers());
     headers.removeIf(header -> DeadMessage.endsWithQueue(header.name()));
     return node.dispatcher()
-        .append(task.getAuthor(), destination.getTopic(), message.key(), message.value(), headers);
+        .append(
+            task.getAuthor(),
+            destination.getTopic(),
+            message.key(),
+            message.value(),
+            headers,
+            TransferIds.ofMove(destination, task.getId(), delivery.getReceipt()));
   }
 
   /** Any writer can forge the history, so only the queues that were authorized count. */

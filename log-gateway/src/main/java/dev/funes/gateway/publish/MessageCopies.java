@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,10 @@ final class MessageCopies {
   private final AcceptanceRule acceptance;
   private final List<MessageCopy> copies = new ArrayList<>(2);
   private final Map<String, List<String>> queuesByTopic = HashMap.newHashMap(1);
+
+  /** By queue, the copy that is written instead if that queue rejects its own. */
+  private final Map<String, MessageCopy> fallbacks = new HashMap<>();
+
   private @Nullable MessageCopy ofExchange;
   private @Nullable MessageCopy ofSessions;
   private @Nullable RuntimeException exchangeRejection;
@@ -49,6 +54,15 @@ final class MessageCopies {
       }
       queues.add(queue);
     }
+  }
+
+  void addFallback(String queue, MessageCopy copy) {
+    fallbacks.put(queue, copy);
+  }
+
+  /** Adds a copy for the topic of a further exchange, which its URLs read. */
+  void addForUrls(MessageCopy copy) {
+    copies.add(copy);
   }
 
   /** Sessions may not subscribe to the message, so this copy does not make it routed. */
@@ -98,15 +112,25 @@ final class MessageCopies {
                 .array());
   }
 
+  int count() {
+    return copies.size();
+  }
+
+  /** The copies that may be written, and so have to be checked. */
   List<MessageCopy> remaining() {
-    return List.copyOf(copies);
+    return fallbacks.isEmpty()
+        ? List.copyOf(copies)
+        : Stream.concat(copies.stream(), fallbacks.values().stream()).toList();
   }
 
   void reject(MessageCopy copy, RoutingDropReason reason, RuntimeException cause) {
-    if (acceptance == AcceptanceRule.ALL) {
+    fallbacks.values().removeIf(copy::equals);
+    if (!copies.remove(copy)) {
+      return;
+    }
+    if (acceptance == AcceptanceRule.ALL && fallbacks.isEmpty()) {
       throw cause;
     }
-    copies.remove(copy);
     ofSessions = copy.equals(ofSessions) ? null : ofSessions;
     if (copy.equals(ofExchange)) {
       ofExchange = null;
@@ -123,11 +147,14 @@ final class MessageCopies {
     if (exchangeRejection != null && acceptance == AcceptanceRule.EACH) {
       throw exchangeRejection;
     }
+    targets.refusals().removeIf(this::fallBack);
     for (RouteTargets.Refusal refusal : targets.refusals()) {
       boolean fails =
           switch (acceptance) {
             // Another user's binding must not stop the publishers of an exchange.
-            case ALL -> refusal.reason() != RoutingDropReason.DENIED;
+            case ALL ->
+                refusal.reason() != RoutingDropReason.DENIED
+                    && refusal.reason() != RoutingDropReason.UNDELIVERABLE;
             case EACH -> false;
             case ANY -> !isRouted();
           };
@@ -136,6 +163,17 @@ final class MessageCopies {
       }
     }
     return isRoutedLater() ? List.of(copies.getLast()) : copies;
+  }
+
+  /** Returns false if the queue has no fallback. A topic gets at most one copy. */
+  private boolean fallBack(RouteTargets.Refusal refusal) {
+    MessageCopy fallback = fallbacks.get(refusal.queue());
+    if (fallback != null
+        && copies.stream()
+            .noneMatch(each -> each.topic().topicId() == fallback.topic().topicId())) {
+      copies.addFirst(fallback);
+    }
+    return fallback != null;
   }
 
   boolean isRouted() {

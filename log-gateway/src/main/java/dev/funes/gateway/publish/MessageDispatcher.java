@@ -164,15 +164,16 @@ public final class MessageDispatcher implements AutoCloseable {
   }
 
   /**
-   * Appends a record to a topic, for a forwarder, without its deduplication id. Fails with
-   * UNKNOWN_TOPIC if there is none, and with ACCESS_DENIED unless the author may write to it.
+   * Appends a record to a topic, for a forwarder, with the given deduplication id or none. Fails
+   * with UNKNOWN_TOPIC if there is none, and with ACCESS_DENIED unless the author may write to it.
    */
   public CompletableFuture<Void> append(
       Author author,
       String topic,
       byte @Nullable [] key,
       byte @Nullable [] value,
-      List<Header> headers) {
+      List<Header> headers,
+      byte @Nullable [] deduplicationId) {
     return Futures.call(
         () -> {
           authors.requireWrite(author, topic);
@@ -182,7 +183,7 @@ public final class MessageDispatcher implements AutoCloseable {
           }
           PublishRecord record =
               new PublishRecord(node.clock().millis(), key, value, headers)
-                  .withDeduplicationId(null);
+                  .withDeduplicationId(deduplicationId);
           GatewayPublisher publisher = publisher(LISTENER);
           return checked(
                   publisher,
@@ -218,13 +219,24 @@ public final class MessageDispatcher implements AutoCloseable {
     for (RouteTargets.Notified each : targets.notified()) {
       PublishRecord copy = record(each.message()).withDeduplicationId(record.deduplicationId());
       copies.addForQueue(each.queue(), each.topic(), copy, copy.bytes());
+      each.fallback()
+          .ifPresent(
+              to ->
+                  copies.addFallback(
+                      each.queue(), new MessageCopy(to.topic(), copy, copy.bytes())));
+    }
+    for (String name : targets.urlTopics()) {
+      Topic topic = node.broker().view().topic(name);
+      if (topic != null) {
+        copies.addForUrls(new MessageCopy(topic, record, bytes));
+      }
     }
     if (!targets.transientQueues().isEmpty()) {
       copies.addForTransientQueues(record, targets.transientQueues(), node.broker().view());
     }
     String sessionTopic = targets.sessionTopic();
     Topic ofSessions = sessionTopic == null ? null : node.broker().view().topic(sessionTopic);
-    if (ofSessions != null) {
+    if (ofSessions != null && !targets.urlTopics().contains(sessionTopic)) {
       copies.addForSessions(new MessageCopy(ofSessions, record, bytes));
     }
     Topic kept = exchangeTopic == null ? null : node.broker().view().topic(exchangeTopic);
@@ -250,7 +262,7 @@ public final class MessageDispatcher implements AutoCloseable {
 
   private Dispatched append(String listener, PublishSource sender, MessageCopies copies) {
     GatewayPublisher publisher = publisher(listener);
-    int count = copies.remaining().size();
+    int count = copies.count();
     CompletableFuture<Dispatched> passed =
         checked(publisher, sender, copies, () -> appendChecked(publisher, sender, copies, count));
     return passed.state() == Future.State.SUCCESS

@@ -4,9 +4,7 @@ import dev.funes.broker.InternalNames;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.BindingSpec;
-import dev.funes.gateway.FilterWork;
 import dev.funes.gateway.GatewayException;
-import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.Notification;
 import dev.funes.gateway.TopicSession;
@@ -17,7 +15,6 @@ import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.ExchangeType;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.proto.v1.StoredTap;
-import dev.funes.proto.v1.Subscriber;
 import java.net.URL;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -150,49 +147,13 @@ public final class BindingRouter {
     }
   }
 
-  /** URLs read the exchange's topic, which has only what was published to this exchange itself. */
   private boolean notifySubscribers(
       RoutingTable.Source source, Message message, boolean isInTopic, RouteTargets targets) {
     if (source.subscribers().isEmpty()) {
       return false;
     }
     Notification notification = routes.format().read(source.exchange(), message, clock.millis());
-    FilterWork work = new FilterWork();
-    boolean isExhausted = false;
-    boolean selected = false;
-    for (SubscriberBinding each : source.subscribers().values()) {
-      Subscriber subscriber = each.subscriber();
-      if (subscriber.hasUrl() && (!isInTopic || subscriber.getPending())) {
-        continue;
-      }
-      // The internal queue of a URL does its own counting.
-      String queue = subscriber.hasUrl() ? "" : each.stored().getBinding().getResource();
-      try {
-        // One expensive policy must not cost the later ones their message.
-        if (!each.selects(
-            notification,
-            isExhausted ? FilterWork.share(GatewayLimits.EXCHANGE_POLICIES_MAX) : work)) {
-          continue;
-        }
-      } catch (GatewayException e) {
-        isExhausted = true;
-        targets.refusals().add(new RouteTargets.Refusal(queue, RoutingDropReason.FILTER_ERROR, e));
-        continue;
-      }
-      Topic topic = subscriber.hasUrl() ? null : authors.topicOf(queue);
-      if (!isAuthorized(each.stored(), queue, targets)) {
-        continue;
-      }
-      selected = true;
-      if (subscriber.hasUrl()) {
-        targets.addUrl();
-      } else if (topic != null) {
-        targets
-            .notified()
-            .add(new RouteTargets.Notified(queue, topic, notification.toQueue(subscriber)));
-      }
-    }
-    return selected;
+    return new SubscriberRouting(authors, source, notification, targets).addAll(isInTopic);
   }
 
   /** Returns false if the binding is denied. */

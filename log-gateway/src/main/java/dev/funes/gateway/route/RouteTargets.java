@@ -9,13 +9,19 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Where a message is routed to, each place once. Not thread-safe. */
 public final class RouteTargets {
-  /** A message in the form that a subscriber's queue receives. */
-  public record Notified(String queue, Topic topic, Message message) {}
+  /**
+   * A message in the form that a subscriber's queue receives.
+   *
+   * @param fallback gets the message if the queue rejects it
+   */
+  public record Notified(
+      String queue, Topic topic, Message message, Optional<SubscriberQueues.Target> fallback) {}
 
   /**
    * A target that gets no copy.
@@ -29,6 +35,7 @@ public final class RouteTargets {
   private final Map<String, Topic> queues = LinkedHashMap.newLinkedHashMap(1);
   private final Set<TransientQueueAddress> transientQueues = new HashSet<>();
   private final List<Notified> notified = new ArrayList<>(0);
+  private final Set<String> urlTopics = new HashSet<>();
   private boolean reachesUrl;
   private boolean isOrdered;
   private boolean hasReaders;
@@ -52,7 +59,7 @@ public final class RouteTargets {
   }
 
   public int storedCount() {
-    return queues.size() + notified.size();
+    return queues.size() + notified.size() + urlTopics.size();
   }
 
   /** Throws LIMIT if there are too many stored queues. */
@@ -77,6 +84,11 @@ public final class RouteTargets {
     return notified;
   }
 
+  /** The topics of the further exchanges whose URLs receive the message. Each needs a copy. */
+  public Set<String> urlTopics() {
+    return urlTopics;
+  }
+
   /** True if a URL receives the message, from the exchange's topic. */
   public boolean reachesUrl() {
     return reachesUrl;
@@ -88,7 +100,7 @@ public final class RouteTargets {
   }
 
   public boolean isEmpty() {
-    return queues.isEmpty() && transientQueues.isEmpty() && notified.isEmpty() && !reachesUrl;
+    return storedCount() == 0 && transientQueues.isEmpty() && !reachesUrl;
   }
 
   /** True if sessions read the exchange's topic, so that a message needs no binding. */

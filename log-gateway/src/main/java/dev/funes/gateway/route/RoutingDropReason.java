@@ -14,7 +14,7 @@ public enum RoutingDropReason {
   /** A filter policy took too much work. */
   FILTER_ERROR,
   UNROUTABLE,
-  /** Neither a URL nor its dead-letter queue accepted the message. */
+  /** Neither a subscriber nor its dead-letter queue accepted the message. */
   UNDELIVERABLE;
 
   /** The name among a queue's counts of dropped records. */

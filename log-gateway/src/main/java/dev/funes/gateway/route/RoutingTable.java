@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,6 +125,11 @@ public final class RoutingTable {
     return source == null ? Map.of() : Collections.unmodifiableMap(source.subscribers());
   }
 
+  /** Returns the subscribers of all exchanges. */
+  public Stream<SubscriberBinding> subscribers() {
+    return sources.values().stream().flatMap(source -> source.subscribers().values().stream());
+  }
+
   /** Returns all subscribers that are URLs, by the id of their catalog entry. */
   public Map<Long, SubscriberBinding> urls() {
     return Collections.unmodifiableMap(urls);
@@ -156,8 +162,7 @@ public final class RoutingTable {
     for (CatalogKey key : update.keys()) {
       CatalogEntry before = update.before().get(key);
       if (key.kind() == CatalogKind.BINDING && before != null) {
-        CatalogEntry after = update.after().get(key);
-        remove(before, after != null && after.id() == before.id());
+        remove(before, update.after().get(key));
       }
     }
     for (CatalogKey key : update.keys()) {
@@ -179,7 +184,7 @@ public final class RoutingTable {
   }
 
   /** An altered subscriber stays until it is replaced, so that it misses no message. */
-  private void remove(CatalogEntry entry, boolean isAltered) {
+  private void remove(CatalogEntry entry, @Nullable CatalogEntry successor) {
     StoredBinding binding = ExchangeEntries.binding(entry);
     Source source = sources.get(binding.getSourceTopic());
     if (source == null) {
@@ -187,7 +192,11 @@ public final class RoutingTable {
     }
     if (!binding.hasSubscriber()) {
       source.matcher().remove(binding);
-    } else if (!isAltered) {
+    } else if (successor == null
+        || !ExchangeEntries.binding(successor)
+            .getSubscriber()
+            .getId()
+            .equals(binding.getSubscriber().getId())) {
       source.subscribers().remove(binding.getSubscriber().getId());
       urls.remove(entry.id());
     }

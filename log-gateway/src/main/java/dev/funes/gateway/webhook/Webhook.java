@@ -16,10 +16,10 @@ import dev.funes.gateway.forward.ForwardingWorkers;
 import dev.funes.gateway.forward.StoredMessages;
 import dev.funes.gateway.route.RoutingDropReason;
 import dev.funes.gateway.route.SubscriberBinding;
+import dev.funes.gateway.route.SubscriberQueues;
 import dev.funes.gateway.webhook.WebhookMeters.Outcome;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Exchange;
-import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.ReceiveRequest;
 import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.Settlement;
@@ -220,8 +220,10 @@ final class Webhook implements ForwardingWorkers.Task {
 
   /** Throws if the dead-letter queue is unavailable, so the message comes back after its lease. */
   private Outcome giveUp(Current current, Notification notification) throws InterruptedException {
-    Queue queue = node.broker().queueLookup().byId(current.subscriber().getDeadLetterQueueId());
-    String cause = "it has no dead-letter queue";
+    var queue =
+        new SubscriberQueues(node.dispatcher().authors())
+            .deadLetters(current.exchange(), current.subscriber());
+    String cause = "its dead-letter queue is missing or denied";
     if (queue != null) {
       Message message = notification.toQueue(current.subscriber());
       try {
@@ -229,10 +231,11 @@ final class Webhook implements ForwardingWorkers.Task {
             node.dispatcher()
                 .append(
                     current.subscriber().getDeadLetterAuthor(),
-                    queue.getTopic(),
+                    queue.topic().name(),
                     message.key(),
                     message.value(),
-                    message.recordHeaders()));
+                    message.recordHeaders(),
+                    null));
         return Outcome.DEAD_LETTER;
       } catch (GatewayException e) {
         if (!BlockingCalls.isPermanent(e)) {

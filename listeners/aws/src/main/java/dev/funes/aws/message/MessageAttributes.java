@@ -22,10 +22,15 @@ public record MessageAttributes(List<MessageAttribute> all) {
 
   /** Reads the result of {@link ActionParams#structureMap}. Throws InvalidParameterValue. */
   public static MessageAttributes read(Map<String, ActionParams> attributes) {
-    if (attributes.size() > COUNT_MAX) {
+    return read(attributes, COUNT_MAX);
+  }
+
+  /** Like {@link #read(Map)}, with another limit than that of SQS. */
+  public static MessageAttributes read(Map<String, ActionParams> attributes, int countMax) {
+    if (attributes.size() > countMax) {
       throw AwsException.invalid(
           "a message must have at most %d attributes, had %d"
-              .formatted(COUNT_MAX, attributes.size()));
+              .formatted(countMax, attributes.size()));
     }
     List<MessageAttribute> all = new ArrayList<>();
     attributes.forEach((name, value) -> all.add(MessageAttribute.read(name, value)));

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Renders a message, which any protocol may have published, once for each form that is needed. */
+/** Renders a message, which any protocol may have published, in the forms that are needed. */
 final class SnsNotification implements Notification {
   static final String ARRAY = "String.Array";
 
@@ -44,6 +44,9 @@ final class SnsNotification implements Notification {
           AwsHeaders.GROUP_AS_KEY,
           AwsHeaders.TRACE);
 
+  /** Beyond this size of a message's envelopes, the remaining queues share one without a link. */
+  private static final int LINKED_BYTES_MAX = 8 << 20;
+
   private record Form(String protocol, boolean raw) {}
 
   private final Exchange topic;
@@ -53,6 +56,7 @@ final class SnsNotification implements Notification {
   private final Map<Form, Message> copies = new HashMap<>();
   private final Map<String, JsonNode> parsedBodies = new HashMap<>();
   private @Nullable JsonNode parsedAttributes;
+  private long linkedBytes;
 
   SnsNotification(Exchange topic, Message message, long timestampMillis) {
     this.topic = topic;
@@ -80,8 +84,18 @@ final class SnsNotification implements Notification {
 
   @Override
   public Message toQueue(Subscriber subscriber) {
+    String protocol = SubscriptionAttributes.protocol(subscriber);
+    if (!subscriber.getRaw()
+        && subscriber.containsAttributes(SubscriptionAttributes.SERVICE_URL)
+        && linkedBytes < LINKED_BYTES_MAX) {
+      byte[] envelope = linkedEnvelope(subscriber);
+      linkedBytes += envelope.length;
+      return copy(false, envelope);
+    }
     return copies.computeIfAbsent(
-        new Form(SubscriptionAttributes.protocol(subscriber), subscriber.getRaw()), this::copy);
+        new Form(protocol, subscriber.getRaw()),
+        form ->
+            copy(form.raw(), form.raw() ? body(protocol) : SnsEnvelopes.bytes(envelope(protocol))));
   }
 
   @Override
@@ -92,26 +106,29 @@ final class SnsNotification implements Notification {
       headers.put("x-amz-sns-rawdelivery", "true");
       return new Post(headers, body(protocol));
     }
+    return new Post(headers, linkedEnvelope(subscriber));
+  }
+
+  private byte[] linkedEnvelope(Subscriber subscriber) {
     String link =
         SnsEnvelopes.link(
             subscriber,
             "Unsubscribe",
             "SubscriptionArn",
             SnsArns.subscription(topic.getName(), subscriber));
-    return new Post(headers, SnsEnvelopes.bytes(envelope(protocol).put("UnsubscribeURL", link)));
+    return SnsEnvelopes.bytes(
+        envelope(SubscriptionAttributes.protocol(subscriber)).put("UnsubscribeURL", link));
   }
 
-  private Message copy(Form form) {
+  private Message copy(boolean raw, byte[] value) {
     List<Header> headers =
         message.headers().stream()
             .filter(
                 each ->
-                    form.raw()
+                    raw
                         ? !each.name().startsWith(SnsPublication.BODY_FOR)
                         : KEPT.contains(each.name()))
             .toList();
-    byte[] value =
-        form.raw() ? body(form.protocol()) : SnsEnvelopes.bytes(envelope(form.protocol()));
     return new Message(message.exchange(), message.routingKey(), message.key(), value, headers);
   }
 

@@ -30,6 +30,7 @@ final class SnsPublication {
   /** Precedes a protocol in the name of the header that replaces the body for that protocol. */
   static final String BODY_FOR = "funes-sns-body-";
 
+  private static final int ATTRIBUTES_MAX = 100;
   private static final Pattern SUBJECT_FORMAT = Pattern.compile("\\P{Cc}{1,100}");
 
   private final byte[] given;
@@ -108,7 +109,8 @@ final class SnsPublication {
     try {
       MessageAttributes attributes =
           MessageAttributes.read(
-              params.structureMap(CollectionShape.entries("MessageAttributes", "Name", "Value")));
+              params.structureMap(CollectionShape.entries("MessageAttributes", "Name", "Value")),
+              ATTRIBUTES_MAX);
       for (MessageAttribute each : attributes.all()) {
         if (each.dataType().equals(SnsNotification.ARRAY)
             && !FilterPolicy.read(each.value()).isArray()) {

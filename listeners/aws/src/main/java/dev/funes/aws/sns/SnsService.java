@@ -33,6 +33,8 @@ public final class SnsService implements AwsService {
     actions.put("TagResource", SnsTags::add);
     actions.put("UntagResource", SnsTags::remove);
     actions.put("ListTagsForResource", SnsTags::list);
+    actions.put("AddPermission", SnsPermissions::add);
+    actions.put("RemovePermission", SnsPermissions::remove);
     actions.put("Subscribe", SubscriptionActions::subscribe);
     actions.put("ConfirmSubscription", SubscriptionActions::confirm);
     actions.put("Unsubscribe", SubscriptionActions::unsubscribe);

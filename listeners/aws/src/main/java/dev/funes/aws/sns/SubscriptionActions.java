@@ -137,7 +137,7 @@ final class SubscriptionActions {
         String arn = call.params().required("Endpoint");
         var subscriber = Subscriber.newBuilder().setQueue(SnsArns.resource("sqs", "Endpoint", arn));
         SubscriptionAttributes.keepArn(subscriber, SubscriptionAttributes.ENDPOINT, arn);
-        yield subscriber.build();
+        yield subscriber.putAttributes(SubscriptionAttributes.SERVICE_URL, call.endpoint()).build();
       }
       case "http", "https" -> {
         String url = call.params().required("Endpoint");

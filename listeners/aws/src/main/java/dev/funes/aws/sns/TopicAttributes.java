@@ -91,14 +91,14 @@ final class TopicAttributes {
         var _ = DeliveryPolicy.of(text, "");
         yield text.isEmpty() ? "" : SnsValues.json(name, text, current);
       }
-      case "KmsMasterKeyId" -> {
+      case "KmsMasterKeyId", "SignatureVersion" -> {
         if (!text.isEmpty() && !acceptsUnenforced) {
           throw SnsErrors.unsupported(
-              "the attribute KmsMasterKeyId, unless aws-options has " + AwsCall.ACCEPT_OPTION);
+              "the attribute " + name + ", unless aws-options has " + AwsCall.ACCEPT_OPTION);
         }
         yield shortText(name, text);
       }
-      case "SignatureVersion", "ArchivePolicy" -> {
+      case "ArchivePolicy" -> {
         if (!text.isEmpty()) {
           throw SnsErrors.unsupported("the attribute " + name);
         }

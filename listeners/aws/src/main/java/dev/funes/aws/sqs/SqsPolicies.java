@@ -103,7 +103,7 @@ final class SqsPolicies {
     }
   }
 
-  private static JsonNode parse(String attribute, String text) {
+  static JsonNode parse(String attribute, String text) {
     if (text.getBytes(UTF_8).length > BYTES_MAX) {
       throw SqsErrors.attributeValue(
           "%s must have at most %d bytes".formatted(attribute, BYTES_MAX));

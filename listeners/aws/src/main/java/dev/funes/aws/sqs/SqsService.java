@@ -1,14 +1,11 @@
 package dev.funes.aws.sqs;
 
-import static java.util.concurrent.CompletableFuture.failedFuture;
-
 import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsService;
 import dev.funes.broker.ListenerContext;
 import dev.funes.gateway.MoveTasks;
 import dev.funes.proto.v1.Settlement.Action;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -45,14 +42,8 @@ public final class SqsService implements AwsService {
     actions.put("StartMessageMoveTask", moves::start);
     actions.put("CancelMessageMoveTask", moves::cancel);
     actions.put("ListMessageMoveTasks", moves::list);
-    for (String name : List.of("AddPermission", "RemovePermission")) {
-      actions.put(
-          name,
-          _ ->
-              failedFuture(
-                  SqsErrors.unsupported(
-                      name + " is not supported; use the access rules of Funes")));
-    }
+    actions.put("AddPermission", SqsPermissions::add);
+    actions.put("RemovePermission", SqsPermissions::remove);
   }
 
   @Override

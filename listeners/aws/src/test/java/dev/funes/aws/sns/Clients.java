@@ -80,6 +80,18 @@ record Clients(SnsClient sns, SqsClient sqs) {
         .subscriptionArn();
   }
 
+  /** Subscribes a queue without creating it, with raw delivery and a dead-letter queue. */
+  String subscribeWithRedrive(String topic, String queue, String dead) {
+    String policy = quoted("{'deadLetterTargetArn':'" + Arns.of("sqs", dead) + "'}");
+    return sns.subscribe(
+            r ->
+                r.topicArn(topic)
+                    .protocol("sqs")
+                    .endpoint(Arns.of("sqs", queue))
+                    .attributes(Map.of("RawMessageDelivery", "true", "RedrivePolicy", policy)))
+        .subscriptionArn();
+  }
+
   String publish(String topic, String body) {
     return sns.publish(r -> r.topicArn(topic).message(body)).messageId();
   }

@@ -58,6 +58,8 @@ class ProvisioningTest {
             "true",
             "FifoThroughputScope",
             "Topic",
+            "SignatureVersion",
+            "2",
             "KmsMasterKeyId",
             "alias/k",
             "Policy",

@@ -10,6 +10,9 @@ import dev.funes.aws.Secured;
 import dev.funes.aws.api.Arns;
 import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
+import dev.funes.proto.v1.Binding;
+import dev.funes.proto.v1.StoredBinding;
+import dev.funes.server.NodeBindings;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
 import java.net.URI;
@@ -256,6 +259,54 @@ class SnsHttpTest {
     var replica = cluster.node(1).replica();
     var log = replica.log(replica.view().topic("revoked-queue").partition(0));
     assertThat(log == null ? 0 : log.endOffset()).isZero();
+  }
+
+  @Test
+  void aQueueThatComesLaterGetsOnlyWhatTheAuthorMayForward() {
+    String topic = aws.topic("later");
+    Clients dora = user("dora");
+    secured.allow("dora", Operation.READ, ResourceType.TOPIC, "exchange.later");
+    secured.allow("dora", Operation.DESCRIBE, ResourceType.GROUP, "*");
+    secured.allow("dora", Operation.WRITE, ResourceType.TOPIC, "later-dead");
+    fails(
+        "AuthorizationError",
+        "WRITE",
+        () -> dora.subscribeWithRedrive(topic, "later", "later-dead"));
+    secured.allow("dora", Operation.WRITE, ResourceType.TOPIC, "later");
+    dora.subscribeWithRedrive(topic, "later", "later-dead");
+    aws.queue("later");
+    aws.queue("later-dead");
+
+    secured.deny("dora", Operation.WRITE, "later");
+    aws.publish(topic, "denied");
+    assertThat(aws.bodies("later-dead", 1)).containsExactly("denied");
+    aws.sqs().deleteQueue(r -> r.queueUrl("later"));
+    secured.deny("dora", Operation.WRITE, "later-dead");
+    aws.publish(topic, "undeliverable");
+    secured.deny("dora", Operation.READ, "exchange.later");
+    aws.publish(topic, "secret");
+
+    awaitDropped("later", Map.of("undeliverable", 1L, "denied", 1L));
+    assertThat(aws.sqs().receiveMessage(r -> r.queueUrl("later-dead")).messages()).isEmpty();
+  }
+
+  @Test
+  void aUrlReceivesWhatAnotherExchangeRoutesToItsTopic() {
+    String upstream = aws.topic("upstream");
+    confirm(aws.topic("downstream"), "/hooks/downstream", Map.of());
+    var binding =
+        Binding.newBuilder()
+            .setDestinationType(Binding.DestinationType.EXCHANGE)
+            .setDestination("downstream")
+            .setResource("exchange.downstream");
+    NodeBindings.add(
+        cluster.node(1),
+        StoredBinding.newBuilder().setSourceTopic("exchange.upstream").setBinding(binding).build());
+
+    String id = aws.publish(upstream, "routed");
+
+    assertThat(endpoint.first("/hooks/downstream", each -> each.body().contains(id)).body())
+        .contains("routed", ":downstream");
   }
 
   private static void awaitDropped(String exchange, Map<String, Long> expected) {

@@ -122,8 +122,5 @@ class SnsSubscriptionsTest extends SnsFixture {
         "NotFound",
         "no subscription",
         () -> sns.getSubscriptionAttributes(r -> r.subscriptionArn(arn)));
-    aws.subscribe(topic, "again", Map.of());
-    aws.sqs().deleteQueue(r -> r.queueUrl("again"));
-    assertThat(sns.listSubscriptionsByTopic(r -> r.topicArn(topic)).subscriptions()).isEmpty();
   }
 }

@@ -18,6 +18,7 @@ import dev.funes.client.SchemaMode;
 import dev.funes.client.SchemaType;
 import dev.funes.client.TopicSchema;
 import dev.funes.client.TopicSettings;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -34,7 +35,7 @@ class SnsTest extends SnsFixture {
   @Test
   void attributesAreInTheEnvelopeUnlessDeliveryIsRaw() {
     String topic = aws.topic("fan");
-    aws.subscribe(topic, "fan-envelope", Map.of());
+    String subscription = aws.subscribe(topic, "fan-envelope", Map.of());
     aws.subscribe(topic, "fan-raw", RAW);
     String body = "<a href=\"é\">&\r\n😀";
     var bytes =
@@ -56,6 +57,9 @@ class SnsTest extends SnsFixture {
     ObjectNode envelope = (ObjectNode) json(wrapped.body());
     assertThat(wrapped.messageAttributes()).isEmpty();
     assertThat(envelope.remove("Message").asText()).isEqualTo(body);
+    assertThat(envelope.remove("UnsubscribeURL").asText())
+        .contains("Action=Unsubscribe")
+        .endsWith(subscription.replace(":", "%3A"));
     assertThat(envelope.remove("Timestamp").asText()).matches(".{10}T.{12}Z");
     assertThat(envelope)
         .isEqualTo(
@@ -245,5 +249,22 @@ class SnsTest extends SnsFixture {
                     .startsWith("bad InvalidParameterValue")
                     .contains("total"));
     assertThat(aws.bodies("typed", 1)).containsExactly(good);
+  }
+
+  @Test
+  void aMessageHasUpToOneHundredAttributes() {
+    String topic = aws.topic("wide");
+    aws.subscribe(topic, "wide", Map.of());
+    Map<String, MessageAttributeValue> attributes = new HashMap<>();
+    IntStream.range(0, 100).forEach(i -> attributes.put("a" + i, attribute("Number", "1")));
+
+    sns.publish(r -> r.topicArn(topic).message("m").messageAttributes(attributes));
+
+    assertThat(json(aws.bodies("wide", 1).getFirst()).path("MessageAttributes")).hasSize(100);
+    attributes.put("more", attribute("Number", "1"));
+    fails(
+        "ParameterValueInvalid",
+        "at most 100",
+        () -> sns.publish(r -> r.topicArn(topic).message("m").messageAttributes(attributes)));
   }
 }

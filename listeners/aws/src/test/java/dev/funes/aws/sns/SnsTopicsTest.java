@@ -84,10 +84,11 @@ class SnsTopicsTest extends SnsFixture {
                         .message("x")
                         .messageAttributes(Map.of("n", attribute("Number", "x")))));
     fails(
-        "NotFound",
-        "no queue",
+        invalid,
+        "255",
         () ->
-            sns.subscribe(r -> r.topicArn(topic).protocol("sqs").endpoint(Arns.of("sqs", "none"))));
+            sns.subscribe(
+                r -> r.topicArn(topic).protocol("sqs").endpoint(Arns.of("sqs", "n".repeat(256)))));
     fails(
         "AuthorizationError",
         "aws-allowed-urls",
@@ -122,5 +123,22 @@ class SnsTopicsTest extends SnsFixture {
         .singleElement()
         .satisfies(each -> assertThat(((ActionResult.Items) each).items()).hasSize(1));
     fails("InvalidParameter", "NextToken", () -> sns.listTopics(r -> r.nextToken("?")));
+  }
+
+  @Test
+  void permissionsAreStatementsOfThePolicy() {
+    String topic = aws.topic("permitted");
+    Map<String, String> before = sns.getTopicAttributes(r -> r.topicArn(topic)).attributes();
+
+    sns.addPermission(
+        r ->
+            r.topicArn(topic)
+                .label("a")
+                .awsAccountIds("111122223333")
+                .actionNames("Publish", "Subscribe"));
+    assertThat(sns.getTopicAttributes(r -> r.topicArn(topic)).attributes().get("Policy"))
+        .contains(quoted("['SNS:Publish','SNS:Subscribe']"), "111122223333", topic);
+    sns.removePermission(r -> r.topicArn(topic).label("a"));
+    assertThat(sns.getTopicAttributes(r -> r.topicArn(topic)).attributes()).isEqualTo(before);
   }
 }

@@ -126,8 +126,7 @@ class SqsQueuesTest {
                     sqs.named(
                         "bad.fifo", "FifoQueue", "true", "RedrivePolicy", redriveTo(closed, 1))))
         .contains("must be a FIFO queue");
-    assertThat(error(() -> client.addPermission(r -> r.queueUrl(closed))))
-        .startsWith("UnsupportedOperationException");
+
     assertThat(client.listQueues(r -> r.queueNamePrefix("bad")).queueUrls()).isEmpty();
   }
 
@@ -157,5 +156,28 @@ class SqsQueuesTest {
 
   private static Admin admin() {
     return Admin.open(ClientConfig.builder().servers(node.cluster().addresses()).build());
+  }
+
+  @Test
+  void permissionsAreStatementsOfThePolicy() {
+    String url = sqs.queue();
+    for (String label : List.of("a", "b", "b")) {
+      client.addPermission(
+          r -> r.queueUrl(url).label(label).awsAccountIds("111122223333").actions("SendMessage"));
+    }
+    assertThat(
+            error(
+                () ->
+                    client.addPermission(
+                        r ->
+                            r.queueUrl(url).label("b").awsAccountIds("111122223333").actions("*"))))
+        .contains("InvalidParameterValue", "Label 'b'");
+
+    client.removePermission(r -> r.queueUrl(url).label("a"));
+    assertThat(sqs.attributes(url).get("Policy"))
+        .containsOnlyOnce("Sid")
+        .contains("\"b\"", "SQS:SendMessage", "arn:aws:iam::111122223333:root", Sqs.arn(url));
+    client.removePermission(r -> r.queueUrl(url).label("b"));
+    assertThat(sqs.attributes(url)).doesNotContainKey("Policy");
   }
 }
