@@ -121,7 +121,12 @@ final class LeaderLink {
     if (request.getLeaseMillis() == 0) {
       request.setLeaseMillis(holder.open().getLeaseMillis());
     }
-    return request.setParts(parts).setHolder(holder.open().getHolder()).setEpoch(epoch).build();
+    return request
+        .setParts(parts)
+        .setHolder(holder.open().getHolder())
+        .setEpoch(epoch)
+        .setPriority(holder.open().getPriority())
+        .build();
   }
 
   private HolderRenewal.Builder next(Kind kind) {

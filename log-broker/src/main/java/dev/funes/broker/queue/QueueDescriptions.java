@@ -137,6 +137,7 @@ final class QueueDescriptions {
     b.getDroppedTotalMap().forEach((reason, count) -> dropped.merge(reason, count, Long::sum));
     return QueueFigures.newBuilder()
         .setReady(a.getReady() + b.getReady())
+        .setReadyBytes(a.getReadyBytes() + b.getReadyBytes())
         .setLeased(a.getLeased() + b.getLeased())
         .setDelayed(a.getDelayed() + b.getDelayed())
         .setDead(a.getDead() + b.getDead())

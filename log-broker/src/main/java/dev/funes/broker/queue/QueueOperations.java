@@ -7,6 +7,8 @@ import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.TopicResolver;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.AlterQueueResponse;
 import dev.funes.proto.v1.CreateQueueRequest;
@@ -213,6 +215,13 @@ final class QueueOperations implements QueueApi {
   public CompletableFuture<SettleResponse> settle(RequestContext context, SettleRequest request) {
     QueueRequests.check(request);
     List<Settlement> settlements = request.getSettlementsList();
+    long delayMillisMax =
+        QueueTimeLimits.delayMillisMax(node.routing.replica().view().featureLevel());
+    for (Settlement each : settlements) {
+      if (each.getAction() == Settlement.Action.NACK && each.getMillis() > delayMillisMax) {
+        node.routing.features().requireApplied(FeatureLevel.QUEUE_POLICIES, "a delay above 7 days");
+      }
+    }
     return find(context, request.getQueue())
         .thenCompose(
             queue ->

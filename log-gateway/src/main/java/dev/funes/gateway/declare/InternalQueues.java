@@ -33,7 +33,7 @@ public final class InternalQueues {
 
   /** Records are delivered until the gateway acks them. */
   public static QueueSettings settings(long leaseMillis) {
-    return QueueRules.DEFAULTS.toBuilder()
+    return QueueRules.toStored(QueueRules.DEFAULTS).toBuilder()
         .setLeaseMillis(leaseMillis)
         .setDeliveriesMax(-1)
         .setDeadLetters(DeadLetterPolicy.newBuilder().setAction(DeadLetterPolicy.Action.DISCARD))

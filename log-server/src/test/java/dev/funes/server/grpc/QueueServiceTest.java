@@ -194,7 +194,7 @@ final class QueueServiceTest {
           Settle | queue: "checked" settlements {action: ACK} | receipt
           Settle | queue: "checked" settlements {receipt {queue_id: 1}} | action
           Settle | queue: "checked" settlements {receipt {queue_id: 1} action: ACK millis: 5} | millis
-          Settle | queue: "checked" settlements {receipt {queue_id: 1} action: NACK millis: 604800001} | millis
+          Settle | queue: "checked" settlements {receipt {queue_id: 1} action: NACK millis: 31536000001} | millis
           ListDeadLetters | queue: "checked" from {offset: -1} | offset
           Redrive | queue: "checked" positions {partition: 4} | partition
           RewindQueue | queue: "checked" time_millis: -1 | time_millis

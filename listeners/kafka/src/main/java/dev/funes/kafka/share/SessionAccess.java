@@ -126,10 +126,12 @@ final class SessionAccess {
   }
 
   int lockMillis(ShareSession session) {
-    return Math.toIntExact(
+    return Math.clamp(
         session
             .lockMillis()
-            .orElseGet(() -> Long.parseLong(config(session, GroupConfig.LOCK_DURATION))));
+            .orElseGet(() -> Long.parseLong(config(session, GroupConfig.LOCK_DURATION))),
+        0,
+        Integer.MAX_VALUE);
   }
 
   private String config(ShareSession session, GroupConfig config) {

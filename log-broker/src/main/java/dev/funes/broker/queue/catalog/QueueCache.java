@@ -49,8 +49,9 @@ final class QueueCache implements QueueLookup {
   /** The stored value has no ids, because apply assigns them. */
   static Queue decode(CatalogEntry entry) {
     try {
-      return Queue.newBuilder()
-          .mergeFrom(entry.value())
+      Queue stored = Queue.parseFrom(entry.value());
+      return stored.toBuilder()
+          .setSettings(QueueRules.fromStored(stored.getSettings()))
           .setName(entry.name())
           .setQueueId(entry.id())
           .setTopicId(entry.topicId())
@@ -63,6 +64,7 @@ final class QueueCache implements QueueLookup {
 
   static byte[] encode(Queue queue) {
     return queue.toBuilder()
+        .setSettings(QueueRules.toStored(queue.getSettings()))
         .clearName()
         .clearQueueId()
         .clearTopicId()

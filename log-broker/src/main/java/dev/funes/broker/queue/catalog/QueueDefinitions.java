@@ -104,7 +104,7 @@ public final class QueueDefinitions {
               QueueRules.withAuthor(Queue.newBuilder(), request.getSettings(), author)
                   .setName(request.getName())
                   .setTopic(request.getTopic().isEmpty() ? request.getName() : request.getTopic())
-                  .setSettings(QueueRules.override(QueueRules.DEFAULTS, request.getSettings()))
+                  .setSettings(override(QueueRules.DEFAULTS, request.getSettings()))
                   .putAllAttributes(request.getAttributesMap())
                   .setCreatedMillis(clock.millis())
                   .addAllStartOffsets(request.getStartOffsetsList())
@@ -186,6 +186,14 @@ public final class QueueDefinitions {
             });
   }
 
+  private QueueSettings override(QueueSettings settings, QueueSettings given) {
+    QueueSettings merged = QueueRules.override(settings, given);
+    QueueRules.beyondLevel(merged, routing.replica().view().featureLevel())
+        .ifPresent(
+            setting -> routing.features().requireApplied(FeatureLevel.QUEUE_POLICIES, setting));
+    return merged;
+  }
+
   private CatalogChange withClaim(CatalogChange change, long topicId, String queue) {
     return routing.replica().view().featureLevel() < FeatureLevel.TOPIC_CLAIMS
         ? change
@@ -237,11 +245,8 @@ public final class QueueDefinitions {
         current -> {
           CatalogEntry entry = find(current, request.getName(), request.getQueueId());
           Queue before = QueueCache.decode(entry);
-          QueueSettings settings = QueueRules.override(before.getSettings(), request.getSettings());
-          if (settings.getOrderedByKey() != before.getSettings().getOrderedByKey()) {
-            throw QueueRules.invalid(
-                "ordered_by_key", "ordered_by_key cannot be changed; create a new queue");
-          }
+          QueueSettings settings = override(before.getSettings(), request.getSettings());
+          QueueRules.requireSameOrder(before.getSettings(), settings);
           Queue after =
               QueueRules.withAuthor(
                       QueueRules.withAttributes(before, request), request.getSettings(), author)

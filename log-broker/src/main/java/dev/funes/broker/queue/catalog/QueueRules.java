@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.UnknownFieldSet;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.cluster.TopicName;
 import dev.funes.filter.Filter;
 import dev.funes.filter.InvalidFilterException;
@@ -12,15 +14,17 @@ import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.OverflowPolicy;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSettings;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The defaults and limits of a queue's definition. Checks throw {@link BrokerException}. */
 public final class QueueRules {
   public static final long LEASE_MILLIS_MIN = 100;
-  public static final long LEASE_MILLIS_MAX = 12 * 60 * 60 * 1_000;
+  public static final long LEASE_MILLIS_MAX = QueueTimeLimits.LEASE_MILLIS_MAX;
 
   /** The value of a limit that is turned off. */
   public static final int NO_LIMIT = -1;
@@ -28,18 +32,28 @@ public final class QueueRules {
   /** 100 years, so that adding it to a timestamp cannot overflow. */
   static final long TTL_MILLIS_MAX = 36_500L * 24 * 60 * 60 * 1_000;
 
-  public static final long DELAY_MILLIS_MAX = 7L * 24 * 60 * 60 * 1_000;
+  public static final long DELAY_MILLIS_MAX = QueueTimeLimits.DELAY_MILLIS_MAX;
 
   /** These attributes decide when the gateway deletes a queue, so only its creator sets them. */
   private static final String DECLARED_PREFIX = "gateway.";
 
+  static final int PRIORITY_MAX = 255;
   static final int TARGET_BYTES_MAX = 1_024;
   static final int ROUTING_KEY_BYTES_MAX = 255;
   static final int ATTRIBUTES_MAX = 100;
   static final int ATTRIBUTE_BYTES_MAX = 16 << 10;
 
-  public static final QueueSettings DEFAULTS =
+  /** The defaults of the settings that need {@link FeatureLevel#QUEUE_POLICIES}. */
+  private static final QueueSettings POLICY_DEFAULTS =
       QueueSettings.newBuilder()
+          .setPriorityMax(0)
+          .setFairPriorities(false)
+          .setLengthBytesMax(NO_LIMIT)
+          .setOverflow(OverflowPolicy.OVERFLOW_POLICY_DROP_HEAD)
+          .build();
+
+  public static final QueueSettings DEFAULTS =
+      POLICY_DEFAULTS.toBuilder()
           .setLeaseMillis(30_000)
           .setDeliveriesMax(10)
           .setTtlMillis(NO_LIMIT)
@@ -132,13 +146,23 @@ public final class QueueRules {
     require(
         lease >= LEASE_MILLIS_MIN && lease <= LEASE_MILLIS_MAX,
         "lease_millis",
-        "be %d to %d (12 hours), was %d".formatted(LEASE_MILLIS_MIN, LEASE_MILLIS_MAX, lease));
+        "be %d to %d (365 days), was %d".formatted(LEASE_MILLIS_MIN, LEASE_MILLIS_MAX, lease));
     require(
         merged.getDelayMillis() >= 0 && merged.getDelayMillis() <= DELAY_MILLIS_MAX,
         "delay_millis",
-        "be 0 to %d (7 days), was %d".formatted(DELAY_MILLIS_MAX, merged.getDelayMillis()));
+        "be 0 to %d (365 days), was %d".formatted(DELAY_MILLIS_MAX, merged.getDelayMillis()));
     requireLimit("deliveries_max", merged.getDeliveriesMax(), 1);
     requireLimit("length_max", merged.getLengthMax(), 0);
+    requireLimit("length_bytes_max", merged.getLengthBytesMax(), 0);
+    if (merged.getOverflow() == OverflowPolicy.UNRECOGNIZED) {
+      throw invalid("overflow", "overflow " + merged.getOverflowValue() + " is unknown");
+    }
+    requirePriorities(merged.build());
+    require(
+        merged.getOverflow() != OverflowPolicy.OVERFLOW_POLICY_REJECT_AND_DEAD_LETTER
+            || merged.getDeadLetters().getAction() != DeadLetterPolicy.Action.KEEP,
+        "overflow",
+        "not make dead letters unless they have a target, because a queue cannot keep a message that it rejects");
     requireLimit("ttl_millis", merged.getTtlMillis(), 0);
     require(
         merged.getTtlMillis() <= TTL_MILLIS_MAX,
@@ -153,6 +177,69 @@ public final class QueueRules {
     }
     // A field of a newer client would be stored unchecked, and take effect after an upgrade.
     return merged.setUnknownFields(UnknownFieldSet.getDefaultInstance()).build();
+  }
+
+  /** The stored state of a queue depends on the order in which it delivers. */
+  static void requireSameOrder(QueueSettings before, QueueSettings after) {
+    requireUnchanged("ordered_by_key", before.getOrderedByKey() == after.getOrderedByKey());
+    requireUnchanged("priority_max", before.getPriorityMax() == after.getPriorityMax());
+    requireUnchanged("fair_priorities", before.getFairPriorities() == after.getFairPriorities());
+  }
+
+  /** Names a setting that a cluster at this level cannot store. */
+  static Optional<String> beyondLevel(QueueSettings settings, int level) {
+    if (settings.getLeaseMillis() > QueueTimeLimits.leaseMillisMax(level)) {
+      return Optional.of("lease_millis above 12 hours");
+    }
+    if (settings.getDelayMillis() > QueueTimeLimits.delayMillisMax(level)) {
+      return Optional.of("delay_millis above 7 days");
+    }
+    return level >= FeatureLevel.QUEUE_POLICIES
+        ? Optional.empty()
+        : POLICY_DEFAULTS.getAllFields().keySet().stream()
+            .filter(toStored(settings)::hasField)
+            .map(field -> field.getName())
+            .findFirst();
+  }
+
+  /** Leaves out the policies that have their defaults, so older builds know every stored field. */
+  public static QueueSettings toStored(QueueSettings settings) {
+    QueueSettings.Builder stored = settings.toBuilder();
+    POLICY_DEFAULTS
+        .getAllFields()
+        .forEach(
+            (field, value) -> {
+              if (settings.getField(field).equals(value)) {
+                stored.clearField(field);
+              }
+            });
+    return stored.build();
+  }
+
+  static QueueSettings fromStored(QueueSettings stored) {
+    return POLICY_DEFAULTS.toBuilder().mergeFrom(stored).build();
+  }
+
+  private static void requireUnchanged(String field, boolean unchanged) {
+    if (!unchanged) {
+      throw invalid(field, field + " cannot be changed; create a new queue");
+    }
+  }
+
+  private static void requirePriorities(QueueSettings settings) {
+    int max = settings.getPriorityMax();
+    require(
+        max >= 0 && max <= PRIORITY_MAX,
+        "priority_max",
+        "be 0 to %d, was %d".formatted(PRIORITY_MAX, max));
+    require(
+        max == 0 || !settings.getFairPriorities(),
+        "priority_max",
+        "be 0 if fair_priorities is set");
+    require(
+        !settings.getOrderedByKey() || (max == 0 && !settings.getFairPriorities()),
+        "ordered_by_key",
+        "not be combined with priorities, which reorder the records of a key");
   }
 
   private static DeadLetterPolicy checked(DeadLetterPolicy policy) {

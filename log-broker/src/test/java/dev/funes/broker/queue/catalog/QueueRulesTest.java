@@ -7,7 +7,9 @@ import dev.funes.broker.BrokerException;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DeadLetterPolicy.Action;
+import dev.funes.proto.v1.OverflowPolicy;
 import dev.funes.proto.v1.QueueSettings;
+import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -16,9 +18,9 @@ class QueueRulesTest {
   void everySettingOutOfRangeIsRejectedByName() {
     rejects(
         "lease_millis",
-        "must be 100 to 43200000 (12 hours), was 99",
+        "must be 100 to 31536000000 (365 days), was 99",
         settings().setLeaseMillis(99));
-    rejects("lease_millis", "was 43200001", settings().setLeaseMillis(43_200_001));
+    rejects("lease_millis", "was 31536000001", settings().setLeaseMillis(31_536_000_001L));
     rejects(
         "deliveries_max",
         "must be 1 or more, or -1 for no limit, was 0",
@@ -26,6 +28,20 @@ class QueueRulesTest {
     rejects("ttl_millis", "was -2", settings().setTtlMillis(-2));
     rejects("ttl_millis", "100 years", settings().setTtlMillis(Long.MAX_VALUE));
     rejects("length_max", "was -2", settings().setLengthMax(-2));
+    rejects("delay_millis", "365 days", settings().setDelayMillis(31_536_000_001L));
+    rejects("length_bytes_max", "was -2", settings().setLengthBytesMax(-2));
+    rejects(
+        "overflow",
+        "unless they have a target",
+        settings().setOverflow(OverflowPolicy.OVERFLOW_POLICY_REJECT_AND_DEAD_LETTER));
+    rejects("overflow", "9 is unknown", settings().setOverflowValue(9));
+    rejects("priority_max", "0 to 255, was 256", settings().setPriorityMax(256));
+    rejects("priority_max", "was -1", settings().setPriorityMax(-1));
+    rejects(
+        "priority_max", "fair_priorities", settings().setPriorityMax(1).setFairPriorities(true));
+    rejects("ordered_by_key", "priorities", settings().setPriorityMax(1).setOrderedByKey(true));
+    rejects(
+        "ordered_by_key", "priorities", settings().setFairPriorities(true).setOrderedByKey(true));
     rejects("filter", "filter ", settings().setFilter("key =="));
     rejects(
         "dead_letters.action",
@@ -85,6 +101,50 @@ class QueueRulesTest {
                 .build());
     assertThat(QueueRules.DEFAULTS.getAllFields())
         .hasSameSizeAs(QueueSettings.getDescriptor().getFields());
+  }
+
+  @Test
+  void prioritiesCannotBeChanged() {
+    rejects(
+        "priority_max",
+        "cannot be changed",
+        () ->
+            QueueRules.requireSameOrder(QueueRules.DEFAULTS, settings().setPriorityMax(1).build()));
+    rejects(
+        "fair_priorities",
+        "cannot be changed",
+        () ->
+            QueueRules.requireSameOrder(
+                QueueRules.DEFAULTS, settings().setFairPriorities(true).build()));
+  }
+
+  @Test
+  void onlySettingsThatLevel6LacksNeedLevel7AndAreStored() {
+    QueueSettings stored = QueueRules.toStored(QueueRules.DEFAULTS);
+    assertThat(stored.getAllFields().keySet()).hasSize(9).allMatch(field -> field.getNumber() <= 9);
+    assertThat(QueueRules.fromStored(stored)).isEqualTo(QueueRules.DEFAULTS);
+    assertThat(QueueRules.beyondLevel(QueueRules.DEFAULTS, 6)).isEmpty();
+
+    Map.of(
+            "priority_max",
+            settings().setPriorityMax(1),
+            "fair_priorities",
+            settings().setFairPriorities(true),
+            "length_bytes_max",
+            settings().setLengthBytesMax(0),
+            "overflow",
+            settings().setOverflow(OverflowPolicy.OVERFLOW_POLICY_REJECT),
+            "lease_millis above 12 hours",
+            settings().setLeaseMillis(43_200_001),
+            "delay_millis above 7 days",
+            settings().setDelayMillis(604_800_001))
+        .forEach(
+            (name, given) -> {
+              QueueSettings all = QueueRules.override(QueueRules.DEFAULTS, given.build());
+              assertThat(QueueRules.beyondLevel(all, 6)).contains(name);
+              assertThat(QueueRules.beyondLevel(all, 7)).isEmpty();
+              assertThat(QueueRules.fromStored(QueueRules.toStored(all))).isEqualTo(all);
+            });
   }
 
   private static QueueSettings.Builder settings() {
