@@ -3,9 +3,9 @@ package dev.funes.broker.queue.engine;
 import dev.funes.record.LogRecord;
 
 /**
- * Counts the ready records of a partition for its length limit. Unread records count only if the
- * queue will deliver them at once, so they have to be read. Each is read once, and only when the
- * offsets alone suggest that the queue is too long.
+ * Counts the ready records of a partition for its length limits. Unread records count only if the
+ * queue will deliver them at once, so they have to be read. Each is read once. Without a limit in
+ * bytes, that happens only when the offsets alone suggest that the queue is too long.
  */
 final class BacklogCounter {
   private final QueuePartitionState state;
@@ -14,7 +14,8 @@ final class BacklogCounter {
   private long countedTo;
 
   private long counted;
-  private long generation;
+  private long countedBytes;
+  private boolean measures;
 
   BacklogCounter(QueuePartitionState state) {
     this.state = state;
@@ -30,41 +31,71 @@ final class BacklogCounter {
   void reset() {
     countedTo = 0;
     counted = 0;
+    countedBytes = 0;
   }
 
   /** Records that the queue has read a record that {@link #counts}. */
-  void passed(long offset) {
+  void passed(long offset, RecordTraits traits) {
     if (offset < countedTo) {
       counted--;
+      countedBytes -= traits.valueBytes();
+    }
+  }
+
+  /** The size of the values of the ready records, as far as they have been measured. */
+  long readyBytes() {
+    return measures
+        ? state.window().readyBytes()
+            + state.waiting().dueBytes()
+            + state.blocked().valueBytes()
+            + countedBytes
+        : 0;
+  }
+
+  /** Brings {@link #readyBytes} up to date. */
+  void measure(QueueStep step) {
+    measures = step.rules().limitsBytes();
+    if (measures) {
+      countBeyond(step, Long.MAX_VALUE);
     }
   }
 
   /**
-   * Returns true if more records than the limit are ready, besides those that the credit will take.
+   * Returns true if the ready records exceed a limit. Those that the credit will take do not count
+   * for the limit in records.
    */
-  boolean exceeds(QueueStep step, long lengthMax, long credit) {
-    QueuePartitionLog log = state.log();
+  boolean exceeds(QueueStep step, long credit) {
+    if (step.rules().limitsBytes() && readyBytes() > step.rules().settings().getLengthBytesMax()) {
+      return true;
+    }
+    long lengthMax = step.rules().settings().getLengthMax();
     long behind = state.readyBehind() - credit;
-    if (behind + Math.max(0, log.end() - state.next()) <= lengthMax) {
+    if (lengthMax < 0 || behind + Math.max(0, state.log().end() - state.next()) <= lengthMax) {
       return false;
     }
-    if (countedTo <= state.next() || generation != log.generation()) {
-      countedTo = state.next();
-      counted = 0;
-      generation = log.generation();
+    long unreadMax = lengthMax - (behind - state.priorities().count());
+    countBeyond(step, unreadMax);
+    return counted > unreadMax;
+  }
+
+  private void countBeyond(QueueStep step, long records) {
+    if (countedTo <= state.firstUnread()) {
+      reset();
+      countedTo = state.firstUnread();
     }
-    while (behind + counted <= lengthMax && countedTo < log.end() && step.hasBudget()) {
-      QueuePartitionLog.Found found = log.read(countedTo, QueuePartitionLog.Cursor.AHEAD);
+    while (counted <= records && countedTo < state.log().end() && step.hasBudget()) {
+      QueuePartitionLog.Found found =
+          step.read(state.log(), countedTo, QueuePartitionLog.Cursor.AHEAD);
       LogRecord record = found.record();
-      step.countRead(record == null ? LeaseGrant.GAP_BYTES : LeaseGrant.sizeBytes(record));
-      countedTo = record == null ? found.offset() : found.offset() + 1;
+      countedTo = found.next();
       if (record != null
+          && state.isUnread(step, record)
           && !state.purged().tail().contains(found)
           && counts(step.rules(), record)
           && QueueFilterCheck.wouldAdmit(step, state, record)) {
         counted++;
+        countedBytes += step.rules().traits(record).valueBytes();
       }
     }
-    return behind + counted > lengthMax;
   }
 }

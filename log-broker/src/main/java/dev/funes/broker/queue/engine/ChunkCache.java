@@ -69,7 +69,7 @@ final class ChunkCache {
     memory.set(0);
   }
 
-  private void empty(Slot slot) {
+  void empty(Slot slot) {
     if (slot.chunk != null) {
       bytes -= slot.chunk.bytes();
       slot.chunk = null;

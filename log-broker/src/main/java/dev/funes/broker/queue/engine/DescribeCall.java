@@ -73,10 +73,13 @@ final class DescribeCall extends QueueCall<DescribeCall.Description> {
   }
 
   private static byte @Nullable [] blockingKey(QueueStep step, QueuePartitionState state) {
+    boolean blockedFull = state.blocked().count() >= BlockedRows.RECORDS_MAX;
+    if (state.window().firstEligible(0) != null
+        || (!blockedFull && state.window().capacity(step) > 0)) {
+      return null;
+    }
     long offset =
-        state.capacity(step) > 0 || state.window().firstEligible() != null
-            ? -1
-            : state.window().keys().firstOfLongest();
+        blockedFull ? state.blocked().lowestOffset() : state.window().keys().firstOfLongest();
     try {
       LogRecord record =
           offset < 0 ? null : state.log().recordAt(offset, QueuePartitionLog.Cursor.BEHIND);

@@ -44,6 +44,7 @@ final class FigureReader {
     QueueFigures.Builder figures =
         QueueFigures.newBuilder()
             .setReady(snapshot.readyBehind())
+            .setReadyBytes(snapshot.readyBytes())
             .setLeased(snapshot.leased())
             .setDelayed(snapshot.delayed())
             .setDead(progress.dead())
@@ -56,7 +57,7 @@ final class FigureReader {
         QueuePartition.newBuilder()
             .setPartition(snapshot.partition())
             .setLeaderNodeId(context.replica().self().value())
-            .setNextOffset(progress.next())
+            .setNextOffset(snapshot.firstUnread())
             .setStartOffset(snapshot.startOffset())
             .setForwardingProblem(snapshot.forwardingProblem());
     PartitionId id = new PartitionId(topicId, snapshot.partition());
@@ -73,13 +74,14 @@ final class FigureReader {
               progress.next());
       long end = log.endOffset();
       long stable = Math.max(from, isolated.end());
-      long unread = ReplicaLog.count(isolated, from, stable);
+      long scanned = Math.clamp(progress.next() - start, 0, snapshot.scanned());
+      long unread = scanned + ReplicaLog.count(isolated, from, stable);
       long behind = stable < end ? RecordCounts.stored(log, stable, end) : 0;
       // Where the purged records lie is not known. They were all behind a transaction at first.
       unread = Math.clamp(unread + behind - snapshot.purgedAhead(), 0, unread);
       behind = Math.max(0, behind - snapshot.purgedAhead());
       // A trim causes no step. The next one will count the same loss.
-      long trimmed = start - progress.next();
+      long trimmed = Math.max(0, start - progress.next()) + snapshot.scanned() - scanned;
       if (trimmed > 0) {
         figures
             .setLostTotal(progress.lostTotal() + trimmed)

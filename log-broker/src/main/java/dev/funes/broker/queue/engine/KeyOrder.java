@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which records of a window may be leased when a queue is ordered by key: the first of each
- * key, unless another one of that key is leased.
+ * key. A redriven record also waits while a later one is leased. Any other can precede a leased one
+ * only if both were leased as a batch.
  */
 final class KeyOrder {
   private static final long FNV_BASIS = 0xcbf29ce484222325L;
@@ -23,8 +24,12 @@ final class KeyOrder {
     int leased;
 
     @Nullable UnsettledRange eligible() {
-      UnsettledRange first = ranges.isEmpty() || leased > 0 ? null : ranges.firstEntry().getValue();
-      return first != null && first.state() == UnsettledRange.State.READY ? first : null;
+      UnsettledRange first = ranges.isEmpty() ? null : ranges.firstEntry().getValue();
+      return first != null
+              && first.state() == UnsettledRange.State.READY
+              && (leased == 0 || !first.redriven())
+          ? first
+          : null;
     }
   }
 
@@ -55,14 +60,12 @@ final class KeyOrder {
     return records == null ? null : records.eligible();
   }
 
-  /** Returns the record of the key that follows the offset, if it is ready. */
-  @Nullable UnsettledRange readyAfter(long key, long offset) {
+  /** Returns the record of the key that follows the offset. */
+  @Nullable UnsettledRange after(long key, long offset) {
     KeyRecords records = byKey.get(key);
     Map.Entry<Long, UnsettledRange> next =
         records == null ? null : records.ranges.higherEntry(offset);
-    return next != null && next.getValue().state() == UnsettledRange.State.READY
-        ? next.getValue()
-        : null;
+    return next == null ? null : next.getValue();
   }
 
   void add(UnsettledRange range) {

@@ -1,39 +1,54 @@
 package dev.funes.broker.queue.engine;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.funes.proto.v1.DeadLetterReason;
-import dev.funes.record.LogRecord;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the next record of a partition to lease: the first eligible one of the window, or else the
- * first unread one. On the way it removes records that are lost, expired, delayed or not selected.
- * It remembers the record that it stopped at, so that a step without changes reads nothing.
+ * Decides which record of a partition is leased next, or dropped at a length limit, by choosing
+ * among the fronts of its priority levels. Not thread-safe.
  */
 final class LeaseCursor {
   private static final long UNREADABLE_RETRY_MILLIS = 500;
 
-  /** A record that can be leased until it expires. */
-  private record Checked(long offset, long expiresMillis, long key, boolean counted) {}
+  /** With fair priorities, the last of this many records is the older one of the two levels. */
+  private static final int FAIR_TURNS = 3;
 
   private final QueuePartitionState state;
   private final BacklogCounter backlog;
-  private @Nullable Checked behind;
-  private @Nullable Checked unread;
+  private final PriorityScan scan;
+  private final KeyBatches batches;
+  private final LevelFront base;
+
+  /** The levels above 0. */
+  private final Map<Integer, LevelFront> fronts = new HashMap<>();
+
   private @Nullable String problem;
   private long retryMillis;
+  private long surveyRetryMillis = Long.MIN_VALUE;
+  private long generation;
+  private long taken;
   private boolean paused;
+  private boolean leasedInStep;
 
   LeaseCursor(QueuePartitionState state) {
     this.state = state;
     this.backlog = new BacklogCounter(state);
+    this.scan = new PriorityScan(state);
+    this.batches = new KeyBatches(state);
+    this.base = new LevelFront(state, backlog, 0);
   }
 
   @Nullable String problem() {
     return problem;
+  }
+
+  long readyBytes() {
+    return backlog.readyBytes();
   }
 
   /** A paused cursor reads and leases nothing. */
@@ -41,10 +56,10 @@ final class LeaseCursor {
     paused = pause;
   }
 
-  /** Discards the cached reads, because the settings or the next offset have changed. */
+  /** Discards the cached reads, because the settings, the log or the next offset have changed. */
   void reset() {
-    behind = null;
-    unread = null;
+    base.reset();
+    fronts.values().forEach(LevelFront::reset);
     backlog.reset();
   }
 
@@ -58,30 +73,50 @@ final class LeaseCursor {
         guarded(
             step,
             () -> {
-              var _ = inWindow(step);
-              var _ = inLog(step);
+              noticeLosses();
+              if (step.rules().hasPriorities()) {
+                survey(step, scan::proceed);
+              }
+              for (int level = levelBelow(RecordTraits.LEVELS);
+                  level >= 0;
+                  level = levelBelow(level)) {
+                front(level).removeIneligible(step);
+              }
+              survey(step, backlog::measure);
               limitLength(step, credit);
+              survey(step, state.priorities()::recount);
               return true;
             });
   }
 
-  /** False if an append changes nothing, because it would only lengthen the backlog. */
+  /**
+   * Ends a step. False if an append need not cause a step, because it would only lengthen the
+   * backlog.
+   */
   boolean awaitsAppend(QueueStep step) {
-    return step.rules().settings().getLengthMax() >= 0
-        || unread == null
-        || unread.offset() != state.next();
+    leasedInStep = false;
+    return step.rules().hasLengthLimit()
+        || (step.rules().hasPriorities() ? scan.awaitsAppend(step) : base.unread().head() == null);
   }
 
+  /** Call it only on behalf of a consumer, because it starts a search behind blocked keys. */
   boolean hasRecord(QueueStep step) {
-    return guarded(step, () -> inWindow(step) != null || mayLeaseFromLog(step));
+    if (!leasedInStep && state.window().firstEligible(0) == null) {
+      base.unread().setDemand(true);
+    }
+    return guarded(step, () -> leasable(step) != null);
   }
 
   /** Leases records until the grant is full or the partition has none. */
   void lease(QueueStep step, LeaseGrant grant) {
+    int before = grant.deliveries().size();
     var _ =
         guarded(
             step,
             () -> {
+              if (grant.batchesKeys() && step.rules().settings().getOrderedByKey()) {
+                batches.readAhead(step, base.unread());
+              }
               boolean more = true;
               while (more
                   && grant.hasCapacity()
@@ -91,6 +126,11 @@ final class LeaseCursor {
               }
               return true;
             });
+    if (grant.deliveries().size() > before) {
+      batches.granted();
+      leasedInStep = true;
+      base.unread().setDemand(grant.hasCapacity());
+    }
     grant.endPartition();
   }
 
@@ -122,227 +162,133 @@ final class LeaseCursor {
     return false;
   }
 
+  /**
+   * Runs work that reads ahead of the fronts. A batch that it cannot read does not hold up the
+   * records before it.
+   */
+  private void survey(QueueStep step, Consumer<QueueStep> work) {
+    if (hasKnownBacklog() && step.elapsedMillis() < surveyRetryMillis) {
+      step.wakeIn(surveyRetryMillis - step.elapsedMillis());
+      return;
+    }
+    try {
+      work.accept(step);
+    } catch (QueuePartitionLog.UnreadableException e) {
+      if (!hasKnownBacklog()) {
+        throw e;
+      }
+      surveyRetryMillis = step.elapsedMillis() + (e.isLoading() ? 0 : UNREADABLE_RETRY_MILLIS);
+      step.wakeIn(UNREADABLE_RETRY_MILLIS);
+    }
+  }
+
+  private boolean hasKnownBacklog() {
+    return !state.priorities().spans().isEmpty() || base.unread().head() != null;
+  }
+
+  private void noticeLosses() {
+    state.passRemoved();
+    if (generation != state.log().generation()) {
+      generation = state.log().generation();
+      state.priorities().compacted();
+      reset();
+    }
+  }
+
   private boolean leaseOne(QueueStep step, LeaseGrant grant) {
-    if (leaseSuccessor(step, grant)) {
+    if (batches.leaseSuccessor(step, grant)) {
       return true;
     }
-    UnsettledRange range = inWindow(step);
-    if (range != null) {
-      LogRecord record = state.log().recordAt(range.from(), QueuePartitionLog.Cursor.BEHIND);
-      if (record != null && !grant.accepts(record)) {
-        return false;
-      }
-      behind = null;
-      if (record != null) {
-        grant.add(step, state, state.window().extractFirst(range, 1), record);
-      }
-      return true;
+    LevelFront front = leasable(step);
+    if (front == null) {
+      return batches.leaseSuccessor(step, grant); // The search may have passed one.
     }
-    if (!mayLeaseFromLog(step)) {
-      return leaseSuccessor(step, grant); // The search may have passed one.
-    }
-    LogRecord record = state.log().recordAt(state.next(), QueuePartitionLog.Cursor.NEXT);
-    if (record == null) {
-      unread = null;
-    } else if (grant.accepts(record)) {
-      step.countWindowRecord();
-      grant.add(step, state, pass(), record);
-    }
+    int before = grant.deliveries().size();
+    boolean takesTurn = !front.isRequeued();
+    front.lease(step, grant);
+    taken += takesTurn ? grant.deliveries().size() - before : 0;
     return true;
   }
 
-  /** Leases the next record of a key that the grant batches, or moves one into the window. */
-  private boolean leaseSuccessor(QueueStep step, LeaseGrant grant) {
-    Map<Long, Long> batched = grant.batchedKeys();
-    for (Map.Entry<Long, Long> last : batched.entrySet()) {
-      UnsettledRange range = state.window().keys().readyAfter(last.getKey(), last.getValue());
-      LogRecord record =
-          range == null
-              ? null
-              : state.log().recordAt(range.from(), QueuePartitionLog.Cursor.BEHIND);
-      if (range != null
-          && record != null
-          && (range.redriven() || step.rules().expiresMillis(record) > step.nowMillis())) {
-        if (grant.accepts(record)) {
-          grant.add(step, state, state.window().extractFirst(range, 1), record);
+  private @Nullable LevelFront leasable(QueueStep step) {
+    return choose(step, front -> front.leasable(step));
+  }
+
+  /** Returns the level whose turn it is, among those for which the function finds an offset. */
+  private @Nullable LevelFront choose(QueueStep step, ToLongFunction<LevelFront> first) {
+    if (scan.delaysLeases(step)) {
+      return null;
+    }
+    for (int level = levelBelow(RecordTraits.LEVELS); level >= 0; level = levelBelow(level)) {
+      LevelFront front = front(level);
+      long offset = first.applyAsLong(front);
+      if (offset == LevelFront.NONE) {
+        if (level > 0 && !step.hasBudget()) {
+          return null; // The level may have a record that the search has not reached.
         }
-        return true;
-      }
-    }
-    if (!batched.isEmpty()
-        && unread == null
-        && state.next() >= state.log().start()
-        && state.next() < state.log().end()) {
-      var _ = readNext(step);
-    }
-    if (unread == null || !batched.containsKey(unread.key()) || !mayPassOver(step)) {
-      return false;
-    }
-    step.countWindowRecord();
-    state.window().add(pass());
-    return true;
-  }
-
-  private boolean mayLeaseFromLog(QueueStep step) {
-    // Without a budget, the window may have an eligible record that was not checked.
-    return state.window().firstEligible() == null
-        && state.waiting().due() == 0
-        && inLog(step)
-        && state.capacity(step) > 0;
-  }
-
-  /** Returns the range whose first record can be leased. */
-  private @Nullable UnsettledRange inWindow(QueueStep step) {
-    UnsettledWindow window = state.window();
-    while (true) {
-      admitDue(step);
-      UnsettledRange range = window.firstEligible();
-      if (range == null) {
-        return null;
-      }
-      if (behind == null || behind.offset() != range.from() || range.from() < state.log().start()) {
+      } else if (level > 0
+          && step.rules().settings().getFairPriorities()
+          && !front.isRequeued()
+          && (base.isRequeued() || taken % FAIR_TURNS == FAIR_TURNS - 1)) {
+        long normal = first.applyAsLong(base);
+        if (normal < (base.isRequeued() ? LevelFront.NONE : offset)) {
+          return base;
+        }
         if (!step.hasBudget()) {
           return null;
         }
-        LogRecord record = state.log().recordAt(range.from(), QueuePartitionLog.Cursor.BEHIND);
-        step.countRead(record == null ? 0 : LeaseGrant.sizeBytes(record));
-        if (record == null) {
-          state.countLost(
-              range.from() < state.log().start() ? DropReason.REMOVED : DropReason.COMPACTED,
-              window.extractFirst(range, 1).size());
-          continue;
+        // The second search may have filled the window, or noticed a trim.
+        if (first.applyAsLong(front) != LevelFront.NONE) {
+          return front;
         }
-        behind = new Checked(range.from(), step.rules().expiresMillis(record), range.key(), false);
-      }
-      if (range.redriven()) {
-        return range;
-      }
-      if (behind.expiresMillis() > step.nowMillis()) {
-        step.wakeAt(behind.expiresMillis());
-        return range;
-      }
-      state.deadLetter(
-          step, window.extractFirst(range, 1), DeadLetterReason.DEAD_LETTER_REASON_EXPIRED, "");
-    }
-  }
-
-  /**
-   * Moves due records into the window. With keys, all of them must be there to block later ones.
-   */
-  private void admitDue(QueueStep step) {
-    boolean ordered = step.rules().settings().getOrderedByKey();
-    while (state.waiting().due() > 0
-        && (ordered || state.window().firstEligible() == null)
-        && state.capacity(step) > 0
-        && step.hasBudget()) {
-      for (WaitingRow due :
-          state.waiting().takeDue(Math.min(state.capacity(step), QueueStep.SLICE_RECORDS))) {
-        step.countWindowRecord();
-        state
-            .window()
-            .add(UnsettledRange.ready(due.offset(), due.deliveries(), due.key(), due.redriven()));
-      }
-    }
-  }
-
-  /** Returns true if the record at the next offset can be leased, given capacity in the window. */
-  private boolean inLog(QueueStep step) {
-    state.passRemoved();
-    while (true) {
-      if (unread == null) {
-        if (state.next() >= state.log().end() || !step.hasBudget() || !readNext(step)) {
-          return false;
-        }
-      } else if (unread.expiresMillis() <= step.nowMillis()) {
-        state.deadLetter(step, pass(), DeadLetterReason.DEAD_LETTER_REASON_EXPIRED, "");
       } else {
-        boolean blocked = unread.key() != 0 && state.window().keys().contains(unread.key());
-        if (!blocked || !mayPassOver(step)) {
-          step.wakeAt(unread.expiresMillis());
-          return !blocked;
-        }
-        step.countWindowRecord();
-        state.window().add(pass());
+        return front;
       }
     }
-  }
-
-  private boolean mayPassOver(QueueStep step) {
-    return state.waiting().due() == 0 && state.capacity(step) > 0;
+    return null;
   }
 
   /**
-   * Checks the next record or passes it. Returns false if a full window keeps it from doing either.
+   * Returns the next lower level that may have a ready record. Level 0 always may, and -1 follows
+   * it.
    */
-  private boolean readNext(QueueStep step) {
-    QueuePartitionLog.Found found = state.log().read(state.next(), QueuePartitionLog.Cursor.NEXT);
-    LogRecord record = found.record();
-    if (found.offset() > state.next() && state.next() < state.log().start()) {
-      step.wakeIn(0); // The log was trimmed just now. The next step counts the loss.
-      return false;
-    }
-    state.moveNext(found.offset());
-    state.countDropped(DropReason.COMPACTED, found.compacted());
-    step.countRead(record == null ? LeaseGrant.GAP_BYTES : LeaseGrant.sizeBytes(record));
-    if (record == null) {
-      return true;
-    }
-    if (state.purged().passes(found) || !QueueFilterCheck.admits(step, state, record)) {
-      state.moveNext(record.offset() + 1);
-      return true;
-    }
-    RecordRules rules = step.rules();
-    long key = rules.key(record);
-    long expiresMillis = rules.expiresMillis(record);
-    long dueMillis = Math.min(rules.deliverAtMillis(record), expiresMillis);
-    boolean delayed = dueMillis > step.nowMillis();
-    if (delayed && key != 0) {
-      if (!mayPassOver(step)) {
-        return false;
-      }
-      step.countWindowRecord();
-    }
-    unread = new Checked(record.offset(), expiresMillis, key, BacklogCounter.counts(rules, record));
-    if (delayed) {
-      state.delay(pass(), Math.min(dueMillis, step.nowMillis() + RecordRules.DELAY_MILLIS_MAX));
-    }
-    return true;
+  private int levelBelow(int level) {
+    return level == 0
+        ? -1
+        : Math.max(
+            state.priorities().spans().levelBelow(level),
+            Math.max(state.window().levelBelow(level), state.waiting().levelBelow(level)));
   }
 
-  /** Moves the next offset past the checked record, and returns that record. */
-  private UnsettledRange pass() {
-    Checked passed = requireNonNull(unread);
-    unread = null;
-    state.moveNext(passed.offset() + 1);
-    if (passed.counted()) {
-      backlog.passed(passed.offset());
-    }
-    return UnsettledRange.ready(passed.offset(), 0, passed.key(), false);
+  private LevelFront front(int level) {
+    return level == 0
+        ? base
+        : fronts.computeIfAbsent(level, _ -> new LevelFront(state, backlog, level));
   }
 
-  /** Makes dead letters of the oldest ready records while there are too many. */
+  /** Makes dead letters of the first ready records while there are too many. */
   private void limitLength(QueueStep step, long credit) {
-    long lengthMax = step.rules().settings().getLengthMax();
-    while (lengthMax >= 0 && backlog.exceeds(step, lengthMax, credit) && step.hasBudget()) {
-      admitDue(step);
-      UnsettledRange range =
-          state.window().ready() == 0
-              ? null
-              : state.window().first(each -> each.state() == UnsettledRange.State.READY);
-      UnsettledRange oldest;
-      if (range != null) {
-        oldest = state.window().extractFirst(range, 1);
-      } else if (state.waiting().due() > 0) {
-        WaitingRow due = state.waiting().takeDue(1).getFirst();
-        oldest = UnsettledRange.ready(due.offset(), due.deliveries(), due.key(), due.redriven());
-      } else if (unread != null) {
-        oldest = pass();
-      } else {
-        return;
+    RecordRules rules = step.rules();
+    if (!rules.dropsHead()) {
+      return;
+    }
+    // Where records differ in size or priority, it matters which ones the consumers take, so they
+    // go first.
+    if ((rules.limitsBytes() || rules.hasPriorities())
+        && step.hasWaitingConsumer()
+        && leasable(step) != null) {
+      return;
+    }
+    while (backlog.exceeds(step, credit) && step.hasBudget()) {
+      LevelFront front = choose(step, each -> each.oldest(step));
+      if (front == null || !backlog.exceeds(step, credit)) {
+        return; // The search may have removed expired records.
       }
       step.countRead(0);
-      state.deadLetter(step, oldest, DeadLetterReason.DEAD_LETTER_REASON_LENGTH_LIMIT, "");
-      var _ = inLog(step);
+      taken++;
+      state.deadLetter(
+          step, front.takeOldest(step), DeadLetterReason.DEAD_LETTER_REASON_LENGTH_LIMIT, "");
+      front.removeIneligible(step);
     }
   }
 }

@@ -79,6 +79,10 @@ final class LeaseGrant {
     return batchedKeys;
   }
 
+  boolean batchesKeys() {
+    return batchesKeys;
+  }
+
   boolean hasCapacity() {
     return !full && deliveries.size() < recordsMax && bytes < bytesMax;
   }
@@ -102,16 +106,18 @@ final class LeaseGrant {
       state = from;
       leaseId = from.newLeaseId();
     }
+    RecordTraits traits = step.rules().traits(record);
     if (open != null
         && openTo == taken.from()
         && taken.key() == 0
+        && open.traits().equals(traits)
         && open.deliveries() == taken.deliveries() + 1
         && open.redriven() == taken.redriven()) {
       openTo++;
       from.window().reserve(1);
     } else {
       closeRange();
-      open = taken.leased(leaseId, holder, deadlineMillis);
+      open = taken.with(traits).leased(leaseId, holder, deadlineMillis);
       openTo = taken.to();
       from.window().reserve(1);
       if (taken.key() != 0) {

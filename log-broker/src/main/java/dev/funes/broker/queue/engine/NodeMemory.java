@@ -7,10 +7,14 @@ import java.util.concurrent.atomic.AtomicLong;
  * concurrent steps can exceed a limit by their own size. Thread-safe.
  */
 final class NodeMemory {
-  static final long WINDOW_RECORDS_MAX = 500_000;
+  /**
+   * A record in a range of its own takes about 200 bytes, so windows fill a fifth of a large heap
+   * at most.
+   */
+  static final long WINDOW_RECORDS_MAX = Math.max(500_000, Runtime.getRuntime().maxMemory() >> 10);
 
   /** A record that is ordered by key needs as much memory as this many others. */
-  static final int ORDERED_WEIGHT = 4;
+  static final int ORDERED_WEIGHT = 2;
 
   private static final long DELIVERY_BYTES_MAX = 32 << 20;
   private static final long CACHE_BYTES_MAX = 32 << 20;

@@ -86,14 +86,17 @@ final class PurgeCall extends QueueCall<PurgeQueueResponse> {
 
   private void skipUnread(QueueStep step, QueuePartitionState state, TailScan scan) {
     PurgedTail tail = scan.result();
+    state.purged().nextMovedTo(state.firstUnread());
     long purgedEarlier = state.purged().replace(tail);
     count(state, Math.max(0, state.skipTo(scan.from()) + tail.remaining() - purgedEarlier));
-    state.cursor().reset();
     step.requireProgressWrite();
     ends.put(state.partition(), state.next());
   }
 
-  /** Waiting records come first, because between two steps they can move into the window. */
+  /**
+   * Waiting and blocked records come first, because between two steps they can move into the
+   * window.
+   */
   private boolean dropRows(QueueStep step, QueuePartitionState state, long end) {
     while (state.waiting().lowestOffset() < end) {
       if (!step.hasBudget()) {
@@ -102,6 +105,12 @@ final class PurgeCall extends QueueCall<PurgeQueueResponse> {
       List<WaitingRow> slice = state.waiting().scan(0, end, QueueStep.SLICE_RECORDS);
       slice.forEach(state.waiting()::remove);
       count(state, slice.size());
+    }
+    while (state.blocked().lowestOffset() < end) {
+      if (!step.hasBudget()) {
+        return false;
+      }
+      count(state, state.blocked().take(state.blocked().lowestOffset()).size());
     }
     for (UnsettledRange range : List.copyOf(state.window().from(0))) {
       if ((includeLeased || range.state() != UnsettledRange.State.LEASED) && range.from() < end) {

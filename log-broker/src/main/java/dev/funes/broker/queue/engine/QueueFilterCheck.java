@@ -47,7 +47,8 @@ final class QueueFilterCheck {
       QueueStep step, QueuePartitionState state, LogRecord record, String why) {
     state.deadLetter(
         step,
-        UnsettledRange.ready(record.offset(), 0, step.rules().key(record), false),
+        UnsettledRange.unread(
+            record.offset(), step.rules().key(record), step.rules().traits(record)),
         DeadLetterReason.DEAD_LETTER_REASON_REJECTED,
         why);
   }

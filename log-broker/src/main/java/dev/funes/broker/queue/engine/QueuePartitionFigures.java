@@ -5,7 +5,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of a {@link QueuePartitionState} after a step.
  *
- * @param readyBehind the ready records before the first unread offset
+ * @param readyBehind the ready records before the next offset that have been read
+ * @param scanned the unread records before the next offset
+ * @param readyBytes 0 unless the queue has a limit in bytes
  * @param oldestOffset where the oldest ready or leased record is, if there is one
  * @param startOffset the lowest offset that is not settled
  * @param heldOffset the lowest offset that the stored state needs
@@ -16,6 +18,9 @@ record QueuePartitionFigures(
     int partition,
     QueueProgress progress,
     long readyBehind,
+    long scanned,
+    long readyBytes,
+    long firstUnread,
     long leased,
     long delayed,
     long oldestOffset,
@@ -23,4 +28,34 @@ record QueuePartitionFigures(
     long heldOffset,
     long purgedAhead,
     @Nullable String problem,
-    String forwardingProblem) {}
+    String forwardingProblem) {
+  static QueuePartitionFigures of(
+      QueuePartitionState state, QueueProgress progress, long storedFirstUnread) {
+    UnsettledWindow window = state.window();
+    WaitingRows waiting = state.waiting();
+    int undelayed = window.ready() + window.leased();
+    UnsettledRange first = window.first(_ -> true);
+    UnsettledRange oldest =
+        undelayed == 0
+            ? null
+            : window.first(range -> range.state() != UnsettledRange.State.DELAYED);
+    long outside = Math.min(state.firstUnread(), state.blocked().lowestOffset());
+    long unsettled =
+        Math.min(Math.min(outside, waiting.lowestOffset()), first == null ? outside : first.from());
+    return new QueuePartitionFigures(
+        state.partition(),
+        progress,
+        state.readyBehind() - state.priorities().count(),
+        state.priorities().count(),
+        state.cursor().readyBytes(),
+        state.firstUnread(),
+        window.leased(),
+        window.size() - undelayed + waiting.count() - waiting.due(),
+        oldest == null ? outside : Math.min(outside, oldest.from()),
+        unsettled,
+        Math.min(Math.min(unsettled, state.dead().lowestOffset()), storedFirstUnread),
+        state.purged().tail().remaining(),
+        state.cursor().problem(),
+        state.dead().forwardingProblem());
+  }
+}

@@ -14,6 +14,10 @@ interface QueuePartitionLog {
   enum Cursor {
     /** At the first unread record. */
     NEXT,
+    /** At the first unread record of a priority level above 0. */
+    URGENT,
+    /** Where records are being sorted into priority levels. */
+    SCAN,
     /** At records that were read before. */
     BEHIND,
     /** Where the unread records are being counted. */
@@ -30,6 +34,11 @@ interface QueuePartitionLog {
   record Found(long offset, @Nullable LogRecord record, long compacted, long producerId) {
     Found(long offset, @Nullable LogRecord record, long compacted) {
       this(offset, record, compacted, NO_PRODUCER);
+    }
+
+    /** Where the following read starts. */
+    long next() {
+      return record == null ? offset : offset + 1;
     }
   }
 

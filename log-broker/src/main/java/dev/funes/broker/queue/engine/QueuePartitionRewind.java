@@ -13,6 +13,7 @@ final class QueuePartitionRewind {
   private QueueProgress.Clearing clearing;
   private long waitingFrom;
   private long deadFrom;
+  private long blockedFrom;
 
   QueuePartitionRewind(QueuePartitionState state, QueueProgress.Clearing clearing) {
     this.state = state;
@@ -45,11 +46,12 @@ final class QueuePartitionRewind {
     long start = state.log().start();
     long target = Math.clamp(offset, start, Math.max(start, state.log().end()));
     step.requireProgressWrite(); // The response reports the next offset.
+    state.purged().nextMovedTo(state.firstUnread());
     long purged =
         state
             .purged()
             .replace(
-                skip || offset <= state.next()
+                skip || offset <= state.firstUnread()
                     ? PurgedTail.NONE
                     : state.purged().tail().before(offset));
     state.cursor().reset();
@@ -57,7 +59,13 @@ final class QueuePartitionRewind {
       clearing = skip ? QueueProgress.Clearing.ALL_UNSETTLED : QueueProgress.Clearing.FROM_NEXT;
       waitingFrom = 0;
       deadFrom = 0;
-      state.countDropped(DropReason.SKIPPED, state.skipTo(target) - purged);
+      blockedFrom = 0;
+      if (skip) {
+        state.countDropped(DropReason.SKIPPED, state.skipTo(target) - purged);
+      } else {
+        state.passRemoved();
+        state.priorities().rewind(target);
+      }
       state.moveNext(target);
       step.wakeIn(0);
     }
@@ -66,11 +74,22 @@ final class QueuePartitionRewind {
   /** Deletes as many rows as the budget allows. */
   void proceed(QueueStep step) {
     while (isClearing() && step.hasBudget()) {
-      if (!clearRange() && !clearWaiting() && !clearDead()) {
+      if (!clearBlocked() && !clearRange() && !clearWaiting() && !clearDead()) {
         clearing = QueueProgress.Clearing.NONE;
         step.wakeIn(0);
       }
     }
+  }
+
+  /** These come first, because they move into the window when their predecessors leave it. */
+  private boolean clearBlocked() {
+    List<WaitingRow> slice =
+        state
+            .blocked()
+            .scan(Math.max(blockedFrom, clearsFrom()), Long.MAX_VALUE, QueueStep.SLICE_RECORDS);
+    slice.forEach(state.blocked()::remove);
+    blockedFrom = cleared(slice);
+    return !slice.isEmpty();
   }
 
   private boolean clearRange() {
@@ -94,10 +113,15 @@ final class QueuePartitionRewind {
             .waiting()
             .scan(Math.max(waitingFrom, clearsFrom()), Long.MAX_VALUE, QueueStep.SLICE_RECORDS);
     slice.forEach(state.waiting()::remove);
+    waitingFrom = cleared(slice);
+    return !slice.isEmpty();
+  }
+
+  /** Counts the skipped records of a removed slice, and returns where the next slice starts. */
+  private long cleared(List<WaitingRow> slice) {
     state.countDropped(
         DropReason.SKIPPED, slice.stream().filter(each -> each.offset() < state.next()).count());
-    waitingFrom = slice.isEmpty() ? Long.MAX_VALUE : slice.getLast().offset() + 1;
-    return !slice.isEmpty();
+    return slice.isEmpty() ? Long.MAX_VALUE : slice.getLast().offset() + 1;
   }
 
   private boolean clearDead() {

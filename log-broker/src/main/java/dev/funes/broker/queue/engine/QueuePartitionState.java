@@ -2,6 +2,7 @@ package dev.funes.broker.queue.engine;
 
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.DeadLetterReason;
+import dev.funes.record.LogRecord;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -31,16 +32,14 @@ import java.util.function.UnaryOperator;
  * log, or if the queue discards its dead letter. One that the filter cannot decode or afford is
  * dead. A rewind makes records unread again, and a late settlement counts until the next lease.
  *
- * <p>A record is in exactly one place. Unread records start at {@link #next}. Ready and leased ones
- * are in the {@link UnsettledWindow}, as are delayed ones that block their key. Other delayed
- * records and redriven ones are in {@link WaitingRows} until the window admits them. Dead ones are
- * in {@link DeadRows}, and done ones have no row.
+ * <p>A record is in exactly one place. Unread records start at {@link #next}, or are in the {@link
+ * PriorityBacklog}. Ready and leased ones are in the {@link UnsettledWindow}, as are delayed ones
+ * that block their key. Other delayed records and redriven ones are in {@link WaitingRows} until
+ * the window admits them, and ready ones far behind in their key are in {@link BlockedRows}. Dead
+ * ones are in {@link DeadRows}, and done ones have no row.
  */
 final class QueuePartitionState {
   private static final long LAZY_PROGRESS_MILLIS = 1_000;
-
-  /** A partition may have this many records in its window even when the node's windows are full. */
-  private static final int WINDOW_RECORDS_MIN = 16;
 
   private final int partition;
   private final QueuePartitionLog log;
@@ -48,6 +47,8 @@ final class QueuePartitionState {
   private final UnsettledWindow window;
   private final WaitingRows waiting;
   private final DeadRows dead;
+  private final BlockedRows blocked;
+  private final PriorityBacklog priorities;
   private final PurgedRow purged;
   private final LeaseCursor cursor = new LeaseCursor(this);
   private final QueuePartitionRewind rewind;
@@ -68,7 +69,9 @@ final class QueuePartitionState {
     this.partition = partition;
     this.log = log;
     this.rows = rows;
-    this.window = new UnsettledWindow(rows, partition);
+    this.priorities = new PriorityBacklog(this, rows);
+    this.blocked = new BlockedRows(rows, partition);
+    this.window = new UnsettledWindow(rows, partition, blocked::touch);
     this.waiting = new WaitingRows(rows, partition, stored.waiting());
     this.dead = new DeadRows(rows, partition, stored);
     this.purged = new PurgedRow(rows, partition);
@@ -98,6 +101,14 @@ final class QueuePartitionState {
     return waiting;
   }
 
+  BlockedRows blocked() {
+    return blocked;
+  }
+
+  PriorityBacklog priorities() {
+    return priorities;
+  }
+
   DeadRows dead() {
     return dead;
   }
@@ -120,7 +131,14 @@ final class QueuePartitionState {
 
   void moveNext(long offset) {
     next = offset;
-    purged.nextMovedTo(offset);
+  }
+
+  long firstUnread() {
+    return Math.min(next, priorities.spans().lowest());
+  }
+
+  boolean isUnread(QueueStep step, LogRecord record) {
+    return record.offset() >= Math.min(next, priorities.spans().first(step.rules().level(record)));
   }
 
   long newLeaseId() {
@@ -150,9 +168,10 @@ final class QueuePartitionState {
   /** Moves the next offset past the unread records that retention or a trim has removed. */
   void passRemoved() {
     long start = log.start();
-    if (next < start) {
-      countLost(DropReason.REMOVED, start - next);
-      moveNext(start);
+    if (firstUnread() < start) {
+      priorities.trimmed(start);
+      countLost(DropReason.REMOVED, Math.max(0, start - next));
+      moveNext(Math.max(next, start));
       cursor.reset();
     }
   }
@@ -160,8 +179,11 @@ final class QueuePartitionState {
   /** Passes the unread records before an offset without reading them, and returns their number. */
   long skipTo(long offset) {
     passRemoved();
+    cursor.reset();
+    priorities.rewind(offset);
+    long scanned = priorities.clear();
     if (offset <= next) {
-      return 0;
+      return scanned;
     }
     long records = log.count(next, offset);
     // Without a read, compacted records cannot be distinguished from markers and aborted records.
@@ -169,22 +191,12 @@ final class QueuePartitionState {
     boolean mayBeCompacted = !log.hasTransactions() || log.generation() > 0;
     countDropped(DropReason.COMPACTED, mayBeCompacted ? offset - next - records : 0);
     moveNext(offset);
-    cursor.reset();
-    return records;
+    return scanned + records;
   }
 
-  /** Returns the number of ready records before the first unread offset. */
+  /** Returns the number of ready records before the next offset. */
   long readyBehind() {
-    return window.ready() + waiting.due();
-  }
-
-  /** Returns how many more records the window may take. */
-  int capacity(QueueStep step) {
-    int size = window.size();
-    return (int)
-        Math.min(
-            UnsettledWindow.RECORDS_MAX - size,
-            Math.max(Math.max(0, WINDOW_RECORDS_MIN - size), step.windowCapacity()));
+    return window.ready() + waiting.due() + blocked.count() + priorities.count();
   }
 
   /** Makes dead letters of records that have been removed from their place. */
@@ -197,7 +209,13 @@ final class QueuePartitionState {
     for (long offset = range.from(); offset < range.to(); offset++) {
       dead.add(
           new DeadLetterRow(
-              offset, reason, detail, range.deliveries(), step.nowMillis(), range.key()));
+              offset,
+              reason,
+              detail,
+              range.deliveries(),
+              step.nowMillis(),
+              range.key(),
+              range.traits()));
     }
   }
 
@@ -210,7 +228,9 @@ final class QueuePartitionState {
       return;
     }
     for (long offset = range.from(); offset < range.to(); offset++) {
-      waiting.add(new WaitingRow(offset, dueMillis, range.deliveries(), 0, range.redriven()));
+      waiting.add(
+          new WaitingRow(
+              offset, dueMillis, range.deliveries(), 0, range.redriven(), range.traits()));
     }
   }
 
@@ -277,14 +297,19 @@ final class QueuePartitionState {
 
   /** Writes the rows that have changed. Progress that has only skipped records is stored lazily. */
   void flush(QueueStep step) {
+    purged.nextMovedTo(firstUnread());
+    blocked.unblock(window);
+    blocked.flush();
     window.flush();
+    waiting.wakeWhenDue(step);
+    boolean scanned = priorities.flush(step);
     UnsettledRange timed = window.firstTimed();
     if (timed != null) {
       step.wakeAt(timed.millis());
     }
     if (!progress().withProgress(stored.next(), stored.dropped()).equals(stored)) {
       step.requireProgressWrite();
-    } else if (next != stored.next()) {
+    } else if (scanned || next != stored.next()) {
       long leftMillis = storedMillis + LAZY_PROGRESS_MILLIS - step.elapsedMillis();
       if (leftMillis <= 0) {
         step.requireProgressWrite();
@@ -297,7 +322,7 @@ final class QueuePartitionState {
   void storeProgress(QueueStep step) {
     purged.store();
     QueueProgress progress = progress();
-    if (!progress.equals(stored)) {
+    if (priorities.store() || !progress.equals(stored)) {
       QueueProgress written =
           step.hasFeature(FeatureLevel.DROP_COUNTS)
               ? progress
@@ -309,21 +334,8 @@ final class QueuePartitionState {
   }
 
   QueuePartitionFigures figures() {
-    UnsettledRange first = window.first(_ -> true);
-    UnsettledRange oldest = window.first(range -> range.state() != UnsettledRange.State.DELAYED);
-    long unsettled = Math.min(waiting.lowestOffset(), first == null ? next : first.from());
-    return new QueuePartitionFigures(
-        partition,
-        progress(),
-        readyBehind(),
-        window.leased(),
-        window.size() + waiting.count() - readyBehind() - window.leased(),
-        oldest == null ? next : oldest.from(),
-        Math.min(unsettled, next),
-        Math.min(Math.min(unsettled, dead.lowestOffset()), stored.next()),
-        purged.tail().remaining(),
-        cursor.problem(),
-        dead.forwardingProblem());
+    return QueuePartitionFigures.of(
+        this, progress(), Math.min(stored.next(), priorities.storedLowest()));
   }
 
   private QueueProgress progress() {

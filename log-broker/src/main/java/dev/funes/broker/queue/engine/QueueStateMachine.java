@@ -126,6 +126,7 @@ final class QueueStateMachine {
     step.beginPhase();
     List<QueuePartitionState> inTurn = inTurn();
     long credit = waiters.prune(step);
+    step.setWaitingConsumer(credit > 0);
     for (QueuePartitionState state : inTurn) {
       if (!state.rewind().isClearing()) {
         state.advanceTime(step);
@@ -137,6 +138,7 @@ final class QueueStateMachine {
     waiters.serve(step);
     if (!responding.isEmpty() || credit > 0) {
       long spare = waiters.spareCredit(step);
+      step.setWaitingConsumer(spare > 0 || (credit > 0 && step.isUnfinished()));
       inTurn.forEach(state -> state.cursor().removeIneligible(step, spare));
     }
 

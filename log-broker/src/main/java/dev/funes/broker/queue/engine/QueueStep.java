@@ -1,5 +1,6 @@
 package dev.funes.broker.queue.engine;
 
+import dev.funes.record.LogRecord;
 import java.util.List;
 
 /**
@@ -49,6 +50,7 @@ final class QueueStep {
   private long deliveryBytes;
   private long wakeMillis = NO_WAKE;
   private boolean unfinished;
+  private boolean waitingConsumer;
   private boolean progressWriteRequired;
 
   QueueStep(Inputs inputs, RecordRules rules, RowDraft rows, List<QueueCall<?>> responding) {
@@ -74,6 +76,15 @@ final class QueueStep {
     return rules;
   }
 
+  /** True if a consumer was waiting before this step, and still has room. */
+  boolean hasWaitingConsumer() {
+    return waitingConsumer;
+  }
+
+  void setWaitingConsumer(boolean waiting) {
+    waitingConsumer = waiting;
+  }
+
   void beginPhase() {
     phaseRowBytes = rows.bytes();
     phaseReadBytes = 0;
@@ -93,15 +104,27 @@ final class QueueStep {
     return !spent;
   }
 
+  /** Reads a log at the expense of the budget. */
+  QueuePartitionLog.Found read(
+      QueuePartitionLog log, long offset, QueuePartitionLog.Cursor cursor) {
+    QueuePartitionLog.Found found = log.read(offset, cursor);
+    LogRecord record = found.record();
+    countRead(record == null ? LeaseGrant.GAP_BYTES : LeaseGrant.sizeBytes(record));
+    return found;
+  }
+
   /** Counts a record or row that was examined. */
   void countRead(int bytes) {
     phaseReadBytes += READ_OVERHEAD_BYTES + bytes;
     inputs.phaseTimer().countRead();
   }
 
-  /** Returns how many more records the node allows in this state machine's windows. */
-  long windowCapacity() {
-    long capacity = inputs.windowCapacity() - windowRecords;
+  /**
+   * Returns how many more records the node allows in this state machine's windows, if some must
+   * remain for others.
+   */
+  long windowCapacity(long reserved) {
+    long capacity = inputs.windowCapacity() - windowRecords - reserved;
     if (capacity <= 0) {
       wakeIn(SHORTAGE_RETRY_MILLIS);
     }

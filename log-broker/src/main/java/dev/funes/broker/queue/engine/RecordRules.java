@@ -7,6 +7,7 @@ import dev.funes.filter.Filter;
 import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DeadLetterReason;
+import dev.funes.proto.v1.OverflowPolicy;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSettings;
 import dev.funes.record.Header;
@@ -18,8 +19,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies a queue's settings to records. Not thread-safe. */
 final class RecordRules {
-  static final long DELAY_MILLIS_MAX = Duration.ofDays(7).toMillis();
+  static final long DELAY_MILLIS_MAX = Duration.ofDays(365).toMillis();
   static final long NEVER = Long.MAX_VALUE;
+
+  /** How long a record with a time to live of 0 may take to reach a waiting consumer. */
+  static final long IMMEDIATE_MILLIS = 10_000;
+
+  /** With fair priorities, the higher ones form the upper of two levels. */
+  private static final int NORMAL_PRIORITY_MAX = 4;
 
   private final ValueDecoder decoder;
   private final Queue queue;
@@ -27,7 +34,7 @@ final class RecordRules {
   private final boolean isRouter;
   private @Nullable Filter filter;
 
-  /** The queue must have every setting. */
+  /** The queue must have every setting of feature level 6. */
   RecordRules(Queue queue, ValueDecoder decoder) {
     this.decoder = decoder;
     this.queue = queue;
@@ -71,6 +78,38 @@ final class RecordRules {
     return settings.getOrderedByKey() ? KeyOrder.hash(record.key()) : 0;
   }
 
+  boolean hasPriorities() {
+    return settings.getFairPriorities() || settings.getPriorityMax() > 0;
+  }
+
+  int level(LogRecord record) {
+    if (!hasPriorities()) {
+      return 0;
+    }
+    long priority = number(record, MessageHeaders.PRIORITY, 0);
+    if (settings.getFairPriorities()) {
+      return priority > NORMAL_PRIORITY_MAX ? 1 : 0;
+    }
+    return Math.clamp(priority, 0, settings.getPriorityMax());
+  }
+
+  RecordTraits traits(LogRecord record) {
+    byte[] value = limitsBytes() ? record.value() : null;
+    return RecordTraits.of(level(record), value == null ? 0 : value.length);
+  }
+
+  boolean limitsBytes() {
+    return settings.hasLengthBytesMax() && settings.getLengthBytesMax() >= 0;
+  }
+
+  boolean hasLengthLimit() {
+    return settings.getLengthMax() >= 0 || limitsBytes();
+  }
+
+  boolean dropsHead() {
+    return hasLengthLimit() && settings.getOverflow() == OverflowPolicy.OVERFLOW_POLICY_DROP_HEAD;
+  }
+
   /** A requested duration of 0 means the queue's setting. */
   long leaseMillis(long requestedMillis) {
     return requestedMillis > 0 ? requestedMillis : settings.getLeaseMillis();
@@ -93,17 +132,19 @@ final class RecordRules {
   }
 
   /** The time to live starts when the record's delay ends. A router leaves both to its targets. */
-  long expiresMillis(LogRecord record) {
+  RecordExpiry expiry(LogRecord record) {
     if (isRouter) {
-      return NEVER;
+      return RecordExpiry.NEVER;
     }
-    long expires = time(record, MessageHeaders.EXPIRES_AT, NEVER);
+    boolean immediate = number(record, MessageHeaders.EXPIRATION, NEVER) == 0;
+    long expires =
+        plus(number(record, MessageHeaders.EXPIRES_AT, NEVER), immediate ? IMMEDIATE_MILLIS : 0);
     long ttl = settings.getTtlMillis();
-    if (ttl < 0 || record.timestampMillis() < 0) {
-      return expires;
+    if (ttl >= 0 && record.timestampMillis() >= 0) {
+      long from = Math.max(record.timestampMillis(), deliverAtMillis(record));
+      expires = Math.min(expires, plus(from, ttl == 0 ? IMMEDIATE_MILLIS : ttl));
     }
-    long from = Math.max(record.timestampMillis(), deliverAtMillis(record));
-    return Math.min(expires, from > NEVER - ttl ? NEVER : from + ttl);
+    return new RecordExpiry(expires, immediate || ttl == 0);
   }
 
   /** Returns 0 for a record without a delay. */
@@ -114,11 +155,15 @@ final class RecordRules {
     long delay = settings.getDelayMillis();
     long stamped = record.timestampMillis();
     boolean applies = delay > 0 && stamped >= 0 && stamped <= NEVER - delay;
-    return time(record, MessageHeaders.DELIVER_AT, applies ? stamped + delay : 0);
+    return number(record, MessageHeaders.DELIVER_AT, applies ? stamped + delay : 0);
+  }
+
+  private static long plus(long timeMillis, long millis) {
+    return timeMillis > NEVER - millis ? NEVER : timeMillis + millis;
   }
 
   /** The last header with the name counts, and only if it is a decimal number. */
-  private static long time(LogRecord record, String name, long absent) {
+  private static long number(LogRecord record, String name, long absent) {
     List<Header> headers = record.headers();
     for (int i = headers.size() - 1; i >= 0; i--) {
       if (headers.get(i).name().equals(name)) {

@@ -42,6 +42,7 @@ final class ReplicaLog implements QueuePartitionLog {
   private final Runnable onAppend;
   private final DownloadWatch downloads;
   private volatile boolean follows = true;
+  private long generation;
   private @Nullable IsolatedLog isolated;
 
   /** The action runs on the apply thread, or after a download. */
@@ -59,7 +60,10 @@ final class ReplicaLog implements QueuePartitionLog {
         };
   }
 
-  /** Finds the log if it has been created or replaced. Call it before each step. */
+  /**
+   * Finds the log if it has been created or replaced, and notices compaction. Call it before each
+   * step.
+   */
   void open() {
     if (isolated == null || isolated.log().isClosed()) {
       close();
@@ -68,6 +72,11 @@ final class ReplicaLog implements QueuePartitionLog {
         isolated = IsolatedLog.of(replica, group, id, log, Isolation.READ_COMMITTED);
         log.addListener(onAppend);
       }
+    }
+    long current = isolated == null ? 0 : isolated.log().lastGeneration();
+    if (generation != current) {
+      generation = current;
+      slots.values().forEach(cache::empty);
     }
   }
 
@@ -113,7 +122,7 @@ final class ReplicaLog implements QueuePartitionLog {
 
   @Override
   public long generation() {
-    return isolated == null ? 0 : isolated.log().lastGeneration();
+    return generation;
   }
 
   @Override
@@ -161,11 +170,21 @@ final class ReplicaLog implements QueuePartitionLog {
     ChunkCache.Slot slot = slots.computeIfAbsent(cursor, _ -> new ChunkCache.Slot());
     DecodedChunk chunk = cache.get(slot, offset);
     if (chunk == null) {
-      chunk =
-          load(log, offset, cursor == Cursor.BEHIND ? RANDOM_READ_BYTES : SEQUENTIAL_READ_BYTES);
+      chunk = sharedOrLoaded(log, offset, cursor);
       cache.put(slot, chunk);
     }
     return chunk.find(offset);
+  }
+
+  /** Consumers that keep up with the scan for priorities read the records that it has decoded. */
+  private DecodedChunk sharedOrLoaded(IsolatedLog log, long offset, Cursor cursor) {
+    for (ChunkCache.Slot other : slots.values()) {
+      DecodedChunk shared = cache.get(other, offset);
+      if (shared != null) {
+        return shared;
+      }
+    }
+    return load(log, offset, cursor == Cursor.BEHIND ? RANDOM_READ_BYTES : SEQUENTIAL_READ_BYTES);
   }
 
   private DecodedChunk load(IsolatedLog log, long offset, int bytesMax) {

@@ -22,7 +22,7 @@ final class RewindCall extends QueueCall<RewindQueueResponse> {
       QueuePartitionState state = machine.partition(position.getPartition());
       if (state != null) {
         state.rewind().begin(step, position.getOffset(), request.getSkip());
-        response.addPositions(position.toBuilder().setOffset(state.next()));
+        response.addPositions(position.toBuilder().setOffset(state.firstUnread()));
         state.rewind().proceed(step);
         if (state.rewind().isClearing()) {
           return false;

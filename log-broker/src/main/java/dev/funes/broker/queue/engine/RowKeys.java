@@ -17,7 +17,7 @@ final class RowKeys {
   /** By offset. */
   static final byte WAITING = 'w';
 
-  /** The waiting rows again, by due time and offset. */
+  /** The waiting rows again, by priority level (2 bytes), due time (6 bytes) and offset. */
   static final byte DUE = 't';
 
   /** By offset. */
@@ -26,6 +26,19 @@ final class RowKeys {
   /** At most one row for the partition. */
   static final byte PURGED = 'p';
 
+  /** At most one row for the partition. */
+  static final byte LEVEL_SPANS = 'l';
+
+  /** By offset. */
+  static final byte BLOCKED = 'b';
+
+  /** The blocked rows again, by the hash of their key, which may be negative, and offset. */
+  static final byte BLOCKED_BY_KEY = 'k';
+
+  /** One row for a partition with blocked rows. */
+  static final byte BLOCKED_TOTALS = 'n';
+
+  private static final int DUE_BITS = 48;
   private static final byte SOLE_CONSUMER = 'c';
   private static final int PREFIX_BYTES = 5;
 
@@ -44,8 +57,15 @@ final class RowKeys {
     return prefix(partition, kind, 1).putLong(offset).array();
   }
 
-  static byte[] due(int partition, long dueMillis, long offset) {
-    return prefix(partition, DUE, 2).putLong(dueMillis).putLong(offset).array();
+  static byte[] due(int partition, int level, long dueMillis, long offset) {
+    return prefix(partition, DUE, 2)
+        .putLong(((long) level << DUE_BITS) | dueMillis)
+        .putLong(offset)
+        .array();
+  }
+
+  static byte[] blocked(int partition, long keyHash, long offset) {
+    return prefix(partition, BLOCKED_BY_KEY, 2).putLong(keyHash).putLong(offset).array();
   }
 
   /** A key that follows all rows of the kind. */
@@ -60,10 +80,6 @@ final class RowKeys {
 
   static long offset(byte[] key) {
     return ByteBuffer.wrap(key).getLong(key.length - Long.BYTES);
-  }
-
-  static long dueMillis(byte[] key) {
-    return ByteBuffer.wrap(key).getLong(PREFIX_BYTES);
   }
 
   private static ByteBuffer prefix(int partition, byte kind, int numbers) {

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.funes.proto.v1.DeadLetterReason;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -15,6 +17,13 @@ import java.util.TreeMap;
 @SuppressWarnings("EnumOrdinal") // RowFormatTest pins the order of the constants.
 final class RowValues {
   private static final byte LAYOUT = 1;
+
+  /**
+   * Like {@link #LAYOUT}, after the {@link RecordTraits}. Only queues of feature level 7 have any.
+   */
+  private static final byte LAYOUT_WITH_TRAITS = 2;
+
+  private static final int TRAITS_BYTES = 1 + Integer.BYTES;
 
   private RowValues() {}
 
@@ -86,7 +95,7 @@ final class RowValues {
 
   static byte[] of(UnsettledRange range) {
     byte[] holder = range.holder().getBytes(UTF_8);
-    return writer(2 * Integer.BYTES + 3 * Long.BYTES + 2 + holder.length)
+    return writer(range.traits(), 2 * Integer.BYTES + 3 * Long.BYTES + 2 + holder.length)
         .putInt(range.size())
         .put(code(range.state()))
         .putInt(range.deliveries())
@@ -110,11 +119,20 @@ final class RowValues {
     boolean redriven = in.get() != 0;
     // The ranges of a holder share one string.
     return new UnsettledRange(
-        from, to, state, deliveries, millis, leaseId, text(in).intern(), key, redriven);
+        from,
+        to,
+        state,
+        deliveries,
+        millis,
+        leaseId,
+        text(in).intern(),
+        key,
+        redriven,
+        traits(row.value()));
   }
 
   static byte[] of(WaitingRow waiting) {
-    return writer(2 * Long.BYTES + Integer.BYTES + 1)
+    return writer(waiting.traits(), 2 * Long.BYTES + Integer.BYTES + 1)
         .putLong(waiting.dueMillis())
         .putInt(waiting.deliveries())
         .putLong(waiting.key())
@@ -125,12 +143,17 @@ final class RowValues {
   static WaitingRow waiting(StoredRows.Entry row) {
     ByteBuffer in = reader(row.value());
     return new WaitingRow(
-        RowKeys.offset(row.key()), in.getLong(), in.getInt(), in.getLong(), in.get() != 0);
+        RowKeys.offset(row.key()),
+        in.getLong(),
+        in.getInt(),
+        in.getLong(),
+        in.get() != 0,
+        traits(row.value()));
   }
 
   static byte[] of(DeadLetterRow dead) {
     byte[] detail = dead.detail().getBytes(UTF_8);
-    return writer(1 + Integer.BYTES + 2 * Long.BYTES + detail.length)
+    return writer(dead.traits(), 1 + Integer.BYTES + 2 * Long.BYTES + detail.length)
         .put((byte) dead.reason().getNumber())
         .putInt(dead.deliveries())
         .putLong(dead.millis())
@@ -145,7 +168,8 @@ final class RowValues {
     int deliveries = in.getInt();
     long millis = in.getLong();
     long key = in.getLong();
-    return new DeadLetterRow(RowKeys.offset(row.key()), reason, text(in), deliveries, millis, key);
+    return new DeadLetterRow(
+        RowKeys.offset(row.key()), reason, text(in), deliveries, millis, key, traits(row.value()));
   }
 
   static byte[] of(SubscribedHolder subscriber) {
@@ -164,6 +188,46 @@ final class RowValues {
     return new SubscribedHolder(text(in), sinceMillis, exclusive);
   }
 
+  /** The spans run to the end of the value. */
+  static byte[] of(PriorityBacklog.Stored backlog) {
+    ByteBuffer out = ByteBuffer.allocate(backlog.spans().size() * LevelSpans.SPAN_BYTES);
+    backlog
+        .spans()
+        .forEach(span -> out.put((byte) span.level()).putLong(span.from()).putLong(span.to()));
+    return writer(Long.BYTES + 1 + out.capacity())
+        .putLong(backlog.count())
+        .put(code(backlog.doubt()))
+        .put(out.flip())
+        .array();
+  }
+
+  static PriorityBacklog.Stored priorityBacklog(byte[] value) {
+    ByteBuffer in = reader(value);
+    long count = in.getLong();
+    PriorityBacklog.Doubt doubt = PriorityBacklog.Doubt.values()[in.get()];
+    List<LevelSpans.Span> spans = new ArrayList<>();
+    while (in.hasRemaining()) {
+      spans.add(new LevelSpans.Span(Byte.toUnsignedInt(in.get()), in.getLong(), in.getLong()));
+    }
+    return new PriorityBacklog.Stored(count, doubt, spans);
+  }
+
+  static byte[] of(BlockedRows.Totals totals) {
+    return writer(2 * Long.BYTES).putLong(totals.count()).putLong(totals.valueBytes()).array();
+  }
+
+  static BlockedRows.Totals blockedTotals(byte[] value) {
+    ByteBuffer in = reader(value);
+    return new BlockedRows.Totals(in.getLong(), in.getLong());
+  }
+
+  private static RecordTraits traits(byte[] value) {
+    ByteBuffer in = ByteBuffer.wrap(value);
+    return in.get() == LAYOUT
+        ? RecordTraits.NONE
+        : new RecordTraits(Byte.toUnsignedInt(in.get()), in.getInt());
+  }
+
   private static byte code(Enum<?> constant) {
     return (byte) constant.ordinal();
   }
@@ -180,9 +244,21 @@ final class RowValues {
     return ByteBuffer.allocate(1 + bodyBytes).put(LAYOUT);
   }
 
+  private static ByteBuffer writer(RecordTraits traits, int bodyBytes) {
+    return traits.equals(RecordTraits.NONE)
+        ? writer(bodyBytes)
+        : ByteBuffer.allocate(1 + TRAITS_BYTES + bodyBytes)
+            .put(LAYOUT_WITH_TRAITS)
+            .put((byte) traits.level())
+            .putInt(traits.valueBytes());
+  }
+
   private static ByteBuffer reader(byte[] value) {
     ByteBuffer in = ByteBuffer.wrap(value);
     byte layout = in.get();
+    if (layout == LAYOUT_WITH_TRAITS) {
+      return in.position(1 + TRAITS_BYTES);
+    }
     if (layout != LAYOUT) {
       throw new IllegalStateException("a row of a queue has the unknown layout " + layout);
     }

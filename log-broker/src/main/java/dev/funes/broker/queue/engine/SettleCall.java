@@ -4,6 +4,7 @@ import dev.funes.proto.v1.DeadLetterReason;
 import dev.funes.proto.v1.Receipt;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
+import dev.funes.record.LogRecord;
 import java.util.List;
 
 /** Settles leased records. Equal settlements of consecutive records change their range once. */
@@ -49,7 +50,7 @@ final class SettleCall extends QueueCall<SettleResponse> {
       step.countRead(0);
       addResults(
           offset < state.log().start()
-              || (settlement.getAction() == Settlement.Action.ACK && isDone(state, offset)),
+              || (settlement.getAction() == Settlement.Action.ACK && isDone(step, state, offset)),
           1);
     } else if (!isValid(settlement, range, step.nowMillis())
         || isBlockedExtension(state, range, settlement)) {
@@ -105,10 +106,24 @@ final class SettleCall extends QueueCall<SettleResponse> {
         };
   }
 
-  private static boolean isDone(QueuePartitionState state, long offset) {
-    return offset < state.next()
-        && !state.waiting().contains(offset)
-        && !state.dead().contains(offset);
+  private static boolean isDone(QueueStep step, QueuePartitionState state, long offset) {
+    if (offset >= state.next()
+        || state.waiting().contains(offset)
+        || state.blocked().contains(offset)
+        || state.dead().contains(offset)) {
+      return false;
+    }
+    try {
+      // Among the unread records of a queue with priorities, the answer depends on the record's
+      // level.
+      LogRecord record =
+          offset < state.firstUnread()
+              ? null
+              : state.log().recordAt(offset, QueuePartitionLog.Cursor.BEHIND);
+      return record == null || !state.isUnread(step, record);
+    } catch (QueuePartitionLog.UnreadableException e) {
+      return false;
+    }
   }
 
   /** An expired lease cannot be revived once its key belongs to another record. */

@@ -21,7 +21,8 @@ record UnsettledRange(
     long leaseId,
     String holder,
     long key,
-    boolean redriven) {
+    boolean redriven,
+    RecordTraits traits) {
   /** The order of the constants is part of the stored format. */
   enum State {
     READY,
@@ -29,8 +30,13 @@ record UnsettledRange(
     DELAYED
   }
 
-  static UnsettledRange ready(long offset, int deliveries, long key, boolean redriven) {
-    return new UnsettledRange(offset, offset + 1, State.READY, deliveries, 0, 0, "", key, redriven);
+  static UnsettledRange unread(long offset, long key, RecordTraits traits) {
+    return new UnsettledRange(offset, offset + 1, State.READY, 0, 0, 0, "", key, false, traits);
+  }
+
+  UnsettledRange with(RecordTraits current) {
+    return new UnsettledRange(
+        from, to, state, deliveries, millis, leaseId, holder, key, redriven, current);
   }
 
   int size() {
@@ -39,33 +45,45 @@ record UnsettledRange(
 
   UnsettledRange slice(long start, long end) {
     return new UnsettledRange(
-        start, end, state, deliveries, millis, leaseId, holder, key, redriven);
+        start, end, state, deliveries, millis, leaseId, holder, key, redriven, traits);
   }
 
   UnsettledRange leased(long id, String newHolder, long deadlineMillis) {
     return new UnsettledRange(
-        from, to, State.LEASED, deliveries + 1, deadlineMillis, id, newHolder, key, redriven);
+        from,
+        to,
+        State.LEASED,
+        deliveries + 1,
+        deadlineMillis,
+        id,
+        newHolder,
+        key,
+        redriven,
+        traits);
   }
 
   UnsettledRange extended(long deadlineMillis) {
     return new UnsettledRange(
-        from, to, State.LEASED, deliveries, deadlineMillis, leaseId, holder, key, redriven);
+        from, to, State.LEASED, deliveries, deadlineMillis, leaseId, holder, key, redriven, traits);
   }
 
   UnsettledRange expired() {
-    return new UnsettledRange(from, to, State.READY, deliveries, 0, leaseId, holder, key, redriven);
+    return new UnsettledRange(
+        from, to, State.READY, deliveries, 0, leaseId, holder, key, redriven, traits);
   }
 
   UnsettledRange released() {
-    return new UnsettledRange(from, to, State.READY, deliveries, 0, 0, "", key, redriven);
+    return new UnsettledRange(from, to, State.READY, deliveries, 0, 0, "", key, redriven, traits);
   }
 
   /** Released, as if the last delivery had not happened. */
   UnsettledRange returned() {
-    return new UnsettledRange(from, to, State.READY, deliveries - 1, 0, 0, "", key, redriven);
+    return new UnsettledRange(
+        from, to, State.READY, deliveries - 1, 0, 0, "", key, redriven, traits);
   }
 
   UnsettledRange delayed(long dueMillis) {
-    return new UnsettledRange(from, to, State.DELAYED, deliveries, dueMillis, 0, "", key, redriven);
+    return new UnsettledRange(
+        from, to, State.DELAYED, deliveries, dueMillis, 0, "", key, redriven, traits);
   }
 }

@@ -1,5 +1,6 @@
 package dev.funes.broker.queue.engine;
 
+import dev.funes.cluster.FeatureLevel;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +17,16 @@ import org.jspecify.annotations.Nullable;
  * also a row, which {@link #flush} brings up to date.
  */
 final class UnsettledWindow {
-  static final int RECORDS_MAX = 10_000;
+  static final int RECORDS_MAX = 150_000;
+
+  /** The limit below feature level 7, and while the node has only its reserve left. */
+  static final int SMALL_RECORDS_MAX = 10_000;
+
+  /** The capacity of the node that large windows leave to small ones. */
+  static final int NODE_RESERVE_RECORDS = 50_000;
+
+  /** A window may have this many records even when the node's windows are full. */
+  static final int RECORDS_MIN = 16;
 
   private static final int ROW_BYTES = 48;
   private static final Comparator<UnsettledRange> BY_TIME =
@@ -23,12 +34,14 @@ final class UnsettledWindow {
 
   private final RowDraft rows;
   private final int partition;
+  private final LongConsumer onKeyRemoved;
 
-  /** By {@link UnsettledRange#to}, like {@link #eligible}. */
+  /** By {@link UnsettledRange#to}. */
   private final NavigableMap<Long, UnsettledRange> ranges = new TreeMap<>();
 
-  /** The ready ranges that no other record of their key blocks. */
-  private final NavigableMap<Long, UnsettledRange> eligible = new TreeMap<>();
+  /** The ready ranges that no other record of their key blocks, by priority level and end. */
+  private final NavigableMap<Integer, NavigableMap<Long, UnsettledRange>> eligible =
+      new TreeMap<>();
 
   /** The leased and delayed ranges. */
   private final NavigableSet<UnsettledRange> timed = new TreeSet<>(BY_TIME);
@@ -42,9 +55,11 @@ final class UnsettledWindow {
   private int size;
   private int ready;
   private int leased;
+  private long readyBytes;
 
-  /** Loads the stored ranges. */
-  UnsettledWindow(RowDraft rows, int partition) {
+  /** Loads the stored ranges. The listener gets the key of each ordered range that is removed. */
+  UnsettledWindow(RowDraft rows, int partition, LongConsumer onKeyRemoved) {
+    this.onKeyRemoved = onKeyRemoved;
     this.rows = rows;
     this.partition = partition;
     rows.scan(
@@ -60,6 +75,22 @@ final class UnsettledWindow {
 
   int ready() {
     return ready;
+  }
+
+  long readyBytes() {
+    return readyBytes;
+  }
+
+  /** Returns how many more records the window may take. */
+  int capacity(QueueStep step) {
+    long capacity =
+        Math.min(SMALL_RECORDS_MAX - size, Math.max(RECORDS_MIN - size, step.windowCapacity(0)));
+    if (size > SMALL_RECORDS_MAX / 2 && step.hasFeature(FeatureLevel.QUEUE_POLICIES)) {
+      capacity =
+          Math.max(
+              capacity, Math.min(RECORDS_MAX - size, step.windowCapacity(NODE_RESERVE_RECORDS)));
+    }
+    return (int) Math.max(0, capacity);
   }
 
   int leased() {
@@ -86,8 +117,15 @@ final class UnsettledWindow {
     return found == null || found.getValue().from() > offset ? null : found.getValue();
   }
 
-  @Nullable UnsettledRange firstEligible() {
-    return eligible.isEmpty() ? null : eligible.firstEntry().getValue();
+  @Nullable UnsettledRange firstEligible(int level) {
+    NavigableMap<Long, UnsettledRange> ofLevel = eligible.get(level);
+    return ofLevel == null ? null : ofLevel.firstEntry().getValue();
+  }
+
+  /** Returns the next lower priority level with an eligible range, or else 0. */
+  int levelBelow(int level) {
+    Integer lower = eligible.lowerKey(level);
+    return lower == null ? 0 : lower;
   }
 
   /** The leased or delayed range whose time ends first. */
@@ -119,6 +157,9 @@ final class UnsettledWindow {
   void remove(UnsettledRange range) {
     note(range, true);
     index(range, -1);
+    if (range.key() != 0) {
+      onKeyRemoved.accept(range.key());
+    }
   }
 
   /** Removes some offsets of a range, and returns them as a range. */
@@ -164,6 +205,7 @@ final class UnsettledWindow {
     update(ranges, range, sign);
     if (range.state() == UnsettledRange.State.READY) {
       ready += records;
+      readyBytes += (long) records * range.traits().valueBytes();
     } else {
       var _ = sign > 0 ? timed.add(range) : timed.remove(range);
     }
@@ -172,22 +214,30 @@ final class UnsettledWindow {
       leasedByHolder.merge(range.holder(), records, (a, b) -> a + b == 0 ? null : a + b);
     }
     if (range.key() != 0) {
-      update(eligible, keys.eligible(range.key()), -1);
+      updateEligible(keys.eligible(range.key()), -1);
       if (sign > 0) {
         keys.add(range);
       } else {
         keys.remove(range);
       }
-      update(eligible, keys.eligible(range.key()), 1);
+      updateEligible(keys.eligible(range.key()), 1);
     } else if (range.state() == UnsettledRange.State.READY) {
-      update(eligible, range, sign);
+      updateEligible(range, sign);
     }
   }
 
-  private static void update(
-      Map<Long, UnsettledRange> index, @Nullable UnsettledRange range, int sign) {
+  private void updateEligible(@Nullable UnsettledRange range, int sign) {
     if (range != null) {
-      var _ = sign > 0 ? index.put(range.to(), range) : index.remove(range.to());
+      int level = range.traits().level();
+      Map<Long, UnsettledRange> ofLevel = eligible.computeIfAbsent(level, _ -> new TreeMap<>());
+      update(ofLevel, range, sign);
+      if (ofLevel.isEmpty()) {
+        eligible.remove(level);
+      }
     }
+  }
+
+  private static void update(Map<Long, UnsettledRange> index, UnsettledRange range, int sign) {
+    var _ = sign > 0 ? index.put(range.to(), range) : index.remove(range.to());
   }
 }

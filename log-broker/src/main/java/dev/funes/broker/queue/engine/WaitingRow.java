@@ -1,9 +1,24 @@
 package dev.funes.broker.queue.engine;
 
 /**
- * A delayed or redriven record, which is only on disk. See {@link UnsettledRange} for the
+ * A delayed, redriven or blocked record, which is only on disk. See {@link UnsettledRange} for the
  * components.
  *
  * @param dueMillis 0 for a record that is due at once
  */
-record WaitingRow(long offset, long dueMillis, int deliveries, long key, boolean redriven) {}
+record WaitingRow(
+    long offset, long dueMillis, int deliveries, long key, boolean redriven, RecordTraits traits) {
+  UnsettledRange ready() {
+    return new UnsettledRange(
+        offset,
+        offset + 1,
+        UnsettledRange.State.READY,
+        deliveries,
+        0,
+        0,
+        "",
+        key,
+        redriven,
+        traits);
+  }
+}

@@ -1,37 +1,64 @@
 package dev.funes.broker.queue.engine;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
- * The waiting records of a partition, on disk by offset and by due time. A cursor follows the clock
- * through the second order and counts the records that are due, so that no query has to.
+ * The waiting records of a partition, on disk by offset and by priority level and due time. In each
+ * level, a cursor follows the clock and counts the records that are due, so that no query has to.
  */
 final class WaitingRows {
   private static final int SCAN_ROWS_MAX = 512;
 
+  /** The rows of one priority level by due time. */
+  private static final class DueOrder {
+    /** The rows before this key are due. */
+    byte[] cursor;
+
+    /** No row is before this key. */
+    byte[] first;
+
+    long due;
+
+    /** No row at or after the cursor is due earlier. */
+    long nextDueMillis;
+
+    DueOrder(byte[] start, byte[] first, long nextDueMillis) {
+      this.nextDueMillis = nextDueMillis;
+      this.cursor = start;
+      this.first = first;
+    }
+
+    boolean isCounted(byte[] key) {
+      return Arrays.compareUnsigned(key, cursor) < 0;
+    }
+  }
+
   private final RowDraft rows;
   private final int partition;
   private final OffsetRows byOffset;
-
-  /** The rows before this key are due. */
-  private byte[] cursor;
-
-  /** No row is before this key. */
-  private byte[] first;
-
+  private final NavigableMap<Integer, DueOrder> levels = new TreeMap<>();
   private long due;
-
-  /** No row at or after the cursor is due earlier. */
-  private long nextDueMillis;
+  private long dueBytes;
 
   WaitingRows(RowDraft rows, int partition, long count) {
     this.rows = rows;
     this.partition = partition;
     this.byOffset = new OffsetRows(rows, partition, RowKeys.WAITING, count);
-    this.cursor = RowKeys.of(partition, RowKeys.DUE);
-    this.first = cursor;
+    for (int level = 0; count > 0 && level < RecordTraits.LEVELS; level++) {
+      List<StoredRows.Entry> found = rows.scan(startOf(level), startOf(RecordTraits.LEVELS), 1);
+      if (found.isEmpty()) {
+        break;
+      }
+      WaitingRow first = RowValues.waiting(found.getFirst());
+      level = first.traits().level();
+      levels.put(level, new DueOrder(startOf(level), dueKey(first), first.dueMillis()));
+    }
   }
 
   long count() {
@@ -40,6 +67,21 @@ final class WaitingRows {
 
   long due() {
     return due;
+  }
+
+  long dueBytes() {
+    return dueBytes;
+  }
+
+  boolean hasDue(int level) {
+    DueOrder order = levels.get(level);
+    return order != null && order.due > 0;
+  }
+
+  /** Returns the next lower priority level that may have due records, or else 0. */
+  int levelBelow(int level) {
+    Integer lower = due == 0 ? null : levels.lowerKey(level);
+    return lower == null ? 0 : lower;
   }
 
   long lowestOffset() {
@@ -57,14 +99,16 @@ final class WaitingRows {
   void add(WaitingRow waiting) {
     byte[] key = dueKey(waiting);
     byte[] value = RowValues.of(waiting);
-    if (count() == 0 || Arrays.compareUnsigned(key, first) < 0) {
-      first = key;
+    int level = waiting.traits().level();
+    DueOrder order =
+        levels.computeIfAbsent(level, _ -> new DueOrder(startOf(level), key, waiting.dueMillis()));
+    if (Arrays.compareUnsigned(key, order.first) < 0) {
+      order.first = key;
     }
-    if (isCounted(key)) {
-      due++;
+    if (order.isCounted(key)) {
+      countDue(order, waiting, 1);
     } else {
-      nextDueMillis =
-          count() == due ? waiting.dueMillis() : Math.min(nextDueMillis, waiting.dueMillis());
+      order.nextDueMillis = Math.min(order.nextDueMillis, waiting.dueMillis());
     }
     byOffset.add(waiting.offset(), value);
     rows.put(key, value);
@@ -74,54 +118,74 @@ final class WaitingRows {
     byte[] key = dueKey(waiting);
     byOffset.remove(waiting.offset());
     rows.delete(key);
-    if (isCounted(key)) {
-      due--;
+    DueOrder order = requireNonNull(levels.get(waiting.traits().level()));
+    if (order.isCounted(key)) {
+      countDue(order, waiting, -1);
+    }
+    if (count() == 0) {
+      levels.clear();
     }
   }
 
-  /** Counts the records that have become due, and asks for a step when the next one does. */
+  /** Asks for a step when the next record becomes due. */
+  void wakeWhenDue(QueueStep step) {
+    if (count() > due) {
+      levels.values().forEach(order -> step.wakeAt(order.nextDueMillis));
+    }
+  }
+
+  /** Counts the records that have become due. */
   void advance(QueueStep step) {
+    if (count() > due) {
+      levels.descendingMap().forEach((level, order) -> advance(step, level, order));
+    }
+  }
+
+  private void advance(QueueStep step, int level, DueOrder order) {
     int rowsMax = 2; // Often only one has become due.
-    while (count() > due && nextDueMillis <= step.nowMillis() && step.hasBudget()) {
-      byte[] from = Arrays.compareUnsigned(first, cursor) > 0 ? first : cursor;
+    while (order.nextDueMillis <= step.nowMillis() && step.hasBudget()) {
+      byte[] from = order.isCounted(order.first) ? order.cursor : order.first;
       List<StoredRows.Entry> found =
-          rows.scan(
-              from, RowKeys.end(partition, RowKeys.DUE), (int) Math.min(rowsMax, count() - due));
+          rows.scan(from, startOf(level + 1), (int) Math.min(rowsMax, count() - due));
       rowsMax = Math.min(SCAN_ROWS_MAX, 4 * rowsMax);
-      if (found.isEmpty()) {
-        throw new IllegalStateException("partition " + partition + " lacks waiting rows");
-      }
+      order.nextDueMillis = RecordRules.NEVER;
       for (StoredRows.Entry row : found) {
         step.countRead(0);
-        nextDueMillis = RowKeys.dueMillis(row.key());
-        if (nextDueMillis > step.nowMillis()) {
+        WaitingRow waiting = RowValues.waiting(row);
+        order.nextDueMillis = waiting.dueMillis();
+        if (order.nextDueMillis > step.nowMillis()) {
           break;
         }
-        cursor = RowKeys.after(row.key());
-        due++;
+        order.cursor = RowKeys.after(row.key());
+        countDue(order, waiting, 1);
       }
-    }
-    if (count() > due) {
-      step.wakeAt(nextDueMillis);
     }
   }
 
-  /** Removes and returns the records that have been due the longest. */
-  List<WaitingRow> takeDue(int rowsMax) {
+  /** Removes and returns the records that have been due the longest. The level must have one. */
+  List<WaitingRow> takeDue(int level, int rowsMax) {
+    DueOrder order = requireNonNull(levels.get(level));
     List<WaitingRow> taken = new ArrayList<>();
-    for (StoredRows.Entry row : rows.scan(first, cursor, (int) Math.min(rowsMax, due))) {
+    for (StoredRows.Entry row :
+        rows.scan(order.first, order.cursor, (int) Math.min(rowsMax, order.due))) {
       taken.add(RowValues.waiting(row));
       remove(taken.getLast());
-      first = RowKeys.after(row.key());
+      order.first = RowKeys.after(row.key());
     }
     return taken;
   }
 
-  private boolean isCounted(byte[] key) {
-    return Arrays.compareUnsigned(key, cursor) < 0;
+  private void countDue(DueOrder order, WaitingRow waiting, int sign) {
+    order.due += sign;
+    due += sign;
+    dueBytes += (long) sign * waiting.traits().valueBytes();
+  }
+
+  private byte[] startOf(int level) {
+    return RowKeys.due(partition, level, 0, 0);
   }
 
   private byte[] dueKey(WaitingRow waiting) {
-    return RowKeys.due(partition, waiting.dueMillis(), waiting.offset());
+    return RowKeys.due(partition, waiting.traits().level(), waiting.dueMillis(), waiting.offset());
   }
 }

@@ -26,6 +26,7 @@ final class MemoryLog implements QueuePartitionLog {
   boolean committed;
   long corruptOffset = -1;
   long reads;
+  int valueBytes = 8;
   boolean follows;
 
   /** Runs whenever a step asks for the end of the log. */
@@ -39,7 +40,11 @@ final class MemoryLog implements QueuePartitionLog {
     }
     LogRecord record =
         new LogRecord(
-            end, timestampMillis, key == null ? null : key.getBytes(UTF_8), new byte[8], list);
+            end,
+            timestampMillis,
+            key == null ? null : key.getBytes(UTF_8),
+            new byte[valueBytes],
+            list);
     records.put(end++, record);
     return record;
   }

@@ -15,6 +15,7 @@ final class ModelRecord {
   final LogRecord record;
   final String key;
   boolean selected = true;
+  int level;
   long notBeforeMillis;
   long expiresMillis = Long.MAX_VALUE;
 

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 /** The invariants of every delivery and every step. */
-record ModelRules(QueueFixture test, List<ModelRecord> records) {
+record ModelRules(QueueFixture test, List<ModelRecord> records, boolean batches) {
   void checkDelivery(ModelRecord model, Delivery delivery) {
     assertThat(model.selected).as("%s matches the filter", model).isTrue();
     assertThat(model.ackConfirmed && model.rewinds == 0).as("%s was acked", model).isFalse();
@@ -34,7 +34,7 @@ record ModelRules(QueueFixture test, List<ModelRecord> records) {
     if (test.queue.getSettings().getOrderedByKey() && model.key != null) {
       records.stream()
           .filter(other -> other.partition == model.partition && model.key.equals(other.key))
-          .forEach(other -> checkOrder(model, other));
+          .forEach(other -> checkOrder(model, delivery, other));
     }
   }
 
@@ -50,6 +50,7 @@ record ModelRules(QueueFixture test, List<ModelRecord> records) {
       // passed.
       assertThat(
               stored.next() == live.next()
+                      && copy.priorities().count() == state.priorities().count()
                   ? stored
                   : stored.withProgress(live.next(), live.dropped()))
           .isEqualTo(live);
@@ -61,17 +62,83 @@ record ModelRules(QueueFixture test, List<ModelRecord> records) {
           .forEach(range -> LongStream.range(range.from(), range.to()).forEach(offsets::add));
       assertThat(offsets).hasSize(state.window().size());
       assertThat(test.windowCapacity > 0 || offsets.size() <= 16).isTrue();
+      stored(state, RowKeys.BLOCKED).forEach(offsets::add);
+      assertThat(stored(state, RowKeys.BLOCKED_BY_KEY).count()).isEqualTo(copy.blocked().count());
+      for (WaitingRow blocked : copy.blocked().scan(0, Long.MAX_VALUE, Integer.MAX_VALUE)) {
+        assertThat(copy.window().keys().after(blocked.key(), -1).from())
+            .isLessThan(blocked.offset());
+      }
       stored(state, RowKeys.WAITING).forEach(offsets::add);
       stored(state, RowKeys.DEAD).forEach(offsets::add);
       assertThat(stored(state, RowKeys.DUE).count()).isEqualTo(state.waiting().count());
       assertThat((long) Set.copyOf(offsets).size())
           .isEqualTo(offsets.size())
-          .isEqualTo(state.window().size() + state.waiting().count() + state.dead().count());
+          .isEqualTo(
+              state.window().size()
+                  + state.waiting().count()
+                  + state.dead().count()
+                  + state.blocked().count());
       assertThat(
               state.rewind().isClearing()
                   || offsets.stream().allMatch(offset -> offset < copy.next()))
           .isTrue();
     }
+  }
+
+  /**
+   * At rest, the figures match the records, and a queue that drops its head is within its limit.
+   */
+  void checkFigures() {
+    for (QueuePartitionState state : test.machine.partitions()) {
+      long scanned = 0;
+      long bytes = 0;
+      for (ModelRecord each : records) {
+        if (each.partition != state.partition()) {
+          continue;
+        }
+        boolean unread =
+            test.logs.get(each.partition).records.containsKey(each.offset())
+                && state.isUnread(test.last, each.record);
+        scanned += unread && each.offset() < state.next() ? 1 : 0;
+        if (unread
+            ? each.selected && each.notBeforeMillis <= each.record.timestampMillis()
+            : hasReadyRow(state, each.offset())) {
+          bytes += each.record.value().length;
+        }
+      }
+      RecordRules rules = test.machine.rules();
+      assertThat(state.figures().scanned()).isEqualTo(scanned);
+      assertThat(state.figures().readyBytes()).isEqualTo(rules.limitsBytes() ? bytes : 0);
+      if (rules.limitsBytes()
+          && rules.dropsHead()
+          && !test.last.hasWaitingConsumer()
+          && test.windowCapacity > 0) {
+        assertThat(bytes).isLessThanOrEqualTo(rules.settings().getLengthBytesMax());
+      }
+    }
+  }
+
+  /** No ready record of the partition has a higher priority than the one that was just leased. */
+  void checkPriority(ModelRecord leased) {
+    QueuePartitionState state = test.machine.partition(leased.partition);
+    assertThat(records)
+        .filteredOn(each -> each.partition == leased.partition && each.level > leased.level)
+        .as("the records that %s has overtaken", leased)
+        .noneMatch(
+            each ->
+                hasReadyRow(state, each.offset())
+                    || (each.delivery == null
+                        && !each.wasDead
+                        && !isExcused(each)
+                        && each.notBeforeMillis <= test.now));
+  }
+
+  private boolean hasReadyRow(QueuePartitionState state, long offset) {
+    UnsettledRange range = state.window().at(offset);
+    return (range != null && range.state() == UnsettledRange.State.READY)
+        || state.blocked().contains(offset)
+        || state.waiting().scan(offset, offset + 1, 1).stream()
+            .anyMatch(row -> row.dueMillis() <= test.now);
   }
 
   LongStream stored(QueuePartitionState state, byte kind) {
@@ -90,8 +157,14 @@ record ModelRules(QueueFixture test, List<ModelRecord> records) {
         || !test.logs.get(model.partition).records.containsKey(model.offset());
   }
 
-  private void checkOrder(ModelRecord model, ModelRecord other) {
-    if (other.isHeld(test.now)) {
+  private void checkOrder(ModelRecord model, Delivery delivery, ModelRecord other) {
+    if (batches
+        && other.delivery != null
+        && other.delivery.getReceipt().getLeaseId() == delivery.getReceipt().getLeaseId()) {
+      assertThat(other.offset()).as("the order within a batch").isLessThan(model.offset());
+      return;
+    }
+    if (other.isHeld(test.now) && (!batches || other.offset() < model.offset())) {
       throw new AssertionError(other + " holds the key of " + model);
     }
     if (other.offset() < model.offset()

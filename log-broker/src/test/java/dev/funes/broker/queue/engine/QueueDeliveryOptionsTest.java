@@ -3,14 +3,17 @@ package dev.funes.broker.queue.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.DeadLetterReason;
 import dev.funes.proto.v1.Delivery;
-import dev.funes.proto.v1.LeaseRecordsRequest;
+import dev.funes.proto.v1.OverflowPolicy;
 import dev.funes.proto.v1.Settlement;
 import dev.funes.record.MessageHeaders;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Batches of one key, the default delay, and discarding expired records. */
+/** Batches of one key, large windows, delays, expiry and the limit in bytes. */
 class QueueDeliveryOptionsTest {
   @Test
   void aBatchTakesConsecutiveRecordsOfItsKeysAndKeepsTheirOrderAfterExpiry() {
@@ -57,11 +60,128 @@ class QueueDeliveryOptionsTest {
     assertThat(test.figures().progress().dead()).isOne();
   }
 
+  @Test
+  void aBatchIsFilledFromOneKeyFirst() {
+    QueueFixture test = new QueueFixture(1, settings -> settings.setOrderedByKey(true));
+    IntStream.range(0, 50).forEach(i -> test.append(1, "k" + i % 5));
+    for (int key = 0; key < 5; key++) {
+      assertThat(offsets(batch(test, 10)))
+          .isEqualTo(LongStream.iterate(key, offset -> offset + 5).limit(10).boxed().toList());
+    }
+  }
+
+  @Test
+  void aLeasedRecordOfABatchBlocksOnlyThoseBehindIt() {
+    QueueFixture test = new QueueFixture(1, settings -> settings.setOrderedByKey(true));
+    test.append(4, "a");
+    List<Delivery> leased = batch(test, 3);
+    test.settle(leased.subList(2, 3), Settlement.Action.NACK, 0);
+    assertThat(batch(test, 10)).isEmpty();
+    test.settle(leased.subList(0, 1), Settlement.Action.NACK, 0);
+    assertThat(offsets(batch(test, 10))).containsExactly(0L);
+  }
+
+  @Test
+  void theBacklogOfOneKeyWaitsOnDiskWhileOtherKeysFlow() {
+    QueueFixture test = new QueueFixture(1, settings -> settings.setOrderedByKey(true));
+    test.append(120_000, "hot");
+    test.append(1, "cold");
+    List<Delivery> leased = batch(test, 1);
+    assertThat(offsets(batch(test, 10))).containsExactly(120_000L);
+    assertThat(test.machine.partition(0).window().size())
+        .isEqualTo(UnsettledWindow.SMALL_RECORDS_MAX + 2);
+    test.reload();
+    assertThat(test.figures().readyBehind()).isEqualTo(119_999);
+
+    long next = 0;
+    while (next < 12_000) {
+      assertThat(offsets(leased))
+          .isNotEmpty()
+          .isEqualTo(LongStream.range(next, next + leased.size()).boxed().toList());
+      next += leased.size();
+      test.settle(leased, Settlement.Action.ACK, 0);
+      leased = batch(test, 500);
+    }
+    assertThat(test.call(new PurgeCall(true)).getCount()).isEqualTo(120_001 - next);
+    assertThat(test.rows).hasSize(1);
+    assertThat(test.stepBytesMax).isLessThan(300 << 10);
+  }
+
+  @Test
+  void unacknowledgedRecordsStopAQueueOnlyAtTheLargeWindow() {
+    QueueFixture test = new QueueFixture(1, settings -> settings);
+    test.append(150_001, null);
+    for (int i = 0; i < 15; i++) {
+      assertThat(test.lease("a", 10_000)).hasSize(10_000);
+    }
+    assertThat(test.lease("b", 1)).isEmpty();
+  }
+
+  @Test
+  void aTimeToLiveOfZeroReachesOnlyAWaitingConsumerOnce() {
+    for (boolean ofQueue : List.of(true, false)) {
+      QueueFixture test = new QueueFixture(1, settings -> settings.setTtlMillis(ofQueue ? 0 : -1));
+      Object[] headers =
+          ofQueue
+              ? new Object[0]
+              : new Object[] {
+                MessageHeaders.EXPIRATION, 0, MessageHeaders.EXPIRES_AT, test.now - 1
+              };
+      test.append(1, null, headers);
+      assertThat(test.lease("", 1)).isEmpty();
+
+      var waiting = test.submit(QueueFixture.leaseCall("a", 1, 2, 1_000));
+      test.run();
+      test.append(3, null, headers);
+      test.pass(20);
+      List<Delivery> leased = waiting.getNow(null).getDeliveriesList();
+      assertThat(offsets(leased)).containsExactly(1L, 2L);
+      assertThat(test.figures().progress().dead()).isEqualTo(2);
+
+      waiting = test.submit(QueueFixture.leaseCall("a", 1, 2, 1_000));
+      test.run();
+      test.settle(leased, Settlement.Action.NACK, 0);
+      assertThat(waiting).isNotDone();
+      assertThat(test.deadLetters())
+          .hasSize(4)
+          .allMatch(each -> each.getReason() == DeadLetterReason.DEAD_LETTER_REASON_EXPIRED);
+    }
+  }
+
+  @Test
+  void theLimitInBytesDropsTheOldestThatNoWaitingConsumerTakes() {
+    QueueFixture test = new QueueFixture(1, settings -> settings.setLengthBytesMax(20));
+    var waiting = test.submit(QueueFixture.leaseCall("a", 1, 1, 1_000));
+    test.run();
+    test.log().valueBytes = 100;
+    test.append(1, null);
+    test.log().valueBytes = 10;
+    test.append(3, null);
+    test.run();
+    assertThat(offsets(waiting.getNow(null).getDeliveriesList())).containsExactly(0L);
+    assertThat(test.figures().readyBytes()).isEqualTo(20);
+    assertThat(offsets(test.lease("", 10))).containsExactly(2L, 3L);
+    assertThat(test.figures().readyBytes()).isZero();
+  }
+
+  @Test
+  void aQueueThatRejectsDropsNothing() {
+    QueueFixture test =
+        new QueueFixture(
+            1,
+            settings ->
+                settings
+                    .setLengthMax(1)
+                    .setLengthBytesMax(1)
+                    .setOverflow(OverflowPolicy.OVERFLOW_POLICY_REJECT));
+    test.append(3, null);
+    test.settle(test.lease("", 2), Settlement.Action.NACK, 0);
+    assertThat(test.figures().readyBytes()).isEqualTo(24);
+    assertThat(test.lease("", 10)).hasSize(3);
+  }
+
   private static List<Delivery> batch(QueueFixture test, int records) {
-    return test.call(
-            new LeaseCall(
-                LeaseRecordsRequest.newBuilder().setRecordsMax(records).setBatchKeys(true).build()))
-        .getDeliveriesList();
+    return test.call(QueueFixture.batchCall(records)).getDeliveriesList();
   }
 
   private static List<Long> offsets(List<Delivery> deliveries) {

@@ -41,7 +41,7 @@ final class QueueFixture implements StoredRows {
   long now = 1_000_000;
   LongSupplier nanos = () -> 0;
   long windowCapacity = Long.MAX_VALUE / 2;
-  int featureLevel = FeatureLevel.DROP_COUNTS;
+  int featureLevel = FeatureLevel.QUEUE_POLICIES;
   int writes;
   long stepBytesMax;
   QueueStep last;
@@ -164,6 +164,11 @@ final class QueueFixture implements StoredRows {
             .setRecordsMax(records)
             .setWaitMillis(waitMillis)
             .build());
+  }
+
+  static LeaseCall batchCall(int records) {
+    return new LeaseCall(
+        LeaseRecordsRequest.newBuilder().setRecordsMax(records).setBatchKeys(true).build());
   }
 
   List<Delivery> lease(String holder, int records) {

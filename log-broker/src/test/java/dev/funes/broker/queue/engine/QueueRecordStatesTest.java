@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DeadLetterReason;
@@ -173,20 +174,23 @@ final class QueueRecordStatesTest {
   @Test
   void aKeyThatFillsTheWindowIsNamed() {
     test = new QueueFixture(1, settings -> settings.setOrderedByKey(true));
-    test.append(UnsettledWindow.RECORDS_MAX + 5, "hot");
+    test.featureLevel = FeatureLevel.QUEUE_POLICIES - 1;
+    test.append(UnsettledWindow.SMALL_RECORDS_MAX + 5, "hot");
     test.append(1, "cold");
     assertThat(test.lease("", 10)).hasSize(1);
     assertThat(test.lease("", 10)).isEmpty();
-    assertThat(test.machine.partition(0).window().size()).isEqualTo(UnsettledWindow.RECORDS_MAX);
+    assertThat(test.machine.partition(0).window().size())
+        .isEqualTo(UnsettledWindow.SMALL_RECORDS_MAX);
     assertThat(test.call(new DescribeCall()).blockingKeys())
         .containsEntry(0, ByteString.copyFromUtf8("hot"));
   }
 
   @Test
   void aFullWindowLeasesNothingAndLargeSettlementsTakeSeveralSteps() {
-    test.append(UnsettledWindow.RECORDS_MAX + 5, null);
-    List<Delivery> leased = test.lease("a", 2 * UnsettledWindow.RECORDS_MAX);
-    assertThat(leased).hasSize(UnsettledWindow.RECORDS_MAX);
+    test.windowCapacity = UnsettledWindow.NODE_RESERVE_RECORDS;
+    test.append(UnsettledWindow.SMALL_RECORDS_MAX + 5, null);
+    List<Delivery> leased = test.lease("a", 2 * UnsettledWindow.SMALL_RECORDS_MAX);
+    assertThat(leased).hasSize(UnsettledWindow.SMALL_RECORDS_MAX);
     assertThat(test.lease("b", 1)).isEmpty();
     String reason = "x".repeat(1_024);
     SettleCall rejects =

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * checks every delivery and the stored rows after every step.
  */
 final class QueueStateMachineModelTest {
-  private static final int RUNS = Integer.getInteger("funes.runs", 20);
+  private static final int RUNS = Integer.getInteger("funes.runs", 40);
   private static final int OPERATIONS = 400;
   private static final int PARTITIONS = 2;
   private static final List<String> HOLDERS = List.of("", "a", "b");
@@ -52,6 +52,7 @@ final class QueueStateMachineModelTest {
   private QueueFixture test;
   private ModelRules rules;
   private long epoch;
+  private boolean batches;
 
   @Test
   void noRecordIsLostOrLeasedTwiceAndNoConfirmedAckComesBack() {
@@ -68,27 +69,54 @@ final class QueueStateMachineModelTest {
 
   private void run(long seed) {
     random = new Random(new Random(seed).nextLong());
+    int kind = random.nextInt(6);
     test =
         new QueueFixture(
             PARTITIONS,
             settings ->
                 settings
-                    .setOrderedByKey(random.nextBoolean())
+                    .setOrderedByKey(kind < 2)
+                    .setPriorityMax(kind == 2 || kind == 3 ? 6 : 0)
+                    .setFairPriorities(kind == 4)
+                    .setLengthBytesMax(chance(3) ? 100 : -1)
+                    .setOverflowValue(random.nextInt(2))
                     .setDeliveriesMax(chance(2) ? 3 : -1)
-                    .setTtlMillis(chance(4) ? 8_000 : -1)
+                    .setTtlMillis(chance(4) ? 4_000 * random.nextInt(3) : -1)
                     .setLengthMax(chance(4) ? 10 : -1)
                     .setFilter(chance(15) ? "key != 'k0'" : ""));
-    rules = new ModelRules(test, records);
+    batches = kind == 0;
+    rules = new ModelRules(test, records, batches);
     AtomicLong nanos = new AtomicLong();
     test.nanos = () -> nanos.addAndGet(chance(20) ? 1_000_000_000 : 0); // Ends a budget anywhere.
-    test.windowCapacity = chance(3) ? 0 : test.windowCapacity;
+    test.windowCapacity = chance(2) ? 0 : test.windowCapacity;
     for (int i = 0; i < OPERATIONS; i++) {
       operate();
       if (chance(2)) {
         step();
       }
+      if (chance(30)) {
+        checkAtRest();
+      }
     }
     drain();
+  }
+
+  /** Lets the state machine finish its work, and then checks its figures and its next choice. */
+  private void checkAtRest() {
+    test.logs.forEach(log -> log.corruptOffset = -1);
+    test.now += 3_000; // Ends the waiting calls, and the pause after a corrupt batch.
+    int steps = 0;
+    do {
+      assertThat(steps++).as("steps without rest").isLessThan(10_000);
+      apply();
+    } while (test.last.wakeMillis() == 0 || test.machine.queuedCalls() > 0);
+    rules.checkFigures();
+    int known = received.size();
+    lease("", 1, 0);
+    apply();
+    if (received.size() > known && test.windowCapacity > 0) {
+      rules.checkPriority(model(received.get(known).getReceipt()));
+    }
   }
 
   private void operate() {
@@ -124,7 +152,11 @@ final class QueueStateMachineModelTest {
   }
 
   private void disturb(int partition, MemoryLog log) {
-    long offset = random.nextLong(log.end + 1);
+    List<Long> offsets = List.copyOf(log.records.keySet());
+    long offset =
+        offsets.isEmpty() || chance(4)
+            ? random.nextLong(log.end + 1)
+            : offsets.get(random.nextInt(offsets.size()));
     switch (random.nextInt(4)) {
       case 0 -> log.trim(offset / 2);
       case 1 -> log.compact(offset);
@@ -158,6 +190,9 @@ final class QueueStateMachineModelTest {
   private void append(int partition) {
     MemoryLog log = test.logs.get(partition);
     log.end += chance(10) ? 2 : 0; // As after an aborted transaction.
+    log.end += chance(40) ? LevelSpans.GAP_OFFSETS_MIN : 0;
+    log.valueBytes = random.nextInt(20);
+    int priority = chance(2) ? 0 : random.nextInt(9);
     long deliverAt = chance(6) ? test.now + random.nextInt(4_000) : 0;
     long expiresAt = chance(8) ? test.now + random.nextInt(4_000) : Long.MAX_VALUE;
     String key = chance(5) ? null : "k" + random.nextInt(6);
@@ -167,17 +202,20 @@ final class QueueStateMachineModelTest {
             log.append(
                 test.now,
                 key,
+                MessageHeaders.PRIORITY,
+                priority,
                 MessageHeaders.DELIVER_AT,
                 deliverAt,
                 MessageHeaders.EXPIRES_AT,
                 expiresAt));
     QueueSettings settings = test.queue.getSettings();
     model.selected = settings.getFilter().isEmpty() || !"k0".equals(key);
+    model.level = Math.min(priority, settings.getPriorityMax());
+    long ttl =
+        settings.getTtlMillis() == 0 ? RecordRules.IMMEDIATE_MILLIS : settings.getTtlMillis();
     model.notBeforeMillis = deliverAt;
     model.expiresMillis =
-        settings.getTtlMillis() < 0
-            ? expiresAt
-            : Math.min(expiresAt, Math.max(test.now, deliverAt) + settings.getTtlMillis());
+        ttl < 0 ? expiresAt : Math.min(expiresAt, Math.max(test.now, deliverAt) + ttl);
     records.add(model);
     byPosition.put(position(partition, model.offset()), model);
   }
@@ -186,7 +224,9 @@ final class QueueStateMachineModelTest {
     long sentMillis = test.now;
     var _ =
         send(
-            QueueFixture.leaseCall(holder, epoch, count, waitMillis),
+            batches && holder.isEmpty() && waitMillis == 0
+                ? QueueFixture.batchCall(count)
+                : QueueFixture.leaseCall(holder, epoch, count, waitMillis),
             response -> {
               assertThat(response.getDeliveriesCount()).isLessThanOrEqualTo(count);
               response
@@ -267,14 +307,18 @@ final class QueueStateMachineModelTest {
       failOver();
       return;
     }
+    apply();
+    if (chance(25)) {
+      failOver();
+    }
+  }
+
+  private void apply() {
     test.step();
     noteDeadLetters();
     checks.forEach(Runnable::run);
     checks.clear();
     rules.checkRows();
-    if (chance(25)) {
-      failOver();
-    }
   }
 
   private void failOver() {
@@ -326,6 +370,7 @@ final class QueueStateMachineModelTest {
       settle(received.subList(known, received.size()), Settlement.Action.ACK);
       finishCalls();
     }
+    test.pass(1_000); // Stores the progress that is written lazily.
     for (ModelRecord each : records) {
       assertThat(
               rules.isExcused(each)
@@ -345,7 +390,8 @@ final class QueueStateMachineModelTest {
   private static boolean isEmpty(QueuePartitionState state) {
     return state.window().size() == 0
         && state.waiting().count() == 0
-        && state.next() == state.log().end()
+        && state.blocked().count() == 0
+        && state.firstUnread() == state.log().end()
         && !state.rewind().isClearing();
   }
 

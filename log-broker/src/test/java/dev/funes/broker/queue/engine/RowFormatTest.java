@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.proto.v1.DeadLetterReason;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,7 @@ final class RowFormatTest {
     assertBytes(RowKeys.of(1, RowKeys.RANGE, 2), "00000001 72 0000000000000002");
     assertBytes(RowKeys.of(1, RowKeys.WAITING, 2), "00000001 77 0000000000000002");
     assertBytes(RowKeys.of(1, RowKeys.DEAD, 2), "00000001 64 0000000000000002");
-    assertBytes(RowKeys.due(1, 2, 3), "00000001 74 0000000000000002 0000000000000003");
+    assertBytes(RowKeys.due(1, 0, 2, 3), "00000001 74 0000000000000002 0000000000000003");
     assertBytes(RowKeys.soleConsumer(), "00000000 63");
   }
 
@@ -34,24 +35,51 @@ final class RowFormatTest {
     assertThat(RowValues.progress(RowValues.of(progress))).isEqualTo(progress);
 
     UnsettledRange range =
-        new UnsettledRange(7, 10, UnsettledRange.State.LEASED, 2, 4, 5, "é", 6, true);
+        new UnsettledRange(
+            7, 10, UnsettledRange.State.LEASED, 2, 4, 5, "é", 6, true, RecordTraits.NONE);
     assertBytes(
         RowValues.of(range),
         "01 00000003 01 00000002 0000000000000004 0000000000000005 0000000000000006 01 c3a9");
     assertThat(RowValues.range(row(10, RowValues.of(range)))).isEqualTo(range);
 
-    WaitingRow waiting = new WaitingRow(10, 1, 2, 3, true);
+    WaitingRow waiting = new WaitingRow(10, 1, 2, 3, true, RecordTraits.NONE);
     assertBytes(RowValues.of(waiting), "01 0000000000000001 00000002 0000000000000003 01");
     assertThat(RowValues.waiting(row(10, RowValues.of(waiting)))).isEqualTo(waiting);
 
     DeadLetterRow dead =
-        new DeadLetterRow(10, DeadLetterReason.DEAD_LETTER_REASON_EXPIRED, "x", 1, 2, 4);
+        new DeadLetterRow(
+            10, DeadLetterReason.DEAD_LETTER_REASON_EXPIRED, "x", 1, 2, 4, RecordTraits.NONE);
     assertBytes(RowValues.of(dead), "01 03 00000001 0000000000000002 0000000000000004 78");
     assertThat(RowValues.dead(row(10, RowValues.of(dead)))).isEqualTo(dead);
 
     SubscribedHolder subscriber = new SubscribedHolder("a", 2, true);
     assertBytes(RowValues.of(subscriber), "01 0000000000000002 01 61");
     assertThat(RowValues.subscriber(RowValues.of(subscriber))).isEqualTo(subscriber);
+  }
+
+  @Test
+  void rowsForPrioritiesAndBlockedKeysHaveTheirStoredBytes() {
+    assertBytes(RowKeys.due(1, 255, 2, 3), "00000001 74 00ff000000000002 0000000000000003");
+    assertBytes(RowKeys.of(1, RowKeys.LEVEL_SPANS), "00000001 6c");
+    assertBytes(RowKeys.of(1, RowKeys.BLOCKED, 2), "00000001 62 0000000000000002");
+    assertBytes(RowKeys.blocked(1, -2, 3), "00000001 6b fffffffffffffffe 0000000000000003");
+    assertBytes(RowKeys.of(1, RowKeys.BLOCKED_TOTALS), "00000001 6e");
+    assertBytes(RowValues.of(new BlockedRows.Totals(1, 2)), "01 0000000000000001 0000000000000002");
+
+    WaitingRow waiting = new WaitingRow(10, 1, 2, 3, true, new RecordTraits(255, 4));
+    assertBytes(
+        RowValues.of(waiting), "02 ff 00000004 0000000000000001 00000002 0000000000000003 01");
+    assertThat(RowValues.waiting(row(10, RowValues.of(waiting)))).isEqualTo(waiting);
+
+    var backlog =
+        new PriorityBacklog.Stored(
+            1, PriorityBacklog.Doubt.REMOVED, List.of(new LevelSpans.Span(255, 3, 4)));
+    assertBytes(
+        RowValues.of(backlog), "01 0000000000000001 02 ff 0000000000000003 0000000000000004");
+    assertThat(RowValues.priorityBacklog(RowValues.of(backlog))).isEqualTo(backlog);
+    assertThat(PriorityBacklog.Doubt.values())
+        .extracting(Enum::name)
+        .containsExactly("NONE", "COMPACTED", "REMOVED", "REWOUND");
   }
 
   @Test
@@ -75,8 +103,8 @@ final class RowFormatTest {
 
   @Test
   void anUnknownLayoutIsNotMisread() {
-    assertThatThrownBy(() -> RowValues.progress(new byte[] {2}))
-        .hasMessage("a row of a queue has the unknown layout 2");
+    assertThatThrownBy(() -> RowValues.progress(new byte[] {3}))
+        .hasMessage("a row of a queue has the unknown layout 3");
   }
 
   private static StoredRows.Entry row(long offset, byte[] value) {

@@ -1,0 +1,158 @@
+package dev.funes.broker.queue.engine;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ready records of a partition that wait behind an earlier one of their key and did not fit the
+ * window. They are on disk by offset and by key. After {@link #unblock}, the first record of every
+ * key is in the window, which bounds the keys in memory. Not thread-safe.
+ */
+final class BlockedRows {
+  static final int RECORDS_MAX = 1_000_000;
+
+  /** What moving one record into the window writes. */
+  private static final int UNBLOCK_BYTES = 100;
+
+  record Totals(long count, long valueBytes) {
+    static final Totals NONE = new Totals(0, 0);
+  }
+
+  private final RowDraft rows;
+  private final int partition;
+  private final OffsetRows byOffset;
+
+  /** The lowest offset of each key. */
+  private final Map<Long, Long> firstByKey = new TreeMap<>();
+
+  /** The keys whose first record may have left the window. */
+  private final NavigableSet<Long> touched = new TreeSet<>();
+
+  private Totals stored;
+  private long valueBytes;
+
+  BlockedRows(RowDraft rows, int partition) {
+    byte[] row = rows.get(RowKeys.of(partition, RowKeys.BLOCKED_TOTALS));
+    this.rows = rows;
+    this.partition = partition;
+    this.stored = row == null ? Totals.NONE : RowValues.blockedTotals(row);
+    this.byOffset = new OffsetRows(rows, partition, RowKeys.BLOCKED, stored.count());
+    this.valueBytes = stored.valueBytes();
+    byte[] end = RowKeys.end(partition, RowKeys.BLOCKED_BY_KEY);
+    for (WaitingRow first = first(RowKeys.of(partition, RowKeys.BLOCKED_BY_KEY), end);
+        first != null;
+        first = first(endOf(first.key()), end)) {
+      firstByKey.put(first.key(), first.offset());
+    }
+  }
+
+  long count() {
+    return byOffset.count();
+  }
+
+  long valueBytes() {
+    return valueBytes;
+  }
+
+  long lowestOffset() {
+    return byOffset.lowest();
+  }
+
+  boolean contains(long offset) {
+    return byOffset.get(offset) != null;
+  }
+
+  boolean hasKey(long key) {
+    return firstByKey.containsKey(key);
+  }
+
+  List<WaitingRow> scan(long from, long to, int rowsMax) {
+    return byOffset.scan(from, to, rowsMax).stream().map(RowValues::waiting).toList();
+  }
+
+  /** Adds a record that was unread. */
+  void add(UnsettledRange record) {
+    byte[] value =
+        RowValues.of(new WaitingRow(record.from(), 0, 0, record.key(), false, record.traits()));
+    byOffset.add(record.from(), value);
+    rows.put(RowKeys.blocked(partition, record.key(), record.from()), value);
+    firstByKey.putIfAbsent(record.key(), record.from());
+    valueBytes += record.traits().valueBytes();
+  }
+
+  void remove(WaitingRow blocked) {
+    byte[] key = RowKeys.blocked(partition, blocked.key(), blocked.offset());
+    byOffset.remove(blocked.offset());
+    rows.delete(key);
+    valueBytes -= blocked.traits().valueBytes();
+    if (firstByKey.remove(blocked.key(), blocked.offset())) {
+      WaitingRow next = first(RowKeys.after(key), endOf(blocked.key()));
+      if (next != null) {
+        firstByKey.put(next.key(), next.offset());
+      }
+    }
+  }
+
+  /** Removes and returns the record at an offset that has a row. */
+  UnsettledRange take(long offset) {
+    WaitingRow blocked = RowValues.waiting(requireNonNull(byOffset.get(offset)));
+    remove(blocked);
+    return blocked.ready();
+  }
+
+  /**
+   * Returns the key's lowest offset if it precedes the range or there is no range; otherwise -1.
+   */
+  long firstBefore(long key, @Nullable UnsettledRange range) {
+    long first = firstByKey.getOrDefault(key, -1L);
+    return range == null || first < range.from() ? first : -1;
+  }
+
+  /** Notes that a record of the key has been removed from the window. */
+  void touch(long key) {
+    if (hasKey(key) && touched.add(key)) {
+      rows.reserve(UNBLOCK_BYTES);
+    }
+  }
+
+  /**
+   * Moves each record that is now the first of its key to its predecessor's place in the window.
+   */
+  void unblock(UnsettledWindow window) {
+    while (!touched.isEmpty()) {
+      long key = touched.removeFirst();
+      long offset = firstBefore(key, window.keys().after(key, -1));
+      if (offset >= 0) {
+        window.add(take(offset));
+      }
+    }
+  }
+
+  void flush() {
+    Totals totals = new Totals(count(), valueBytes);
+    if (!totals.equals(stored)) {
+      byte[] key = RowKeys.of(partition, RowKeys.BLOCKED_TOTALS);
+      if (totals.count() == 0) {
+        rows.delete(key);
+      } else {
+        rows.put(key, RowValues.of(totals));
+      }
+      stored = totals;
+    }
+  }
+
+  private @Nullable WaitingRow first(byte[] from, byte[] to) {
+    List<StoredRows.Entry> found = count() == 0 ? List.of() : rows.scan(from, to, 1);
+    return found.isEmpty() ? null : RowValues.waiting(found.getFirst());
+  }
+
+  private byte[] endOf(long key) {
+    return RowKeys.blocked(partition, key, Long.MAX_VALUE);
+  }
+}

@@ -1,0 +1,75 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.record.LogRecord;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fills a grant that batches keys from as few keys as possible, which leaves the others to other
+ * consumers. Not thread-safe.
+ */
+final class KeyBatches {
+  private static final int AHEAD_RECORDS_MAX = 1_000;
+  private static final int AHEAD_BYTES_MAX = 4 << 20;
+
+  private final QueuePartitionState state;
+
+  /** What has been read ahead for the next grant, possibly in several steps. */
+  private long aheadBytes;
+
+  KeyBatches(QueuePartitionState state) {
+    this.state = state;
+  }
+
+  /** Moves unread records into the window, where they can be found by key. */
+  void readAhead(QueueStep step, UnreadFront unread) {
+    state.blocked().unblock(state.window());
+    while (state.window().ready() < AHEAD_RECORDS_MAX && aheadBytes < AHEAD_BYTES_MAX) {
+      int bytes = unread.readAhead(step);
+      if (bytes < 0) {
+        return;
+      }
+      aheadBytes += bytes;
+    }
+  }
+
+  /** Offers the grant the next record of one of its keys. Returns false if there is none. */
+  boolean leaseSuccessor(QueueStep step, LeaseGrant grant) {
+    for (Map.Entry<Long, Long> last : grant.batchedKeys().entrySet()) {
+      UnsettledRange range = successor(step, last.getKey(), last.getValue());
+      if (range == null || range.state() != UnsettledRange.State.READY) {
+        continue;
+      }
+      LogRecord record = state.log().recordAt(range.from(), QueuePartitionLog.Cursor.BEHIND);
+      if (record != null
+          && (range.redriven()
+              || !step.rules().expiry(record).hasPassed(step, range.deliveries()))) {
+        if (grant.accepts(record)) {
+          grant.add(step, state, state.window().extractFirst(range, 1), record);
+        }
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Must follow each grant that got records. */
+  void granted() {
+    aheadBytes = 0;
+  }
+
+  private @Nullable UnsettledRange successor(QueueStep step, long key, long offset) {
+    UnsettledRange range = state.window().keys().after(key, offset);
+    long blocked = state.blocked().firstBefore(key, range);
+    if (blocked < 0) {
+      return range;
+    }
+    if (state.window().capacity(step) == 0) {
+      return null;
+    }
+    UnsettledRange taken = state.blocked().take(blocked);
+    step.countWindowRecord();
+    state.window().add(taken);
+    return taken;
+  }
+}

@@ -1,0 +1,173 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.proto.v1.DeadLetterReason;
+import dev.funes.record.LogRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the next record of one priority level: the first eligible one of the window, or else one
+ * that is due, or else the first unread one. On the way it removes records that are lost or
+ * expired. A queue without priorities has only level 0. Not thread-safe.
+ */
+final class LevelFront {
+  /** The offset that is returned if the level has no such record. */
+  static final long NONE = Long.MAX_VALUE;
+
+  private final QueuePartitionState state;
+  private final int level;
+  private final UnreadFront unread;
+
+  /** The last record of the window that was read, so that a step without changes reads nothing. */
+  private long checkedOffset = NONE;
+
+  private RecordExpiry checkedExpiry = RecordExpiry.NEVER;
+
+  LevelFront(QueuePartitionState state, BacklogCounter backlog, int level) {
+    this.state = state;
+    this.level = level;
+    this.unread = new UnreadFront(state, backlog, level);
+  }
+
+  UnreadFront unread() {
+    return unread;
+  }
+
+  void reset() {
+    checkedOffset = NONE;
+    unread.reset();
+  }
+
+  void removeIneligible(QueueStep step) {
+    var _ = inWindow(step);
+    var _ = unread.search(step);
+  }
+
+  /** Returns the offset of the record that can be leased. */
+  long leasable(QueueStep step) {
+    UnsettledRange range = inWindow(step);
+    // Without a budget, the window may have an eligible record that was not checked.
+    if (range == null
+        && state.window().firstEligible(level) == null
+        && !state.waiting().hasDue(level)
+        && unread.search(step)
+        && state.window().capacity(step) > 0) {
+      range = unread.head();
+    }
+    return range == null ? NONE : range.from();
+  }
+
+  /** True if the first record has been delivered before. */
+  boolean isRequeued() {
+    UnsettledRange range = state.window().firstEligible(level);
+    return range != null && range.deliveries() > 0;
+  }
+
+  /**
+   * Leases the record that {@link #leasable} found, if the log still has it and the grant accepts
+   * it.
+   */
+  void lease(QueueStep step, LeaseGrant grant) {
+    UnsettledRange range = state.window().firstEligible(level);
+    if (range == null) {
+      unread.lease(step, grant);
+      return;
+    }
+    LogRecord record = state.log().recordAt(range.from(), QueuePartitionLog.Cursor.BEHIND);
+    if (record == null) {
+      checkedOffset = NONE;
+    } else if (grant.accepts(record)) {
+      checkedOffset = NONE;
+      grant.add(step, state, state.window().extractFirst(range, 1), record);
+    }
+  }
+
+  /**
+   * Returns the offset of the oldest ready record, even if it cannot be leased; 0 if it is on disk.
+   */
+  long oldest(QueueStep step) {
+    removeIneligible(step);
+    UnsettledRange range = firstReady(step);
+    if (range == null && (state.blocked().count() > 0 || state.waiting().hasDue(level))) {
+      return 0;
+    }
+    range = range == null ? unread.head() : range;
+    return range == null ? NONE : range.from();
+  }
+
+  /** Removes and returns the record that {@link #oldest} found. */
+  UnsettledRange takeOldest(QueueStep step) {
+    UnsettledRange range = firstReady(step);
+    if (state.blocked().lowestOffset() < (range == null ? NONE : range.from())) {
+      return state.blocked().take(state.blocked().lowestOffset());
+    }
+    if (range != null) {
+      return state.window().extractFirst(range, 1);
+    }
+    return state.waiting().hasDue(level)
+        ? state.waiting().takeDue(level, 1).getFirst().ready()
+        : unread.pass(step);
+  }
+
+  private @Nullable UnsettledRange firstReady(QueueStep step) {
+    return step.rules().settings().getOrderedByKey() && state.window().ready() > 0
+        ? state.window().first(each -> each.state() == UnsettledRange.State.READY)
+        : state.window().firstEligible(level);
+  }
+
+  /** Returns the range whose first record can be leased. */
+  private @Nullable UnsettledRange inWindow(QueueStep step) {
+    UnsettledWindow window = state.window();
+    while (true) {
+      state.blocked().unblock(window);
+      admitDue(step);
+      UnsettledRange range = window.firstEligible(level);
+      if (range == null) {
+        return null;
+      }
+      if (checkedOffset != range.from() || range.from() < state.log().start()) {
+        if (!step.hasBudget()) {
+          return null;
+        }
+        LogRecord record = state.log().recordAt(range.from(), QueuePartitionLog.Cursor.BEHIND);
+        step.countRead(record == null ? 0 : LeaseGrant.sizeBytes(record));
+        if (record == null) {
+          state.countLost(
+              range.from() < state.log().start() ? DropReason.REMOVED : DropReason.COMPACTED,
+              window.extractFirst(range, 1).size());
+          continue;
+        }
+        checkedOffset = range.from();
+        checkedExpiry = step.rules().expiry(record);
+      }
+      if (range.redriven()) {
+        return range;
+      }
+      if (!checkedExpiry.hasPassed(step, range.deliveries())) {
+        step.wakeAt(checkedExpiry.millis());
+        return range;
+      }
+      state.deadLetter(
+          step, window.extractFirst(range, 1), DeadLetterReason.DEAD_LETTER_REASON_EXPIRED, "");
+    }
+  }
+
+  /**
+   * Moves due records into the window. With keys, all of them must be there to block later ones.
+   */
+  private void admitDue(QueueStep step) {
+    boolean ordered = step.rules().settings().getOrderedByKey();
+    UnsettledWindow window = state.window();
+    while (state.waiting().hasDue(level)
+        && (ordered || window.firstEligible(level) == null)
+        && window.capacity(step) > 0
+        && step.hasBudget()) {
+      for (WaitingRow due :
+          state
+              .waiting()
+              .takeDue(level, Math.min(window.capacity(step), QueueStep.SLICE_RECORDS))) {
+        step.countWindowRecord();
+        window.add(due.ready());
+      }
+    }
+  }
+}
