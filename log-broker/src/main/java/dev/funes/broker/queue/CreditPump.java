@@ -152,16 +152,17 @@ final class CreditPump {
   }
 
   private void spend(List<Source> idle) {
+    int total = Math.clamp(credit, 0, Integer.MAX_VALUE);
     if (sources.size() == 1) {
-      lease(idle.getFirst(), credit, WAIT_MILLIS);
+      lease(idle.getFirst(), credit, total, WAIT_MILLIS);
       return;
     }
     long available = idle.stream().filter(source -> source.available).count();
     for (Source source : idle) {
       if (!source.available) {
-        watch(source);
+        watch(source, total);
       } else if (credit > 0) {
-        lease(source, Math.ceilDiv(credit, available--), 0);
+        lease(source, Math.ceilDiv(credit, available--), total, 0);
         sources.remove(source); // It goes last, so that the leaders take turns.
         sources.add(source);
       }
@@ -184,7 +185,7 @@ final class CreditPump {
     return !throttled;
   }
 
-  private void lease(Source source, long share, long waitMillisMax) {
+  private void lease(Source source, long share, int total, long waitMillisMax) {
     int reserved = source.largeBytes;
     source.largeBytes = 0; // Another consumer may take that record meanwhile.
     if (reserved > 0 && !budget.buffered().tryReserve(reserved)) {
@@ -203,6 +204,7 @@ final class CreditPump {
             .lease(
                 LeaseRecordsRequest.newBuilder()
                     .setRecordsMax(records)
+                    .setFurtherCredit(total - records)
                     .setBytesMax(budget.bytesMax(BYTES_MAX))
                     // The size of the record after this one may differ a little.
                     .setRecordBytesMax(LargeRequests.BYTES_MIN + reserved)
@@ -245,7 +247,7 @@ final class CreditPump {
     }
   }
 
-  private void watch(Source source) {
+  private void watch(Source source, int total) {
     if (source.watching) {
       return;
     }
@@ -253,7 +255,8 @@ final class CreditPump {
     var _ =
         source
             .link
-            .watch(LeaseRecordsRequest.newBuilder().setWaitMillis(WAIT_MILLIS))
+            .watch(
+                LeaseRecordsRequest.newBuilder().setWaitMillis(WAIT_MILLIS).setFurtherCredit(total))
             .whenCompleteAsync(
                 (response, failure) -> {
                   source.watching = false;

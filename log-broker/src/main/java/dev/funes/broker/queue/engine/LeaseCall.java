@@ -49,9 +49,18 @@ final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
     return request.getRecordsMax();
   }
 
+  /** How many records the caller would take, in this call and in the following ones. */
+  long credit() {
+    return (long) recordsMax() + request.getFurtherCredit();
+  }
+
+  int priority() {
+    return request.getPriority();
+  }
+
   /** True if the caller follows each response with another call. */
   boolean isSubscription() {
-    return !holder().isEmpty() && request.getWaitMillis() > 0;
+    return !holder().isEmpty() && (request.getWaitMillis() > 0 || request.hasFurtherCredit());
   }
 
   boolean readsAll() {

@@ -4,13 +4,15 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsResponse;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * The lease calls that wait for records. They are served in the order of their arrival, and each
- * gets an equal share of the ready records, up to its credit.
+ * The lease calls that wait for records. Calls of one priority are served in the order of their
+ * arrival, and each gets an equal share of the ready records, up to its credit. A consumer gets
+ * none while one with a higher priority has credit.
  */
 final class LeaseWaiters {
   private static final int CALLS_MAX = 20_000;
@@ -25,18 +27,19 @@ final class LeaseWaiters {
    */
   private static final long ANNOUNCE_AGAIN_MILLIS = 20;
 
-  /** How long the credit that a response has left unused counts, unless its holder calls again. */
-  private static final long SPARE_MILLIS = 5_000;
-
-  private record Spare(int records, long untilMillis) {}
+  private static final Comparator<LeaseCall> BY_PRIORITY =
+      Comparator.comparingInt(LeaseCall::priority).reversed();
 
   private final QueueStateMachine machine;
-
-  /** A consumer still has room between a response and its next call. Kept for a length limit. */
-  private final Map<String, Spare> spareByHolder = new HashMap<>();
-
+  private final SpareCredit spare = new SpareCredit();
   private List<LeaseCall> calls = new ArrayList<>();
   private int rotation;
+
+  /** The highest priority of a consumer that has credit left in this step. */
+  private int leadingPriority;
+
+  /** The credit that waits in this step only because of that consumer. */
+  private long outrankedCredit;
 
   LeaseWaiters(QueueStateMachine machine) {
     this.machine = machine;
@@ -63,39 +66,24 @@ final class LeaseWaiters {
    * waiting before this step.
    */
   long prune(QueueStep step) {
+    spare.expire(step, machine.holders());
+    outrankedCredit = 0;
     long credit = 0;
     for (LeaseCall call : calls) {
-      boolean continues = spareByHolder.remove(call.holder()) != null;
+      boolean continues = spare.remove(call.holder());
       if (!machine.holders().isCurrent(call.holder(), call.epoch())) {
         call.failAsReplaced();
-      } else if ((call.hasWaited() || continues) && isTaker(step, call)) {
-        credit += call.recordsMax();
+      } else if ((call.hasWaited() || continues) && mayLease(step, call)) {
+        credit += call.credit();
       }
     }
     calls.removeIf(call -> call.result().isDone());
     return credit + spareCredit(step);
   }
 
-  /** Returns the credit that consumers are about to bring back. */
+  /** Returns the credit that consumers are about to use. */
   long spareCredit(QueueStep step) {
-    spareByHolder.values().removeIf(spare -> spare.untilMillis <= step.elapsedMillis());
-    long credit = 0;
-    for (Spare spare : spareByHolder.values()) {
-      credit += spare.records;
-      step.wakeIn(spare.untilMillis - step.elapsedMillis());
-    }
-    return credit;
-  }
-
-  private void keepSpare(QueueStep step, LeaseCall call, int delivered) {
-    if (step.rules().settings().getLengthMax() >= 0
-        && call.isSubscription()
-        && delivered > 0
-        && delivered < call.recordsMax()) {
-      spareByHolder.put(
-          call.holder(),
-          new Spare(call.recordsMax() - delivered, step.elapsedMillis() + SPARE_MILLIS));
-    }
+    return spare.total(step) + outrankedCredit;
   }
 
   /** Leases records, and responds to the calls that got some or have waited long enough. */
@@ -103,13 +91,16 @@ final class LeaseWaiters {
     if (calls.isEmpty()) {
       return;
     }
+    calls.sort(BY_PRIORITY);
+    leadingPriority = spare.highestPriority(step);
     Map<LeaseCall, LeaseGrant> served = lease(step);
     List<QueuePartitionState> withRecords = withRecords(step);
 
     long unannounced = ready(withRecords);
     List<LeaseCall> staying = new ArrayList<>();
     for (LeaseCall call : calls) {
-      boolean available = isAvailable(step, call, withRecords);
+      boolean hasRecords = isAvailable(step, call, withRecords);
+      boolean available = hasRecords && !isOutranked(call);
       long leftMillis = call.deadlineMillis() - step.elapsedMillis();
       boolean over = leftMillis <= (step.isUnfinished() ? -UNFINISHED_MILLIS_MAX : 0);
       LeaseGrant grant = served.get(call);
@@ -120,7 +111,9 @@ final class LeaseWaiters {
           || over
           || isAbandoned(call)
           || (available && call.recordsMax() == 0 && unannounced-- > 0)) {
-        keepSpare(step, call, deliveries.size());
+        if (mayLease(step, call)) {
+          spare.keep(step, call, deliveries.size());
+        }
         step.respond(
             call,
             LeaseRecordsResponse.newBuilder()
@@ -131,7 +124,8 @@ final class LeaseWaiters {
       } else {
         call.waits();
         staying.add(call);
-        step.wakeIn(available || leftMillis <= 0 ? ANNOUNCE_AGAIN_MILLIS : leftMillis);
+        outrankedCredit += hasRecords && !available ? call.credit() : 0;
+        step.wakeIn(hasRecords || leftMillis <= 0 ? ANNOUNCE_AGAIN_MILLIS : leftMillis);
       }
     }
     calls = staying;
@@ -143,19 +137,45 @@ final class LeaseWaiters {
       return Map.of();
     }
     Map<LeaseCall, LeaseGrant> served = new HashMap<>();
-    List<LeaseCall> takers = calls.stream().filter(call -> isTaker(step, call)).toList();
+    List<LeaseCall> takers = new ArrayList<>();
+    for (LeaseCall call : calls) {
+      if (isTaker(step, call)) {
+        takers.add(call);
+      } else if (mayLease(step, call)) {
+        noteCredit(call, 0);
+      }
+    }
     long ready = ready(withRecords);
-    for (LeaseCall call : takers) {
-      LeaseGrant grant =
-          call.newGrant(step, Math.max(1, Math.ceilDiv(ready, takers.size() - served.size())));
+    int priorityEnd = 0;
+    for (int i = 0; i < takers.size(); i++) {
+      LeaseCall call = takers.get(i);
+      if (isOutranked(call)) {
+        continue;
+      }
+      while (priorityEnd < takers.size() && takers.get(priorityEnd).priority() >= call.priority()) {
+        priorityEnd++;
+      }
+      LeaseGrant grant = call.newGrant(step, Math.max(1, Math.ceilDiv(ready, priorityEnd - i)));
       fill(step, call, grant, withRecords);
       served.put(call, grant);
       ready -= grant.deliveries().size();
+      noteCredit(call, grant.deliveries().size());
       if (grant.hasCapacity() && call.readsAll()) {
         break; // Nothing is left for the others.
       }
     }
     return served;
+  }
+
+  private void noteCredit(LeaseCall call, int delivered) {
+    if (call.isSubscription() && delivered < call.credit()) {
+      leadingPriority = Math.max(leadingPriority, call.priority());
+    }
+  }
+
+  /** A single request is never held back, because it would take the queue for empty. */
+  private boolean isOutranked(LeaseCall call) {
+    return call.isSubscription() && call.priority() < leadingPriority;
   }
 
   /** Each grant starts at another partition, so that none is starved. */
