@@ -7,7 +7,9 @@ import java.util.Optional;
  *
  * @param routed false if the message reached no queue
  * @param position in the topic of the exchange; for the default exchange, in that of the queue.
- *     Empty if there is no such topic, for example because the queue does not exist
+ *     Empty if there is no such topic, for example because the queue does not exist. A node that
+ *     keeps no consumed messages is sure to report it for an exchange only if that is ordered, or
+ *     the message has a deduplication id
  */
 public record PublishResult(boolean routed, Optional<Position> position) {
   /**

@@ -5,6 +5,7 @@ import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.RequestContext;
 import dev.funes.security.Principal;
+import dev.funes.server.FunesNode;
 import dev.funes.server.testing.FunesCluster;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +17,11 @@ public final class NodeContexts implements Listener {
 
   /** Returns the context of a running node. */
   public static ListenerContext of(FunesCluster cluster, int node) {
-    Object replica = cluster.node(node).replica();
+    return of(cluster.node(node));
+  }
+
+  public static ListenerContext of(FunesNode node) {
+    Object replica = node.replica();
     return RUNNING.stream()
         .filter(context -> context.components().contains(replica))
         .findFirst()

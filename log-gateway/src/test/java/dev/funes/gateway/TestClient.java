@@ -33,7 +33,10 @@ final class TestClient implements AutoCloseable {
   final GatewayClient api;
 
   TestClient(FunesCluster cluster, int node, Principal principal, String virtualHost) {
-    ListenerContext parts = NodeContexts.of(cluster, node);
+    this(NodeContexts.of(cluster, node), principal, virtualHost);
+  }
+
+  TestClient(ListenerContext parts, Principal principal, String virtualHost) {
     broker = parts.broker();
     context = RequestContext.ofClient(principal, broker.connect("test", ""));
     api = parts.component(Gateway.class).connect(context, virtualHost).join();

@@ -152,7 +152,13 @@ public final class FunesNode implements AutoCloseable {
                   config.objectStore()));
       List<Object> components = new ArrayList<>(config.listeners());
       components.addAll(
-          List.of(replica, dialer, config.apiAddresses(), config.limits(), config.autoCreation()));
+          List.of(
+              replica,
+              dialer,
+              config.apiAddresses(),
+              config.limits(),
+              config.autoCreation(),
+              config.queueRetention()));
       broker.start(
           components,
           identity.dataId(),

@@ -1,6 +1,7 @@
 package dev.funes.server;
 
 import dev.funes.broker.ListenerAddress;
+import dev.funes.broker.QueueRetention;
 import dev.funes.broker.TopicAutoCreation;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -53,6 +54,7 @@ import org.jspecify.annotations.Nullable;
  * @param objectStore null if the file has no {@code object-store} section
  * @param tierLimits the settings of tiered storage
  * @param transactionTimeoutMillisMax the longest timeout that a transactional producer may ask for
+ * @param queueRetention whether consumed messages are kept
  */
 public record NodeConfig(
     NodeId self,
@@ -73,7 +75,8 @@ public record NodeConfig(
     CompactionLimits compactionLimits,
     @Nullable StoreSettings objectStore,
     TierLimits tierLimits,
-    int transactionTimeoutMillisMax) {
+    int transactionTimeoutMillisMax,
+    QueueRetention queueRetention) {
 
   /** The default of {@link #initialRebalanceDelayMillis()}. */
   public static final long INITIAL_REBALANCE_DELAY_MILLIS = 1_000;
@@ -120,7 +123,8 @@ public record NodeConfig(
         CompactionLimits.DEFAULTS,
         null,
         TierLimits.DEFAULTS,
-        TransactionLimits.TIMEOUT_MILLIS_MAX_DEFAULT);
+        TransactionLimits.TIMEOUT_MILLIS_MAX_DEFAULT,
+        QueueRetention.DEFAULTS);
   }
 
   /** Creates the configuration of a node without optional listeners. */
@@ -265,7 +269,8 @@ public record NodeConfig(
     boolean raftGroupsGiven = top.has("raft-groups");
     ConfigSection limitSection = top.section("limits");
     ApiLimits limits = ConfigLimits.api(limitSection);
-    ReplicaLimits replicaLimits = ConfigLimits.replica(top, limitSection);
+    boolean keepsConsumed = top.flag("keep-consumed-messages", true);
+    ReplicaLimits replicaLimits = ConfigLimits.replica(top, limitSection, keepsConsumed);
     CompactionLimits compactionLimits = ConfigLimits.compaction(top);
     TierLimits tierLimits = ConfigLimits.tier(top);
     int transactionTimeoutMillisMax = ConfigLimits.transactionTimeoutMillisMax(limitSection);
@@ -302,7 +307,8 @@ public record NodeConfig(
         compactionLimits,
         objectStore,
         tierLimits,
-        transactionTimeoutMillisMax);
+        transactionTimeoutMillisMax,
+        new QueueRetention(keepsConsumed));
   }
 
   /** Returns the addresses at which the other nodes reach this node. */

@@ -11,11 +11,13 @@ import dev.funes.record.RecordBatch;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Reads deduplication ids and message ids from a partition's log. */
-final class StoredIds {
+public final class StoredIds {
   private static final int SLICE_BYTES = 1 << 20;
 
   private StoredIds() {}
@@ -31,8 +33,39 @@ final class StoredIds {
     }
   }
 
+  /** Returns the first offset whose id a new leader would load, or the end if that is lower. */
+  public static long firstNeeded(PartitionLog log, long end, long nowMillis) {
+    AtomicLong first = new AtomicLong(Math.min(end, log.endOffset()));
+    long offset = firstRecent(log, nowMillis);
+    while (offset < first.get()) {
+      long next =
+          readRecent(
+              log,
+              offset,
+              nowMillis,
+              (record, _) -> first.accumulateAndGet(record.offset(), Math::min));
+      if (next <= offset) {
+        return offset; // The log was closed.
+      }
+      offset = next;
+    }
+    return first.get();
+  }
+
   /** Adds the recent ids of some batches from the offset on, and returns the next offset. */
   static long load(PartitionLog log, long offset, RecentIds ids, long nowMillis) {
+    return readRecent(
+        log,
+        offset,
+        nowMillis,
+        (record, id) -> ids.add(id, record.offset(), record.timestampMillis()));
+  }
+
+  private static long readRecent(
+      PartitionLog log,
+      long offset,
+      long nowMillis,
+      BiConsumer<LogRecord, DeduplicationFingerprint> visitor) {
     long since = nowMillis - RecentIds.KEPT_MILLIS;
     // A producer may set any timestamp, and an id from the far future would never expire.
     long until = nowMillis + RecentIds.KEPT_MILLIS;
@@ -46,7 +79,7 @@ final class StoredIds {
           DeduplicationFingerprint id =
               time < since || time > until ? null : DeduplicationFingerprint.of(record);
           if (id != null) {
-            ids.add(id, record.offset(), time);
+            visitor.accept(record, id);
           }
         });
   }

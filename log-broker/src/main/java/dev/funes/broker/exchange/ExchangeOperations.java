@@ -151,19 +151,24 @@ public final class ExchangeOperations implements ExchangeApi {
 
   private ExchangeSummary summary(
       RequestContext context, CatalogEntry entry, List<Binding> bindings) {
+    return ExchangeSummary.newBuilder()
+        .setExchange(shown(authorizer, context, entry))
+        .setBindingCount(bindings.size())
+        .build();
+  }
+
+  /** Reduces an exchange to the fields that a principal may see. */
+  public static Exchange shown(Authorizer authorizer, RequestContext context, CatalogEntry entry) {
     Exchange.Builder exchange =
         ExchangeEntries.exchange(entry).toBuilder().clearAttributes().clearAlternateAuthor();
     if (exchange.hasAlternateExchange()) {
       String topic =
           ResourceNames.exchangeTopic(exchange.getVirtualHost(), exchange.getAlternateExchange());
-      if (!isVisible(context, Resource.topic(topic))) {
+      if (!authorizer.allows(context, Operation.DESCRIBE, Resource.topic(topic))) {
         exchange.clearAlternateExchange();
       }
     }
-    return ExchangeSummary.newBuilder()
-        .setExchange(exchange)
-        .setBindingCount(bindings.size())
-        .build();
+    return exchange.build();
   }
 
   private List<Binding> bindings(RequestContext context, Catalog current, CatalogEntry exchange) {

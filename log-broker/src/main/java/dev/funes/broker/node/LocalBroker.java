@@ -28,6 +28,7 @@ import dev.funes.broker.OffsetApi;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.QueueLookup;
 import dev.funes.broker.QueuePeerApi;
+import dev.funes.broker.QueueRetention;
 import dev.funes.broker.RowApi;
 import dev.funes.broker.RowPeerApi;
 import dev.funes.broker.SchemaApi;
@@ -43,6 +44,7 @@ import dev.funes.broker.exchange.ExchangeOperations;
 import dev.funes.broker.queue.QueueAccess;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.ConnectionQuota;
+import dev.funes.broker.retention.ConsumedRecordTrimmer;
 import dev.funes.broker.rows.SessionOperations;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
@@ -96,6 +98,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
     }
     parts.replica.monitor().markStarting(false);
     parts.startTasks(dataId, fatal);
+    if (!context.component(QueueRetention.class).keepsConsumed()) {
+      services.add(
+          new ConsumedRecordTrimmer(
+              parts.replica, parts.catalog, parts.queueEngine::retentionFloor, parts.clock));
+    }
   }
 
   @Override

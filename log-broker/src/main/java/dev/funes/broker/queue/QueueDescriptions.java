@@ -93,6 +93,8 @@ final class QueueDescriptions {
     QueueSummary.Builder summary =
         QueueSummary.newBuilder()
             .setQueue(layout.queue())
+            .setEndOffsetSum(
+                partitions.values().stream().mapToLong(QueuePartition::getEndOffset).sum())
             .setFigures(
                 partitions.values().stream()
                     .map(QueuePartition::getFigures)

@@ -17,14 +17,13 @@ import dev.funes.cluster.CatalogResult;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
+import dev.funes.gateway.BuiltInExchanges;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.route.RoutingTable;
 import dev.funes.log.LogSettings;
 import dev.funes.proto.v1.Exchange;
-import dev.funes.proto.v1.ExchangeType;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -39,13 +38,6 @@ import java.util.concurrent.TimeUnit;
 public final class DefinitionWriter {
   static final String RESERVED_PREFIX = "amq.";
 
-  private static final Map<String, ExchangeType> BUILT_IN =
-      Map.of(
-          "amq.direct", ExchangeType.EXCHANGE_TYPE_DIRECT,
-          "amq.fanout", ExchangeType.EXCHANGE_TYPE_FANOUT,
-          "amq.topic", ExchangeType.EXCHANGE_TYPE_TOPIC,
-          "amq.headers", ExchangeType.EXCHANGE_TYPE_HEADERS,
-          "amq.match", ExchangeType.EXCHANGE_TYPE_HEADERS);
   private static final LogSettings TOPIC_SETTINGS =
       new LogSettings(64 << 20, TimeUnit.HOURS.toMillis(1), TimeUnit.HOURS.toMillis(24), 1 << 30);
 
@@ -64,7 +56,7 @@ public final class DefinitionWriter {
         .find(() -> routes.exchangeOfTopic(topic))
         .thenCompose(
             found -> {
-              Optional<Exchange> builtIn = builtIn(virtualHost, name);
+              Optional<Exchange> builtIn = BuiltInExchanges.find(virtualHost, name);
               if (found.isPresent() && found.get().getOrdered()) {
                 return BrokerCalls.retryIdempotent(() -> requireRouter(topic))
                     .thenApply(_ -> found);
@@ -78,7 +70,7 @@ public final class DefinitionWriter {
 
   /** Returns an exchange, which may be a built-in one that has not been used yet. */
   CompletableFuture<Optional<Exchange>> find(String virtualHost, String name) {
-    Optional<Exchange> builtIn = builtIn(virtualHost, name);
+    Optional<Exchange> builtIn = BuiltInExchanges.find(virtualHost, name);
     String topic = ResourceNames.exchangeTopic(virtualHost, name);
     return builtIn.isPresent()
         ? completedFuture(builtIn)
@@ -150,18 +142,5 @@ public final class DefinitionWriter {
           GatewayException.Kind.UNAVAILABLE, "the exchange is not ready yet");
     }
     return completedFuture(null);
-  }
-
-  private static Optional<Exchange> builtIn(String virtualHost, String name) {
-    return Optional.ofNullable(BUILT_IN.get(name))
-        .map(
-            type ->
-                Exchange.newBuilder()
-                    .setVirtualHost(virtualHost)
-                    .setName(name)
-                    .setType(type)
-                    .setTopic(ResourceNames.exchangeTopic(virtualHost, name))
-                    .setDurable(true)
-                    .build());
   }
 }

@@ -52,6 +52,7 @@ public final class MessageDispatcher implements AutoCloseable {
   private final DeclarationAuthors authors;
   private final DefinitionWriter definitions;
   private final Map<String, GatewayPublisher> publishers = new ConcurrentHashMap<>();
+  private final ExchangeCopyRule exchangeCopies;
   private final SchemaGate gate;
   private final DropCounts drops;
   private final Counter routed;
@@ -100,6 +101,7 @@ public final class MessageDispatcher implements AutoCloseable {
     this.authors = new DeclarationAuthors(node.broker(), () -> publisher(LISTENER).connection());
     this.router = new BindingRouter(routes, authors, node.clock());
     this.definitions = definitions;
+    this.exchangeCopies = new ExchangeCopyRule(node);
     this.drops = new DropCounts(node.broker());
     this.gate = new SchemaGate(node.broker().schemaCheck(), node.executor());
     MeterRegistry registry = node.broker().metrics().registry();
@@ -240,7 +242,7 @@ public final class MessageDispatcher implements AutoCloseable {
       copies.addForSessions(new MessageCopy(ofSessions, record, bytes));
     }
     Topic kept = exchangeTopic == null ? null : node.broker().view().topic(exchangeTopic);
-    if (kept != null) {
+    if (kept != null && exchangeCopies.needsCopy(kept, record, targets)) {
       copies.addForExchange(new MessageCopy(kept, record, bytes));
     }
     return append(listener, sender, copies);

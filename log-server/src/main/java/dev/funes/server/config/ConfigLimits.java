@@ -43,8 +43,11 @@ public final class ConfigLimits {
         section.bytes("fetch-bytes-max", MIB, MIB << 14, defaults.fetchBytesMax()));
   }
 
-  public static ReplicaLimits replica(ConfigSection top, ConfigSection limits) {
+  public static ReplicaLimits replica(
+      ConfigSection top, ConfigSection limits, boolean keepsConsumed) {
     ReplicaLimits defaults = ReplicaLimits.DEFAULTS;
+    // The Raft log has a copy of the consumed messages too.
+    long keepMillis = keepsConsumed ? defaults.raftLogKeepMillis() : 60_000;
     return new ReplicaLimits(
         defaults.pendingBytesMax(),
         defaults.entryBytesMax(),
@@ -52,7 +55,7 @@ public final class ConfigLimits {
         defaults.proposalMillisMax(),
         top.bytes("checkpoint-bytes", MIB, MIB << 20, defaults.checkpointBytes()),
         top.millis("checkpoint-millis", 1_000, DAY_MILLIS, defaults.checkpointMillis()),
-        top.millis("raft-log-keep-millis", 1, 7 * DAY_MILLIS, defaults.raftLogKeepMillis()),
+        top.millis("raft-log-keep-millis", 1, 7 * DAY_MILLIS, keepMillis),
         top.bytes("raft-log-keep-bytes", MIB, MIB << 24, defaults.raftLogKeepBytes()),
         top.millis("retention-check-millis", 100, DAY_MILLIS, defaults.retentionMillis()),
         defaults.producerExpiryMillis(),

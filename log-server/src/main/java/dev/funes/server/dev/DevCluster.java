@@ -1,5 +1,6 @@
 package dev.funes.server.dev;
 
+import dev.funes.broker.QueueRetention;
 import dev.funes.broker.TopicAutoCreation;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -301,7 +302,8 @@ public final class DevCluster implements AutoCloseable {
         CompactionLimits.DEFAULTS,
         objectStore,
         TierLimits.DEFAULTS,
-        TransactionLimits.TIMEOUT_MILLIS_MAX_DEFAULT);
+        TransactionLimits.TIMEOUT_MILLIS_MAX_DEFAULT,
+        QueueRetention.DEFAULTS);
   }
 
   private Path directory(NodeId node) {

@@ -64,14 +64,14 @@ final class PublishActions {
         .publishAndLocate(message.to(topic, id, call.traceId()), List.of())
         .thenApply(
             published -> {
+              if (!topic.getOrdered()) {
+                return new ActionResult().put("MessageId", id);
+              }
               PublishResult.Position position =
                   published.position().orElseThrow(() -> call.caller().noExchange(topic.getName()));
-              ActionResult result =
-                  new ActionResult()
-                      .put("MessageId", position.duplicate() ? position.messageId() : id);
-              return topic.getOrdered()
-                  ? result.put("SequenceNumber", FifoIds.sequenceNumber(position.offset()))
-                  : result;
+              return new ActionResult()
+                  .put("MessageId", position.duplicate() ? position.messageId() : id)
+                  .put("SequenceNumber", FifoIds.sequenceNumber(position.offset()));
             });
   }
 }

@@ -53,6 +53,11 @@ public final class TopicPattern {
     return pattern.matches(name);
   }
 
+  /** Returns true if a part of the name matches. */
+  public boolean occursIn(String name) {
+    return pattern.matcher(name).find();
+  }
+
   /**
    * Returns an upper bound on the expansion: the product of all counts in braces, nested or not.
    */

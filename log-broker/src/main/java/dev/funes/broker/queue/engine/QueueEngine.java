@@ -293,7 +293,8 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
     }
   }
 
-  private long retentionFloor(long queueId, PartitionId partition) {
+  /** Implements {@link RetentionFloor}. */
+  public long retentionFloor(long queueId, PartitionId partition) {
     QueueLeadership leadership =
         leaderships.find(context.replica().placement().raftGroupOf(partition));
     QueueRunner runner = leadership == null ? null : leadership.find(queueId);
