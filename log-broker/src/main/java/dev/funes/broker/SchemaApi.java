@@ -12,10 +12,14 @@ import dev.funes.proto.v1.EncodeValuesRequest;
 import dev.funes.proto.v1.EncodeValuesResponse;
 import dev.funes.proto.v1.GetCompatibilityRequest;
 import dev.funes.proto.v1.GetCompatibilityResponse;
+import dev.funes.proto.v1.GetRegistryModeRequest;
+import dev.funes.proto.v1.GetRegistryModeResponse;
 import dev.funes.proto.v1.GetSchemaRequest;
 import dev.funes.proto.v1.GetSchemaResponse;
 import dev.funes.proto.v1.GetSubjectVersionRequest;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
+import dev.funes.proto.v1.ImportSchemaRequest;
+import dev.funes.proto.v1.ImportSchemaResponse;
 import dev.funes.proto.v1.ListSubjectsRequest;
 import dev.funes.proto.v1.ListSubjectsResponse;
 import dev.funes.proto.v1.LookUpSchemaRequest;
@@ -24,14 +28,16 @@ import dev.funes.proto.v1.RegisterSchemaRequest;
 import dev.funes.proto.v1.RegisterSchemaResponse;
 import dev.funes.proto.v1.SetCompatibilityRequest;
 import dev.funes.proto.v1.SetCompatibilityResponse;
+import dev.funes.proto.v1.SetRegistryModeRequest;
+import dev.funes.proto.v1.SetRegistryModeResponse;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * The schema registry. {@code schema.proto} describes the messages, the errors and the permissions.
  *
- * <p>INVALID_ARGUMENT has the field {@code subject}, {@code version} or {@code compatibility} if
- * that is at fault. SCHEMA_SOFT_DELETED and SCHEMA_NOT_SOFT_DELETED have {@code subject} or {@code
- * version}.
+ * <p>INVALID_ARGUMENT has the field {@code subject}, {@code version}, {@code id}, {@code mode} or
+ * {@code compatibility} if that is at fault. SCHEMA_SOFT_DELETED and SCHEMA_NOT_SOFT_DELETED have
+ * {@code subject} or {@code version}.
  */
 public interface SchemaApi {
 
@@ -61,6 +67,15 @@ public interface SchemaApi {
 
   CompletableFuture<SetCompatibilityResponse> setCompatibility(
       RequestContext context, SetCompatibilityRequest request);
+
+  CompletableFuture<ImportSchemaResponse> importSchema(
+      RequestContext context, ImportSchemaRequest request);
+
+  CompletableFuture<GetRegistryModeResponse> mode(
+      RequestContext context, GetRegistryModeRequest request);
+
+  CompletableFuture<SetRegistryModeResponse> setMode(
+      RequestContext context, SetRegistryModeRequest request);
 
   CompletableFuture<DecodeValuesResponse> decode(
       RequestContext context, DecodeValuesRequest request);

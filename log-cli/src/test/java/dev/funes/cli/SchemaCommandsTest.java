@@ -90,12 +90,40 @@ class SchemaCommandsTest {
   }
 
   @Test
+  void importsASchemaWithItsId() {
+    String register = "schema register NAME - --type avro --id 100 --as-version 4";
+    run(register, "'long'").failedWith(ExitCode.USAGE, "needs IMPORT");
+    assertThat(run("schema mode NAME --set import").lines()).containsExactly("import");
+    assertThat(run(register, "'long'").text()).contains("version 4 ", "id 100");
+    run("schema mode NAME --set readonly").succeeded();
+    assertThat(run("schema mode NAME -f json").text()).contains(json("'mode':'readonly'"));
+    run("schema mode NAME --set import").failedWith(ExitCode.USAGE, "force");
+    run("schema mode NAME --set import --force").succeeded();
+    assertThat(run("schema mode NAME --reset").lines()).containsExactly("readwrite");
+  }
+
+  @Test
+  void unframedValuesKeepTheirTypeWhenAnotherMessageComesFirst() {
+    String register = "schema register NAME - --type protobuf";
+    String first = "message M { optional int32 id = 1; }";
+    String second = "message N { optional bool flag = 1; } " + first;
+    run(register, first).succeeded();
+    run("topic create NAME --schema NAME --schema-mode plain").succeeded();
+    run("produce NAME {'id':7}").succeeded();
+    run(register, second).succeeded();
+    run(register, "message O {} " + second).succeeded();
+    run("schema delete NAME 1 -y").succeeded();
+    run("produce NAME {'id':8}").succeeded();
+
+    assertThat(run("consume NAME -e --decode").text()).contains(json("{'id':7}"), json("{'id':8}"));
+  }
+
+  @Test
   void rejectsBadArguments() {
     run("schema register s order.txt").failedWith(ExitCode.USAGE, "add --type");
     run("schema register s - --type yaml").failedWith(ExitCode.USAGE, "avro, protobuf, json, xsd");
     run("schema register s a.avsc -r money").failedWith(ExitCode.USAGE, "NAME=SUBJECT");
-    run("schema register s - --type avro", " ".repeat(1 << 21))
-        .failedWith(ExitCode.USAGE, "256 KiB");
+    run("schema register s - --type avro", " ".repeat(9 << 20)).failedWith(ExitCode.USAGE, "1 MiB");
     run("schema register s - --type json", AVRO)
         .failedWith(ExitCode.FAILED, "invalid json schema: ");
     run("schema delete s 0 -y").failedWith(ExitCode.USAGE, "not a version");

@@ -120,6 +120,7 @@ class UsageTest {
             "schema get",
             "schema check",
             "schema compatibility",
+            "schema mode",
             "schema delete",
             "transaction",
             "transaction list",

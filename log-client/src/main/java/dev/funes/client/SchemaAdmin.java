@@ -8,15 +8,18 @@ import dev.funes.proto.v1.DeleteSchemasResponse;
 import dev.funes.proto.v1.DescribeSubjectRequest;
 import dev.funes.proto.v1.EncodeValuesRequest;
 import dev.funes.proto.v1.GetCompatibilityRequest;
+import dev.funes.proto.v1.GetRegistryModeRequest;
 import dev.funes.proto.v1.GetSchemaRequest;
 import dev.funes.proto.v1.GetSubjectVersionRequest;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
+import dev.funes.proto.v1.ImportSchemaRequest;
 import dev.funes.proto.v1.ListSubjectsRequest;
 import dev.funes.proto.v1.ListSubjectsResponse;
 import dev.funes.proto.v1.RegisterSchemaRequest;
 import dev.funes.proto.v1.RegisterSchemaResponse;
 import dev.funes.proto.v1.SchemaServiceGrpc;
 import dev.funes.proto.v1.SetCompatibilityRequest;
+import dev.funes.proto.v1.SetRegistryModeRequest;
 import io.grpc.MethodDescriptor;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +56,27 @@ public final class SchemaAdmin {
                 .setSubject(subject)
                 .setSchema(schema.message())
                 .build());
+    return new RegisteredSchema(response.getVersion(), response.getSchema(), response.getCreated());
+  }
+
+  /**
+   * Adds a version with the id that another registry gave it, without checking compatibility.
+   *
+   * @param version its number, or 0 for the next one
+   * @throws FunesException INVALID_SCHEMA; INVALID_ARGUMENT unless the subject's mode is IMPORT, or
+   *     if another schema has the id or the version
+   */
+  public RegisteredSchema importSchema(String subject, int version, int id, Schema schema) {
+    RegisterSchemaResponse response =
+        call(
+                SchemaServiceGrpc.getImportSchemaMethod(),
+                ImportSchemaRequest.newBuilder()
+                    .setSubject(subject)
+                    .setVersion(version)
+                    .setId(id)
+                    .setSchema(schema.message())
+                    .build())
+            .getResult();
     return new RegisteredSchema(response.getVersion(), response.getSchema(), response.getCreated());
   }
 
@@ -192,11 +216,38 @@ public final class SchemaAdmin {
         call(SchemaServiceGrpc.getSetCompatibilityMethod(), request.build()).getCompatibility());
   }
 
+  /** Returns the changes that a subject accepts, or the default if the subject is empty. */
+  public RegistryMode mode(String subject) {
+    return SchemaMessages.of(
+        call(
+                SchemaServiceGrpc.getGetRegistryModeMethod(),
+                GetRegistryModeRequest.newBuilder().setSubject(subject).build())
+            .getMode());
+  }
+
+  /**
+   * Sets the changes that a subject accepts, and returns the mode that now applies. Requires
+   * feature level 7.
+   *
+   * @param subject empty for the default
+   * @param mode null removes the subject's own mode, or returns the default to READWRITE
+   * @param force allows IMPORT although the subject, or for the default any subject, has versions
+   */
+  public RegistryMode setMode(String subject, @Nullable RegistryMode mode, boolean force) {
+    SetRegistryModeRequest.Builder request =
+        SetRegistryModeRequest.newBuilder().setSubject(subject).setForce(force);
+    if (mode != null) {
+      request.setMode(SchemaMessages.toProto(mode));
+    }
+    return SchemaMessages.of(
+        call(SchemaServiceGrpc.getSetRegistryModeMethod(), request.build()).getMode());
+  }
+
   /**
    * Converts JSON documents, or XML documents for an XSD subject, to values that a topic accepts.
    * Returns one result for each document, in order.
    *
-   * @param message the full name of a Protobuf message; empty means the first one of the schema
+   * @param message the full name of a Protobuf message; empty means the subject's default one
    * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT if the topic has no schema
    */
   public List<ConvertedValue> encode(String topic, String message, List<byte[]> documents) {

@@ -7,6 +7,7 @@ final class SchemaMessages {
   private static final String TYPE = "SCHEMA_TYPE_";
   private static final String COMPATIBILITY = "COMPATIBILITY_";
   private static final String MODE = "SCHEMA_MODE_";
+  private static final String REGISTRY_MODE = "REGISTRY_MODE_";
 
   private SchemaMessages() {}
 
@@ -29,6 +30,15 @@ final class SchemaMessages {
           dev.funes.proto.v1.SchemaMode.valueOf(MODE + SecurityMessages.knownName(schema.mode())));
     }
     return message.build();
+  }
+
+  static dev.funes.proto.v1.RegistryMode toProto(RegistryMode mode) {
+    return dev.funes.proto.v1.RegistryMode.valueOf(
+        REGISTRY_MODE + SecurityMessages.knownName(mode));
+  }
+
+  static RegistryMode of(dev.funes.proto.v1.RegistryMode mode) {
+    return SecurityMessages.constant(REGISTRY_MODE, mode, RegistryMode.UNKNOWN);
   }
 
   static SchemaType of(dev.funes.proto.v1.SchemaType type) {

@@ -31,6 +31,32 @@ public interface Schema {
   String canonical();
 
   /**
+   * The part of {@link #canonical} by which stored schemas are indexed, so it must never change.
+   * Different schemas may share it.
+   */
+  default String outline() {
+    return canonical();
+  }
+
+  /** Avro only: whether this schema is the other one with its references written out. */
+  default boolean inlines(Schema other) {
+    return false;
+  }
+
+  /** Why the schema is invalid although other registries may hold it, or null. */
+  default @Nullable String defect() {
+    return null;
+  }
+
+  /**
+   * XSD only: whether it has a DOCTYPE, names one document in two ways, or exceeds {@link
+   * SchemaLimits#TOTAL_BYTES_MAX} with its annotations. Older builds cannot parse it then.
+   */
+  default boolean isExtendedXsd() {
+    return false;
+  }
+
+  /**
    * Why this schema cannot read every value of {@code writer}: one sentence for each breaking
    * change, or none. Backward compatibility is {@code newer.problemsReading(older)}, and forward
    * compatibility is the reverse. The sentences call the schemas "the reader" and "the writer".
@@ -75,6 +101,11 @@ public interface Schema {
 
   /** The position of the Protobuf message type, or an empty list for other formats. */
   default List<Integer> messageIndexes() {
+    return List.of();
+  }
+
+  /** The simple names of the top-level Protobuf message types, in order. */
+  default List<String> messageNames() {
     return List.of();
   }
 }

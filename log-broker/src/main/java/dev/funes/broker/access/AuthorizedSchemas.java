@@ -14,19 +14,26 @@ import dev.funes.proto.v1.EncodeValuesRequest;
 import dev.funes.proto.v1.EncodeValuesResponse;
 import dev.funes.proto.v1.GetCompatibilityRequest;
 import dev.funes.proto.v1.GetCompatibilityResponse;
+import dev.funes.proto.v1.GetRegistryModeRequest;
+import dev.funes.proto.v1.GetRegistryModeResponse;
 import dev.funes.proto.v1.GetSchemaRequest;
 import dev.funes.proto.v1.GetSchemaResponse;
 import dev.funes.proto.v1.GetSubjectVersionRequest;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
+import dev.funes.proto.v1.ImportSchemaRequest;
+import dev.funes.proto.v1.ImportSchemaResponse;
 import dev.funes.proto.v1.ListSubjectsRequest;
 import dev.funes.proto.v1.ListSubjectsResponse;
 import dev.funes.proto.v1.LookUpSchemaRequest;
 import dev.funes.proto.v1.LookUpSchemaResponse;
 import dev.funes.proto.v1.RegisterSchemaRequest;
 import dev.funes.proto.v1.RegisterSchemaResponse;
+import dev.funes.proto.v1.RegistryMode;
 import dev.funes.proto.v1.Schema;
 import dev.funes.proto.v1.SetCompatibilityRequest;
 import dev.funes.proto.v1.SetCompatibilityResponse;
+import dev.funes.proto.v1.SetRegistryModeRequest;
+import dev.funes.proto.v1.SetRegistryModeResponse;
 import dev.funes.security.Operation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -74,6 +81,48 @@ final class AuthorizedSchemas implements SchemaApi {
             : RequiredPermission.onSubject(Operation.ALTER_CONFIGS, request.getSubject());
     return guard.change(
         context, need, AuditedChange.of(request), () -> schemas.setCompatibility(context, request));
+  }
+
+  @Override
+  public CompletableFuture<ImportSchemaResponse> importSchema(
+      RequestContext context, ImportSchemaRequest request) {
+    RequiredPermission need = RequiredPermission.onSubject(Operation.WRITE, request.getSubject());
+    AuditedChange change = AuditedChange.of(request.toBuilder().clearSchema().build());
+    return guard.call(
+        context,
+        need.and(references(request.getSchema())),
+        () ->
+            guard.audited(
+                context, need.resource(), change, () -> schemas.importSchema(context, request)));
+  }
+
+  @Override
+  public CompletableFuture<GetRegistryModeResponse> mode(
+      RequestContext context, GetRegistryModeRequest request) {
+    return request.getSubject().isEmpty()
+        ? guard.list(context, () -> schemas.mode(context, request))
+        : guard.call(context, onRead(request.getSubject()), () -> schemas.mode(context, request));
+  }
+
+  @Override
+  public CompletableFuture<SetRegistryModeResponse> setMode(
+      RequestContext context, SetRegistryModeRequest request) {
+    RequiredPermission cluster = RequiredPermission.onCluster(Operation.ALTER_CONFIGS);
+    RequiredPermission need =
+        request.getSubject().isEmpty()
+            ? cluster
+            : RequiredPermission.onSubject(Operation.ALTER_CONFIGS, request.getSubject());
+    // An import chooses among the ids that all subjects share.
+    boolean imports = request.getMode() == RegistryMode.REGISTRY_MODE_IMPORT;
+    return guard.call(
+        context,
+        need.and(imports ? List.of(cluster) : List.of()),
+        () ->
+            guard.audited(
+                context,
+                need.resource(),
+                AuditedChange.of(request),
+                () -> schemas.setMode(context, request)));
   }
 
   @Override

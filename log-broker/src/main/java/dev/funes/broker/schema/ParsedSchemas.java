@@ -1,6 +1,7 @@
 package dev.funes.broker.schema;
 
 import dev.funes.proto.v1.StoredSchema;
+import dev.funes.proto.v1.SubjectVersion;
 import dev.funes.schema.InvalidSchemaException;
 import dev.funes.schema.Schema;
 import dev.funes.schema.SchemaLimits;
@@ -8,10 +9,11 @@ import dev.funes.schema.SchemaType;
 import dev.funes.schema.parser.SchemaParser;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Caches parsed schemas by id, which never changes its meaning. Thread-safe. */
+/** Caches parsed schemas by id. Thread-safe. */
 final class ParsedSchemas {
 
   /** Of schema text. A parsed schema takes several times as much heap. */
@@ -22,12 +24,29 @@ final class ParsedSchemas {
   /** The weight includes the references, because a parsed schema may contain copies of them. */
   private record Cached(Schema schema, long weight) {}
 
-  private final LinkedHashMap<Integer, Cached> cache = new LinkedHashMap<>(16, 0.75f, true);
+  /**
+   * An import can give the id of a removed schema to another one.
+   *
+   * @param entryVersion of the schema's catalog entry
+   * @param catalogVersion of a catalog that is known to have that entry
+   */
+  private record Entry(Cached parsed, long entryVersion, long catalogVersion) {}
+
+  private final LinkedHashMap<Integer, Entry> cache = new LinkedHashMap<>(16, 0.75f, true);
   private long weight;
 
   /** Parses the schema of an existing id unless it is cached, so it may take long. */
   Schema get(RegistrySnapshot registry, int id) {
     return load(registry, id, new HashMap<>()).schema();
+  }
+
+  /** The schema of a version, for Protobuf with the message type of its unframed values. */
+  Schema get(RegistrySnapshot registry, SubjectVersion version) {
+    Schema schema = get(registry, version.getId());
+    String message = version.getDefaultMessage();
+    return message.isEmpty()
+        ? schema
+        : schema.message(List.of(schema.messageNames().indexOf(message)));
   }
 
   /** Parses a schema whose references have these ids. */
@@ -37,14 +56,14 @@ final class ParsedSchemas {
 
   /** The map keeps a reference that is reached twice from being parsed twice after an eviction. */
   private Cached load(RegistrySnapshot registry, int id, Map<Integer, Cached> loaded) {
-    Cached found = loaded.containsKey(id) ? loaded.get(id) : cached(id);
+    Cached found = loaded.containsKey(id) ? loaded.get(id) : cached(registry, id);
     if (found == null) {
       found =
           parse(
               registry,
               registry.stored(id).toBuilder().setSchema(registry.schema(id)).build(),
               loaded);
-      add(id, found);
+      add(id, entry(registry, id, found));
     }
     loaded.put(id, found);
     return found;
@@ -63,23 +82,40 @@ final class ParsedSchemas {
     SchemaType type = SchemaType.valueOf(source.getType().name().replace("SCHEMA_TYPE_", ""));
     try {
       return new Cached(
-          SchemaParser.parse(type, source.getText(), references),
-          Math.min(total, SchemaLimits.TOTAL_BYTES_MAX));
+          SchemaParser.parseWithDefects(type, source.getText(), references),
+          Math.max(source.getText().length(), Math.min(total, SchemaLimits.TOTAL_BYTES_MAX)));
     } catch (InvalidSchemaException e) {
       throw SchemaCandidate.invalid(String.valueOf(e.getMessage()));
     }
   }
 
-  private synchronized @Nullable Cached cached(int id) {
-    return cache.get(id);
+  private synchronized @Nullable Cached cached(RegistrySnapshot registry, int id) {
+    Entry found = cache.get(id);
+    if (found == null) {
+      return null;
+    }
+    if (found.catalogVersion() != registry.catalog().version()) {
+      Entry current = entry(registry, id, found.parsed());
+      if (current.entryVersion() != found.entryVersion()) {
+        return null;
+      }
+      cache.put(id, current);
+    }
+    return found.parsed();
   }
 
-  private synchronized void add(int id, Cached parsed) {
-    if (cache.putIfAbsent(id, parsed) == null) {
-      weight += parsed.weight();
-    }
+  private static Entry entry(RegistrySnapshot registry, int id, Cached parsed) {
+    return new Entry(
+        parsed,
+        registry.catalog().versionOf(RegistrySnapshot.key("id", id)),
+        registry.catalog().version());
+  }
+
+  private synchronized void add(int id, Entry entry) {
+    Entry replaced = cache.put(id, entry);
+    weight += entry.parsed().weight() - (replaced == null ? 0 : replaced.parsed().weight());
     while (weight > WEIGHT_MAX) {
-      weight -= cache.pollFirstEntry().getValue().weight();
+      weight -= cache.pollFirstEntry().getValue().parsed().weight();
     }
   }
 }

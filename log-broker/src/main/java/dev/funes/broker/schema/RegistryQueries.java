@@ -1,5 +1,6 @@
 package dev.funes.broker.schema;
 
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.proto.v1.CheckSchemaRequest;
 import dev.funes.proto.v1.CheckSchemaResponse;
@@ -8,6 +9,8 @@ import dev.funes.proto.v1.DescribeSubjectRequest;
 import dev.funes.proto.v1.DescribeSubjectResponse;
 import dev.funes.proto.v1.GetCompatibilityRequest;
 import dev.funes.proto.v1.GetCompatibilityResponse;
+import dev.funes.proto.v1.GetRegistryModeRequest;
+import dev.funes.proto.v1.GetRegistryModeResponse;
 import dev.funes.proto.v1.GetSchemaRequest;
 import dev.funes.proto.v1.GetSchemaResponse;
 import dev.funes.proto.v1.GetSubjectVersionRequest;
@@ -30,12 +33,11 @@ record RegistryQueries(
 
   LookUpSchemaResponse lookUp(LookUpSchemaRequest request) {
     SubjectHistory subject = subject(request.getSubject());
-    subject.require(request.getIncludeDeleted());
-    int id =
-        registry.idOf(SchemaCandidate.of(request.getSchema(), registry, schemas).fingerprint());
+    List<SubjectVersion> versions = subject.require(request.getIncludeDeleted());
+    SchemaCandidate candidate = SchemaCandidate.of(request.getSchema(), registry, schemas);
     SubjectVersion version =
-        subject
-            .withId(id, request.getIncludeDeleted())
+        new SchemaMatcher(candidate, registry, schemas)
+            .lookUp(versions)
             .orElseThrow(
                 () ->
                     SubjectHistory.error(
@@ -44,7 +46,7 @@ record RegistryQueries(
                         "subject " + subject.name() + " does not have this schema"));
     return LookUpSchemaResponse.newBuilder()
         .setVersion(version)
-        .setSchema(registry.schema(id))
+        .setSchema(registry.schema(version.getId()))
         .build();
   }
 
@@ -52,14 +54,15 @@ record RegistryQueries(
     SubjectHistory subject = subject(request.getSubject());
     Compatibility mode = registry.compatibility(subject);
     SchemaCandidate candidate = SchemaCandidate.of(request.getSchema(), registry, schemas);
-    int id = registry.idOf(candidate.fingerprint());
+    var matcher = new SchemaMatcher(candidate, registry, schemas);
     var response = CheckSchemaResponse.newBuilder().setCompatibility(mode);
     if (request.hasVersion()) {
       SubjectVersion version = subject.require(request.getVersion(), false);
-      if (version.getId() != id) {
+      if (matcher.registered(List.of(version)).isEmpty()) {
+        candidate.requireNoDefect();
         response.addAllProblems(candidate.problems(version, mode, registry, schemas));
       }
-    } else if (subject.withId(id, false).isEmpty()) {
+    } else if (matcher.registered(subject.list(false)).isEmpty()) {
       response.addAllProblems(candidate.problemsAsNextVersion(subject, registry, schemas));
     }
     return response.build();
@@ -133,6 +136,14 @@ record RegistryQueries(
     return response
         .setCompatibility(registry.compatibility(subject))
         .setInherited(subject.inheritsCompatibility())
+        .build();
+  }
+
+  GetRegistryModeResponse mode(GetRegistryModeRequest request) {
+    String name = request.getSubject();
+    return GetRegistryModeResponse.newBuilder()
+        .setMode(RegistrySettings.modeOf(name, registry))
+        .setInherited(!name.isEmpty() && subject(name).inheritsMode())
         .build();
   }
 

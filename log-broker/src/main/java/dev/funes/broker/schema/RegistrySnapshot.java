@@ -7,6 +7,7 @@ import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.proto.v1.Compatibility;
+import dev.funes.proto.v1.RegistryMode;
 import dev.funes.proto.v1.Schema;
 import dev.funes.proto.v1.StoredRegistry;
 import dev.funes.proto.v1.StoredSchema;
@@ -23,7 +24,8 @@ import java.util.List;
  *   <li>{@code subject/NAME}: a {@link StoredSubject};
  *   <li>{@code id/ID}: a {@link StoredSchema}, which is the parent of the following entries;
  *   <li>{@code text/ID}: its text in UTF-8;
- *   <li>{@code hash/FINGERPRINT}: its id;
+ *   <li>{@code part/ID/LETTER}: instead, the parts of a large text, deflated;
+ *   <li>{@code hash/FINGERPRINT}, or {@code hash/FINGERPRINT/ID} if that is taken: its id;
  *   <li>{@code use/ID/SUBJECT}: empty; the subject has a version with the schema;
  *   <li>{@code ref/TARGET/ID}: empty; the schema refers to the one with the id TARGET.
  * </ul>
@@ -50,7 +52,7 @@ record RegistrySnapshot(Catalog catalog) {
     return new SubjectHistory(name, read(key("subject", name), StoredSubject.parser()));
   }
 
-  /** Sorted. Includes subjects that have only a compatibility mode. */
+  /** Sorted. Includes subjects that have only a mode. */
   List<String> subjectNames(String prefix) {
     return names("subject/", prefix);
   }
@@ -76,6 +78,19 @@ record RegistrySnapshot(Catalog catalog) {
         : subject.stored().getCompatibility();
   }
 
+  RegistryMode defaultMode() {
+    RegistryMode set = root().getMode();
+    return set == RegistryMode.REGISTRY_MODE_UNSPECIFIED
+        ? RegistryMode.REGISTRY_MODE_READWRITE
+        : set;
+  }
+
+  RegistryMode mode(SubjectHistory subject) {
+    return subject.inheritsMode() || defaultMode() == RegistryMode.REGISTRY_MODE_READONLY_OVERRIDE
+        ? defaultMode()
+        : subject.stored().getMode();
+  }
+
   /** The schema of an existing id, without its text. */
   StoredSchema stored(int id) {
     return read(key("id", id), StoredSchema.parser());
@@ -83,15 +98,23 @@ record RegistrySnapshot(Catalog catalog) {
 
   /** The schema of an existing id. */
   Schema schema(int id) {
+    var parts = catalog.scan(CatalogKind.SCHEMA, "part/" + id + "/");
+    byte[] text = parts.isEmpty() ? value(key("text", id)) : SchemaEntries.inflate(parts);
     return stored(id).getSchema().toBuilder()
-        .setText(new String(value(key("text", id)), StandardCharsets.UTF_8))
+        .setText(new String(text, StandardCharsets.UTF_8))
         .build();
   }
 
-  /** Returns 0 if no schema has the fingerprint. */
-  int idOf(String fingerprint) {
-    byte[] id = value(key("hash", fingerprint));
-    return id.length == 0 ? 0 : Integer.parseInt(new String(id, StandardCharsets.UTF_8));
+  boolean has(int id) {
+    return catalog.get(key("id", id)) != null;
+  }
+
+  /** The ids of the schemas that have the fingerprint, sorted. */
+  List<Integer> idsOf(String fingerprint) {
+    return catalog.scan(CatalogKind.SCHEMA, "hash/" + fingerprint).stream()
+        .map(entry -> Integer.valueOf(new String(entry.value(), StandardCharsets.UTF_8)))
+        .sorted()
+        .toList();
   }
 
   /** The versions that have the schema, including soft-deleted ones, sorted by subject. */

@@ -10,6 +10,7 @@ import dev.funes.proto.v1.SchemaType;
 import dev.funes.proto.v1.StoredSchema;
 import dev.funes.proto.v1.SubjectVersion;
 import dev.funes.schema.InvalidSchemaException;
+import dev.funes.schema.InvalidValueException;
 import dev.funes.schema.Schema;
 import dev.funes.schema.SchemaLimits;
 import dev.funes.schema.parser.SchemaParser;
@@ -30,11 +31,14 @@ import java.util.function.LongSupplier;
  * The schema of a request, parsed and with its references resolved.
  *
  * @param stored with the text to store, and a version number in every reference
- * @param fingerprint equal for schemas that get the same id
+ * @param fingerprint of the type, the references and the outline; see {@link SchemaMatcher}
+ * @param fromDescriptor the request had a Protobuf descriptor instead of source text
  */
-record SchemaCandidate(StoredSchema stored, Schema parsed, String fingerprint) {
+record SchemaCandidate(
+    StoredSchema stored, Schema parsed, String fingerprint, boolean fromDescriptor) {
 
   private static final int NAME_LENGTH_MAX = 1_000;
+  private static final int OBJECT_BYTES_MAX = 32 << 10;
   private static final int PROBLEMS_MAX = 100;
   private static final int COMPARE_SECONDS_MAX = 20;
 
@@ -51,7 +55,13 @@ record SchemaCandidate(StoredSchema stored, Schema parsed, String fingerprint) {
               .formatted(SchemaLimits.REFERENCES_MAX, given.getReferencesCount()));
     }
     StoredSchema.Builder stored = StoredSchema.newBuilder();
-    stored.getSchemaBuilder().setType(given.getType()).setText(text(given));
+    String text = text(given);
+    stored
+        .getSchemaBuilder()
+        .setType(given.getType())
+        .setText(text)
+        .setMetadata(object("metadata", given.getMetadata()))
+        .setRuleSet(object("rule set", given.getRuleSet()));
     Map<String, Integer> ids = new TreeMap<>();
     Set<String> identities = new TreeSet<>();
     for (SchemaReference reference : given.getReferencesList()) {
@@ -76,8 +86,34 @@ record SchemaCandidate(StoredSchema stored, Schema parsed, String fingerprint) {
     Schema parsed = schemas.parse(registry, stored.build());
     stored.getSchemaBuilder().setText(parsed.text());
     String identity =
-        parsed.type() + "\n" + String.join("\n", identities) + "\n\n" + parsed.canonical();
-    return new SchemaCandidate(stored.build(), parsed, sha256(identity));
+        parsed.type() + "\n" + String.join("\n", identities) + "\n\n" + parsed.outline();
+    stored.setDigest(sha256(parsed.canonical()));
+    return new SchemaCandidate(
+        stored.build(),
+        parsed,
+        sha256(identity),
+        given.getType() == SchemaType.SCHEMA_TYPE_PROTOBUF
+            && SchemaParser.isDescriptor(text.strip()));
+  }
+
+  /** Takes the metadata and the rule set that the request left out from another schema. */
+  SchemaCandidate inheriting(StoredSchema other) {
+    StoredSchema.Builder result = stored.toBuilder();
+    if (stored.getSchema().getMetadata().isEmpty()) {
+      result.getSchemaBuilder().setMetadata(other.getSchema().getMetadata());
+    }
+    if (stored.getSchema().getRuleSet().isEmpty()) {
+      result.getSchemaBuilder().setRuleSet(other.getSchema().getRuleSet());
+    }
+    return new SchemaCandidate(result.build(), parsed, fingerprint, fromDescriptor);
+  }
+
+  /** Only an import may add a schema that has a defect. */
+  void requireNoDefect() {
+    String defect = parsed.defect();
+    if (defect != null) {
+      throw invalid(defect);
+    }
   }
 
   /** The breaking changes that the subject's mode forbids a new version to have. */
@@ -91,6 +127,7 @@ record SchemaCandidate(StoredSchema stored, Schema parsed, String fingerprint) {
       RegistrySnapshot registry,
       ParsedSchemas schemas,
       LongSupplier nanoClock) {
+    requireNoDefect();
     long deadlineNanos = nanoClock.getAsLong() + TimeUnit.SECONDS.toNanos(COMPARE_SECONDS_MAX);
     Compatibility mode = registry.compatibility(subject);
     return subject.list(false).reversed().stream()
@@ -159,6 +196,17 @@ record SchemaCandidate(StoredSchema stored, Schema parsed, String fingerprint) {
       return SchemaParser.textOf(given.getFile().toByteArray());
     } catch (InvalidSchemaException e) {
       throw invalid(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static String object(String what, String json) {
+    if (json.getBytes(StandardCharsets.UTF_8).length > OBJECT_BYTES_MAX) {
+      throw invalid("the %s must have at most %d bytes".formatted(what, OBJECT_BYTES_MAX));
+    }
+    try {
+      return json.isEmpty() ? "" : SchemaParser.canonicalObject(json);
+    } catch (InvalidValueException e) {
+      throw invalid("the " + what + " is invalid: " + e.getMessage());
     }
   }
 

@@ -22,10 +22,14 @@ import dev.funes.proto.v1.EncodeValuesRequest;
 import dev.funes.proto.v1.EncodeValuesResponse;
 import dev.funes.proto.v1.GetCompatibilityRequest;
 import dev.funes.proto.v1.GetCompatibilityResponse;
+import dev.funes.proto.v1.GetRegistryModeRequest;
+import dev.funes.proto.v1.GetRegistryModeResponse;
 import dev.funes.proto.v1.GetSchemaRequest;
 import dev.funes.proto.v1.GetSchemaResponse;
 import dev.funes.proto.v1.GetSubjectVersionRequest;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
+import dev.funes.proto.v1.ImportSchemaRequest;
+import dev.funes.proto.v1.ImportSchemaResponse;
 import dev.funes.proto.v1.ListSubjectsRequest;
 import dev.funes.proto.v1.ListSubjectsResponse;
 import dev.funes.proto.v1.LookUpSchemaRequest;
@@ -35,6 +39,8 @@ import dev.funes.proto.v1.RegisterSchemaResponse;
 import dev.funes.proto.v1.SchemaType;
 import dev.funes.proto.v1.SetCompatibilityRequest;
 import dev.funes.proto.v1.SetCompatibilityResponse;
+import dev.funes.proto.v1.SetRegistryModeRequest;
+import dev.funes.proto.v1.SetRegistryModeResponse;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -90,7 +96,8 @@ public final class SchemaOperations implements SchemaApi {
   @Override
   public CompletableFuture<RegisterSchemaResponse> register(
       RequestContext context, RegisterSchemaRequest request) {
-    return change(registry -> SchemaRegistrations.register(request, registry, schemas));
+    return change(
+        registry -> new SchemaRegistrations(registry, schemas, level()).register(request));
   }
 
   @Override
@@ -102,7 +109,27 @@ public final class SchemaOperations implements SchemaApi {
   @Override
   public CompletableFuture<SetCompatibilityResponse> setCompatibility(
       RequestContext context, SetCompatibilityRequest request) {
-    return change(registry -> SchemaRegistrations.setCompatibility(request, registry));
+    return change(registry -> RegistrySettings.setCompatibility(request, registry));
+  }
+
+  @Override
+  public CompletableFuture<ImportSchemaResponse> importSchema(
+      RequestContext context, ImportSchemaRequest request) {
+    return change(
+            registry -> new SchemaRegistrations(registry, schemas, level()).importSchema(request))
+        .thenApply(result -> ImportSchemaResponse.newBuilder().setResult(result).build());
+  }
+
+  @Override
+  public CompletableFuture<GetRegistryModeResponse> mode(
+      RequestContext context, GetRegistryModeRequest request) {
+    return read(context, lookups, queries -> queries.mode(request));
+  }
+
+  @Override
+  public CompletableFuture<SetRegistryModeResponse> setMode(
+      RequestContext context, SetRegistryModeRequest request) {
+    return change(registry -> RegistrySettings.setMode(request, registry, level()));
   }
 
   @Override
@@ -233,5 +260,11 @@ public final class SchemaOperations implements SchemaApi {
 
   private RegistryVisibility reader(RequestContext context) {
     return new RegistryVisibility(authorizer, context, routing.replica().view());
+  }
+
+  private RegistryLevel level() {
+    return new RegistryLevel(
+        routing.replica().view().featureLevel() >= FeatureLevel.QUEUE_POLICIES,
+        feature -> routing.features().requireApplied(FeatureLevel.QUEUE_POLICIES, feature));
   }
 }

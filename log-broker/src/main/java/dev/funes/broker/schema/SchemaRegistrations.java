@@ -5,22 +5,20 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.PrintableText;
 import dev.funes.cluster.CatalogChange;
-import dev.funes.cluster.CatalogKey;
 import dev.funes.proto.v1.Compatibility;
+import dev.funes.proto.v1.ImportSchemaRequest;
 import dev.funes.proto.v1.RegisterSchemaRequest;
 import dev.funes.proto.v1.RegisterSchemaResponse;
-import dev.funes.proto.v1.SetCompatibilityRequest;
-import dev.funes.proto.v1.SetCompatibilityResponse;
+import dev.funes.proto.v1.RegistryMode;
 import dev.funes.proto.v1.StoredRegistry;
-import dev.funes.proto.v1.StoredSchema;
 import dev.funes.proto.v1.SubjectVersion;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Plans new versions and compatibility modes. The methods throw {@link BrokerException}. */
-final class SchemaRegistrations {
+/** Plans new versions. The methods throw {@link BrokerException}. */
+record SchemaRegistrations(RegistrySnapshot registry, ParsedSchemas schemas, RegistryLevel level) {
 
   static final int VERSIONS_MAX = 1_000;
   private static final int PROBLEMS_SHOWN_MAX = 5;
@@ -28,25 +26,83 @@ final class SchemaRegistrations {
   /** A gRPC status carries the message twice, in trailers that clients limit to 8 KiB. */
   private static final int MESSAGE_LENGTH_MAX = 1_000;
 
-  private static final byte[] EMPTY = {};
+  /** Leaves ids and version numbers for the registry to assign after an import. */
+  private static final int IMPORTED_NUMBER_MAX = 2_000_000_000;
 
-  private SchemaRegistrations() {}
-
-  static RegistryPlan<RegisterSchemaResponse> register(
-      RegisterSchemaRequest request, RegistrySnapshot registry, ParsedSchemas schemas) {
+  RegistryPlan<RegisterSchemaResponse> register(RegisterSchemaRequest request) {
     SubjectHistory subject = registry.subject(SubjectName.require(request.getSubject()));
     SchemaCandidate candidate = SchemaCandidate.of(request.getSchema(), registry, schemas);
-    int id = registry.idOf(candidate.fingerprint());
-    StoredRegistry root = registry.root();
-    var response =
-        RegisterSchemaResponse.newBuilder()
-            .setSchema(id == 0 ? candidate.stored().getSchema() : registry.schema(id));
-    Optional<SubjectVersion> existing = subject.withId(id, false);
+    int number = request.getVersion();
+    Optional<SubjectVersion> existing = matcher(candidate).registered(live(subject, number));
     if (existing.isPresent()) {
-      return new RegistryPlan<>(
-          CatalogChange.NONE, root, response.setVersion(existing.get()).build());
+      return unchanged(existing.get());
     }
+    RegistrySettings.requireMode(
+        RegistryMode.REGISTRY_MODE_READWRITE, "a schema without an id", subject.name(), registry);
+    if (number != 0 && number != nextNumber(subject)) {
+      throw SchemaCandidate.invalid(
+          "the next version of subject %s is %d, not %d"
+              .formatted(subject.name(), nextNumber(subject), number));
+    }
+    requireNone(candidate.problemsAsNextVersion(subject, registry, schemas), subject);
+    List<SubjectVersion> earlier = subject.list(false);
+    if (!earlier.isEmpty()) {
+      candidate = candidate.inheriting(registry.stored(earlier.getLast().getId()));
+    }
+    List<Integer> ids = matcher(candidate).ids();
+    int id = ids.isEmpty() ? Math.incrementExact(registry.root().getLastId()) : ids.getFirst();
+    return add(subject, candidate, id, nextNumber(subject));
+  }
+
+  RegistryPlan<RegisterSchemaResponse> importSchema(ImportSchemaRequest request) {
+    SubjectHistory subject = registry.subject(SubjectName.require(request.getSubject()));
+    int id = request.getId();
+    requireImportable("id", id);
+    int number = request.getVersion() == 0 ? nextNumber(subject) : request.getVersion();
+    requireImportable("version", number);
+    SchemaCandidate candidate = SchemaCandidate.of(request.getSchema(), registry, schemas);
+    boolean stored = matcher(candidate).ids().contains(id);
+    for (SubjectVersion version : live(subject, request.getVersion()).reversed()) {
+      if (stored && version.getId() == id) {
+        return unchanged(version);
+      }
+    }
+    RegistrySettings.requireMode(
+        RegistryMode.REGISTRY_MODE_IMPORT, "a schema with an id", subject.name(), registry);
+    if (!stored && registry.has(id)) {
+      throw new BrokerException(BrokerErrors.invalid("id", "another schema has the id " + id));
+    }
+    for (SubjectVersion version : subject.list(true)) {
+      if (version.getVersion() == number && version.getId() != id) {
+        throw new BrokerException(
+            BrokerErrors.invalid(
+                "id",
+                "version %d of subject %s already has the id %d"
+                    .formatted(number, subject.name(), version.getId())));
+      }
+    }
+    return add(subject, candidate, id, number);
+  }
+
+  private SchemaMatcher matcher(SchemaCandidate candidate) {
+    return new SchemaMatcher(candidate, registry, schemas);
+  }
+
+  private RegistryPlan<RegisterSchemaResponse> unchanged(SubjectVersion version) {
+    return new RegistryPlan<>(
+        CatalogChange.NONE,
+        registry.root(),
+        RegisterSchemaResponse.newBuilder()
+            .setVersion(version)
+            .setSchema(registry.schema(version.getId()))
+            .build());
+  }
+
+  /** Replaces a soft-deleted version that has the number. */
+  private RegistryPlan<RegisterSchemaResponse> add(
+      SubjectHistory subject, SchemaCandidate candidate, int id, int number) {
     List<SubjectVersion> versions = new ArrayList<>(subject.list(true));
+    versions.removeIf(each -> each.getVersion() == number);
     if (versions.size() >= VERSIONS_MAX) {
       String message =
           "subject %s has reached the limit of %d versions; delete some permanently"
@@ -54,61 +110,75 @@ final class SchemaRegistrations {
       throw new BrokerException(
           BrokerErrors.overLimit(ErrorCode.LIMIT_EXCEEDED, "subject", message, VERSIONS_MAX));
     }
-    requireNone(candidate.problemsAsNextVersion(subject, registry, schemas), subject, registry);
 
-    CatalogChange change = CatalogChange.NONE;
-    if (id == 0) {
-      id = Math.incrementExact(root.getLastId());
-      root = root.toBuilder().setLastId(id).build();
-      change = store(candidate, id);
-    }
-    versions.add(
+    SubjectVersion version =
         SubjectVersion.newBuilder()
             .setSubject(subject.name())
             .setId(id)
-            .setVersion(versions.isEmpty() ? 1 : versions.getLast().getVersion() + 1)
-            .build());
-    change = putChild(change, id, RegistrySnapshot.key("use", id + "/" + subject.name()), EMPTY);
+            .setVersion(number)
+            .setDefaultMessage(defaultMessage(subject, candidate, number))
+            .build();
+    versions.add(version);
+    versions.sort(Comparator.comparingInt(SubjectVersion::getVersion));
+    boolean stored = registry.has(id);
+    CatalogChange change =
+        stored ? CatalogChange.NONE : SchemaEntries.store(candidate, id, registry, level);
+    StoredRegistry root = registry.root();
     return new RegistryPlan<>(
-        subject.with(versions).storeAfter(change),
-        root,
-        response.setVersion(versions.getLast()).setCreated(true).build());
+        subject.with(versions).storeAfter(SchemaEntries.use(change, id, subject.name())),
+        root.toBuilder().setLastId(Math.max(id, root.getLastId())).build(),
+        RegisterSchemaResponse.newBuilder()
+            .setVersion(version)
+            .setCreated(true)
+            .setSchema(stored ? registry.schema(id) : candidate.stored().getSchema())
+            .build());
   }
 
-  static RegistryPlan<SetCompatibilityResponse> setCompatibility(
-      SetCompatibilityRequest request, RegistrySnapshot registry) {
-    Compatibility mode = request.getCompatibility();
-    if (mode == Compatibility.UNRECOGNIZED) {
+  /** Unframed values do not name their Protobuf type, so it stays when another one comes first. */
+  private String defaultMessage(SubjectHistory subject, SchemaCandidate candidate, int number) {
+    List<String> names = candidate.parsed().messageNames();
+    List<SubjectVersion> earlier =
+        subject.list(false).stream().filter(each -> each.getVersion() < number).toList();
+    if (names.size() < 2
+        || earlier.isEmpty()
+        || (!level.reached()
+            && registry.compatibility(subject) == Compatibility.COMPATIBILITY_NONE)) {
+      return "";
+    }
+    String name = earlier.getLast().getDefaultMessage();
+    if (name.isEmpty()) {
+      name =
+          schemas.get(registry, earlier.getLast().getId()).messageNames().stream()
+              .findFirst()
+              .orElse("");
+    }
+    boolean moved = names.indexOf(name) > 0;
+    level.requireIf(moved, "a version with another first message");
+    return moved ? name : "";
+  }
+
+  /** The versions that are not deleted and have the number, or all of them for 0. */
+  private static List<SubjectVersion> live(SubjectHistory subject, int number) {
+    return subject.list(false).stream()
+        .filter(each -> number == 0 || each.getVersion() == number)
+        .toList();
+  }
+
+  private static int nextNumber(SubjectHistory subject) {
+    List<SubjectVersion> versions = subject.list(true);
+    return versions.isEmpty() ? 1 : versions.getLast().getVersion() + 1;
+  }
+
+  private static void requireImportable(String field, int number) {
+    if (number < 1 || number > IMPORTED_NUMBER_MAX) {
       throw new BrokerException(
           BrokerErrors.invalid(
-              "compatibility", "unknown compatibility mode " + request.getCompatibilityValue()));
+              field,
+              "%s must be from 1 to %d, was %d".formatted(field, IMPORTED_NUMBER_MAX, number)));
     }
-    var response = SetCompatibilityResponse.newBuilder();
-    if (request.getSubject().isEmpty()) {
-      response
-          .setPrevious(registry.defaultCompatibility())
-          .setCompatibility(
-              mode == Compatibility.COMPATIBILITY_UNSPECIFIED
-                  ? Compatibility.COMPATIBILITY_BACKWARD
-                  : mode);
-      return new RegistryPlan<>(
-          CatalogChange.NONE.require(RegistrySnapshot.ROOT, registry.version()),
-          registry.root().toBuilder().setCompatibility(mode).build(),
-          response.build());
-    }
-    SubjectHistory before = registry.subject(SubjectName.require(request.getSubject()));
-    SubjectHistory after = before.with(mode);
-    response
-        .setPrevious(before.stored().getCompatibility())
-        .setCompatibility(registry.compatibility(after));
-    return new RegistryPlan<>(
-        after.equals(before) ? CatalogChange.NONE : after.storeAfter(CatalogChange.NONE),
-        registry.root(),
-        response.build());
   }
 
-  private static void requireNone(
-      List<String> problems, SubjectHistory subject, RegistrySnapshot registry) {
+  private void requireNone(List<String> problems, SubjectHistory subject) {
     if (problems.isEmpty()) {
       return;
     }
@@ -122,30 +192,5 @@ final class SchemaRegistrations {
                 registry.compatibility(subject).name().replace("COMPATIBILITY_", ""),
                 PrintableText.of(String.join("; ", problems.subList(0, shown)), MESSAGE_LENGTH_MAX),
                 shown < problems.size() ? "; and more" : ""));
-  }
-
-  private static CatalogChange store(SchemaCandidate candidate, int id) {
-    StoredSchema.Builder stored = candidate.stored().toBuilder();
-    byte[] text = stored.getSchema().getTextBytes().toByteArray();
-    stored.getSchemaBuilder().clearText();
-    CatalogChange change =
-        CatalogChange.NONE.put(
-            RegistrySnapshot.key("id", id), CatalogChange.ANY, stored.build().toByteArray());
-    change = putChild(change, id, RegistrySnapshot.key("text", id), text);
-    change =
-        putChild(
-            change,
-            id,
-            RegistrySnapshot.key("hash", candidate.fingerprint()),
-            Integer.toString(id).getBytes(StandardCharsets.UTF_8));
-    for (int target : stored.getReferenceIdsList()) {
-      change = putChild(change, id, RegistrySnapshot.key("ref", target + "/" + id), EMPTY);
-    }
-    return change;
-  }
-
-  private static CatalogChange putChild(
-      CatalogChange change, int id, CatalogKey key, byte[] value) {
-    return change.put(key, CatalogChange.ANY, value, 0, List.of(RegistrySnapshot.key("id", id)));
   }
 }

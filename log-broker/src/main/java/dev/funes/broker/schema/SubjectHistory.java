@@ -6,10 +6,10 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.proto.v1.Compatibility;
+import dev.funes.proto.v1.RegistryMode;
 import dev.funes.proto.v1.StoredSubject;
 import dev.funes.proto.v1.SubjectVersion;
 import java.util.List;
-import java.util.Optional;
 
 /** The versions of one subject. Lookups throw {@link BrokerException}. Immutable. */
 record SubjectHistory(String name, StoredSubject stored) {
@@ -51,9 +51,8 @@ record SubjectHistory(String name, StoredSubject stored) {
                     "subject %s has no version %d".formatted(name, number)));
   }
 
-  /** The newest version that has the schema. */
-  Optional<SubjectVersion> withId(int id, boolean includeDeleted) {
-    return list(includeDeleted).reversed().stream().filter(each -> each.getId() == id).findFirst();
+  boolean inheritsMode() {
+    return stored.getMode() == RegistryMode.REGISTRY_MODE_UNSPECIFIED;
   }
 
   boolean inheritsCompatibility() {
@@ -70,10 +69,14 @@ record SubjectHistory(String name, StoredSubject stored) {
     return new SubjectHistory(name, stored.toBuilder().setCompatibility(compatibility).build());
   }
 
+  SubjectHistory with(RegistryMode mode) {
+    return new SubjectHistory(name, stored.toBuilder().setMode(mode).build());
+  }
+
   /** Adds the step that stores this subject. */
   CatalogChange storeAfter(CatalogChange change) {
     CatalogKey key = RegistrySnapshot.key("subject", name);
-    return stored.getVersionsCount() == 0 && inheritsCompatibility()
+    return stored.getVersionsCount() == 0 && inheritsCompatibility() && inheritsMode()
         ? change.delete(key, CatalogChange.ANY)
         : change.put(key, CatalogChange.ANY, stored.toByteArray());
   }

@@ -2,12 +2,14 @@ package dev.funes.broker.schema;
 
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.SubjectVersion;
 import dev.funes.schema.FramedValue;
 import dev.funes.schema.InvalidValueException;
 import dev.funes.schema.Schema;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -33,8 +35,11 @@ final class TopicFormat {
   private final ParsedSchemas schemas;
   private final boolean framed;
 
-  /** The ids of the versions that are not deleted, newest first. */
-  private final LinkedHashSet<Integer> ids = new LinkedHashSet<>();
+  /** The ids of the versions that are not deleted. */
+  private final Set<Integer> ids = new HashSet<>();
+
+  /** The newest of these versions. */
+  private final List<SubjectVersion> plainVersions = new ArrayList<>();
 
   private final Set<Integer> deletedIds = new HashSet<>();
 
@@ -45,8 +50,9 @@ final class TopicFormat {
     String subject = topic.schemaSubject();
     this.framed = subject == null || topic.hasFramedValues();
     if (subject != null) {
-      registry
-          .subject(subject)
+      SubjectHistory history = registry.subject(subject);
+      history.list(false).reversed().stream().limit(PLAIN_VERSIONS_MAX).forEach(plainVersions::add);
+      history
           .list(true)
           .reversed()
           .forEach(version -> (version.getDeleted() ? deletedIds : ids).add(version.getId()));
@@ -74,7 +80,7 @@ final class TopicFormat {
         FramedValue frame = FramedValue.read(schemas.get(registry, id), value);
         frame.schema().validate(frame.payload());
       } else {
-        schemas.get(registry, ids.getFirst()).validate(value);
+        schemas.get(registry, plainVersions.getFirst()).validate(value);
       }
     } catch (InvalidValueException e) {
       throw new MismatchException(e.getMessage() + modeHint(value));
@@ -104,9 +110,9 @@ final class TopicFormat {
   private Decoded decodePlain(ByteBuffer value, Decoder decoder) {
     requireVersions();
     InvalidValueException first = null;
-    for (int id : ids.stream().limit(PLAIN_VERSIONS_MAX).toList()) {
+    for (SubjectVersion version : plainVersions) {
       try {
-        return new Decoded(id, decoder.decode(schemas.get(registry, id), value));
+        return new Decoded(version.getId(), decoder.decode(schemas.get(registry, version), value));
       } catch (InvalidValueException e) {
         first = first == null ? e : first;
       }

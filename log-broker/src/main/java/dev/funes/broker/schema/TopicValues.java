@@ -34,6 +34,7 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
 
   private static final int BATCH_SECONDS_MAX = 10;
   private static final int FORMATS_MAX = 10_000;
+  private static final int AWAITED_IDS_MAX = 100_000;
 
   /** An id further ahead of this node's last one is taken for other data. */
   private static final int IDS_AHEAD_MAX = 1_000;
@@ -61,7 +62,7 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
             .description("Batches and messages that did not match the schema of their topic")
             .register(meters);
     Gauge.builder("schema.ids", () -> registry().root().getLastId())
-        .description("Schema ids that the registry has assigned")
+        .description("The highest schema id that was assigned or imported")
         .register(meters);
     // A format holds its catalog, which would otherwise stay in memory while its topic is idle.
     replica
@@ -142,6 +143,9 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
         && !awaitedIds.contains(id)
         && id - registry().root().getLastId() <= IDS_AHEAD_MAX) {
       barriers.viewOrStale().join();
+      if (awaitedIds.size() >= AWAITED_IDS_MAX) {
+        awaitedIds.clear();
+      }
       awaitedIds.add(id);
     }
   }

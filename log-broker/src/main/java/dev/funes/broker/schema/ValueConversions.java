@@ -61,7 +61,7 @@ record ValueConversions(
           BrokerErrors.invalid("topic", "topic " + topic.name() + " has no schema"));
     }
     SubjectVersion latest = registry.subject(subject).require(SubjectHistory.LATEST, false);
-    Schema schema = message(schemas.get(registry, latest.getId()), request.getMessage());
+    Schema schema = message(schemas.get(registry, latest), request.getMessage());
     return EncodeValuesResponse.newBuilder()
         .setVersion(latest)
         .addAllValues(
@@ -89,7 +89,7 @@ record ValueConversions(
         throw new BrokerException(
             BrokerErrors.invalid(
                 "message",
-                "a topic with plain values accepts only the first message type of its schema"));
+                "a topic with plain values accepts only the default message type of its subject"));
       }
       return message;
     } catch (InvalidValueException e) {

@@ -1,11 +1,13 @@
 package dev.funes.broker.schema;
 
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.Compatibility;
 import dev.funes.proto.v1.DeleteSchemasRequest;
 import dev.funes.proto.v1.DeleteSchemasResponse;
+import dev.funes.proto.v1.RegistryMode;
 import dev.funes.proto.v1.SubjectVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,7 @@ final class VersionDeletions {
   static RegistryPlan<DeleteSchemasResponse> plan(
       DeleteSchemasRequest request, RegistrySnapshot registry, RegistryVisibility reader) {
     SubjectHistory subject = registry.subject(SubjectName.require(request.getSubject()));
+    RegistrySettings.requireWritable(subject.name(), registry);
     List<SubjectVersion> targets = targets(request, subject);
     Set<SubjectVersion> deleted = Set.copyOf(targets);
     targets.forEach(
@@ -39,7 +42,10 @@ final class VersionDeletions {
       requireNoTopic(subject.name(), reader);
     }
     if (!request.hasVersion()) {
-      after = after.with(Compatibility.COMPATIBILITY_UNSPECIFIED);
+      after =
+          after
+              .with(Compatibility.COMPATIBILITY_UNSPECIFIED)
+              .with(RegistryMode.REGISTRY_MODE_UNSPECIFIED);
     }
     Set<Integer> unused = new TreeSet<>();
     targets.forEach(version -> unused.add(version.getId()));

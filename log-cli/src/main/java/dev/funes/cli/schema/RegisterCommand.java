@@ -10,9 +10,12 @@ import dev.funes.client.Schema;
 import dev.funes.client.SubjectVersion;
 import java.io.IOException;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 @Command(
@@ -25,6 +28,7 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "  funes schema register order order.avsc",
       "  funes schema register order order.proto -r money.proto=money@1",
+      "  funes schema register order order.avsc --id 100042 --as-version 3",
       "  funes schema register order - --type json < order.txt"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -34,12 +38,33 @@ final class RegisterCommand implements Callable<Integer> {
   @Mixin private FormatOption format;
   @Mixin private SchemaFile file;
 
+  @Option(
+      names = "--id",
+      paramLabel = "ID",
+      description = "Import the schema with this id. The subject's mode must be import.")
+  private @Nullable Integer id;
+
+  @Option(
+      names = "--as-version",
+      paramLabel = "N",
+      description = "With --id: the number of the version. Default: the next one.")
+  private @Nullable Integer number;
+
   @Override
   public Integer call() throws IOException {
+    if (number != null && (id == null || number < 1)) {
+      throw new ParameterException(
+          spec.commandLine(), "--as-version needs --id and a number from 1");
+    }
     Schema schema = file.read(spec);
     RegisteredSchema result;
     try (Admin admin = connection.admin()) {
-      result = admin.schemas().register(file.subject(), schema);
+      result =
+          id == null
+              ? admin.schemas().register(file.subject(), schema)
+              : admin
+                  .schemas()
+                  .importSchema(file.subject(), number == null ? 0 : number, id, schema);
     } catch (FunesException e) {
       throw file.explain(e, schema);
     }

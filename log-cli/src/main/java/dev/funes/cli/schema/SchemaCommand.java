@@ -24,6 +24,7 @@ import picocli.CommandLine.Model.CommandSpec;
       GetCommand.class,
       SchemaCheckCommand.class,
       CompatibilityCommand.class,
+      SchemaModeCommand.class,
       SchemaDeleteCommand.class
     },
     footer = {
@@ -39,7 +40,7 @@ public final class SchemaCommand extends CommandGroup {
     if (text.equals("latest")) {
       return SchemaAdmin.LATEST;
     }
-    if (!text.matches("[1-9][0-9]{0,8}")) {
+    if (!text.matches("[1-9][0-9]{0,9}") || Long.parseLong(text) > Integer.MAX_VALUE) {
       throw new CommandFailure(
           ExitCode.USAGE,
           "%s: '%s' is not a version: use a number from 1, or latest"

@@ -30,8 +30,8 @@ import picocli.CommandLine.Parameters;
  */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before the command is called
 final class SchemaFile {
-  /** The largest schema text of a node, in UTF-32 with a byte order mark. */
-  private static final int FILE_BYTES_MAX = 4 * 256 * 1024 + 4;
+  /** The largest schema text of a node, in UTF-16. */
+  private static final int FILE_BYTES_MAX = 8 << 20;
 
   private static final Map<String, SchemaType> EXTENSIONS =
       Map.of(
@@ -81,7 +81,8 @@ final class SchemaFile {
       content = in.readNBytes(FILE_BYTES_MAX + 1);
     }
     if (content.length > FILE_BYTES_MAX) {
-      throw new CommandFailure(ExitCode.USAGE, "the schema exceeds the limit of 256 KiB");
+      throw new CommandFailure(
+          ExitCode.USAGE, "the schema exceeds the limit of 1 MiB, or 4 MiB for an XSD");
     }
     Schema schema = Schema.ofFile(chosen, content);
     for (SchemaReference reference : parsed) {

@@ -8,6 +8,7 @@ import dev.funes.schema.Schema;
 import dev.funes.schema.SchemaLimits;
 import dev.funes.schema.SchemaType;
 import dev.funes.schema.common.BreakingChanges;
+import dev.funes.schema.common.DeepStack;
 import dev.funes.schema.common.JsonInput;
 import dev.funes.schema.common.ParsedSchema;
 import dev.funes.schema.common.WorkBudget;
@@ -30,14 +31,27 @@ import org.jspecify.annotations.Nullable;
 public final class AvroSchema extends ParsedSchema {
   private final org.apache.avro.Schema root;
   private final Map<String, org.apache.avro.Schema> named;
+  private final String outline;
+  private final @Nullable String defect;
+
+  /** What the check of all types finds. */
+  private static final class Findings {
+    /** A precision of 4.0 is the same JSON as 4, but does not make a decimal. */
+    final StringBuilder decimals = new StringBuilder();
+
+    @Nullable String defect;
+  }
 
   private AvroSchema(
       String text,
-      String canonical,
+      String outline,
+      Findings findings,
       Map<String, Schema> references,
       org.apache.avro.Schema root,
       Map<String, org.apache.avro.Schema> named) {
-    super(SchemaType.AVRO, text, canonical, references);
+    super(SchemaType.AVRO, text, outline + findings.decimals, references);
+    this.outline = outline;
+    this.defect = findings.defect;
     this.root = root;
     this.named = named;
   }
@@ -61,13 +75,25 @@ public final class AvroSchema extends ParsedSchema {
               : "the schema is malformed: " + SafeText.of(e));
     }
     Map<String, org.apache.avro.Schema> named = new TreeMap<>(known);
-    check(root, named, Collections.newSetFromMap(new IdentityHashMap<>()), WorkBudget.forSchema());
+    var findings = new Findings();
+    check(
+        root,
+        findings,
+        named,
+        Collections.newSetFromMap(new IdentityHashMap<>()),
+        WorkBudget.forSchema());
     return new AvroSchema(
-        JsonInput.withoutComments(text), AvroJson.canonical(json), references, root, named);
+        JsonInput.withoutComments(text),
+        AvroJson.canonical(json),
+        findings,
+        references,
+        root,
+        named);
   }
 
   private static void check(
       org.apache.avro.Schema type,
+      Findings findings,
       Map<String, org.apache.avro.Schema> named,
       Set<org.apache.avro.Schema> visited,
       WorkBudget budget) {
@@ -79,13 +105,17 @@ public final class AvroSchema extends ParsedSchema {
       throw new InvalidSchemaException(
           "the precision of a decimal is more than " + SchemaLimits.NUMBER_CHARS_MAX + " digits");
     }
+    if ("decimal".equals(type.getProp("logicalType"))) {
+      findings.decimals.append(type.getLogicalType() == null ? '-' : '+');
+    }
     if (isNamed(type)) {
       named.put(type.getFullName(), type);
     }
     switch (type.getType()) {
-      case ARRAY -> check(type.getElementType(), named, visited, budget);
-      case MAP -> check(type.getValueType(), named, visited, budget);
-      case UNION -> type.getTypes().forEach(branch -> check(branch, named, visited, budget));
+      case ARRAY -> check(type.getElementType(), findings, named, visited, budget);
+      case MAP -> check(type.getValueType(), findings, named, visited, budget);
+      case UNION ->
+          type.getTypes().forEach(branch -> check(branch, findings, named, visited, budget));
       case FIXED -> {
         if (type.getFixedSize() > SchemaLimits.VALUE_BYTES_MAX) {
           throw new InvalidSchemaException(
@@ -98,17 +128,15 @@ public final class AvroSchema extends ParsedSchema {
       }
       case RECORD -> {
         for (Field field : type.getFields()) {
-          check(field.schema(), named, visited, budget);
+          check(field.schema(), findings, named, visited, budget);
           try {
-            AvroWriter.checkDefault(field, budget);
+            if (findings.defect == null) {
+              AvroWriter.checkDefault(field, budget);
+            }
           } catch (InvalidValueException e) {
-            throw new InvalidSchemaException(
-                "the default of "
-                    + type.getName()
-                    + "."
-                    + field.name()
-                    + " is invalid: "
-                    + e.getMessage());
+            findings.defect =
+                "the default of %s.%s is invalid: %s"
+                    .formatted(type.getName(), field.name(), e.getMessage());
           }
         }
       }
@@ -121,6 +149,31 @@ public final class AvroSchema extends ParsedSchema {
       case RECORD, ENUM, FIXED -> true;
       default -> false;
     };
+  }
+
+  @Override
+  public String outline() {
+    return outline;
+  }
+
+  @Override
+  public @Nullable String defect() {
+    return defect;
+  }
+
+  @Override
+  public boolean inlines(Schema other) {
+    return other instanceof AvroSchema avro
+        && named.keySet().stream().allMatch(avro.named::containsKey)
+        && DeepStack.call(
+            () -> {
+              try {
+                return root.toString().equals(avro.root.toString());
+              } catch (AvroRuntimeException _) {
+                // Its references nest deeper than any single schema may.
+                return false;
+              }
+            });
   }
 
   @Override

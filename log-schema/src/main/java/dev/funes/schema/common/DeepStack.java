@@ -25,6 +25,7 @@ public final class DeepStack {
     } catch (CompletionException e) {
       throw switch (e.getCause()) {
         case InvalidValueException invalid -> new InvalidSchemaException(invalid.getMessage());
+        case StackOverflowError _ -> new InvalidSchemaException(WorkBudget.tooDeep().getMessage());
         case RuntimeException failure -> failure;
         case null, default -> e;
       };

@@ -66,6 +66,14 @@ public final class JsonOutput {
     }
   }
 
+  public static String canonicalObject(String json) {
+    JsonNode node = JsonInput.schema(json);
+    if (!node.isObject()) {
+      throw JsonInput.expected("an object", node);
+    }
+    return canonical(node);
+  }
+
   /** The tree that {@link Schema#decode} returns. */
   public static @Nullable Object tree(JsonNode node) {
     if (node.isObject()) {

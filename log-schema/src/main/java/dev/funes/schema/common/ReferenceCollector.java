@@ -37,17 +37,17 @@ public final class ReferenceCollector {
       Schema known = all.putIfAbsent(next.getKey(), schema);
       if (known == null) {
         bytes += schema.text().getBytes(UTF_8).length;
-      } else if (!known.canonical().equals(schema.canonical())) {
+      } else if (!known.outline().equals(schema.outline())) {
         throw new InvalidSchemaException("two different schemas are referred to as " + name);
       }
       if (all.size() > SchemaLimits.REFERENCES_MAX) {
         throw new InvalidSchemaException(
             "the schema has more than " + SchemaLimits.REFERENCES_MAX + " references");
       }
-      if (bytes > SchemaLimits.TOTAL_BYTES_MAX) {
+      if (bytes > SchemaLimits.totalBytesMax(type)) {
         throw new InvalidSchemaException(
             "the schema and its references are larger than "
-                + SchemaLimits.TOTAL_BYTES_MAX
+                + SchemaLimits.totalBytesMax(type)
                 + " bytes");
       }
       if (visited.add(schema)) {

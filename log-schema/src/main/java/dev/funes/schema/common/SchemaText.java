@@ -20,20 +20,26 @@ public final class SchemaText {
   private SchemaText() {}
 
   public static String decode(byte[] file) {
-    if (file.length > 4 * SchemaLimits.SCHEMA_BYTES_MAX) {
-      throw tooLarge();
+    if (file.length > 2 * SchemaLimits.XSD_BYTES_MAX) {
+      throw tooLarge(SchemaLimits.XSD_BYTES_MAX);
     }
     Charset charset = charsetOf(file);
     try {
-      return clean(charset.newDecoder().decode(ByteBuffer.wrap(file)).toString());
+      return clean(
+          charset.newDecoder().decode(ByteBuffer.wrap(file)).toString(),
+          SchemaLimits.XSD_BYTES_MAX);
     } catch (CharacterCodingException e) {
       throw new InvalidSchemaException("the schema is not valid " + charset + "; save it as UTF-8");
     }
   }
 
   public static String clean(String text) {
-    if (text.length() > 2 * SchemaLimits.SCHEMA_BYTES_MAX) {
-      throw tooLarge();
+    return clean(text, SchemaLimits.SCHEMA_BYTES_MAX);
+  }
+
+  public static String clean(String text, int bytesMax) {
+    if (text.length() > 2 * bytesMax) {
+      throw tooLarge(bytesMax);
     }
     String clean =
         text.replaceFirst("\\A[\\uFEFF\\s]+", "").replace("\r\n", "\n").replace('\r', '\n');
@@ -45,8 +51,8 @@ public final class SchemaText {
     if (!UTF_8.newEncoder().canEncode(clean)) {
       throw new InvalidSchemaException("the schema has an unpaired surrogate character");
     }
-    if (clean.getBytes(UTF_8).length > SchemaLimits.SCHEMA_BYTES_MAX) {
-      throw tooLarge();
+    if (clean.getBytes(UTF_8).length > bytesMax) {
+      throw tooLarge(bytesMax);
     }
     return clean;
   }
@@ -75,8 +81,7 @@ public final class SchemaText {
     }
   }
 
-  private static InvalidSchemaException tooLarge() {
-    return new InvalidSchemaException(
-        "the schema is larger than " + SchemaLimits.SCHEMA_BYTES_MAX + " bytes");
+  private static InvalidSchemaException tooLarge(int bytesMax) {
+    return new InvalidSchemaException("the schema is larger than " + bytesMax + " bytes");
   }
 }

@@ -1,10 +1,13 @@
 package dev.funes.schema.parser;
 
 import dev.funes.schema.InvalidSchemaException;
+import dev.funes.schema.InvalidValueException;
 import dev.funes.schema.Schema;
+import dev.funes.schema.SchemaLimits;
 import dev.funes.schema.SchemaType;
 import dev.funes.schema.avro.AvroSchema;
 import dev.funes.schema.common.DeepStack;
+import dev.funes.schema.common.JsonOutput;
 import dev.funes.schema.common.ReferenceCollector;
 import dev.funes.schema.common.SchemaText;
 import dev.funes.schema.json.JsonSchema;
@@ -24,9 +27,20 @@ public final class SchemaParser {
    * @throws InvalidSchemaException naming the cause
    */
   public static Schema parse(SchemaType type, String text, Map<String, Schema> references) {
+    Schema schema = parseWithDefects(type, text, references);
+    String defect = schema.defect();
+    if (defect != null) {
+      throw new InvalidSchemaException(defect);
+    }
+    return schema;
+  }
+
+  /** Like {@link #parse}, but accepts a schema that has a {@linkplain Schema#defect defect}. */
+  public static Schema parseWithDefects(
+      SchemaType type, String text, Map<String, Schema> references) {
     return DeepStack.call(
         () -> {
-          String clean = SchemaText.clean(text);
+          String clean = SchemaText.clean(text, SchemaLimits.bytesMax(type));
           Map<String, Schema> all = ReferenceCollector.flatten(type, clean, references);
           return switch (type) {
             case AVRO -> AvroSchema.parse(clean, references);
@@ -44,5 +58,19 @@ public final class SchemaParser {
    */
   public static String textOf(byte[] file) {
     return SchemaText.decode(file);
+  }
+
+  /** Whether a Protobuf schema is given as a base64 {@code FileDescriptorProto}. */
+  public static boolean isDescriptor(String text) {
+    return ProtobufSchema.isDescriptor(text);
+  }
+
+  /**
+   * Returns a JSON object with sorted keys and without layout.
+   *
+   * @throws InvalidValueException if the text is not a JSON object
+   */
+  public static String canonicalObject(String json) {
+    return JsonOutput.canonicalObject(json);
   }
 }

@@ -1,7 +1,6 @@
 package dev.funes.schema.protobuf;
 
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
@@ -36,16 +35,6 @@ final class ProtoComparison {
                 message(match, written);
               }
             });
-    if (problems.list().isEmpty() && !writer.getMessageTypes().isEmpty()) {
-      String first = writer.getMessageTypes().getFirst().getFullName();
-      if (!reader.getMessageTypes().getFirst().getFullName().equals(first)) {
-        problems.add(
-            "",
-            "the reader's first message is not "
-                + first
-                + ", the type of the writer's unframed values");
-      }
-    }
   }
 
   private void message(Descriptor reader, Descriptor writer) {
@@ -105,19 +94,10 @@ final class ProtoComparison {
               + " (number "
               + reader.getNumber()
               + ")");
-    } else if (writer.isRepeated() && !reader.isRepeated()) {
+    } else if (writer.isPackable() && !reader.isRepeated()) {
       problems.add(path, "it is repeated in the writer, but not in the reader");
     } else if (reader.getType() == FieldDescriptor.Type.MESSAGE) {
       message(reader.getMessageType(), writer.getMessageType());
-    } else if (reader.getType() == FieldDescriptor.Type.ENUM
-        && writer.getType() == FieldDescriptor.Type.ENUM
-        && reader.getEnumType().isClosed()) {
-      for (EnumValueDescriptor value : writer.getEnumType().getValues()) {
-        budget.spend(1);
-        if (reader.getEnumType().findValueByNumber(value.getNumber()) == null) {
-          problems.add(path, "the reader's enum lacks the value " + value.getName());
-        }
-      }
     }
   }
 

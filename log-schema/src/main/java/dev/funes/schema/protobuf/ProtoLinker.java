@@ -11,6 +11,8 @@ import dev.funes.schema.InvalidSchemaException;
 import dev.funes.schema.SafeText;
 import dev.funes.schema.Schema;
 import dev.funes.schema.common.ReferenceCollector;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 
 /** Resolves the imports and type names of a Protobuf file, and checks it. */
@@ -118,6 +120,7 @@ final class ProtoLinker {
             .setOutputType("." + method.getOutputType().getFullName());
       }
     }
+    new OptionEncoder(new ProtoExtensions(file), file.getPackage()).interpretAll(out);
     return out.build();
   }
 
@@ -125,6 +128,13 @@ final class ProtoLinker {
     type.getNestedTypes()
         .forEach(nested -> resolve(nested, out.getNestedTypeBuilder(nested.getIndex())));
     type.getFields().forEach(field -> resolve(field, out.getFieldBuilder(field.getIndex())));
+    // The libraries for Go and C++ require the members of a oneof to be adjacent.
+    List<FieldDescriptorProto> fields =
+        type.getFields().stream()
+            .sorted(Comparator.comparingInt(ProtoLinker::position))
+            .map(field -> out.getField(field.getIndex()))
+            .toList();
+    out.clearField().addAllField(fields);
     type.getExtensions()
         .forEach(field -> resolve(field, out.getExtensionBuilder(field.getIndex())));
   }
@@ -137,5 +147,10 @@ final class ProtoLinker {
     if (field.isExtension()) {
       out.setExtendee("." + field.getContainingType().getFullName());
     }
+  }
+
+  private static int position(FieldDescriptor field) {
+    var oneof = field.getContainingOneof();
+    return (oneof == null ? field : oneof.getField(0)).getIndex();
   }
 }

@@ -10,21 +10,42 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
 import dev.funes.schema.InvalidSchemaException;
+import dev.funes.schema.common.WorkBudget;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a Protobuf file as source text in one fixed layout, with full names of types. */
 final class ProtoPrinter {
   private final StringBuilder text = new StringBuilder();
+  private final WorkBudget budget = WorkBudget.forSchema();
+
+  /** Null for an outline. */
+  private final @Nullable ProtoExtensions extensions;
+
   private int depth;
 
-  private ProtoPrinter() {}
+  private ProtoPrinter(@Nullable ProtoExtensions extensions) {
+    this.extensions = extensions;
+  }
 
   static String print(FileDescriptor file) {
-    var printer = new ProtoPrinter();
+    return print(file, new ProtoExtensions(file));
+  }
+
+  /**
+   * Leaves out what enums reserve, and all options but the single standard ones of files, messages,
+   * fields and enums.
+   */
+  static String outline(FileDescriptor file) {
+    return print(file, null);
+  }
+
+  private static String print(FileDescriptor file, @Nullable ProtoExtensions extensions) {
+    var printer = new ProtoPrinter(extensions);
     printer.file(file);
     return printer.text.toString();
   }
@@ -64,54 +85,83 @@ final class ProtoPrinter {
                     + ";")
         .sorted()
         .forEach(this::line);
-    optionLines(file.getOptions());
+    optionLines(options(file.getOptions(), file.getPackage()));
     members(file.getMessageTypes(), file.getEnumTypes(), file.getExtensions());
     for (var service : file.getServices()) {
       open("service " + service.getName());
+      optionLines(details(service.getOptions(), service.getFullName()));
       for (var rpc : service.getMethods()) {
-        line(
-            "rpc %s(%s.%s) returns (%s.%s);"
+        String header =
+            "rpc %s(%s.%s) returns (%s.%s)"
                 .formatted(
                     rpc.getName(),
                     rpc.isClientStreaming() ? "stream " : "",
                     rpc.getInputType().getFullName(),
                     rpc.isServerStreaming() ? "stream " : "",
-                    rpc.getOutputType().getFullName()));
+                    rpc.getOutputType().getFullName());
+        List<String> options = details(rpc.getOptions(), rpc.getFullName());
+        if (options.isEmpty()) {
+          line(header + ";");
+        } else {
+          open(header);
+          optionLines(options);
+          close();
+        }
       }
       close();
     }
   }
 
   private void members(
-      List<Descriptor> messages, List<EnumDescriptor> enums, List<FieldDescriptor> extensions) {
+      List<Descriptor> messages, List<EnumDescriptor> enums, List<FieldDescriptor> extending) {
     messages.forEach(this::message);
-    for (EnumDescriptor type : enums) {
-      open("enum " + type.getName());
-      optionLines(type.getOptions());
-      type.getValues().forEach(value -> line(value.getName() + " = " + value.getNumber() + ";"));
-      close();
-    }
-    for (FieldDescriptor extension : extensions) {
+    enums.forEach(this::enumeration);
+    for (FieldDescriptor extension : extending) {
       open("extend ." + extension.getContainingType().getFullName());
       field(extension);
       close();
     }
   }
 
+  private void enumeration(EnumDescriptor type) {
+    open("enum " + type.getName());
+    optionLines(options(type.getOptions(), type.getFullName()));
+    if (extensions != null) {
+      for (var range : type.toProto().getReservedRangeList()) {
+        line("reserved " + range(range.getStart(), range.getEnd() + 1) + ";");
+      }
+      type.toProto().getReservedNameList().forEach(name -> line("reserved " + quote(name) + ";"));
+    }
+    for (var value : type.getValues()) {
+      line(
+          value.getName()
+              + " = "
+              + value.getNumber()
+              + ending(details(value.getOptions(), value.getFullName())));
+    }
+    close();
+  }
+
   private void message(Descriptor type) {
     open("message " + type.getName());
-    optionLines(type.getOptions());
+    optionLines(options(type.getOptions(), type.getFullName()));
     DescriptorProto proto = type.toProto();
     proto
         .getReservedRangeList()
-        .forEach(range -> line("reserved " + range(range.getStart(), range.getEnd())));
+        .forEach(range -> line("reserved " + range(range.getStart(), range.getEnd()) + ";"));
     proto.getReservedNameList().forEach(name -> line("reserved " + quote(name) + ";"));
     proto
         .getExtensionRangeList()
-        .forEach(range -> line("extensions " + range(range.getStart(), range.getEnd())));
+        .forEach(
+            range ->
+                line(
+                    "extensions "
+                        + range(range.getStart(), range.getEnd())
+                        + ending(details(range.getOptions(), type.getFullName()))));
     fields(type.getFields().stream().filter(field -> field.getRealContainingOneof() == null));
     for (OneofDescriptor oneof : type.getRealOneofs()) {
       open("oneof " + oneof.getName());
+      optionLines(details(oneof.getOptions(), oneof.getFullName()));
       fields(oneof.getFields().stream());
       close();
     }
@@ -120,7 +170,7 @@ final class ProtoPrinter {
   }
 
   private static String range(int start, int end) {
-    return start + (end == start + 1 ? "" : " to " + (end - 1)) + ";";
+    return start + (end == start + 1 ? "" : " to " + (end - 1));
   }
 
   private void fields(Stream<FieldDescriptor> fields) {
@@ -143,7 +193,7 @@ final class ProtoPrinter {
       List<FieldDescriptor> entry = field.getMessageType().getFields();
       type = "map<" + typeName(entry.get(0)) + ", " + typeName(entry.get(1)) + ">";
     }
-    List<String> options = options(field.getOptions());
+    List<String> options = new ArrayList<>(options(field.getOptions(), field.getFullName()));
     if (proto.hasDefaultValue()) {
       String value = proto.getDefaultValue();
       options.add(
@@ -157,21 +207,28 @@ final class ProtoPrinter {
     if (!field.getJsonName().equals(camelCase(field.getName()))) {
       options.add("json_name = " + quote(field.getJsonName()));
     }
-    line(
-        type
-            + " "
-            + field.getName()
-            + " = "
-            + field.getNumber()
-            + (options.isEmpty() ? "" : " " + options)
-            + ";");
+    line(type + " " + field.getName() + " = " + field.getNumber() + ending(options));
   }
 
-  private void optionLines(Message options) {
-    options(options).forEach(option -> line("option " + option + ";"));
+  private static String ending(List<String> options) {
+    return options.isEmpty() ? ";" : " " + options + ";";
   }
 
-  private static List<String> options(Message options) {
+  private void optionLines(List<String> options) {
+    options.forEach(option -> line("option " + option + ";"));
+  }
+
+  private List<String> options(Message options, String scope) {
+    return extensions == null ? standard(options) : details(options, scope);
+  }
+
+  private List<String> details(Message options, String scope) {
+    return extensions == null || options.getSerializedSize() == 0
+        ? List.of()
+        : new OptionPrinter(extensions, scope, budget).print(options);
+  }
+
+  private static List<String> standard(Message options) {
     List<String> set = new ArrayList<>();
     options
         .getAllFields()
@@ -187,7 +244,7 @@ final class ProtoPrinter {
     return set;
   }
 
-  private static String quote(String value) {
+  static String quote(String value) {
     return '"'
         + value
             .replace("\\", "\\\\")

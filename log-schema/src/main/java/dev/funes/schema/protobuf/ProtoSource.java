@@ -76,14 +76,17 @@ final class ProtoSource {
     out.addAllExtension(extensions(file.getExtendDeclarations()));
     for (var service : file.getServices()) {
       var methods = out.addServiceBuilder().setName(name(service.getName()));
+      uninterpreted(service.getOptions(), methods::getOptionsBuilder);
       for (var rpc : service.getRpcs()) {
-        methods
-            .addMethodBuilder()
-            .setName(rpc.getName())
-            .setInputType(rpc.getRequestType())
-            .setOutputType(rpc.getResponseType())
-            .setClientStreaming(rpc.getRequestStreaming())
-            .setServerStreaming(rpc.getResponseStreaming());
+        var method =
+            methods
+                .addMethodBuilder()
+                .setName(rpc.getName())
+                .setInputType(rpc.getRequestType())
+                .setOutputType(rpc.getResponseType())
+                .setClientStreaming(rpc.getRequestStreaming())
+                .setServerStreaming(rpc.getResponseStreaming());
+        uninterpreted(rpc.getOptions(), method::getOptionsBuilder);
       }
     }
     return out.build();
@@ -120,7 +123,8 @@ final class ProtoSource {
       oneof
           .getFields()
           .forEach(field -> fields.add(field(field, out).setOneofIndex(out.getOneofDeclCount())));
-      out.addOneofDeclBuilder().setName(name(oneof.getName()));
+      var declared = out.addOneofDeclBuilder().setName(name(oneof.getName()));
+      uninterpreted(oneof.getOptions(), declared::getOptionsBuilder);
     }
     for (FieldElement element : message.getFields()) {
       var field = field(element, out);
@@ -145,9 +149,11 @@ final class ProtoSource {
     }
     for (var extensions : message.getExtensions()) {
       for (Object value : extensions.getValues()) {
-        out.addExtensionRangeBuilder()
-            .setStart(range(value).getFirst())
-            .setEnd(range(value).getLast() + 1);
+        var declared =
+            out.addExtensionRangeBuilder()
+                .setStart(range(value).getFirst())
+                .setEnd(range(value).getLast() + 1);
+        uninterpreted(extensions.getOptions(), declared::getOptionsBuilder);
       }
     }
     return out.addAllExtension(extensions(message.getExtendDeclarations())).build();
@@ -225,12 +231,29 @@ final class ProtoSource {
         throw new InvalidSchemaException(
             "the enum " + element.getName() + " uses the number " + constant.getTag() + " twice");
       }
-      out.addValueBuilder().setName(name(constant.getName())).setNumber(constant.getTag());
+      var value =
+          out.addValueBuilder().setName(name(constant.getName())).setNumber(constant.getTag());
+      uninterpreted(constant.getOptions(), value::getOptionsBuilder);
+    }
+    for (var reserved : element.getReserveds()) {
+      for (Object value : reserved.getValues()) {
+        if (value instanceof String name) {
+          out.addReservedName(name);
+        } else {
+          out.addReservedRangeBuilder()
+              .setStart(range(value).getFirst())
+              .setEnd(range(value).getLast());
+        }
+      }
     }
     return out.build();
   }
 
-  /** Sets the standard options. Custom options do not affect the encoding, and are skipped. */
+  private static void uninterpreted(List<OptionElement> options, Supplier<Message.Builder> target) {
+    options.forEach(option -> OptionSyntax.add(option, target.get()));
+  }
+
+  /** Sets the standard options, which linking needs. The others can be resolved only after it. */
   private static void options(List<OptionElement> options, Supplier<Message.Builder> target) {
     for (OptionElement option : options) {
       FieldDescriptor field =
@@ -238,6 +261,7 @@ final class ProtoSource {
               ? null
               : target.get().getDescriptorForType().findFieldByName(option.getName());
       if (field == null || field.isRepeated() || !(option.getValue() instanceof String text)) {
+        OptionSyntax.add(option, target.get());
         continue;
       }
       Object value =

@@ -48,6 +48,8 @@ final class ProtoWellKnown {
     VALUE
   }
 
+  static final String META = "confluent/meta.proto";
+
   private static final Map<String, FileDescriptor> FILES = new HashMap<>();
 
   static {
@@ -82,7 +84,19 @@ final class ProtoWellKnown {
             TimeOfDayProto.getDescriptor())
         .forEach(file -> FILES.put(file.getName(), file));
     // Confluent's serializers also send no references for these.
-    define("confluent/meta.proto", "package confluent;");
+    define(
+        META,
+        """
+        package confluent;
+        import "google/protobuf/descriptor.proto";
+        message Meta { string doc = 1; map<string, string> params = 2; repeated string tags = 3; }
+        extend google.protobuf.FileOptions { Meta file_meta = 1088; }
+        extend google.protobuf.MessageOptions { Meta message_meta = 1088; }
+        extend google.protobuf.FieldOptions { Meta field_meta = 1088; }
+        extend google.protobuf.EnumOptions { Meta enum_meta = 1088; }
+        extend google.protobuf.EnumValueOptions { Meta enum_value_meta = 1088; }
+        """,
+        DescriptorProtos.getDescriptor());
     define(
         "confluent/type/decimal.proto",
         "package confluent.type; message Decimal { bytes value = 1; uint32 precision = 2; int32 scale = 3; }");
@@ -109,10 +123,10 @@ final class ProtoWellKnown {
     };
   }
 
-  private static void define(String name, String source) {
+  private static void define(String name, String source, FileDescriptor... imports) {
     var proto = ProtoSource.parse("syntax = \"proto3\"; " + source).toBuilder().setName(name);
     try {
-      FILES.put(name, FileDescriptor.buildFrom(proto.build(), new FileDescriptor[0]));
+      FILES.put(name, FileDescriptor.buildFrom(proto.build(), imports));
     } catch (DescriptorValidationException e) {
       throw new IllegalStateException(e);
     }

@@ -10,6 +10,7 @@ import dev.funes.schema.SafeText;
 import dev.funes.schema.Schema;
 import dev.funes.schema.SchemaType;
 import dev.funes.schema.common.BreakingChanges;
+import dev.funes.schema.common.DeepStack;
 import dev.funes.schema.common.JsonInput;
 import dev.funes.schema.common.ParsedSchema;
 import dev.funes.schema.common.SchemaText;
@@ -25,23 +26,26 @@ import org.jspecify.annotations.Nullable;
 
 /** A Protobuf file, and the message type in it that describes values. */
 public final class ProtobufSchema extends ParsedSchema {
+  private final String outline;
   private final FileDescriptor file;
   private final @Nullable Descriptor message;
 
   private ProtobufSchema(
       String text,
       String canonical,
+      String outline,
       Map<String, Schema> references,
       FileDescriptor file,
       @Nullable Descriptor message) {
     super(SchemaType.PROTOBUF, text, canonical, references);
+    this.outline = outline;
     this.file = file;
     this.message = message;
   }
 
   public static Schema parse(String input, Map<String, Schema> references) {
     String text =
-        input.matches("[A-Za-z0-9+/=\\n]+")
+        isDescriptor(input)
             ? SchemaText.clean(ProtoPrinter.print(ProtoLinker.link(deserialize(input), references)))
             : input;
     FileDescriptor file = ProtoLinker.link(ProtoSource.parse(text), references);
@@ -49,9 +53,14 @@ public final class ProtobufSchema extends ParsedSchema {
     return new ProtobufSchema(
         text,
         ProtoPrinter.print(file),
+        ProtoPrinter.outline(file),
         references,
         file,
         types.isEmpty() ? null : types.getFirst());
+  }
+
+  public static boolean isDescriptor(String input) {
+    return input.matches("[A-Za-z0-9+/=\\n]+");
   }
 
   private static FileDescriptorProto deserialize(String base64) {
@@ -88,8 +97,19 @@ public final class ProtobufSchema extends ParsedSchema {
   }
 
   @Override
+  public String outline() {
+    return outline;
+  }
+
+  @Override
+  public List<String> messageNames() {
+    return file.getMessageTypes().stream().map(Descriptor::getName).toList();
+  }
+
+  @Override
   public String serialized() {
-    return Base64.getEncoder().encodeToString(ProtoLinker.resolved(file).toByteArray());
+    return Base64.getEncoder()
+        .encodeToString(DeepStack.call(() -> ProtoLinker.resolved(file).toByteArray()));
   }
 
   @Override
@@ -150,7 +170,7 @@ public final class ProtobufSchema extends ParsedSchema {
   private Schema with(Descriptor type) {
     return type.equals(message)
         ? this
-        : new ProtobufSchema(text(), canonical(), references(), file, type);
+        : new ProtobufSchema(text(), canonical(), outline, references(), file, type);
   }
 
   private Descriptor message() {

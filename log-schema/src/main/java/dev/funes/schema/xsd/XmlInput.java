@@ -9,6 +9,9 @@ import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -23,19 +26,60 @@ import org.xml.sax.SAXParseException;
 import org.xml.sax.XMLReader;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** Creates XML parsers that reject a DOCTYPE, and with it all entities and external files. */
+/** Creates XML parsers that open no file. Only a schema may have a DOCTYPE. */
 final class XmlInput {
   static final String LOCALE = "http://apache.org/xml/properties/locale";
 
   private static final int LANGUAGE_CHARS_MAX = 100;
   private static final String NO_DOCTYPE = "http://apache.org/xml/features/disallow-doctype-decl";
 
+  /** The start of a document up to the name in its DOCTYPE, and the id of its external DTD. */
+  private static final Pattern DOCTYPE =
+      Pattern.compile(
+          "(?s)(?>\\s+|<\\?.*?\\?>|<!--.*?-->)*+<!DOCTYPE\\s++[^\\s\\[>]++((?:\\s++(?:PUBLIC|SYSTEM)(?:\\s++(?:\"[^\"]*+\"|'[^']*+')){1,2})?)");
+
+  private static final Map<String, String> DOCTYPE_LIMITS =
+      Map.of(
+          XMLConstants.ACCESS_EXTERNAL_DTD,
+          "",
+          "jdk.xml.entityExpansionLimit",
+          "10000",
+          "jdk.xml.totalEntitySizeLimit",
+          "1000000");
+
   private XmlInput() {}
 
+  static boolean hasDoctype(String text) {
+    return DOCTYPE.matcher(text).lookingAt();
+  }
+
+  /** A parser that only skips an external DTD drops undeclared entities without an error. */
+  static String withoutExternalDtd(String text) {
+    Matcher doctype = DOCTYPE.matcher(text);
+    return doctype.lookingAt()
+        ? text.substring(0, doctype.start(1))
+            + doctype.group(1).replaceAll("[^\n]", "")
+            + text.substring(doctype.end(1))
+        : text;
+  }
+
+  /** Reports namespace declarations as attributes. */
+  static XMLReader schemaReader() throws SAXException {
+    XMLReader reader = reader();
+    reader.setFeature(NO_DOCTYPE, false);
+    reader.setFeature("http://xml.org/sax/features/namespace-prefixes", true);
+    reader.setProperty("jdk.xml.maxElementDepth", String.valueOf(SchemaLimits.DEPTH_MAX));
+    for (var limit : DOCTYPE_LIMITS.entrySet()) {
+      reader.setProperty(limit.getKey(), limit.getValue());
+    }
+    return reader;
+  }
+
+  /** Parses a schema that {@link XsdCompactor} has accepted or written. */
   static Element document(String text) {
     try {
       var factory = DocumentBuilderFactory.newDefaultNSInstance();
-      factory.setFeature(NO_DOCTYPE, true);
+      DOCTYPE_LIMITS.forEach(factory::setAttribute);
       factory.setAttribute("jdk.xml.maxElementDepth", String.valueOf(SchemaLimits.DEPTH_MAX));
       factory.setAttribute(LOCALE, Locale.ROOT);
       factory.setCoalescing(true);

@@ -2,15 +2,18 @@ package dev.funes.schema.xsd;
 
 import dev.funes.schema.InvalidSchemaException;
 import dev.funes.schema.Schema;
+import dev.funes.schema.SchemaLimits;
 import dev.funes.schema.SchemaType;
 import dev.funes.schema.common.BreakingChanges;
 import dev.funes.schema.common.ParsedSchema;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.xml.XMLConstants;
 import javax.xml.transform.stream.StreamSource;
@@ -26,6 +29,11 @@ public final class XmlSchema extends ParsedSchema {
   /** A parser remembers every name that it has read, so it is replaced after this much input. */
   private static final long PARSER_BYTES_MAX = 256 << 10;
 
+  /** A text up to this size is compiled as it is, so that an error names its line. */
+  private static final int VERBATIM_CHARS_MAX = 256 << 10;
+
+  private final String compact;
+  private final boolean extended;
   private final javax.xml.validation.Schema compiled;
   private final XsdIndex index;
   // The JDK keeps the counters of maxOccurs in the compiled schema, so validations must not
@@ -37,28 +45,44 @@ public final class XmlSchema extends ParsedSchema {
   private XmlSchema(
       String text,
       String canonical,
+      String compact,
+      boolean extended,
       Map<String, Schema> references,
       javax.xml.validation.Schema compiled,
       XsdIndex index) {
     super(SchemaType.XSD, text, canonical, references);
+    this.compact = compact;
+    this.extended = extended;
     this.compiled = compiled;
     this.index = index;
   }
 
   public static Schema parse(String text, Map<String, Schema> references, Map<String, Schema> all) {
-    Element root = XmlInput.document(text);
-    var index = new XsdIndex(new XsdComponents(root, all));
+    String standalone = XmlInput.withoutExternalDtd(text);
+    String compact = XsdCompactor.compact(standalone);
+    Element root = XmlInput.document(standalone);
+    Map<String, String> documents = new TreeMap<>();
+    all.forEach((name, reference) -> documents.put(name, ((XmlSchema) reference).compact));
+    var components = new XsdComponents(root, compact.length(), documents);
+    var index = new XsdIndex(components);
+    boolean verbatim = !XmlInput.hasDoctype(text) && text.length() <= VERBATIM_CHARS_MAX;
+    boolean extended =
+        !verbatim
+            || components.hasAliases()
+            || bytes(text) + all.values().stream().mapToLong(each -> bytes(each.text())).sum()
+                > SchemaLimits.TOTAL_BYTES_MAX;
     var inputs = (DOMImplementationLS) root.getOwnerDocument().getImplementation();
     SchemaFactory factory = SchemaFactory.newDefaultInstance();
     factory.setResourceResolver(
         (type, namespace, publicId, location, base) -> {
-          String name = XsdComponents.referenceName(location, namespace, all);
+          String name = XsdComponents.referenceName(location, namespace, documents);
           if (name == null) {
             return null;
           }
           LSInput input = inputs.createLSInput();
-          input.setStringData(Objects.requireNonNull(all.get(name)).text());
-          input.setSystemId("funes:/" + List.copyOf(all.keySet()).indexOf(name));
+          String document = Objects.requireNonNull(documents.get(name));
+          input.setStringData(document);
+          input.setSystemId("funes:/" + List.copyOf(documents.values()).indexOf(document));
           return input;
         });
     try {
@@ -68,11 +92,24 @@ public final class XmlSchema extends ParsedSchema {
       factory.setProperty(XmlInput.LOCALE, Locale.ROOT);
       // XsdContent limits the expansion of maxOccurs, and allows large values that only count.
       factory.setProperty("jdk.xml.maxOccurLimit", "0");
-      var compiled = factory.newSchema(new StreamSource(new StringReader(text), "funes:/this"));
-      return new XmlSchema(text, XmlInput.canonical(root), references, compiled, index);
+      var compiled =
+          factory.newSchema(
+              new StreamSource(new StringReader(verbatim ? text : compact), "funes:/this"));
+      return new XmlSchema(
+          text, XmlInput.canonical(root), compact, extended, references, compiled, index);
     } catch (SAXException e) {
-      throw new InvalidSchemaException(XmlInput.describe(e));
+      throw new InvalidSchemaException(
+          XmlInput.describe(verbatim ? e : new SAXException(e.getMessage())));
     }
+  }
+
+  private static long bytes(String text) {
+    return text.getBytes(StandardCharsets.UTF_8).length;
+  }
+
+  @Override
+  public boolean isExtendedXsd() {
+    return extended;
   }
 
   @Override

@@ -2,17 +2,14 @@ package dev.funes.schema.xsd;
 
 import dev.funes.schema.InvalidSchemaException;
 import dev.funes.schema.SafeText;
-import dev.funes.schema.Schema;
 import dev.funes.schema.SchemaLimits;
 import dev.funes.schema.common.ReferenceCollector;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import javax.xml.XMLConstants;
 import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Document;
@@ -20,22 +17,29 @@ import org.w3c.dom.Element;
 
 /** The declarations of an XSD and of the documents that it includes and imports. */
 final class XsdComponents {
-  private final Map<String, Schema> references;
-  private final Set<String> loaded = new HashSet<>();
+  private final Map<String, String> references;
+  // The first name of each namespace and text. Relative paths give one document several names.
+  private final Map<List<String>, String> loaded = new HashMap<>();
   private final Map<String, Element> globals = new HashMap<>();
   private final List<Element> all = new ArrayList<>();
   // Documents without a target namespace take that of the document that includes them.
   private final IdentityHashMap<Document, String> adopted = new IdentityHashMap<>();
   private long chars;
+  private boolean hasAliases;
 
-  XsdComponents(Element root, Map<String, Schema> references) {
+  XsdComponents(Element root, int rootChars, Map<String, String> references) {
     this.references = references;
+    count(rootChars);
     add(root, "");
+  }
+
+  boolean hasAliases() {
+    return hasAliases;
   }
 
   /** The reference that an import or include names, or null if it names only a namespace. */
   static @Nullable String referenceName(
-      @Nullable String location, @Nullable String namespace, Map<String, Schema> references) {
+      @Nullable String location, @Nullable String namespace, Map<String, String> references) {
     if (location == null || location.isEmpty()) {
       return namespace != null && references.containsKey(namespace) ? namespace : null;
     }
@@ -92,14 +96,26 @@ final class XsdComponents {
 
   private void load(Element link, String namespace, String includedInto) {
     String name = referenceName(link.getAttribute("schemaLocation").strip(), namespace, references);
-    if (name != null && loaded.add(namespace + " " + name)) {
-      String text = Objects.requireNonNull(references.get(name)).text();
-      chars += text.length();
-      if (chars > SchemaLimits.TOTAL_BYTES_MAX) {
-        throw new InvalidSchemaException(
-            "the included documents are larger than " + SchemaLimits.TOTAL_BYTES_MAX + " bytes");
-      }
+    if (name == null) {
+      return;
+    }
+    String text = Objects.requireNonNull(references.get(name));
+    String earlier = loaded.putIfAbsent(List.of(namespace, text), name);
+    if (earlier == null) {
+      count(text.length());
       add(XmlInput.document(text), includedInto);
+    } else {
+      hasAliases |= !earlier.equals(name);
+    }
+  }
+
+  private void count(int added) {
+    chars += added;
+    if (chars > SchemaLimits.TOTAL_BYTES_MAX) {
+      throw new InvalidSchemaException(
+          "without annotations, the schema and the included documents are larger than "
+              + SchemaLimits.TOTAL_BYTES_MAX
+              + " bytes");
     }
   }
 

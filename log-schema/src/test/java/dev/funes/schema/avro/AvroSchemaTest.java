@@ -168,4 +168,14 @@ class AvroSchemaTest {
   private static String record(String fields) {
     return "{'type':'record','name':'R','fields':[" + fields + "]}";
   }
+
+  @Test
+  void propertiesAndLogicalTypesBelongToTheIdentity() {
+    assertThat(List.of("4", "4.0", "5", "4,'scale':2", "4,'connect.name':'a'", "4,'doc':'a'"))
+        .map(
+            rest ->
+                parse(AVRO, "{'type':'bytes','logicalType':'decimal','precision':" + rest + "}")
+                    .canonical())
+        .doesNotHaveDuplicates();
+  }
 }

@@ -48,8 +48,14 @@ class SchemaSourcesTest {
             SchemaType.XSD,
             xsd("<include schemaLocation='" + uri + "'/>"),
             "not among the references");
-        rejectsSchema(
-            SchemaType.XSD, "<!DOCTYPE schema SYSTEM '" + uri + "'>" + xsd(""), "DOCTYPE");
+        parse(SchemaType.XSD, "<!DOCTYPE schema SYSTEM '" + uri + "'>" + xsd(""));
+        for (String subset :
+            List.of("<!ENTITY e SYSTEM 'URI'>", "<!ENTITY % p SYSTEM 'URI'> %p;")) {
+          rejectsSchema(
+              SchemaType.XSD,
+              "<!DOCTYPE schema [" + subset.replace("URI", uri) + "]>" + xsd("&e;"),
+              "never read");
+        }
         Schema xml =
             parse(SchemaType.XSD, xsd("<import namespace='" + uri + "'/><element name='a'/>"));
         rejectsValue(xml, "<!DOCTYPE a [<!ENTITY e SYSTEM '" + uri + "'>]><a>&e;</a>", "DOCTYPE");
@@ -89,6 +95,6 @@ class SchemaSourcesTest {
     assertThatThrownBy(() -> SchemaParser.textOf("{é}".getBytes(ISO_8859_1)))
         .hasMessageContaining("not valid UTF-8");
     rejectsSchema(
-        SchemaType.JSON, "{}" + " ".repeat(SchemaLimits.SCHEMA_BYTES_MAX), "larger than 262144");
+        SchemaType.JSON, "{}" + " ".repeat(SchemaLimits.SCHEMA_BYTES_MAX), "larger than 1048576");
   }
 }

@@ -11,6 +11,7 @@ import static dev.funes.schema.SchemaType.PROTOBUF;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.util.JsonFormat;
 import dev.funes.schema.FramedValue;
@@ -20,6 +21,7 @@ import dev.funes.schema.common.ByteOutput;
 import dev.funes.schema.parser.SchemaParser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -39,6 +41,17 @@ class ProtobufSchemaTest {
       }
       enum State { NEW = 0; PAID = 1; }
       service Shop { rpc Place(Order) returns (stream Order); }
+      """;
+  private static final String RULES =
+      """
+      syntax = 'proto2'; package p; import 'google/protobuf/descriptor.proto';
+      message Rule {
+        optional sint64 min = 1; optional double max = 2; optional bytes mask = 3; repeated Kind in = 4;
+        optional Rule each = 5; optional fixed64 big = 6; optional string text = 7; extensions 9;
+      }
+      enum Kind { A = 0; B = 1; }
+      extend Rule { optional bool more = 9; }
+      extend google.protobuf.FieldOptions { optional Rule rule = 5000; repeated string tag = 5001; }
       """;
   private static final String VALUE =
       "{'id':18446744073709551615,'note':'','items':[{'price':0.1},{'price':0.0}],'by_key':{'-1':'PAID'},'cash':-2,'at':'2026-01-31T12:00:00Z','extra':{'a':[null,1.5,'b']},'counts':[1,-1]}";
@@ -180,5 +193,86 @@ class ProtobufSchemaTest {
 
     assertThat(roundTrip(schema, "{'d':{'value':'1.5'},'day':'MONDAY'}"))
         .isEqualTo("{'d':{'value':'1.5'},'day':'MONDAY'}");
+  }
+
+  @Test
+  void everyOptionBelongsToTheIdentityAndSurvivesADescriptor() {
+    String places =
+        """
+        option (confluent.file_meta).doc = '#';
+        message M { option (confluent.message_meta) = {tags: ['a', '#']}; }
+        message M { optional int32 a = 1 [(rule).each.min = -#]; }
+        message M { optional int32 a = 1 [(rule) = {max: #e30, in: [A, B], [p.more]: true}]; }
+        message M { optional int32 a = 1 [(rule) = {mask: '\\377\\00#', text: 'é\\n', big: 0xFFFFFFFFFFFFFFFF}]; }
+        message M { optional int32 a = 1 [(tag) = 'x', (tag) = '#']; }
+        message M { optional int32 a = 1 [(rule).min = 'not #']; }
+        message M { oneof o { option (unknown) = {a: {b: [#]}}; int32 a = 1; } }
+        message M { extensions 5 [(unknown).a = #]; }
+        enum E { X = 0 [deprecated = true, (confluent.enum_value_meta).doc = '#']; }
+        enum E { X = 0; reserved # to 9; reserved 'Y'; }
+        service S { option (unknown) = #; }
+        service S { rpc R(Rule) returns (Rule) { option (unknown) = '#'; } }
+        """;
+    for (String place : places.lines().toList()) {
+      Schema two = parse(PROTOBUF, RULES + place.replace('#', '2'));
+      Schema four = parse(PROTOBUF, RULES + place.replace('#', '4'));
+      assertThat(two.canonical()).as(place).isNotEqualTo(four.canonical());
+      assertThat(two.outline()).as(place).isEqualTo(four.outline());
+      assertThat(four.problemsReading(two)).isEmpty();
+      assertThat(parse(PROTOBUF, two.serialized()).canonical()).isEqualTo(two.canonical());
+    }
+  }
+
+  @Test
+  void theSpellingOfAnOptionDoesNotMatter() {
+    for (String options :
+        List.of(
+            "(rule).min = 16, (p.rule).each.in = B, (rule).(more) = true",
+            "(.p.rule) = {[p.more]: true each {in: [B]} min: 0x10}")) {
+      assertThat(
+              parse(PROTOBUF, RULES + "message M { optional int32 a = 1 [" + options + "]; }")
+                  .canonical())
+          .contains("[(p.rule) = {min: 16, each: {in: [B]}, [p.more]: true}]");
+    }
+  }
+
+  @Test
+  void aDescriptorHasEncodedOptionsAndKeepsUndeclaredOnes() throws IOException {
+    Schema schema =
+        parse(
+            PROTOBUF,
+            "syntax = 'proto3'; message M { oneof o { bytes a = 1 [(confluent.field_meta) = {params: [{key: 's', value: '2'}]}]; bool c = 3; } bool b = 2; }");
+    var file = descriptor(schema).toBuilder();
+    var options = file.getMessageTypeBuilder(0).getFieldBuilder(0).getOptionsBuilder();
+
+    assertThat(options.build().toByteArray()).isEqualTo(hex("82440812060a0173120132").array());
+    assertThat(file.getMessageType(0).getFieldList())
+        .extracting("name")
+        .containsExactly("a", "c", "b");
+    options.mergeFrom(hex("884407").array());
+    assertThat(
+            descriptor(
+                parse(PROTOBUF, Base64.getEncoder().encodeToString(file.build().toByteArray()))))
+        .isEqualTo(file.build());
+  }
+
+  @Test
+  void changesThatKeepTheEncodingAreCompatible() {
+    Schema old =
+        parse(
+            PROTOBUF,
+            "message A { repeated string s = 1; optional E e = 2; repeated int32 n = 3; } enum E { X = 0; Y = 1; }");
+    String changed =
+        "message N {} message A { optional string s = 1; optional E e = 2; repeated int32 n = 3; } enum E { X = 0; }";
+
+    assertThat(parse(PROTOBUF, changed).problemsReading(old)).isEmpty();
+    assertThat(parse(PROTOBUF, changed.replace("repeated", "optional")).problemsReading(old))
+        .singleElement()
+        .asString()
+        .contains("A.n");
+  }
+
+  private static FileDescriptorProto descriptor(Schema schema) throws IOException {
+    return FileDescriptorProto.parseFrom(Base64.getDecoder().decode(schema.serialized()));
   }
 }

@@ -151,4 +151,55 @@ public class XmlSchemaTest {
   private static Schema pattern(String pattern) {
     return parse(XSD, restricted("<pattern value='" + pattern + "'/>"));
   }
+
+  @Test
+  void aDoctypeMayDeclareEntitiesAndDefaultsWithinLimits() {
+    String doctype =
+        "<?xml version='1.0'?><!-- c -->\n<!DOCTYPE schema PUBLIC '-//W3C//DTD XMLSchema 200102//EN'\n 'XMLSchema.dtd' [SUBSET]>";
+    String body = xsd("<element name='&n;'/>");
+    String text =
+        doctype.replace(
+                "SUBSET", "<!ENTITY % p ''><!ENTITY n 'a'><!ATTLIST element type CDATA 'int'>")
+            + body;
+    Schema schema = parse(XSD, text);
+
+    assertThat(roundTrip(schema, "<a>1</a>")).isEqualTo("1");
+    assertThat(schema.canonical())
+        .isNotEqualTo(parse(XSD, text.replace("'int'", "'long'")).canonical());
+    rejectsSchema(XSD, doctype.replace("SUBSET", "") + body, "not declared (line 3)");
+    String doubling = repeat(40, i -> "<!ENTITY e%d '&e%d;&e%d;'>".formatted(i, i + 1, i + 1));
+    rejectsSchema(
+        XSD,
+        doctype.replace("SUBSET", doubling + "<!ENTITY e40 ''><!ENTITY n '&e0;'>") + body,
+        "entity expansions");
+    rejectsSchema(
+        XSD,
+        doctype.replace("SUBSET", "<!ATTLIST a b CDATA '" + "x".repeat(50_000) + "'>")
+            + xsd("<a/>".repeat(100)),
+        "expands to more than");
+  }
+
+  @Test
+  void aLargeAnnotatedDocumentMayBeIncludedUnderTwoNames() {
+    String note =
+        "<annotation><documentation>" + "words ".repeat(500) + "</documentation></annotation>";
+    Schema common =
+        parse(
+            XSD,
+            xsd(repeat(800, i -> "<element name='e" + i + "' type='int'>" + note + "</element>")));
+    Schema middle =
+        SchemaParser.parse(XSD, xsd("<include schemaLocation='c.xsd'/>"), Map.of("c.xsd", common));
+    Schema outer =
+        SchemaParser.parse(
+            XSD,
+            xsd("<include schemaLocation='../c.xsd'/><include schemaLocation='../m.xsd'/>"),
+            Map.of("../c.xsd", common, "../m.xsd", middle));
+
+    assertThat(roundTrip(outer, "<e799>1</e799>")).isEqualTo("1");
+    rejectsValue(outer, "<e799>x</e799>", "integer");
+    rejectsSchema(
+        XSD,
+        xsd("<element name='a' default='" + "x".repeat(1 << 20) + "'/>"),
+        "without annotations");
+  }
 }

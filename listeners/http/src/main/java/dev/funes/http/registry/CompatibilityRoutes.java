@@ -40,6 +40,7 @@ record CompatibilityRoutes(SchemaApi schemas) {
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Config(
       @Nullable String compatibility,
+      @Nullable Boolean normalize,
       @Nullable JsonNode alias,
       @Nullable JsonNode compatibilityGroup,
       @Nullable JsonNode defaultMetadata,
@@ -58,9 +59,10 @@ record CompatibilityRoutes(SchemaApi schemas) {
         HttpRoute.get("/config", json(request -> get(request, DEFAULT))),
         HttpRoute.put("/config", json(request -> put(request, DEFAULT))),
         HttpRoute.delete("/config", json(request -> delete(request, DEFAULT))),
-        HttpRoute.get(CONFIG, json(request -> get(request, request.path("subject")))),
-        HttpRoute.put(CONFIG, json(request -> put(request, request.path("subject")))),
-        HttpRoute.delete(CONFIG, json(request -> delete(request, request.path("subject")))),
+        HttpRoute.get(CONFIG, json(request -> get(request, RegistryParameters.subject(request)))),
+        HttpRoute.put(CONFIG, json(request -> put(request, RegistryParameters.subject(request)))),
+        HttpRoute.delete(
+            CONFIG, json(request -> delete(request, RegistryParameters.subject(request)))),
         HttpRoute.post(CHECK, json(request -> check(request, CheckSchemaRequest.newBuilder()))),
         HttpRoute.post(CHECK + "/{version}", json(this::checkVersion)));
   }
@@ -75,7 +77,7 @@ record CompatibilityRoutes(SchemaApi schemas) {
     return new Level(name(found.getCompatibility()));
   }
 
-  private Map<String, String> put(WebRequest request, String subject) {
+  private Map<String, Object> put(WebRequest request, String subject) {
     Config config = request.json(Config.class);
     SchemaBody.requireEmpty("alias", config.alias());
     SchemaBody.requireEmpty("compatibilityGroup", config.compatibilityGroup());
@@ -83,6 +85,10 @@ record CompatibilityRoutes(SchemaApi schemas) {
     SchemaBody.requireEmpty("overrideMetadata", config.overrideMetadata());
     SchemaBody.requireEmpty("defaultRuleSet", config.defaultRuleSet());
     SchemaBody.requireEmpty("overrideRuleSet", config.overrideRuleSet());
+    if (config.compatibility() == null && config.normalize() != null) {
+      // Schemas are always normalized, so there is nothing to store.
+      return Map.of("normalize", true);
+    }
     Compatibility mode = mode(InputChecks.required("compatibility", config.compatibility()));
     replace(request, subject, mode);
     return Map.of("compatibility", name(mode));
@@ -117,7 +123,9 @@ record CompatibilityRoutes(SchemaApi schemas) {
   }
 
   private Verdict check(WebRequest request, CheckSchemaRequest.Builder check) {
-    check.setSubject(request.path("subject")).setSchema(request.json(SchemaBody.class).toSchema());
+    check
+        .setSubject(RegistryParameters.subject(request))
+        .setSchema(request.json(SchemaBody.class).toSchema());
     List<String> problems =
         request.call(() -> schemas.check(request.context(), check.build())).getProblemsList();
     return new Verdict(

@@ -9,18 +9,29 @@ import java.util.Map;
 /** Converts problems to Confluent's errors. The first three digits of a code are its status. */
 final class RegistryErrors {
   static final String NO_COMPATIBILITY = "NO_COMPATIBILITY";
+  static final String NO_MODE = "NO_MODE";
+  static final String UNKNOWN_MODE = "UNKNOWN_MODE";
   static final String NOT_SUPPORTED = "NOT_SUPPORTED";
 
   /** The codes of invalid input, by the field at fault. */
   private static final Map<String, Integer> INVALID =
       Map.of(
-          "schema", 42201,
-          "schemaType", 42201,
-          "references", 42201,
-          "version", 42202,
-          "compatibility", 42203,
-          "mode", 42204,
-          "subject", 42208);
+          "schema",
+          42201,
+          "schemaType",
+          42201,
+          "references",
+          42201,
+          "version",
+          42202,
+          "compatibility",
+          42203,
+          "mode",
+          42205,
+          "id",
+          42205,
+          "subject",
+          42208);
 
   private record Body(@JsonProperty("error_code") int errorCode, String message) {}
 
@@ -51,6 +62,8 @@ final class RegistryErrors {
       case "SCHEMA_SOFT_DELETED" -> isVersion ? 40406 : 40404;
       case "SCHEMA_NOT_SOFT_DELETED" -> isVersion ? 40407 : 40405;
       case NO_COMPATIBILITY -> 40408;
+      case NO_MODE -> 40409;
+      case UNKNOWN_MODE -> 42204;
       case "INVALID_SCHEMA" -> 42201;
       case NOT_SUPPORTED -> problem.field().endsWith("Set") ? 42210 : 42205;
       case "SCHEMA_IN_USE" -> 42206;

@@ -11,6 +11,11 @@ final class RegistryParameters {
 
   private RegistryParameters() {}
 
+  /** The prefix {@code :.:} names the default context. */
+  static String subject(WebRequest request) {
+    return request.path("subject").replaceFirst("^:\\.:", "");
+  }
+
   static int version(WebRequest request) {
     String text = request.path("version");
     if (text.equalsIgnoreCase("latest") || text.equals("-1")) {

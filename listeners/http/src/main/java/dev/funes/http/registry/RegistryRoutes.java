@@ -27,6 +27,7 @@ public final class RegistryRoutes {
             new SubjectRoutes(schemas).routes(),
             new SchemaRoutes(schemas).routes(),
             new CompatibilityRoutes(schemas).routes(),
+            new ModeRoutes(schemas).routes(),
             FixedRoutes.routes())
         .flatMap(List::stream)
         .map(route -> route.withErrors(RegistryErrors::response))

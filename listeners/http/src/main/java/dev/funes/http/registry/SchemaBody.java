@@ -34,19 +34,16 @@ record SchemaBody(
   }
 
   /** Some clients send 0 or -1 for an id or a version that they leave to the registry. */
-  Schema toNewSchema() {
-    if ((id != null && id > 0) || (version != null && version > 0)) {
-      throw RegistryErrors.notSupported(
-          "id", "id and version cannot be chosen, because the mode IMPORT is not supported");
-    }
-    return toSchema();
+  static int chosen(@Nullable Integer number) {
+    return number == null ? 0 : Math.max(0, number);
   }
 
   Schema toSchema() {
-    requireEmpty("ruleSet", ruleSet);
-    requireEmpty("metadata", metadata);
+    // These properties would have to be stored encrypted.
+    requireEmpty("metadata.sensitive", metadata == null ? null : metadata.get("sensitive"));
     Schema.Builder result =
         Schema.newBuilder().setType(type()).setText(InputChecks.required("schema", schema));
+    result.setMetadata(object(metadata)).setRuleSet(object(ruleSet));
     if (references != null) {
       for (Reference each : references) {
         if (each == null || each.name() == null || each.subject() == null) {
@@ -74,6 +71,16 @@ record SchemaBody(
               "schemaType",
               "schemaType must be AVRO, JSON, PROTOBUF or XSD, was '" + schemaType + "'");
     };
+  }
+
+  /** Clients differ in the empty members that they send. */
+  private static String object(@Nullable JsonNode value) {
+    if (value == null || !hasContent(value)) {
+      return "";
+    }
+    JsonNode copy = value.deepCopy();
+    copy.properties().removeIf(member -> !hasContent(member.getValue()));
+    return copy.toString();
   }
 
   private static boolean hasContent(JsonNode value) {

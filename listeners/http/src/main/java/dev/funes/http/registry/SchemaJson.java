@@ -1,6 +1,7 @@
 package dev.funes.http.registry;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonRawValue;
 import dev.funes.http.web.ApiJson;
 import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.Schema;
@@ -21,12 +22,22 @@ record SchemaJson(
     @Nullable Integer id,
     @Nullable String schemaType,
     List<Reference> references,
+    @JsonRawValue @Nullable String metadata,
+    @JsonRawValue @Nullable String ruleSet,
     String schema) {
 
   record Reference(String name, String subject, int version) {}
 
   static SchemaJson of(Schema schema) {
-    return new SchemaJson(null, null, null, type(schema), references(schema), schema.getText());
+    return new SchemaJson(
+        null,
+        null,
+        null,
+        type(schema),
+        references(schema),
+        orNull(schema.getMetadata()),
+        orNull(schema.getRuleSet()),
+        schema.getText());
   }
 
   static SchemaJson of(SubjectVersion version, Schema schema) {
@@ -36,6 +47,8 @@ record SchemaJson(
         version.getId(),
         type(schema),
         references(schema),
+        orNull(schema.getMetadata()),
+        orNull(schema.getRuleSet()),
         schema.getText());
   }
 
@@ -64,5 +77,9 @@ record SchemaJson(
     return schema.getReferencesList().stream()
         .map(each -> new Reference(each.getName(), each.getSubject(), each.getVersion()))
         .toList();
+  }
+
+  private static @Nullable String orNull(String json) {
+    return json.isEmpty() ? null : json;
   }
 }

@@ -2,24 +2,31 @@ package dev.funes.http.registry;
 
 import static dev.funes.http.registry.RegistryRoutes.json;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.funes.broker.ErrorCode;
 import dev.funes.broker.SchemaApi;
+import dev.funes.http.web.ApiJson;
+import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.HttpRoute;
 import dev.funes.http.web.VisibleSubjects;
 import dev.funes.http.web.WebRequest;
 import dev.funes.proto.v1.DeleteSchemasRequest;
 import dev.funes.proto.v1.GetSubjectVersionRequest;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
+import dev.funes.proto.v1.ImportSchemaRequest;
 import dev.funes.proto.v1.LookUpSchemaRequest;
 import dev.funes.proto.v1.LookUpSchemaResponse;
 import dev.funes.proto.v1.RegisterSchemaRequest;
 import dev.funes.proto.v1.RegisterSchemaResponse;
 import dev.funes.proto.v1.Subject;
 import dev.funes.proto.v1.SubjectVersion;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** The routes under {@code /subjects}. */
 record SubjectRoutes(SchemaApi schemas) {
@@ -31,6 +38,7 @@ record SubjectRoutes(SchemaApi schemas) {
         HttpRoute.get("/subjects", json(this::list)),
         HttpRoute.post(SUBJECT, json(this::lookUp)),
         HttpRoute.delete(SUBJECT, json(this::deleteSubject)),
+        HttpRoute.get(SUBJECT + "/metadata", json(this::latestWithMetadata)),
         HttpRoute.get(SUBJECT + "/versions", json(this::versions)),
         HttpRoute.post(SUBJECT + "/versions", json(this::register)),
         HttpRoute.get(VERSION, json(request -> schemaJson(version(request)))),
@@ -62,7 +70,7 @@ record SubjectRoutes(SchemaApi schemas) {
     boolean deletedOnly = RegistryParameters.flag(request, "deletedOnly");
     Subject subject =
         new VisibleSubjects(schemas, request, RegistryParameters.deleted(request))
-            .describe(request.path("subject"));
+            .describe(RegistryParameters.subject(request));
     return RegistryParameters.page(
         request,
         subject.getVersionsList().stream()
@@ -72,10 +80,25 @@ record SubjectRoutes(SchemaApi schemas) {
   }
 
   private Map<String, Integer> register(WebRequest request) {
+    SchemaBody body = request.json(SchemaBody.class);
+    int id = SchemaBody.chosen(body.id());
+    int version = SchemaBody.chosen(body.version());
+    if (id > 0) {
+      var imported =
+          ImportSchemaRequest.newBuilder()
+              .setSubject(RegistryParameters.subject(request))
+              .setSchema(body.toSchema())
+              .setId(id)
+              .setVersion(version)
+              .build();
+      request.call(() -> schemas.importSchema(request.context(), imported));
+      return Map.of("id", id);
+    }
     RegisterSchemaRequest register =
         RegisterSchemaRequest.newBuilder()
-            .setSubject(request.path("subject"))
-            .setSchema(request.json(SchemaBody.class).toNewSchema())
+            .setSubject(RegistryParameters.subject(request))
+            .setSchema(body.toSchema())
+            .setVersion(version)
             .build();
     RegisterSchemaResponse registered =
         request.call(() -> schemas.register(request.context(), register));
@@ -85,7 +108,7 @@ record SubjectRoutes(SchemaApi schemas) {
   private SchemaJson lookUp(WebRequest request) {
     LookUpSchemaRequest lookUp =
         LookUpSchemaRequest.newBuilder()
-            .setSubject(request.path("subject"))
+            .setSubject(RegistryParameters.subject(request))
             .setSchema(request.json(SchemaBody.class).toSchema())
             .setIncludeDeleted(RegistryParameters.deleted(request))
             .build();
@@ -95,6 +118,36 @@ record SubjectRoutes(SchemaApi schemas) {
         : SchemaJson.of(found.getVersion(), found.getSchema());
   }
 
+  private SchemaJson latestWithMetadata(WebRequest request) {
+    List<String> keys = request.queryAll("key");
+    List<String> values = request.queryAll("value");
+    if (keys.size() != values.size()) {
+      throw HttpProblem.invalid("value", "each key needs one value");
+    }
+    Subject subject =
+        new VisibleSubjects(schemas, request, RegistryParameters.deleted(request))
+            .describe(RegistryParameters.subject(request));
+    for (SubjectVersion each : subject.getVersionsList().reversed()) {
+      GetSubjectVersionResponse found = version(request, each.getVersion());
+      String metadata = found.getSchema().getMetadata();
+      if (!metadata.isEmpty()) {
+        JsonNode properties =
+            ApiJson.read(metadata.getBytes(StandardCharsets.UTF_8), JsonNode.class)
+                .path("properties");
+        if (IntStream.range(0, keys.size())
+            .allMatch(i -> values.get(i).equals(properties.path(keys.get(i)).asText(null)))) {
+          return schemaJson(found);
+        }
+      }
+    }
+    throw new HttpProblem(
+        404,
+        ErrorCode.UNKNOWN_SCHEMA.name(),
+        "no version of subject " + subject.getName() + " has this metadata",
+        "key",
+        0);
+  }
+
   private GetSubjectVersionResponse version(WebRequest request) {
     return version(request, RegistryParameters.version(request));
   }
@@ -102,7 +155,7 @@ record SubjectRoutes(SchemaApi schemas) {
   private GetSubjectVersionResponse version(WebRequest request, int number) {
     GetSubjectVersionRequest get =
         GetSubjectVersionRequest.newBuilder()
-            .setSubject(request.path("subject"))
+            .setSubject(RegistryParameters.subject(request))
             .setVersion(number)
             .setIncludeDeleted(RegistryParameters.deleted(request))
             .setSerialized(RegistryParameters.serialized(request))
@@ -127,7 +180,7 @@ record SubjectRoutes(SchemaApi schemas) {
 
   private List<Integer> delete(WebRequest request, DeleteSchemasRequest.Builder delete) {
     delete
-        .setSubject(request.path("subject"))
+        .setSubject(RegistryParameters.subject(request))
         .setPermanent(RegistryParameters.flag(request, "permanent"));
     return request.call(() -> schemas.delete(request.context(), delete.build())).getVersionsList();
   }

@@ -36,6 +36,20 @@ paths:
       responses:
         "200": {description: The deleted versions., content: {application/vnd.schemaregistry.v1+json: {schema: {type: array, items: {type: integer}}}}}
         default: {$ref: "#/components/responses/RegistryError"}
+  /subjects/{subject}/metadata:
+    parameters: [{$ref: "#/components/parameters/Subject"}]
+    get:
+      operationId: registryFindByMetadata
+      tags: [registry]
+      summary: Returns the latest version whose metadata has these properties
+      parameters:
+        - {$ref: "#/components/parameters/RegistryKey"}
+        - {$ref: "#/components/parameters/RegistryValue"}
+        - {$ref: "#/components/parameters/RegistryDeleted"}
+        - {$ref: "#/components/parameters/RegistryFormat"}
+      responses:
+        "200": {description: The version., content: {application/vnd.schemaregistry.v1+json: {schema: {$ref: "#/components/schemas/RegistryVersion"}}}}
+        default: {$ref: "#/components/responses/RegistryError"}
   /subjects/{subject}/versions:
     parameters: [{$ref: "#/components/parameters/Subject"}]
     get:
@@ -252,34 +266,54 @@ paths:
     get:
       operationId: registryGetDefaultMode
       tags: [registry]
-      summary: Returns READWRITE
+      summary: Returns the default mode
       responses:
-        "200": {description: The only mode., content: {application/vnd.schemaregistry.v1+json: {schema: {$ref: "#/components/schemas/RegistryMode"}}}}
+        "200": {description: The mode., content: {application/vnd.schemaregistry.v1+json: {schema: {$ref: "#/components/schemas/RegistryMode"}}}}
         default: {$ref: "#/components/responses/RegistryError"}
     put:
       operationId: registrySetDefaultMode
       tags: [registry]
-      summary: Accepts only READWRITE
+      summary: Sets the default mode
+      parameters:
+        - {$ref: "#/components/parameters/RegistryForce"}
       requestBody: {required: true, content: {application/vnd.schemaregistry.v1+json: {schema: {$ref: "#/components/schemas/RegistryMode"}}}}
       responses:
-        "200": {description: The only mode., content: {application/vnd.schemaregistry.v1+json: {schema: {$ref: "#/components/schemas/RegistryMode"}}}}
+        "200": {description: The new mode., content: {application/vnd.schemaregistry.v1+json: {schema: {$ref: "#/components/schemas/RegistryMode"}}}}
+        default: {$ref: "#/components/responses/RegistryError"}
+    delete:
+      operationId: registryDeleteDefaultMode
+      tags: [registry]
+      summary: Removes the default mode
+      responses:
+        "200": {description: The previous mode., content: {application/vnd.schemaregistry.v1+json: {schema: {$ref: "#/components/schemas/RegistryMode"}}}}
         default: {$ref: "#/components/responses/RegistryError"}
   /mode/{subject}:
     parameters: [{$ref: "#/components/parameters/Subject"}]
     get:
       operationId: registryGetSubjectMode
       tags: [registry]
-      summary: Returns READWRITE
+      summary: Returns a subject's mode
+      parameters:
+        - {$ref: "#/components/parameters/RegistryInheritedMode"}
       responses:
-        "200": {description: The only mode., content: {application/vnd.schemaregistry.v1+json: {schema: {$ref: "#/components/schemas/RegistryMode"}}}}
+        "200": {description: The mode., content: {application/vnd.schemaregistry.v1+json: {schema: {$ref: "#/components/schemas/RegistryMode"}}}}
         default: {$ref: "#/components/responses/RegistryError"}
     put:
       operationId: registrySetSubjectMode
       tags: [registry]
-      summary: Accepts only READWRITE
+      summary: Sets a subject's mode
+      parameters:
+        - {$ref: "#/components/parameters/RegistryForce"}
       requestBody: {required: true, content: {application/vnd.schemaregistry.v1+json: {schema: {$ref: "#/components/schemas/RegistryMode"}}}}
       responses:
-        "200": {description: The only mode., content: {application/vnd.schemaregistry.v1+json: {schema: {$ref: "#/components/schemas/RegistryMode"}}}}
+        "200": {description: The new mode., content: {application/vnd.schemaregistry.v1+json: {schema: {$ref: "#/components/schemas/RegistryMode"}}}}
+        default: {$ref: "#/components/responses/RegistryError"}
+    delete:
+      operationId: registryDeleteSubjectMode
+      tags: [registry]
+      summary: Removes a subject's mode
+      responses:
+        "200": {description: The previous mode., content: {application/vnd.schemaregistry.v1+json: {schema: {$ref: "#/components/schemas/RegistryMode"}}}}
         default: {$ref: "#/components/responses/RegistryError"}
   /contexts:
     get:
@@ -314,6 +348,10 @@ components:
     RegistryLatestOnly: {name: latestOnly, in: query, schema: {type: boolean, default: false}, description: Lists only the latest version of each subject.}
     RegistryVerbose: {name: verbose, in: query, schema: {type: boolean, default: false}, description: Adds messages.}
     RegistryDefaultToGlobal: {name: defaultToGlobal, in: query, schema: {type: boolean, default: false}, description: Returns the default instead of error 40408.}
+    RegistryInheritedMode: {name: defaultToGlobal, in: query, schema: {type: boolean, default: true}, description: Returns the default instead of error 40409.}
+    RegistryForce: {name: force, in: query, schema: {type: boolean, default: false}, description: Allows IMPORT although there are schemas.}
+    RegistryKey: {name: key, in: query, schema: {type: array, items: {type: string}}}
+    RegistryValue: {name: value, in: query, schema: {type: array, items: {type: string}}, description: One for each key.}
     RegistryId: {name: id, in: path, required: true, schema: {type: integer}}
     RegistryNamespace: {name: namespace, in: path, required: true, schema: {type: string}}
     RegistryResource: {name: name, in: path, required: true, schema: {type: string}}
@@ -334,6 +372,10 @@ components:
       properties:
         schema: {type: string, description: "For Protobuf: the source, or a FileDescriptorProto in base64."}
         schemaType: {type: string, enum: [AVRO, JSON, PROTOBUF, XSD], default: AVRO}
+        metadata: {$ref: "#/components/schemas/RegistryContract"}
+        ruleSet: {$ref: "#/components/schemas/RegistryContract"}
+        id: {type: integer, description: Only in the mode IMPORT.}
+        version: {type: integer, description: "Without an id, it must be the next number."}
         references: {type: array, items: {$ref: "#/components/schemas/SchemaReference"}}
     RegistrySchema:
       type: object
@@ -342,6 +384,8 @@ components:
         schema: {type: string}
         schemaType: {type: string, enum: [JSON, PROTOBUF, XSD], description: Absent for Avro.}
         references: {type: array, items: {$ref: "#/components/schemas/SchemaReference"}, description: Absent if there are none.}
+        metadata: {$ref: "#/components/schemas/RegistryContract"}
+        ruleSet: {$ref: "#/components/schemas/RegistryContract"}
     RegistryVersion:
       type: object
       required: [subject, version, id, schema]
@@ -352,11 +396,14 @@ components:
         schema: {type: string}
         schemaType: {$ref: "#/components/schemas/RegistrySchema/properties/schemaType"}
         references: {$ref: "#/components/schemas/RegistrySchema/properties/references"}
+        metadata: {$ref: "#/components/schemas/RegistryContract"}
+        ruleSet: {$ref: "#/components/schemas/RegistryContract"}
+    RegistryContract: {type: object, additionalProperties: true, description: "Stored for clients, which interpret it."}
     RegistryCompatibility: {type: string, enum: [NONE, BACKWARD, BACKWARD_TRANSITIVE, FORWARD, FORWARD_TRANSITIVE, FULL, FULL_TRANSITIVE]}
     RegistryConfig:
       type: object
-      required: [compatibility]
       properties:
+        normalize: {type: boolean, description: Has no effect.}
         compatibility: {$ref: "#/components/schemas/RegistryCompatibility"}
     RegistryLevel:
       type: object
@@ -373,4 +420,4 @@ components:
       type: object
       required: [mode]
       properties:
-        mode: {type: string, enum: [READWRITE]}
+        mode: {type: string, enum: [READWRITE, READONLY, READONLY_OVERRIDE, IMPORT]}

@@ -14,8 +14,10 @@ import dev.funes.client.Admin;
 import dev.funes.http.TestHttp;
 import dev.funes.http.TestHttp.Reply;
 import dev.funes.server.testing.FunesCluster;
+import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -95,12 +97,13 @@ class RegistryRoutesTest {
         POST /subjects/bad/versions {'schema':'\\'int\\'','references':[null]} | 422 42201
         POST /subjects/bad/versions {'schema':'\\'int\\'','references':[{'name':'a','subject':'none','version':1}]} | 422 42201
         POST /subjects/bad/versions {'schema':'\\'int\\'','id':7} | 422 42205
-        POST /subjects/bad/versions {'schema':'\\'int\\'','ruleSet':{'domainRules':[{'name':'r'}]}} | 422 42210
+        PUT /config/bad {'defaultRuleSet':{'domainRules':[{'name':'r'}]}} | 422 42210
         POST /subjects/bad/versions { | 400 400
         POST /subjects/:.context:bad/versions {'schema':'\\'int\\''} | 422 42208
         PUT /config/bad {'compatibility':'SIDEWAYS'} | 422 42203
         PUT /config/bad {'compatibility':'NONE','alias':'known'} | 422 42205
-        PUT /mode {'mode':'IMPORT'} | 422 42204
+        PUT /mode {'mode':'SIDEWAYS'} | 422 42204
+        PUT /mode {'mode':'IMPORT'} | 422 42205
         GET /subjects?subjectPrefix=bad | []
         GET /config/bad | 404 40408
         """);
@@ -192,6 +195,7 @@ class RegistryRoutesTest {
           .addRules(
               List.of(
                   AccessRule.allow("alice", Operation.WRITE, ResourceType.SUBJECT, "hers"),
+                  AccessRule.allow("alice", Operation.ALTER_CONFIGS, ResourceType.SUBJECT, "hers"),
                   AccessRule.allow("alice", Operation.READ, ResourceType.TOPIC, "guarded")));
     }
     TestHttp anonymous = TestHttp.overTls(CLUSTER, 1);
@@ -215,6 +219,9 @@ class RegistryRoutesTest {
         GET /subjects/absent/versions | 403 40301
         GET /schemas/ids/%d | 404 40403
         DELETE /subjects/hers | 403 40301
+        PUT /mode/hers {'mode':'READONLY'} | {'mode':'READONLY'}
+        PUT /mode/hers?force=true {'mode':'IMPORT'} | 403 40301
+        PUT /mode {'mode':'READONLY'} | 403 40301
         PUT /config {'compatibility':'NONE'} | 403 40301
         """
             .formatted(secret));
@@ -252,7 +259,7 @@ class RegistryRoutesTest {
     String path = "/api/v1/topics/numbers/records?partition=0";
     String records =
         IntStream.range(0, 600)
-            .mapToObj(n -> new byte[] {0, 0, 0, 0, (byte) id, (byte) (n % 50 * 2)})
+            .mapToObj(n -> ByteBuffer.allocate(6).putInt(1, id).put(5, (byte) (n % 50 * 2)).array())
             .map(value -> "{'value_base64':'" + Base64.getEncoder().encodeToString(value) + "'}")
             .collect(Collectors.joining(",", "{'records':[{'value':'text'},{},", "]}"));
     admin.send("POST", path, BATCH, records).ok();
@@ -272,6 +279,99 @@ class RegistryRoutesTest {
       assertThat(tail.filter(each -> each.contains("offset")).findFirst().orElseThrow())
           .contains("\"decoded\":\"{\\\"n\\\":49}\"");
     }
+  }
+
+  @Test
+  void schemasAreImportedWithTheirIdsAndVersions() {
+    assertResults(
+        """
+        GET /mode/moved | {'mode':'READWRITE'}
+        GET /mode/moved?defaultToGlobal=false | 404 40409
+        PUT /mode/moved {'mode':'import'} | {'mode':'IMPORT'}
+        POST /subjects/moved/versions {'schema':'\\'float\\''} | 422 42205
+        POST /subjects/moved/versions {'schema':'\\'float\\'','id':5007,'version':7} | {'id':5007}
+        POST /subjects/moved/versions {'schema':'\\'float\\'','id':5007,'version':7} | {'id':5007}
+        POST /subjects/moved/versions {'schema':'\\'bytes\\'','id':5007} | 422 42205
+        POST /subjects/moved/versions {'schema':'\\'bytes\\'','id':5003,'version':7} | 422 42205
+        POST /subjects/moved/versions {'schema':'\\'bytes\\'','id':2147483647} | 422 42205
+        POST /subjects/moved/versions {'schema':'\\'bytes\\'','id':5003,'version':3} | {'id':5003}
+        POST /subjects/moved/versions {'schema':'{\\'type\\':\\'float\\'}','id':5008} | {'id':5008}
+        GET /subjects/:.:moved/versions | [3,7,8]
+        GET /schemas/ids/5003?format=serialized | {'schema':'\\'bytes\\''}
+        DELETE /subjects/moved/versions/3 | 3
+        DELETE /subjects/moved/versions/3?permanent=true | 3
+        POST /subjects/moved/versions {'schema':'\\'null\\'','id':5003,'version':3} | {'id':5003}
+        GET /schemas/ids/5003?format=serialized | {'schema':'\\'null\\''}
+        PUT /mode/moved {'mode':'READONLY'} | {'mode':'READONLY'}
+        POST /subjects/moved/versions {'schema':'\\'float\\''} | {'id':5007}
+        POST /subjects/moved/versions {'schema':'\\'double\\''} | 422 42205
+        DELETE /subjects/moved | 422 42205
+        PUT /config/moved {'compatibility':'NONE'} | 422 42205
+        PUT /mode/moved {'mode':'IMPORT'} | 422 42205
+        PUT /mode/moved?force=true {'mode':'IMPORT'} | {'mode':'IMPORT'}
+        PUT /mode {'mode':'READONLY_OVERRIDE'} | {'mode':'READONLY_OVERRIDE'}
+        GET /mode/moved | {'mode':'READONLY_OVERRIDE'}
+        DELETE /mode | {'mode':'READONLY_OVERRIDE'}
+        DELETE /mode/moved | {'mode':'IMPORT'}
+        DELETE /mode/moved | 404 40401
+        POST /subjects/moved/versions {'schema':'\\'double\\'','version':5} | 422 42201
+        POST /subjects/moved/versions {'schema':'\\'double\\'','version':9} | {'id':5009}
+        """);
+  }
+
+  @Test
+  void onlyAnImportAcceptsAnInvalidAvroDefault() {
+    ObjectNode lax = avro("Lax", "{'name':'s','type':'string','default':null}");
+    assertThat(admin.result("POST", "/subjects/lax/versions", lax)).isEqualTo("422 42201");
+    admin.send("PUT", "/mode/lax", "{'mode':'IMPORT'}").ok();
+    admin.register("lax", lax.deepCopy().put("id", 1000));
+    admin.send("DELETE", "/mode/lax", "").ok();
+
+    assertThat(admin.register("lax", lax)).isEqualTo(1000);
+  }
+
+  @Test
+  void metadataAndRuleSetsAreStoredAndInherited() {
+    ObjectNode owned = avro("Owned", N);
+    int bare = admin.register("owned", owned);
+    owned.putObject("metadata").putNull("tags").putObject("properties").put("owner", "ann");
+    owned.putObject("ruleSet").putArray("domainRules").addObject().put("name", "positive");
+    int id = admin.register("owned", owned);
+
+    assertThat(id).isNotEqualTo(bare);
+    assertThat(admin.register("owned", avro("Owned", N))).isEqualTo(id);
+    admin.register("owned", avro("Owned", ""));
+    JsonNode latest = admin.get("/subjects/owned/metadata?key=owner&value=ann");
+    assertThat(latest.get("version").asInt()).isEqualTo(3);
+    assertThat(latest.get("ruleSet")).isEqualTo(owned.get("ruleSet"));
+    assertResults(
+        """
+        GET /subjects/owned/metadata?key=owner&value=bob | 404 40403
+        POST /subjects/owned/versions {'schema':'\\'int\\'','metadata':[1]} | 422 42201
+        PUT /config/owned {'normalize':true} | {'normalize':true}
+        """);
+  }
+
+  @Test
+  void anAvroSchemaIsFoundWithItsReferencesWrittenOut() {
+    admin.register("inner", avro("Inner", N));
+    int id =
+        admin.register(
+            "outer", referring(avro("Outer", "{'name':'i','type':'Inner'}"), "Inner", "inner"));
+    ObjectNode inlined =
+        avro("Outer", "{'name':'i','type':" + avro("Inner", N).get("schema").asText() + "}");
+
+    assertThat(admin.send("POST", "/subjects/outer", inlined).ok().get("id").asInt()).isEqualTo(id);
+  }
+
+  @Test
+  void aLargeSchemaReadsBackUnchanged() {
+    byte[] noise = new byte[600_000];
+    new Random(1).nextBytes(noise);
+    ObjectNode large =
+        schema("JSON", "{'title':'" + Base64.getEncoder().encodeToString(noise) + "'}");
+
+    assertThat(admin.get("/schemas/ids/" + admin.register("large", large))).isEqualTo(large);
   }
 
   private static JsonNode topic(String name, String subject) {

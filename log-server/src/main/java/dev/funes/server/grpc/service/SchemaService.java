@@ -13,10 +13,14 @@ import dev.funes.proto.v1.EncodeValuesRequest;
 import dev.funes.proto.v1.EncodeValuesResponse;
 import dev.funes.proto.v1.GetCompatibilityRequest;
 import dev.funes.proto.v1.GetCompatibilityResponse;
+import dev.funes.proto.v1.GetRegistryModeRequest;
+import dev.funes.proto.v1.GetRegistryModeResponse;
 import dev.funes.proto.v1.GetSchemaRequest;
 import dev.funes.proto.v1.GetSchemaResponse;
 import dev.funes.proto.v1.GetSubjectVersionRequest;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
+import dev.funes.proto.v1.ImportSchemaRequest;
+import dev.funes.proto.v1.ImportSchemaResponse;
 import dev.funes.proto.v1.ListSubjectsRequest;
 import dev.funes.proto.v1.ListSubjectsResponse;
 import dev.funes.proto.v1.LookUpSchemaRequest;
@@ -26,6 +30,8 @@ import dev.funes.proto.v1.RegisterSchemaResponse;
 import dev.funes.proto.v1.SchemaServiceGrpc;
 import dev.funes.proto.v1.SetCompatibilityRequest;
 import dev.funes.proto.v1.SetCompatibilityResponse;
+import dev.funes.proto.v1.SetRegistryModeRequest;
+import dev.funes.proto.v1.SetRegistryModeResponse;
 import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
@@ -97,6 +103,24 @@ final class SchemaService extends SchemaServiceGrpc.SchemaServiceImplBase {
   public void setCompatibility(
       SetCompatibilityRequest request, StreamObserver<SetCompatibilityResponse> responses) {
     unary.call(responses, false, context -> api.setCompatibility(context, request));
+  }
+
+  @Override
+  public void importSchema(
+      ImportSchemaRequest request, StreamObserver<ImportSchemaResponse> responses) {
+    unary.call(responses, false, context -> api.importSchema(context, request));
+  }
+
+  @Override
+  public void getRegistryMode(
+      GetRegistryModeRequest request, StreamObserver<GetRegistryModeResponse> responses) {
+    unary.call(responses, false, context -> api.mode(context, request));
+  }
+
+  @Override
+  public void setRegistryMode(
+      SetRegistryModeRequest request, StreamObserver<SetRegistryModeResponse> responses) {
+    unary.call(responses, false, context -> api.setMode(context, request));
   }
 
   @Override
