@@ -2,12 +2,14 @@ package dev.funes.broker;
 
 import dev.funes.proto.v1.Author;
 import dev.funes.security.Decision;
+import dev.funes.security.MqttTopicAccess;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import dev.funes.security.ResourceType;
 import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides what a request may do. The operations of {@link Broker} authorize and audit themselves. A
@@ -31,6 +33,13 @@ public interface Authorizer {
 
   /** Fails with {@link ErrorCode#PERMISSION_DENIED} unless the operation is allowed. */
   CompletableFuture<Void> require(RequestContext context, Operation operation, Resource resource);
+
+  /** Like the other method, with the caller's own check of the rules on this node. */
+  CompletableFuture<Void> require(
+      RequestContext context, Operation operation, Resource resource, BooleanSupplier allowed);
+
+  /** Returns what the rules on this node allow, whether or not the credential is still valid. */
+  MqttTopicAccess mqttTopics(String principal, String host, String clientId, Operation operation);
 
   /** Returns those of the names on which the operation is denied. */
   CompletableFuture<Set<String>> denied(

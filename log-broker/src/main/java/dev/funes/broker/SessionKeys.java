@@ -19,6 +19,8 @@ public final class SessionKeys {
   public static final char SUBSCRIPTIONS = 's';
   public static final char PROGRESS = 'p';
   public static final char WILL = 'w';
+  public static final char SHARE = 'g';
+  public static final char SHARE_MEMBER = 'm';
   public static final byte BY_NODE = 'n';
   public static final byte BY_TIME = 't';
   public static final int INDEX_PREFIX_BYTES = 1 + Long.BYTES;

@@ -123,6 +123,23 @@ class AccessCommandsTest {
   }
 
   @Test
+  void rulesForMqttTopicsHavePlaceholders() {
+    admin("acl add lamp --producer --mqtt-topic d/%u/%c/#").succeeded();
+
+    assertThat(admin("acl list --mqtt-topic d/a/b/c").succeeded().text())
+        .contains("write", "mqtt-topic", "d/%u/%c/#");
+    assertThat(admin("acl list --mqtt-topic e").succeeded().text()).doesNotContain("lamp");
+    admin("acl test lamp write --mqtt-topic d/lamp/l1/+ --mqtt-client-id l1").succeeded();
+    for (String denied : List.of("write --mqtt-topic d/lamp/+", "read --mqtt-topic d/lamp/l1")) {
+      assertThat(admin("acl test lamp " + denied + " --mqtt-client-id l1").exitCode())
+          .isEqualTo(ExitCode.NOT_ALLOWED);
+    }
+    admin("acl add lamp --consumer --mqtt-topic d/x%u").failedWith(ExitCode.USAGE, "whole levels");
+    admin("acl add lamp --consumer --mqtt-topic #/a").failedWith(ExitCode.USAGE, "last level");
+    admin("acl remove lamp --producer --mqtt-topic d/%u/%c/#").succeeded();
+  }
+
+  @Test
   void onlyEncodingNeedsAccessToTheSubject() {
     String[] wes = {
       "--tls-cert=" + CLUSTER.certificateFile("wes"), "--tls-key=" + CLUSTER.keyFile("wes")

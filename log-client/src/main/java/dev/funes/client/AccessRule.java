@@ -29,7 +29,12 @@ public record AccessRule(
     TRANSACTIONAL_ID,
     UNKNOWN,
     /** A subject of the schema registry. */
-    SUBJECT
+    SUBJECT,
+    /**
+     * The MQTT topics that match a filter, such as {@code devices/%u/#}. The levels {@code %u} and
+     * {@code %c} stand for the user and the client id. The pattern must be literal.
+     */
+    MQTT_TOPIC
   }
 
   /** How the resource name matches. */

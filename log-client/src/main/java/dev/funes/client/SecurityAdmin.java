@@ -221,12 +221,36 @@ public final class SecurityAdmin {
       AccessRule.Operation operation,
       AccessRule.ResourceType type,
       String name) {
+    return test(principal, host, "", operation, type, name);
+  }
+
+  /**
+   * Like {@link #testAccess}, for an MQTT client with this client id. A topic filter is allowed
+   * only if all its topics are.
+   */
+  public AccessDecision testMqttAccess(
+      String principal,
+      String host,
+      String clientId,
+      AccessRule.Operation operation,
+      String topic) {
+    return test(principal, host, clientId, operation, AccessRule.ResourceType.MQTT_TOPIC, topic);
+  }
+
+  private AccessDecision test(
+      String principal,
+      String host,
+      String clientId,
+      AccessRule.Operation operation,
+      AccessRule.ResourceType type,
+      String name) {
     TestAccessResponse response =
         calls.call(
             SecurityServiceGrpc.getTestAccessMethod(),
             TestAccessRequest.newBuilder()
                 .setPrincipal(principal)
                 .setHost(host)
+                .setClientId(clientId)
                 .setOperation(SecurityMessages.toProto(operation))
                 .setResourceType(SecurityMessages.toProto(type))
                 .setResourceName(name)

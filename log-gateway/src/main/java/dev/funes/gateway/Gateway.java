@@ -12,5 +12,11 @@ public interface Gateway {
    * Opens the state of one authenticated connection. Every valid virtual host exists. Below feature
    * level 4, it fails with UNSUPPORTED.
    */
-  CompletableFuture<GatewayClient> connect(RequestContext context, String virtualHost);
+  default CompletableFuture<GatewayClient> connect(RequestContext context, String virtualHost) {
+    return connect(context, virtualHost, "");
+  }
+
+  /** Connects an MQTT client, to whose id access rules can refer. */
+  CompletableFuture<GatewayClient> connect(
+      RequestContext context, String virtualHost, String clientId);
 }

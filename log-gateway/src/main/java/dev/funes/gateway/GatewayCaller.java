@@ -6,14 +6,27 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.GatewayException.Kind;
 import dev.funes.proto.v1.Author;
+import dev.funes.security.MqttRuleFilter.Scope;
+import dev.funes.security.MqttTopicAccess;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.concurrent.CompletableFuture;
 
-/** The principal and virtual host of a client, and the checks of its permissions. */
-public record GatewayCaller(Broker broker, RequestContext context, String virtualHost) {
+/**
+ * The principal and virtual host of a client, and the checks of its permissions.
+ *
+ * @param clientId of an MQTT client; otherwise empty
+ */
+public record GatewayCaller(
+    Broker broker, RequestContext context, String virtualHost, String clientId) {
+
+  public GatewayCaller(Broker broker, RequestContext context, String virtualHost) {
+    this(broker, context, virtualHost, "");
+  }
+
   public String queueResource(String name) {
     return ResourceNames.queue(virtualHost, name);
   }
@@ -24,7 +37,11 @@ public record GatewayCaller(Broker broker, RequestContext context, String virtua
 
   /** The author of the declarations that the client makes. */
   public Author author() {
-    return broker.authorizer().author(context);
+    Author author = broker.authorizer().author(context);
+    return author.getPrincipal().isEmpty()
+            || broker.view().featureLevel() < FeatureLevel.MQTT_TOPICS
+        ? author
+        : author.toBuilder().setClientId(clientId).build();
   }
 
   public boolean allows(Operation operation, Resource resource) {
@@ -37,6 +54,37 @@ public record GatewayCaller(Broker broker, RequestContext context, String virtua
 
   public CompletableFuture<Void> requireOnExchange(Operation operation, String name) {
     return require(operation, Resource.topic(exchangeTopic(name)));
+  }
+
+  /** Does not check that the credential is still valid. */
+  public RoutingKeyAccess keys(Operation operation, String exchange) {
+    Resource topic = Resource.topic(exchangeTopic(exchange));
+    return context.principal().isUnrestricted()
+        ? new RoutingKeyAccess(topic, MqttTopicAccess.UNRESTRICTED)
+        : RoutingKeyAccess.of(
+            broker.authorizer(),
+            context.principal().name(),
+            context.connection().host(),
+            clientId,
+            operation,
+            topic);
+  }
+
+  /** Requires a permission on a routing key, or on a pattern in the MQTT dialect. */
+  public CompletableFuture<Void> requireOnKey(
+      Operation operation, String exchange, String key, Scope scope) {
+    CompletableFuture<Void> ready = broker.authorizer().ready(context);
+    boolean isCurrent = ready.isDone();
+    RoutingKeyAccess known = keys(operation, exchange);
+    return isCurrent && known.allows(key, scope)
+        ? ready
+        : broker
+            .authorizer()
+            .require(
+                context,
+                operation,
+                known.resource(key),
+                () -> keys(operation, exchange).allows(key, scope));
   }
 
   /** The error does not name the topic, which the client may not know. */

@@ -28,4 +28,13 @@ public final class TopicAddress {
         : new Message(
             TopicSession.EXCHANGE, key, message.key(), message.value(), message.headers());
   }
+
+  /** Converts a routing key to an MQTT topic or back, by exchanging {@code .} and {@code /}. */
+  public static String swapSeparators(String text) {
+    char[] chars = text.toCharArray();
+    for (int i = 0; i < chars.length; i++) {
+      chars[i] = chars[i] == '/' ? '.' : chars[i] == '.' ? '/' : chars[i];
+    }
+    return new String(chars);
+  }
 }

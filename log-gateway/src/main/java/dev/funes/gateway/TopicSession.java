@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * One connection's subscriptions to the exchange {@value #EXCHANGE}, and its messages in flight. A
@@ -26,6 +27,33 @@ public interface TopicSession {
    * is published after the result is delivered.
    */
   CompletableFuture<Void> subscribe(List<TopicSubscription> subscriptions);
+
+  /**
+   * Fails with ACCESS_DENIED, as {@link #subscribe} would, if the client may read no topic of the
+   * pattern. A subscription skips the topics that the client may not read.
+   */
+  CompletableFuture<Void> authorize(String pattern);
+
+  /**
+   * Fails with ACCESS_DENIED unless the client may read every topic of a shared subscription, whose
+   * queue can give any message to any member.
+   */
+  CompletableFuture<Void> authorizeShared(String bindingKey);
+
+  /**
+   * Makes the session a member of a shared subscription, whose queue is deleted when it has no
+   * member left.
+   *
+   * @param label after this connection, the session stays a member while one of its notes ends with
+   *     this text
+   * @param open creates and consumes the queue. Its argument is false if the feature level has no
+   *     members, so that the queue needs an expiry
+   */
+  CompletableFuture<Void> joinShared(
+      String queue, String label, Function<Boolean, CompletableFuture<Void>> open);
+
+  /** Ends a membership of this connection, if it has one. */
+  CompletableFuture<Void> leaveShared(String queue);
 
   /** Returns, for each pattern, whether the session had a subscription with it. */
   CompletableFuture<List<Boolean>> unsubscribe(List<String> patterns);

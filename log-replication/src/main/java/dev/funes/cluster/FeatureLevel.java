@@ -61,6 +61,11 @@ public final class FeatureLevel {
    */
   public static final int KAFKA_RANGES = 7;
 
+  /**
+   * Adds rules for MQTT topics, members of shared subscriptions, and retained messages in parts.
+   */
+  public static final int MQTT_TOPICS = 7;
+
   /** Adds exchanges that route by a consistent hash. */
   public static final int HASH_EXCHANGES = 7;
 

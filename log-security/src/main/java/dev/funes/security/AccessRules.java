@@ -46,6 +46,17 @@ public final class AccessRules {
             });
   }
 
+  /** The client id is empty for a protocol that has none. */
+  public MqttTopicAccess mqttTopics(
+      String principal, String host, String clientId, Operation operation) {
+    List<MqttRuleFilter> filters = new ArrayList<>();
+    for (ByName scope : scopesOf(principal, host, ResourceType.MQTT_TOPIC)) {
+      scope.filters.stream().filter(each -> covers(each.rule, operation)).forEach(filters::add);
+    }
+    return new MqttTopicAccess(
+        decide(principal, host, operation, MqttTopicAccess.LOG), filters, principal, clientId);
+  }
+
   private List<ByName> scopesOf(String principal, String host, ResourceType type) {
     List<ByName> found = new ArrayList<>(4);
     for (String who : List.of(principal, PrincipalName.ANY)) {
@@ -94,11 +105,16 @@ public final class AccessRules {
   /** The rules of one scope, indexed by resource name. */
   private static final class ByName {
     private final List<Acl> all = new ArrayList<>();
+    private final List<MqttRuleFilter> filters = new ArrayList<>();
     private final Map<String, List<Acl>> literals = new HashMap<>();
     private final Map<String, List<Acl>> prefixes = new HashMap<>();
     private final SortedSet<Integer> prefixLengths = new TreeSet<>();
 
     void add(Acl rule) {
+      if (rule.resourceType() == ResourceType.MQTT_TOPIC) {
+        filters.add(new MqttRuleFilter(rule));
+        return;
+      }
       all.add(rule);
       boolean isPrefix = rule.pattern() == Acl.Pattern.PREFIX;
       (isPrefix ? prefixes : literals)

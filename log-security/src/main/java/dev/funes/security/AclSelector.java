@@ -42,10 +42,18 @@ public record AclSelector(
         && selects(resourceType, acl.resourceType())
         && selects(operation, acl.operation())
         && selects(effect, acl.effect())
-        && matchesName(acl.resourceName(), acl.pattern() == Acl.Pattern.PREFIX);
+        && matchesName(acl);
   }
 
-  private boolean matchesName(String name, boolean isPrefix) {
+  private boolean matchesName(Acl acl) {
+    if (names == Names.MATCH
+        && resourceName != null
+        && acl.resourceType() == ResourceType.MQTT_TOPIC) {
+      // A name without a type is not meant as an MQTT topic.
+      return resourceType != null && MqttRuleFilter.mayApply(acl, resourceName);
+    }
+    String name = acl.resourceName();
+    boolean isPrefix = acl.pattern() == Acl.Pattern.PREFIX;
     return switch (names) {
       case ANY_PATTERN -> selects(resourceName, name);
       case LITERAL -> !isPrefix && selects(resourceName, name);

@@ -1,6 +1,6 @@
 package dev.funes.security;
 
-/** A topic, a consumer group, a transactional id, a subject, or the cluster. */
+/** A topic, a consumer group, a transactional id, a subject, an MQTT topic, or the cluster. */
 public record Resource(ResourceType type, String name) {
   public static final Resource CLUSTER = new Resource(ResourceType.CLUSTER, "cluster");
 
@@ -14,6 +14,10 @@ public record Resource(ResourceType type, String name) {
 
   public static Resource subject(String name) {
     return new Resource(ResourceType.SUBJECT, name);
+  }
+
+  public static Resource mqttTopic(String name) {
+    return new Resource(ResourceType.MQTT_TOPIC, name);
   }
 
   public static Resource group(String name) {

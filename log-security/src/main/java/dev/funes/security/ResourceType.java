@@ -8,5 +8,7 @@ public enum ResourceType {
   /** The name under which a producer runs transactions. */
   TRANSACTIONAL_ID,
   /** A subject of the schema registry. */
-  SUBJECT
+  SUBJECT,
+  /** The MQTT topics that match a filter. See {@link MqttTopicAccess}. */
+  MQTT_TOPIC
 }

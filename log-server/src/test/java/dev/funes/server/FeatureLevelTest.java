@@ -342,6 +342,9 @@ class FeatureLevelTest {
         assertThatThrownBy(
                 () -> SecurityServiceGrpc.newBlockingStub(channel).addAcls(rules.build()))
             .hasMessageContaining(message);
+        var ofMqtt = AccessRule.allow("ann", Operation.READ, ResourceType.MQTT_TOPIC, "#");
+        assertThatThrownBy(() -> admin.security().addRules(List.of(ofMqtt)))
+            .hasMessageContaining("MQTT topics requires feature level 7");
         assertThatThrownBy(() -> admin.security().deleteAccessKey("alice", "FUNE0123456789ABCDEF"))
             .hasMessageContaining(message);
         assertThatThrownBy(

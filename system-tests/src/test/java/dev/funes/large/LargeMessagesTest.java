@@ -25,7 +25,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import org.eclipse.paho.client.mqttv3.MqttClient;
-import org.eclipse.paho.client.mqttv3.MqttException;
 import org.eclipse.paho.client.mqttv3.persist.MemoryPersistence;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -167,15 +166,13 @@ class LargeMessagesTest {
   }
 
   @Test
-  void aRetainedMessageHasALowerLimit() throws Exception {
-    MqttClient sender = mqtt("tcp", 1);
-    sender.publish("kept", Payloads.of(3 * MIB / 2), 1, true);
-    assertThatThrownBy(() -> sender.publish("kept", Payloads.of(3 * MIB), 1, true))
-        .isInstanceOf(MqttException.class);
+  void aRetainedMessageReachesLaterSubscribers() throws Exception {
+    mqtt("tcp", 1).publish("kept", BODY, 1, true);
 
-    mqtt("tcp", 2).subscribe("kept", 1, (_, each) -> received.add(digest(each.getPayload())));
-
-    assertThat(received.take()).isEqualTo(digest(3 * MIB / 2));
+    for (int node = 1; node <= 2; node++) {
+      mqtt("tcp", node).subscribe("kept", 1, (_, each) -> received.add(digest(each.getPayload())));
+      assertThat(received.take()).isEqualTo(digest(BODY));
+    }
   }
 
   private Channel amqp(int node) throws Exception {

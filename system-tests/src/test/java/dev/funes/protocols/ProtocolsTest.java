@@ -3,9 +3,13 @@ package dev.funes.protocols;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.readme.Prerequisite;
+import dev.funes.testing.FreePorts;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -104,6 +108,38 @@ final class ProtocolsTest {
   }
 
   @Test
+  void aMosquittoBridgeForwardsInBothDirectionsWithItsDefaults() throws Exception {
+    Prerequisite.require(
+        ProcessCluster.CLIENTS,
+        "test -x /usr/sbin/mosquitto && command -v mosquitto_sub",
+        "apt-get install mosquitto mosquitto-clients");
+    int port = FreePorts.pick(1).getFirst();
+    Path config = directory.resolve("bridge.conf");
+    Files.writeString(
+        config,
+        """
+        listener %d 127.0.0.1
+        allow_anonymous true
+        connection up
+        address 127.0.0.1:%d
+        topic site/# both 1
+        """
+            .formatted(port, cluster.port(1, "mqtt-port")));
+    String edge = " -h 127.0.0.1 -q 1 -p " + port;
+    mosquitto("pub", 2, "-q 1 -r -t site/down -m command");
+
+    cluster.run("/usr/sbin/mosquitto -c '%s' & bridge=$!".formatted(config));
+    awaitBridgeState("1");
+
+    assertThat(cluster.run("mosquitto_sub -t site/down -C 1 -W 60" + edge))
+        .containsExactly("command");
+    cluster.run("mosquitto_pub -r -t site/up -m reading" + edge);
+    assertThat(mosquitto("sub", 3, "-t site/up -C 1 -W 60")).containsExactly("reading");
+    cluster.run("kill -9 $bridge");
+    awaitBridgeState("0");
+  }
+
+  @Test
   void stompPyUsesTransactionsAndReplies() throws Exception {
     assertThat(cluster.run(PYTHON + "stomp_patterns.py"))
         .containsExactly("transaction committed 'a:b\\nc'", "nack committed true", "reply 144");
@@ -166,6 +202,14 @@ final class ProtocolsTest {
     String endpoint = "--endpoint-url http://127.0.0.1:" + cluster.port(node, "aws-port");
     return String.join(
         "\n", cluster.run("/usr/bin/aws --output text " + endpoint + " " + arguments));
+  }
+
+  private static void awaitBridgeState(String state) {
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> mosquitto("sub", 2, "-t '$SYS/broker/connection/+/state' -C 1 -W 60"),
+            List.of(state)::equals);
   }
 
   private static List<String> mosquitto(String program, int node, String arguments)

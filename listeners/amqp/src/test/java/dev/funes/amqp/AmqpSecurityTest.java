@@ -11,9 +11,11 @@ import static dev.funes.amqp.Amqp.ready;
 import static dev.funes.amqp.Amqp.route;
 import static dev.funes.amqp.Amqp.send;
 import static dev.funes.amqp.Amqp.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.AuthenticationFailureException;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
@@ -33,6 +35,7 @@ import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -119,6 +122,35 @@ class AmqpSecurityTest {
     assertThat(error(allowed, () -> admin.security().removeRules(rules, false)))
         .startsWith("channel 403");
     assertThat(text(get(root, queue).getBody())).isEqualTo("a");
+  }
+
+  @Test
+  void rulesForMqttTopicsApplyToTheKeysOfAmqTopic() throws Exception {
+    Channel root = channel("admin");
+    String queue = queue(root);
+    allow("lamp", Operation.ALL, ResourceType.MQTT_TOPIC, "devices/%u/#");
+    allow("lamp", Operation.ALL, ResourceType.TOPIC, queue);
+    allow("lamp", Operation.READ, ResourceType.GROUP, queue);
+    Channel binder = channel("lamp");
+    binder.queueBind(queue, "amq.topic", "devices.*");
+    assertThat(error(binder, () -> binder.queueBind(queue, "amq.topic", "devices.door.#")))
+        .startsWith("channel 403");
+    Channel copier = channel("lamp");
+    var copy =
+        new AMQP.BasicProperties.Builder().headers(Map.of("BCC", List.of("devices.door"))).build();
+    assertThat(
+            error(
+                copier, () -> copier.basicPublish("amq.topic", "devices.lamp", copy, new byte[1])))
+        .startsWith("channel 403")
+        .contains("devices/door");
+
+    root.confirmSelect();
+    root.basicPublish("amq.topic", "devices.door", null, new byte[1]);
+    root.waitForConfirmsOrDie(PATIENCE.toMillis());
+    Channel lamp = channel("lamp");
+    lamp.basicPublish("amq.topic", "devices.lamp", null, "own".getBytes(UTF_8));
+
+    assertThat(new Inbox(lamp, queue, true).bodies(1)).containsExactly("own");
   }
 
   @Test

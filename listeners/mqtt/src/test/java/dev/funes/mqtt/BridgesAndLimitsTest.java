@@ -6,9 +6,11 @@ import static dev.funes.mqtt.RawClient.withWill;
 import static dev.funes.mqtt.TestNode.unique;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.proto.v1.RowTable;
 import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.netty.handler.codec.mqtt.MqttVersion;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -67,5 +69,39 @@ class BridgesAndLimitsTest {
     RawClient.Got got = node.client().subscribe(1, name).receive();
 
     assertThat(got.topic() + got.body()).isEqualTo(name + "21");
+  }
+
+  @Test
+  void onePacketRenewsThousandsOfSubscriptions() {
+    String[] filters =
+        IntStream.range(0, 1_500).mapToObj(i -> topic + "/" + i).toArray(String[]::new);
+
+    assertThat(node.client().trySubscribe(1, filters)).hasSize(1_500).containsOnly(1);
+  }
+
+  @Test
+  void aLargeRetainedMessageIsRepeatedReplacedAndCleared() {
+    String large = "0123456789".repeat(300_000);
+    RawClient publisher = node.client();
+    publisher.tryPublish(topic + "/a", "old" + large, true);
+    publisher.tryPublish(topic + "/a", large, true);
+    publisher.tryPublish(topic + "/a/unmatched", large, true);
+    publisher.tryPublish(topic + "/b", "small", true);
+
+    RawClient first = node.socket().connected(persistent(topic)).subscribe(1, topic + "/+");
+    assertThat(first.receive().body().equals(large)).isTrue();
+    assertThat(first.bodies(1)).containsExactly("small");
+    first.disconnect();
+    RawClient second = node.socket().connected(persistent(topic));
+    assertThat(second.receive().body().equals(large)).isTrue();
+
+    publisher.tryPublish(topic + "/a", "replaced", true);
+    publisher.tryPublish(topic + "/a/unmatched", "", true);
+    assertThat(node.client().subscribe(1, topic + "/#").bodies(2))
+        .containsExactly("replaced", "small");
+    var rows = node.broker().rows();
+    Awaitility.await()
+        .atMost(RawClient.PATIENCE)
+        .until(() -> rows.largestShardBytes(RowTable.ROW_TABLE_RETAINED) < 500_000);
   }
 }

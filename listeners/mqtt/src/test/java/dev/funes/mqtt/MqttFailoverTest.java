@@ -52,6 +52,22 @@ class MqttFailoverTest {
     assertThat(publisher.bodies(1)).containsExactly("gone");
   }
 
+  @Test
+  void aSharedSubscriptionHasMembersOnSeveralNodes() {
+    String filter = "$share/g/jobs";
+    socket(2).connected(persistent("worker")).subscribe(1, filter).disconnect();
+    RawClient other = socket(3).connected(connect("")).subscribe(1, filter);
+    other.unsubscribe(filter);
+    other.publish("jobs", "kept");
+
+    RawClient worker = socket(2).connected(persistent("worker"));
+    assertThat(worker.bodies(1)).containsExactly("kept");
+    worker.unsubscribe(filter);
+
+    other.publish("jobs", "stale").subscribe(1, filter).publish("jobs", "new");
+    assertThat(other.bodies(1)).containsExactly("new");
+  }
+
   private RawClient socket(int node) {
     clients.add(new RawClient(cluster.address("mqtt", node)));
     return clients.getLast();

@@ -149,6 +149,76 @@ class MqttSecurityTest {
   }
 
   @Test
+  void aDeviceIsConfinedToItsTopics() throws Exception {
+    admin
+        .security()
+        .addRules(
+            List.of(
+                onTopics("lamp", "devices/%u/#"),
+                onTopics("lamp", "status/%c"),
+                AccessRule.deny("lamp", Operation.READ, ResourceType.MQTT_TOPIC, "devices/+/key")));
+    RawClient root = socket(certificate("admin")).connected(connect("")).subscribe(1, "status/+");
+    List<String> topics = List.of("devices/door/set", "devices/lamp/key", "devices/lamp/set");
+    topics.forEach(each -> root.tryPublish(each, "retained " + each, true));
+    assertThat(socket(certificate("lamp")).tryConnect(withWill(connect("l1"), "status/l2")))
+        .startsWith("87");
+    RawClient lamp = socket(certificate("lamp")).connected(withWill(connect("l1"), "status/l1"));
+
+    assertThat(lamp.trySubscribe(1, "devices/door/#", "#", "devices/lamp/key"))
+        .containsExactly(0x87, 1, 0x87);
+    assertThat(lamp.tryPublish("devices/door/set", "", true))
+        .isEqualTo("87 user lamp has no WRITE permission on mqtt_topic devices/door/set");
+    assertThat(lamp.tryPublish("$queue/amq.topic/devices.door.set", "", false)).startsWith("87");
+    topics.forEach(each -> root.publish(each, each));
+
+    assertThat(lamp.publish("devices/lamp", "own").bodies(3))
+        .containsExactly("retained devices/lamp/set", "devices/lamp/set", "own");
+    lamp.close();
+    assertThat(root.bodies(1)).containsExactly("gone");
+    assertThat(root.subscribe(1, "devices/door/set").receive().retain()).isTrue();
+    awaitAudit(".*denied.*lamp.*WRITE.*mqtt_topic:devices/door/set.*");
+  }
+
+  @Test
+  void aRemovedTopicRuleAlsoAppliesToUnacknowledgedAndOfflineMessages() throws Exception {
+    AccessRule removed = onTopics("rex", "rex/a");
+    admin.security().addRules(List.of(removed, onTopics("rex", "rex/b")));
+    RawClient first = socket(certificate("rex")).connected(persistent("rex")).subscribe(1, "rex/+");
+    assertThat(first.publish("rex/a", "unacked").receive().body()).isEqualTo("unacked");
+    first.disconnect();
+    socket(certificate("admin"))
+        .connected(connect(""))
+        .publish("rex/a", "offline")
+        .publish("rex/b", "allowed");
+
+    admin.security().removeRules(List.of(AccessRuleFilter.of(removed)), false);
+
+    assertThat(socket(certificate("rex")).connected(persistent("rex")).bodies(1))
+        .containsExactly("allowed");
+  }
+
+  @Test
+  void aMemberMustBeAllowedEveryTopicOfItsSharedSubscription() throws Exception {
+    AccessRule rule = onTopics("sam", "work/%c/#");
+    admin.security().addRules(List.of(rule));
+    allowPrefix("sam", Operation.ALL, ResourceType.TOPIC, "mqtt.share.s_");
+    allowPrefix("sam", Operation.READ, ResourceType.GROUP, "mqtt.share.s_");
+    String filter = "$share/s/work/s1/a";
+    socket(certificate("admin")).connected(persistent("other")).subscribe(1, filter).disconnect();
+    RawClient sam = socket(certificate("sam")).connected(connect("s1"));
+    assertThat(sam.trySubscribe(1, "$share/s/work/#", filter, "$share/s/work/s1/b/+"))
+        .containsExactly(0x87, 1, 1);
+    assertThat(sam.publish("work/s1/b/c", "allowed").bodies(1)).containsExactly("allowed");
+
+    admin.security().removeRules(List.of(AccessRuleFilter.of(rule)), false);
+    socket(certificate("admin")).connected(connect("")).publish("work/s1/a", "secret");
+
+    assertThat(sam.rest()).map(RawClient::outcome).singleElement().asString().startsWith("87");
+    assertThat(socket(certificate("admin")).connected(persistent("other")).bodies(1))
+        .containsExactly("secret");
+  }
+
+  @Test
   void quotasLimitConnectionsAndDelayAFastPublisher() throws Exception {
     allow("quinn", Operation.WRITE, TOPICS);
     admin
@@ -238,13 +308,7 @@ class MqttSecurityTest {
     assertThat(sessionsOf("olga")).isEmpty();
     assertThat(admin.sessions().delete(ids.get(0))).isFalse();
     assertThat(socket(certificate("admin")).connected(persistent(ids.get(1))).resumed).isFalse();
-    Path audit = cluster.node(1).replica().dataDirectory().resolve("audit/audit.log");
-    await()
-        .atMost(RawClient.PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(Files.readAllLines(audit))
-                    .anyMatch(line -> line.matches(".*DeleteSession.*op/.+5.*")));
+    awaitAudit(".*DeleteSession.*op/.+5.*");
   }
 
   @Test
@@ -311,5 +375,17 @@ Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r
   private static SSLSocketFactory tls(SslContextBuilder builder) throws IOException {
     builder.sslProvider(SslProvider.JDK).trustManager(cluster.caFile().toFile());
     return ((JdkSslContext) builder.build()).context().getSocketFactory();
+  }
+
+  private static AccessRule onTopics(String user, String filter) {
+    return AccessRule.allow(user, Operation.ALL, ResourceType.MQTT_TOPIC, filter);
+  }
+
+  private static void awaitAudit(String regex) {
+    Path audit = cluster.node(1).replica().dataDirectory().resolve("audit/audit.log");
+    await()
+        .atMost(RawClient.PATIENCE)
+        .untilAsserted(
+            () -> assertThat(Files.readAllLines(audit)).anyMatch(line -> line.matches(regex)));
   }
 }

@@ -47,6 +47,10 @@ import java.util.Objects;
 final class RawClient implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
+  /** Other brokers may report that no subscriber matched. */
+  private static final List<String> ACCEPTED =
+      TestNode.isFunes() ? List.of("00") : List.of("00", "10");
+
   /** A received PUBLISH. */
   record Got(
       String topic,
@@ -58,7 +62,7 @@ final class RawClient implements AutoCloseable {
       MqttProperties properties) {}
 
   private final EmbeddedChannel codec =
-      new EmbeddedChannel(MqttEncoder.INSTANCE, new MqttDecoder(2 << 20));
+      new EmbeddedChannel(MqttEncoder.INSTANCE, new MqttDecoder(8 << 20));
   private final Socket socket;
   private final Deque<MqttMessage> skipped = new ArrayDeque<>();
   private int lastId;
@@ -181,7 +185,7 @@ final class RawClient implements AutoCloseable {
   RawClient publish(String topic, String... bodies) {
     Arrays.stream(bodies).forEach(body -> send(message(topic, body, 1, false, ++lastId)));
     Arrays.stream(bodies)
-        .forEach(_ -> assertThat(outcome(next(MqttMessageType.PUBACK))).isEqualTo("00"));
+        .forEach(_ -> assertThat(outcome(next(MqttMessageType.PUBACK))).isIn(ACCEPTED));
     return this;
   }
 

@@ -1,16 +1,24 @@
 package dev.funes.mqtt;
 
+import dev.funes.broker.Broker;
 import dev.funes.client.ClientConfig;
+import dev.funes.server.NodeBrokers;
 import dev.funes.server.testing.FunesCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** One node that test classes share. It closes the raw clients of a test after it. */
+/**
+ * One node that test classes share. It closes the raw clients of a test after it. With {@code
+ * -Dmqtt.peer=HOST:PORT}, the tests run against that broker instead.
+ */
 final class TestNode implements BeforeAllCallback, AfterEachCallback {
+  private static final String PEER = System.getProperty("mqtt.peer");
+
   private final List<RawClient> clients = new ArrayList<>();
   private FunesCluster cluster;
 
@@ -21,6 +29,15 @@ final class TestNode implements BeforeAllCallback, AfterEachCallback {
     }
   }
 
+  static boolean isFunes() {
+    return PEER == null;
+  }
+
+  /** Skips the rest of a test against another broker. */
+  static void assumeFunes(String difference) {
+    Assumptions.assumeTrue(isFunes(), difference);
+  }
+
   /** Returns a name that no other test uses. */
   static String unique() {
     return "t" + UUID.randomUUID().toString().substring(0, 8);
@@ -28,6 +45,9 @@ final class TestNode implements BeforeAllCallback, AfterEachCallback {
 
   @Override
   public void beforeAll(ExtensionContext context) {
+    if (!isFunes()) {
+      return;
+    }
     ExtensionContext root = context.getRoot();
     ExtensionContext.Store store = root.getStore(ExtensionContext.Namespace.GLOBAL);
     if (store.get(Running.class) == null) {
@@ -45,14 +65,21 @@ final class TestNode implements BeforeAllCallback, AfterEachCallback {
   }
 
   String address() {
-    return cluster.address("mqtt", 1);
+    return isFunes() ? cluster.address("mqtt", 1) : PEER;
+  }
+
+  Broker broker() {
+    assumeFunes("needs the node");
+    return NodeBrokers.of(cluster.node(1));
   }
 
   String grpcAddress() {
+    assumeFunes("needs the native API");
     return cluster.address(1);
   }
 
   ClientConfig nativeConfig() {
+    assumeFunes("needs the native API");
     return ClientConfig.builder()
         .servers(cluster.addresses())
         .requestTimeout(RawClient.PATIENCE)

@@ -114,6 +114,26 @@ class StompSecurityTest {
   }
 
   @Test
+  void rulesForMqttTopicsApplyToTopicDestinations() throws IOException {
+    admin
+        .security()
+        .addRules(
+            List.of(
+                AccessRule.allow("lamp", Operation.ALL, ResourceType.MQTT_TOPIC, "devices/%u/#")));
+    assertThat(connect("lamp").rejected("SEND destination:/topic/devices.door.set"))
+        .contains("devices/door/set");
+    assertThat(connect("lamp").rejected("SUBSCRIBE id:0 destination:/topic/devices.door.*"))
+        .contains("devices/door/+");
+    TestClient lamp = connect("lamp");
+    lamp.call("SUBSCRIBE id:0 destination:/topic/#.set");
+
+    connect("admin").call("SEND destination:/topic/devices.door.set", "hidden");
+    lamp.call("SEND destination:/topic/devices.lamp.set", "own");
+
+    assertThat(lamp.bodies(1)).containsExactly("own");
+  }
+
+  @Test
   void aQuotaLimitsConnections() throws IOException {
     admin.security().alterQuota("quinn", QuotaLimits.NONE.withConnections(1));
     connect("quinn");

@@ -15,6 +15,7 @@ import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Author;
 import dev.funes.security.AccessRules;
 import dev.funes.security.Decision;
+import dev.funes.security.MqttTopicAccess;
 import dev.funes.security.Operation;
 import dev.funes.security.Principal;
 import dev.funes.security.Resource;
@@ -24,6 +25,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decides by the access rules in the metadata. It allows everything to an anonymous client. */
@@ -79,6 +81,15 @@ final class RuleAuthorizer implements Authorizer {
       RequestContext context, Operation operation, Resource resource) {
     RequiredPermission need = new RequiredPermission(operation, resource, "");
     return require(context, () -> allows(context, operation, resource) ? null : need);
+  }
+
+  @Override
+  public CompletableFuture<Void> require(
+      RequestContext context, Operation operation, Resource resource, BooleanSupplier allowed) {
+    RequiredPermission need = new RequiredPermission(operation, resource, "");
+    return require(
+        context,
+        () -> isTrusted(context) || (isValid(context) && allowed.getAsBoolean()) ? null : need);
   }
 
   /** Like the public method, for any requirement. */
@@ -145,6 +156,14 @@ final class RuleAuthorizer implements Authorizer {
     }
     AccessRules rules = InternalNames.contains(resource) ? NO_RULES : rules();
     return rules.decide(principal, host, operation, resource);
+  }
+
+  @Override
+  public MqttTopicAccess mqttTopics(
+      String principal, String host, String clientId, Operation operation) {
+    return superUsers.contains(principal)
+        ? MqttTopicAccess.UNRESTRICTED
+        : rules().mqttTopics(principal, host, clientId, operation);
   }
 
   @Override

@@ -14,6 +14,7 @@ import dev.funes.proto.v1.AclResourceType;
 import dev.funes.proto.v1.AclRule;
 import dev.funes.security.Acl;
 import dev.funes.security.AclSelector;
+import dev.funes.security.MqttRuleFilter;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import dev.funes.security.ResourceType;
@@ -50,6 +51,7 @@ final class AclMessages {
   static Acl toAcl(AclRule rule) {
     ResourceType type = known("resource_type", TYPES, rule.getResourceType());
     Acl.Pattern pattern = known("pattern", PATTERNS, rule.getPattern());
+    requireApplies(type, operation(rule.getOperation()));
     return new Acl(
         SecurityRequestChecks.principalOrAny(rule.getPrincipal()),
         host(rule.getHost()),
@@ -83,6 +85,15 @@ final class AclMessages {
     }
     requireName(type, name);
     return new Resource(type, name);
+  }
+
+  static void requireApplies(ResourceType type, Operation operation) {
+    if (type == ResourceType.MQTT_TOPIC
+        && operation != Operation.READ
+        && operation != Operation.WRITE
+        && operation != Operation.ALL) {
+      throw invalid("operation", "only READ and WRITE apply to an MQTT topic, not " + operation);
+    }
   }
 
   static Operation operation(AclOperation operation) {
@@ -133,6 +144,13 @@ final class AclMessages {
       }
       return Acl.ANY;
     }
+    if (type == ResourceType.MQTT_TOPIC) {
+      if (isPrefix) {
+        throw invalid("pattern", "a rule for MQTT topics must be literal; end its filter with /#");
+      }
+      requireName(type, name);
+      return name;
+    }
     if (name.equals(Acl.ANY) && !isPrefix) {
       return name;
     }
@@ -146,6 +164,11 @@ final class AclMessages {
   }
 
   private static void requireName(ResourceType type, String name) {
+    if (type == ResourceType.MQTT_TOPIC) {
+      GroupName.require(NAME, name);
+      requireNoProblem(NAME, MqttRuleFilter.problem(name));
+      return;
+    }
     requireNoProblem(
         NAME, type == ResourceType.TOPIC ? TopicName.problem(name) : GroupName.problem(name));
   }

@@ -72,7 +72,7 @@ final class SecurityChanges {
       Class<R> responseType) {
     return features
         .require(FeatureLevel.SECURITY, OPERATION)
-        .thenCompose(_ -> requireSubjects(command))
+        .thenCompose(_ -> requireResourceTypes(command))
         .thenCompose(_ -> replica.metadata().changeSecurity(command))
         .thenComposeAsync(
             outcome ->
@@ -99,18 +99,23 @@ final class SecurityChanges {
         .thenApply(this::requireDone);
   }
 
-  private CompletableFuture<Void> requireSubjects(SecurityMetadataCommand command) {
-    boolean namesSubjects =
-        switch (command) {
-          case SecurityMetadataCommand.AddAcls(List<Acl> acls, _) ->
-              acls.stream().anyMatch(acl -> acl.resourceType() == ResourceType.SUBJECT);
-          case SecurityMetadataCommand.RemoveAcls(List<AclSelector> selectors) ->
-              selectors.stream().anyMatch(each -> each.resourceType() == ResourceType.SUBJECT);
-          default -> false;
-        };
-    return namesSubjects
+  private CompletableFuture<Void> requireResourceTypes(SecurityMetadataCommand command) {
+    if (names(command, ResourceType.MQTT_TOPIC)) {
+      return features.require(FeatureLevel.MQTT_TOPICS, "an access rule for MQTT topics");
+    }
+    return names(command, ResourceType.SUBJECT)
         ? features.require(FeatureLevel.SCHEMAS, "an access rule for subjects")
         : completedFuture(null);
+  }
+
+  private static boolean names(SecurityMetadataCommand command, ResourceType type) {
+    return switch (command) {
+      case SecurityMetadataCommand.AddAcls(List<Acl> acls, _) ->
+          acls.stream().anyMatch(acl -> acl.resourceType() == type);
+      case SecurityMetadataCommand.RemoveAcls(List<AclSelector> selectors) ->
+          selectors.stream().anyMatch(each -> each.resourceType() == type);
+      default -> false;
+    };
   }
 
   /** Waits until the reachable nodes have applied all changes so far. Never fails. */

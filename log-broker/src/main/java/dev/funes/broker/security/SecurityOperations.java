@@ -44,8 +44,10 @@ import dev.funes.replication.security.SecurityOutcome.QuotaChanged;
 import dev.funes.security.Acl;
 import dev.funes.security.AclSelector;
 import dev.funes.security.Decision;
+import dev.funes.security.MqttRuleFilter.Scope;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
+import dev.funes.security.ResourceType;
 import dev.funes.security.SecurityView;
 import dev.funes.security.tls.TlsMode;
 import java.time.InstantSource;
@@ -259,10 +261,16 @@ public final class SecurityOperations implements SecurityApi {
     if (operation == Operation.ALL) {
       throw SecurityRequestChecks.invalid("operation", "test one operation at a time, not ALL");
     }
+    AclMessages.requireApplies(resource.type(), operation);
     return current()
         .thenApply(
             _ -> {
-              Decision decision = authorizer.explain(principal, host, operation, resource);
+              Decision decision =
+                  resource.type() == ResourceType.MQTT_TOPIC
+                      ? authorizer
+                          .mqttTopics(principal, host, request.getClientId(), operation)
+                          .decide(resource.name(), Scope.EVERY)
+                      : authorizer.explain(principal, host, operation, resource);
               Acl rule = decision.rule();
               TestAccessResponse.Builder response =
                   TestAccessResponse.newBuilder()

@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
       "  funes acl add alice --producer --topic orders",
       "  funes acl add billing --consumer --topic-prefix orders. --group billing",
       "  funes acl add worker --consumer --queue jobs",
+      "  funes acl add '*' --producer --consumer --mqtt-topic 'devices/%%u/#'",
       "  funes acl add billing --producer --topic invoices --transactional-id-prefix billing-",
       "  funes acl add ops --operation describe,describe-configs --cluster --topic '*'",
       "  funes acl add '*' --deny --operation delete --topic ledger"

@@ -75,6 +75,18 @@ final class AclTestCommand implements Callable<Integer> {
   @Option(names = "--subject", paramLabel = "SUBJECT", description = "Test access to a subject.")
   private @Nullable String subject;
 
+  @Option(
+      names = "--mqtt-topic",
+      paramLabel = "TOPIC",
+      description = "Test access to an MQTT topic, or to all topics of a filter.")
+  private @Nullable String mqttTopic;
+
+  @Option(
+      names = "--mqtt-client-id",
+      paramLabel = "ID",
+      description = "The client id for --mqtt-topic. Without it, rules with %%c are ignored.")
+  private String clientId = "";
+
   @Option(names = "--cluster", description = "Test access to the cluster.")
   private boolean cluster;
 
@@ -91,24 +103,33 @@ final class AclTestCommand implements Callable<Integer> {
     given.compute(ResourceType.GROUP, (_, _) -> group);
     given.compute(ResourceType.TRANSACTIONAL_ID, (_, _) -> transactionalId);
     given.compute(ResourceType.SUBJECT, (_, _) -> subject);
+    given.compute(ResourceType.MQTT_TOPIC, (_, _) -> mqttTopic);
     given.compute(ResourceType.CLUSTER, (_, _) -> cluster ? "" : null);
     if (given.size() != 1) {
       throw new CommandFailure(
           ExitCode.USAGE,
-          "use exactly one of --topic, --group, --transactional-id, --subject and --cluster");
+          "use exactly one of --topic, --group, --transactional-id, --subject, --mqtt-topic and --cluster");
+    }
+    if (mqttTopic == null && !clientId.isEmpty()) {
+      throw new CommandFailure(ExitCode.USAGE, "--mqtt-client-id requires --mqtt-topic");
     }
     Map.Entry<ResourceType, String> resource = given.entrySet().iterator().next();
     AccessDecision decision;
     try (Admin admin = connection.admin()) {
       decision =
-          admin
-              .security()
-              .testAccess(
-                  AccessSyntax.principal(principal),
-                  host,
-                  operation,
-                  resource.getKey(),
-                  resource.getValue());
+          mqttTopic != null
+              ? admin
+                  .security()
+                  .testMqttAccess(
+                      AccessSyntax.principal(principal), host, clientId, operation, mqttTopic)
+              : admin
+                  .security()
+                  .testAccess(
+                      AccessSyntax.principal(principal),
+                      host,
+                      operation,
+                      resource.getKey(),
+                      resource.getValue());
     }
     switch (format.value()) {
       case JSON -> JsonOut.print(spec.commandLine().getOut(), json -> write(decision, json));

@@ -67,6 +67,13 @@ final class ResourceOptions {
       description = "The subjects whose names start with this. Repeatable.")
   private List<String> subjectPrefixes = new ArrayList<>();
 
+  @Option(
+      names = "--mqtt-topic",
+      paramLabel = "FILTER",
+      description =
+          "The MQTT topics that match a filter, also over STOMP and AMQP. The levels %%u and %%c stand for the user and the client id. Repeatable.")
+  private List<String> mqttTopics = new ArrayList<>();
+
   @Option(names = "--cluster", description = "The cluster: its nodes, users, rules and quotas.")
   private boolean cluster;
 
@@ -94,6 +101,8 @@ final class ResourceOptions {
     subjects.forEach(name -> all.add(new Resource(ResourceType.SUBJECT, name, Pattern.LITERAL)));
     subjectPrefixes.forEach(
         name -> all.add(new Resource(ResourceType.SUBJECT, name, Pattern.PREFIX)));
+    mqttTopics.forEach(
+        name -> all.add(new Resource(ResourceType.MQTT_TOPIC, name, Pattern.LITERAL)));
     if (cluster) {
       all.add(new Resource(ResourceType.CLUSTER, AccessRule.ANY, Pattern.LITERAL));
     }

@@ -48,6 +48,8 @@ final class RuleOptions {
               Operation.DELETE,
               Operation.DESCRIBE,
               Operation.ALTER_CONFIGS),
+          ResourceType.MQTT_TOPIC,
+          Set.of(Operation.ALL, Operation.READ, Operation.WRITE),
           ResourceType.CLUSTER,
           Set.of(
               Operation.ALL,
@@ -100,10 +102,10 @@ final class RuleOptions {
     }
     if (resources.isEmpty()) {
       throw usage(
-          "missing --topic, --topic-prefix, --group, --group-prefix, --queue, --transactional-id, --transactional-id-prefix, --subject, --subject-prefix or --cluster");
+          "missing --topic, --topic-prefix, --group, --group-prefix, --queue, --transactional-id, --transactional-id-prefix, --subject, --subject-prefix, --mqtt-topic or --cluster");
     }
-    if (producer && resources.stream().noneMatch(each -> each.type() == ResourceType.TOPIC)) {
-      throw usage("--producer requires --topic or --topic-prefix");
+    if (producer && resources.stream().noneMatch(each -> isTopic(each.type()))) {
+      throw usage("--producer requires --topic, --topic-prefix or --mqtt-topic");
     }
     List<AccessRule> rules = new ArrayList<>();
     for (ResourceOptions.Resource resource : resources) {
@@ -148,10 +150,10 @@ final class RuleOptions {
 
   private Set<Operation> operationsOn(ResourceType type) {
     Set<Operation> found = new LinkedHashSet<>(operations);
-    if (consumer && (type == ResourceType.TOPIC || type == ResourceType.GROUP)) {
+    if (consumer && (isTopic(type) || type == ResourceType.GROUP)) {
       found.add(Operation.READ);
     }
-    if (producer && (type == ResourceType.TOPIC || type == ResourceType.TRANSACTIONAL_ID)) {
+    if (producer && (isTopic(type) || type == ResourceType.TRANSACTIONAL_ID)) {
       found.add(Operation.WRITE);
     }
     if ((producer || consumer) && type == ResourceType.SUBJECT) {
@@ -162,6 +164,10 @@ final class RuleOptions {
           "this role has no operation on a %s; use --operation".formatted(AccessSyntax.of(type)));
     }
     return found;
+  }
+
+  private static boolean isTopic(ResourceType type) {
+    return type == ResourceType.TOPIC || type == ResourceType.MQTT_TOPIC;
   }
 
   private static CommandFailure usage(String message) {

@@ -13,6 +13,7 @@ import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.RoutingKeyAccess;
 import dev.funes.gateway.route.BindingRouter;
 import dev.funes.gateway.route.DeclarationAuthors;
 import dev.funes.gateway.route.RoutingTable;
@@ -21,6 +22,7 @@ import dev.funes.proto.v1.Binding.DestinationType;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.StoredBinding;
+import dev.funes.security.MqttRuleFilter.Scope;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.Collection;
@@ -30,8 +32,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * One client's operations on bindings. They need READ on the source exchange, and WRITE on the
- * topic of the destination unless that is one of the client's transient queues. Thread-safe.
+ * One client's operations on bindings. They need READ on the source exchange or on a key that the
+ * binding matches, and WRITE on the topic of the destination unless that is one of the client's
+ * transient queues. Thread-safe.
  */
 public final class ClientBindings {
   private final GatewayCaller caller;
@@ -78,7 +81,12 @@ public final class ClientBindings {
   private CompletableFuture<Destination> authorize(BindingSpec spec) {
     validate(spec);
     String name = spec.destination();
-    CompletableFuture<Void> mayRead = caller.requireOnExchange(Operation.READ, spec.exchange());
+    CompletableFuture<Void> mayRead =
+        caller.requireOnKey(
+            Operation.READ,
+            spec.exchange(),
+            RoutingKeyAccess.filterOf(spec.routingKey()),
+            Scope.SOME);
     if (spec.toExchange()) {
       return mayRead
           .thenCompose(_ -> caller.requireOnExchange(Operation.WRITE, name))
@@ -118,8 +126,9 @@ public final class ClientBindings {
     CatalogEntry existing = catalog.get(key);
     // Repeating a binding whose author has lost a permission replaces the author.
     if (existing != null
-        && new DeclarationAuthors(caller.broker(), caller.context()::connection)
-            .allows(ExchangeEntries.binding(existing))) {
+        && (ExchangeEntries.binding(existing).equals(binding)
+            || new DeclarationAuthors(caller.broker(), caller.context()::connection)
+                .allows(ExchangeEntries.binding(existing)))) {
       return completedFuture(null);
     }
     CatalogEntry from = catalog.get(CatalogKind.EXCHANGE, binding.getSourceTopic());

@@ -101,7 +101,8 @@ final class NodeGateway implements Gateway, NodeService.Running {
   }
 
   @Override
-  public CompletableFuture<GatewayClient> connect(RequestContext context, String virtualHost) {
+  public CompletableFuture<GatewayClient> connect(
+      RequestContext context, String virtualHost, String clientId) {
     return Futures.call(
         () -> {
           if (virtualHost.isEmpty()) {
@@ -110,7 +111,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
           }
           GatewayLimits.requireName("a virtual host", virtualHost);
           return BrokerCalls.retryIdempotent(broker.catalog()::requireFeatureLevel)
-              .thenApply(_ -> client(new GatewayCaller(broker, context, virtualHost)));
+              .thenApply(_ -> client(new GatewayCaller(broker, context, virtualHost, clientId)));
         });
   }
 

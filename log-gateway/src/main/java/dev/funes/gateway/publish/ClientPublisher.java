@@ -20,6 +20,7 @@ import dev.funes.gateway.route.RoutingTable;
 import dev.funes.gateway.transientqueue.TransientQueueAddress;
 import dev.funes.proto.v1.Author;
 import dev.funes.record.MessageHeaders;
+import dev.funes.security.MqttRuleFilter.Scope;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.List;
@@ -181,7 +182,7 @@ public final class ClientPublisher {
         () -> router.route(caller.virtualHost(), message, keys, author, true);
     boolean byName = message.exchange().isEmpty();
     CompletableFuture<RouteTargets> found =
-        (byName ? routes.ready() : authorizeExchange(message.exchange()))
+        (byName ? routes.ready() : authorizeExchange(message.exchange(), keys))
             .thenCompose(
                 _ -> {
                   RouteTargets targets = lookup.get();
@@ -194,9 +195,13 @@ public final class ClientPublisher {
         : found;
   }
 
-  private CompletableFuture<Void> authorizeExchange(String name) {
-    return caller
-        .requireOnExchange(Operation.WRITE, name)
+  private CompletableFuture<Void> authorizeExchange(String name, List<String> keys) {
+    CompletableFuture<Void> allowed = DONE;
+    for (String key : keys) {
+      allowed =
+          allowed.thenCompose(_ -> caller.requireOnKey(Operation.WRITE, name, key, Scope.NAME));
+    }
+    return allowed
         .thenCompose(_ -> definitions.use(caller.virtualHost(), name))
         .thenAccept(
             found -> {

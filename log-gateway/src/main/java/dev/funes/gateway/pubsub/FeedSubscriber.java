@@ -5,17 +5,16 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.RoutingKeyAccess;
 import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.TopicDelivery;
-import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.TopicSink;
 import dev.funes.gateway.TopicSubscription;
 import dev.funes.proto.v1.StoredProgress;
 import dev.funes.proto.v1.StoredProgress.Delivery;
 import dev.funes.proto.v1.StoredProgress.RetainedScan;
 import dev.funes.proto.v1.StoredSubscriptions;
-import dev.funes.security.Operation;
-import dev.funes.security.Resource;
+import dev.funes.security.MqttRuleFilter.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +35,7 @@ public final class FeedSubscriber {
 
   private final SharedFeeds node;
   private final GatewayCaller caller;
-  private final Resource topic;
+  private final SubscriberAccess access;
   private final Owner owner;
   private final SubscriberPump pump;
 
@@ -65,8 +64,8 @@ public final class FeedSubscriber {
       Owner owner) {
     this.node = node;
     this.caller = caller;
-    this.topic = Resource.topic(caller.exchangeTopic(TopicSession.EXCHANGE));
-    this.pump = new SubscriberPump(node.meters, caller, topic, sink, owner, this);
+    this.access = new SubscriberAccess(caller, spec.dialect());
+    this.pump = new SubscriberPump(node.meters, caller, sink, owner, this);
     this.owner = owner;
     this.outbox =
         new SubscriberOutbox(
@@ -82,8 +81,8 @@ public final class FeedSubscriber {
     if (entries.isEmpty() && progress.getDeliveriesCount() == 0) {
       return completedFuture(null);
     }
-    return caller
-        .require(Operation.READ, topic)
+    return access
+        .requireAny()
         .thenCompose(_ -> node.join(caller.virtualHost(), this))
         .thenAcceptAsync(
             joined -> {
@@ -99,6 +98,10 @@ public final class FeedSubscriber {
             node.thread);
   }
 
+  public CompletableFuture<Void> authorize(String pattern) {
+    return access.require(pattern);
+  }
+
   public CompletableFuture<Void> subscribe(List<TopicSubscription> added) {
     SharedFeed current;
     synchronized (this) {
@@ -107,8 +110,8 @@ public final class FeedSubscriber {
       current = feed;
     }
     // The feed matches the patterns before their start is asked for, so it misses nothing after it.
-    return caller
-        .require(Operation.READ, topic)
+    return access
+        .require(added)
         .thenCompose(
             _ -> current != null ? completedFuture(current) : node.join(caller.virtualHost(), this))
         .thenComposeAsync(joined -> register(joined, added).endOffset(), node.thread)
@@ -201,6 +204,11 @@ public final class FeedSubscriber {
       return null;
     }
     boolean takes = isReady && !subscribing;
+    RoutingKeyAccess keys = access.current();
+    if (takes && !keys.topics().hasPermission() && outbox.hasWaiting()) {
+      return (SubscriberPump.Read) access::requireAny; // Ends the connection, and skips nothing.
+    }
+    outbox.restrictTo(key -> keys.allows(key, Scope.NAME));
     List<TopicDelivery> batch = takes ? outbox.take(node.clock.millis()) : List.of();
     List<Integer> released = outbox.takeReleases();
     if (outbox.backlog.isNodeFull()) {

@@ -14,9 +14,12 @@ import dev.funes.proto.v1.Record;
 import dev.funes.proto.v1.RetainedPosition;
 import dev.funes.proto.v1.RowTable;
 import dev.funes.proto.v1.TableRow;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +33,9 @@ public final class RetainedMessages {
   /** Clients cannot add retained messages beyond this size. */
   static final long BYTES_MAX = 1L << 30;
 
-  /** A retained message and its framing must fit into one change of rows. */
+  /**
+   * A message of this size fits into one change of rows. A larger one needs {@link RetainedParts}.
+   */
   static final int MESSAGE_BYTES_MAX = (2 << 20) - (64 << 10);
 
   static final int SHARD = 0;
@@ -48,14 +53,18 @@ public final class RetainedMessages {
   record Found(List<TopicRecord> records, @Nullable ByteString next) {}
 
   final RowTableClient rows;
+  final BooleanSupplier storesParts;
+  private final RetainedParts parts;
   private final SharedCall<RetainedPosition> position = new SharedCall<>(this::readPosition);
   private final RetainedProgress progress;
   private volatile long knownBytes;
   private volatile long askedNanos = System.nanoTime() - SIZE_AGE_NANOS_MAX;
 
-  RetainedMessages(RowApi api, Supplier<@Nullable TopicLog> log) {
+  RetainedMessages(RowApi api, Supplier<@Nullable TopicLog> log, BooleanSupplier storesParts) {
     this.progress = new RetainedProgress(position::call, log);
     this.rows = new RowTableClient(api, RowTable.ROW_TABLE_RETAINED);
+    this.parts = new RetainedParts(rows);
+    this.storesParts = storesParts;
   }
 
   static ByteString key(String routingKey) {
@@ -67,15 +76,17 @@ public final class RetainedMessages {
     if (!TopicRecord.isRetained(message.headers()) || TopicRecord.isEmpty(message)) {
       return DONE;
     }
-    GatewayLimits.require(
-        "the bytes of a retained message", TopicRecord.contentBytes(message), MESSAGE_BYTES_MAX);
+    if (!storesParts.getAsBoolean()) {
+      GatewayLimits.require(
+          "the bytes of a retained message", TopicRecord.contentBytes(message), MESSAGE_BYTES_MAX);
+    }
     if (System.nanoTime() - askedNanos >= SIZE_AGE_NANOS_MAX) {
       askedNanos = System.nanoTime();
       var _ = position.call();
     }
     return knownBytes <= BYTES_MAX
         ? DONE
-        : get(message.routingKey())
+        : getRow(message.routingKey())
             .thenAccept(
                 replaced ->
                     GatewayLimits.require(
@@ -85,6 +96,11 @@ public final class RetainedMessages {
   }
 
   CompletableFuture<Found> get(String routingKey) {
+    return getRow(routingKey).thenCompose(page -> withParts(page, _ -> true));
+  }
+
+  /** Returns only the placeholder of a large message. */
+  CompletableFuture<Found> getRow(String routingKey) {
     return rows.get(SHARD, List.of(key(routingKey))).thenApply(RetainedMessages::found);
   }
 
@@ -108,7 +124,35 @@ public final class RetainedMessages {
                 rows.scan(
                     SHARD,
                     RowTableClient.range(from.isEmpty() ? prefix : from, to, PAGE_BYTES_MAX)))
-        .thenApply(RetainedMessages::found);
+        .thenCompose(page -> withParts(found(page), record -> matches(pattern, record)));
+  }
+
+  /** Replaces or removes the placeholders. The page ends with its first wanted large message. */
+  private CompletableFuture<Found> withParts(Found page, Predicate<TopicRecord> wanted) {
+    List<TopicRecord> records = new ArrayList<>();
+    for (TopicRecord record : page.records) {
+      if (!RetainedParts.isPlaceholder(record)) {
+        records.add(record);
+      } else if (wanted.test(record)) {
+        return parts
+            .read(record)
+            .thenApply(
+                large -> {
+                  large.ifPresent(records::add);
+                  return new Found(
+                      records, RowTableClient.after(key(record.message().routingKey())));
+                });
+      }
+    }
+    return completedFuture(new Found(records, page.next));
+  }
+
+  private static boolean matches(List<String> pattern, TopicRecord record) {
+    PatternTrie<Boolean> trie = new PatternTrie<>();
+    trie.add(pattern, true);
+    List<Boolean> matched = new ArrayList<>(1);
+    trie.match(record.words(), matched::add);
+    return !matched.isEmpty();
   }
 
   CompletableFuture<RetainedPosition> readPosition() {

@@ -11,13 +11,17 @@ import dev.funes.proto.v1.AccessRowsResponse.Result;
 import dev.funes.proto.v1.RetainedPosition;
 import dev.funes.proto.v1.TableRow;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +52,9 @@ final class RetainedWriter implements ForwardingWorkers.Task {
   private final RowTableClient rows;
   private RetainedPosition stored = RetainedPosition.getDefaultInstance();
 
+  /** The routing keys of the messages that have parts, by offset. */
+  private final Map<Long, String> inParts = new HashMap<>();
+
   /** The next record to read. Those between the stored offset and this one are not retained. */
   private long offset;
 
@@ -67,6 +74,8 @@ final class RetainedWriter implements ForwardingWorkers.Task {
       return;
     }
     stored = await(node.retained.readPosition());
+    readIndexOfParts();
+    deleteUnusedParts(_ -> true);
     long topicId = log.topic().topicId();
     if (stored.getTopicId() != topicId) {
       deleteIf(_ -> true); // They were deleted with their topic.
@@ -84,6 +93,9 @@ final class RetainedWriter implements ForwardingWorkers.Task {
       skippedBytes += bytes;
       if (!retained.isEmpty()) {
         store(retained, offset);
+        Set<String> keys =
+            retained.stream().map(each -> each.message().routingKey()).collect(Collectors.toSet());
+        deleteUnusedParts(keys::contains);
       } else if (bytes < PAUSE_BYTES_MAX) {
         Thread.sleep(PAUSE_MILLIS);
       }
@@ -133,12 +145,54 @@ final class RetainedWriter implements ForwardingWorkers.Task {
         stored.toBuilder().setOffset(next), records.stream().map(RetainedWriter::row).toList())) {
       if (count > 1) {
         split(records, count / 2, next);
-      } else if (count == 1) {
+      } else if (count == 1 && !storeInParts(records.getFirst(), next)) {
         node.meters.retainedDropped.increment();
         // The previous message of that key must not be delivered in its place.
         write(
             stored.toBuilder().setOffset(next),
             List.of(RowTableClient.delete(key(records.getFirst()))));
+      }
+    }
+  }
+
+  /** Returns false if the message does not fit. Readers see it only after its last part. */
+  private boolean storeInParts(TopicRecord record, long next) throws InterruptedException {
+    TableRow whole = row(record);
+    if (whole.getSerializedSize() <= ROWS_BYTES_MAX || !node.retained.storesParts.getAsBoolean()) {
+      return false;
+    }
+    inParts.put(record.offset(), record.message().routingKey());
+    for (TableRow part : RetainedParts.split(record, whole.getValue())) {
+      if (!write(stored.toBuilder(), List.of(part))) {
+        return false;
+      }
+    }
+    return write(
+        stored.toBuilder().setOffset(next),
+        List.of(RowTableClient.put(key(record), RetainedParts.placeholder(record).toByteString())));
+  }
+
+  private void readIndexOfParts() throws InterruptedException {
+    inParts.clear();
+    ByteString from = RetainedParts.INDEX;
+    ByteString to = RowTableClient.endOf(from);
+    while (from != null) {
+      var page = await(rows.scan(SHARD, RowTableClient.range(from, to, CHANGE_BYTES_MAX)));
+      page.getRowsList()
+          .forEach(row -> inParts.put(RetainedParts.offsetOf(row), row.getValue().toStringUtf8()));
+      from = page.hasNext() ? page.getNext() : null;
+    }
+  }
+
+  /** Deletes the parts of replaced, deleted and incomplete messages with these routing keys. */
+  private void deleteUnusedParts(Predicate<String> keys) throws InterruptedException {
+    for (var entry : Map.copyOf(inParts).entrySet()) {
+      long partsOffset = entry.getKey();
+      if (keys.test(entry.getValue())
+          && await(node.retained.getRow(entry.getValue())).records().stream()
+              .noneMatch(current -> current.offset() == partsOffset)) {
+        write(stored.toBuilder(), RetainedParts.deletes(partsOffset));
+        inParts.remove(partsOffset);
       }
     }
   }
@@ -165,12 +219,13 @@ final class RetainedWriter implements ForwardingWorkers.Task {
       }
       from = page.next();
     }
+    deleteUnusedParts(_ -> true);
   }
 
   /** Returns false if the messages do not fit. */
   private boolean write(RetainedPosition.Builder position, List<TableRow> messages)
       throws InterruptedException {
-    // Other protocols can write a retained message to the topic without a check of its size.
+
     if (messages.stream().mapToLong(TableRow::getSerializedSize).sum() > ROWS_BYTES_MAX) {
       return false;
     }

@@ -8,6 +8,7 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.Capacity;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.TopicSession;
@@ -58,7 +59,11 @@ public final class SharedFeeds implements AutoCloseable {
     this.own = own;
     this.definitions = definitions;
     this.clock = clock;
-    this.retained = new RetainedMessages(broker.rows(), () -> log(RetainedMessages.VIRTUAL_HOST));
+    this.retained =
+        new RetainedMessages(
+            broker.rows(),
+            () -> log(RetainedMessages.VIRTUAL_HOST),
+            () -> broker.view().featureLevel() >= FeatureLevel.MQTT_TOPICS);
     this.meters = new SubscriberMeters(broker.metrics().registry(), bufferedBytes);
     Capacity.RETAINED_BYTES.register(
         broker.metrics().registry(),

@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,7 @@ final class SubscriberOutbox {
   private final List<TopicDelivery> batch = new ArrayList<>(0);
   private final Set<Integer> releases = new LinkedHashSet<>(2);
   private int batchBytes;
+  private Predicate<String> readable = _ -> true;
 
   SubscriberOutbox(
       SessionSubscriptions subscriptions,
@@ -151,6 +153,18 @@ final class SubscriberOutbox {
     }
   }
 
+  /** From now on, skips the messages whose routing keys fail the test. */
+  void restrictTo(Predicate<String> keys) {
+    readable = keys;
+  }
+
+  boolean hasWaiting() {
+    return backlog.peek() != null
+        || !scans.isEmpty()
+        || !batch.isEmpty()
+        || inFlight.nextRetainedResend() != null;
+  }
+
   /** Returns the next deliveries, which are in flight from now on. */
   List<TopicDelivery> take(long nowMillis) {
     boolean proceeds = inFlight.nextRetainedResend() == null;
@@ -175,6 +189,10 @@ final class SubscriberOutbox {
    */
   private void abandon(int id) {
     meters.removed.increment();
+    withdraw(id);
+  }
+
+  private void withdraw(int id) {
     if (!received(id)) {
       inFlight.remove(id);
     }
@@ -227,7 +245,9 @@ final class SubscriberOutbox {
   }
 
   private void send(TopicRecord record, @Nullable Match match, boolean isRetained, long nowMillis) {
-    if (match != null && record.expiresAtMillis() > nowMillis) {
+    if (match != null && !readable.test(record.message().routingKey())) {
+      meters.denied.increment();
+    } else if (match != null && record.expiresAtMillis() > nowMillis) {
       add(
           match.qos() == 0 ? 0 : inFlight.add(record, match.qos(), isRetained),
           false,
@@ -239,6 +259,11 @@ final class SubscriberOutbox {
   }
 
   private void resend(Delivery delivery, TopicRecord record, @Nullable Match now) {
+    if (!readable.test(record.message().routingKey())) {
+      meters.denied.increment();
+      withdraw(delivery.getId());
+      return;
+    }
     boolean isRetained = delivery.hasRetainedKey() || (now != null && now.retained());
     List<Integer> identifiers = now == null ? List.of() : now.identifiers();
     add(delivery.getId(), true, new Match(delivery.getQos(), isRetained, identifiers), record);

@@ -1,15 +1,11 @@
 package dev.funes.gateway.pubsub;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.funes.broker.quota.ConnectionThrottle;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.TopicDelivery;
 import dev.funes.gateway.TopicSink;
-import dev.funes.security.Operation;
-import dev.funes.security.Resource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -17,23 +13,21 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Does the work of one subscriber on its sink's executor, one piece at a time, within the client's
- * permissions and fetch quota. Thread-safe.
+ * fetch quota and while its credential is valid. Thread-safe.
  */
 final class SubscriberPump {
   sealed interface Work {}
 
   record Send(List<Integer> released, List<TopicDelivery> batch) implements Work {}
 
-  /** Reads retained messages into the outbox. */
+  /** Reads retained messages into the outbox, or the current access rules. */
   non-sealed interface Read extends Work {
     CompletableFuture<Void> start();
   }
 
-  private static final CompletableFuture<Void> DONE = completedFuture(null);
-
   private final SubscriberMeters meters;
   private final GatewayCaller caller;
-  private final Resource topic;
+
   private final TopicSink sink;
   private final FeedSubscriber.Owner owner;
   private final FeedSubscriber subscriber;
@@ -47,13 +41,12 @@ final class SubscriberPump {
   SubscriberPump(
       SubscriberMeters meters,
       GatewayCaller caller,
-      Resource topic,
       TopicSink sink,
       FeedSubscriber.Owner owner,
       FeedSubscriber subscriber) {
     this.meters = meters;
     this.caller = caller;
-    this.topic = topic;
+
     this.sink = sink;
     this.owner = owner;
     this.subscriber = subscriber;
@@ -88,8 +81,7 @@ final class SubscriberPump {
         // release.
         boolean saves =
             !send.released.isEmpty() || send.batch.stream().anyMatch(each -> each.qos() == 2);
-        CompletableFuture<Void> allowed =
-            caller.allows(Operation.READ, topic) ? DONE : caller.require(Operation.READ, topic);
+        CompletableFuture<Void> allowed = caller.broker().authorizer().ready(caller.context());
         after(saves ? allowed.thenCompose(_ -> owner.save()) : allowed, () -> send(send));
       }
     }

@@ -77,7 +77,7 @@ public final class BindingRouter {
       keys.forEach(key -> routeByName(virtualHost, key, author, targets));
       return targets;
     }
-    authors.requireWrite(author, firstTopic);
+    authors.requirePublish(author, firstTopic, keys);
     List<String> matched =
         keys.stream()
             .map(key -> key.substring(0, Math.min(key.length(), MATCHED_KEY_LENGTH_MAX)))
@@ -111,7 +111,7 @@ public final class BindingRouter {
               bindings::add);
       boolean followed = false;
       for (StoredBinding binding : bindings) {
-        followed |= follow(binding, targets, topics);
+        followed |= follow(binding, keys, targets, topics);
       }
       if (!followed && !notified && source.exchange().hasAlternateExchange()) {
         followAlternate(source.exchange(), matched, targets, topics);
@@ -128,7 +128,7 @@ public final class BindingRouter {
     String topic = ResourceNames.exchangeTopic(host, exchange.getAlternateExchange());
     try {
       authors.requireRead(author, exchange.getTopic());
-      authors.requireWrite(author, topic);
+      authors.requirePublish(author, topic, keys);
     } catch (GatewayException denial) {
       deny(targets.router(), denial, targets);
       return;
@@ -157,14 +157,15 @@ public final class BindingRouter {
   }
 
   /** Returns false if the binding is denied. */
-  private boolean follow(StoredBinding stored, RouteTargets targets, Deque<String> topics) {
+  private boolean follow(
+      StoredBinding stored, List<String> keys, RouteTargets targets, Deque<String> topics) {
     Binding binding = stored.getBinding();
     String resource = binding.getResource();
     Topic topic =
         binding.getDestinationType() == Binding.DestinationType.QUEUE
             ? authors.topicOf(resource)
             : null;
-    if (!isAuthorized(stored, topic == null ? targets.router() : resource, targets)) {
+    if (!isAuthorized(stored, keys, topic == null ? targets.router() : resource, targets)) {
       return false;
     }
     switch (binding.getDestinationType()) {
@@ -180,9 +181,10 @@ public final class BindingRouter {
     return true;
   }
 
-  private boolean isAuthorized(StoredBinding stored, String queue, RouteTargets targets) {
+  private boolean isAuthorized(
+      StoredBinding stored, List<String> keys, String queue, RouteTargets targets) {
     try {
-      authors.require(stored);
+      authors.require(stored, keys);
       return true;
     } catch (GatewayException denial) {
       deny(queue, denial, targets);

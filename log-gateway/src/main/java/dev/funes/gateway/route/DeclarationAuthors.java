@@ -7,13 +7,16 @@ import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.RoutingKeyAccess;
 import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.StoredBinding;
+import dev.funes.security.MqttRuleFilter.Scope;
 import dev.funes.security.Operation;
 import dev.funes.security.Principal;
 import dev.funes.security.Resource;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,16 +41,35 @@ public record DeclarationAuthors(Broker broker, Supplier<BrokerConnection> conne
     requireRead(author, queue.getTopic());
   }
 
-  /** Requires the permissions that creating the binding does. */
-  public void require(StoredBinding stored) {
+  /** Requires the permission to publish with all these keys to the exchange with this topic. */
+  void requirePublish(Author author, String topic, List<String> keys) {
+    RoutingKeyAccess access = RoutingKeyAccess.of(broker, author, Operation.WRITE, topic);
+    for (String key : keys) {
+      if (!access.allows(key, Scope.NAME)) {
+        throw denial(author, Operation.WRITE, access.resource(key), "the topic of the target");
+      }
+    }
+  }
+
+  /** Requires the permissions to forward a message with these routing keys along the binding. */
+  void require(StoredBinding stored, List<String> keys) {
+    require(stored, keys, Scope.NAME);
+  }
+
+  private void require(StoredBinding stored, List<String> keys, Scope scope) {
     Author author = stored.getAuthor();
     if (author.getPrincipal().isEmpty()) {
       return;
     }
-    requireRead(author, stored.getSourceTopic());
+    RoutingKeyAccess source =
+        RoutingKeyAccess.of(broker, author, Operation.READ, stored.getSourceTopic());
+    if (keys.stream().noneMatch(key -> source.allows(key, scope))) {
+      throw denial(
+          author, Operation.READ, source.resource(keys.getFirst()), "the topic of the source");
+    }
     Binding binding = stored.getBinding();
     if (binding.getDestinationType() == Binding.DestinationType.EXCHANGE) {
-      requireWrite(author, binding.getResource());
+      requirePublish(author, binding.getResource(), keys);
     } else if (binding.getDestinationType() == Binding.DestinationType.QUEUE) {
       Topic topic = topicOf(binding.getResource());
       if (topic != null) {
@@ -56,9 +78,13 @@ public record DeclarationAuthors(Broker broker, Supplier<BrokerConnection> conne
     }
   }
 
+  /** True if the author may forward every message that the binding matches. */
   public boolean allows(StoredBinding stored) {
     try {
-      require(stored);
+      require(
+          stored,
+          List.of(RoutingKeyAccess.filterOf(stored.getBinding().getRoutingKey())),
+          Scope.EVERY);
       return true;
     } catch (GatewayException denied) {
       return false;
@@ -73,19 +99,23 @@ public record DeclarationAuthors(Broker broker, Supplier<BrokerConnection> conne
 
   private void require(Author author, Operation operation, Resource resource, String shownAs) {
     if (!broker.authorizer().allowsAuthor(author, operation, resource)) {
-      // Only the name reaches the audit log.
-      var principal =
-          new Principal(author.getPrincipal(), Principal.Kind.CERTIFICATE, Principal.NEVER, 0);
-      broker
-          .audit()
-          .denied(
-              RequestContext.ofClient(principal, connection.get().withHost(author.getHost())),
-              operation,
-              resource);
-      throw new GatewayException(
-          GatewayException.Kind.ACCESS_DENIED,
-          "user %s has no %s permission on %s"
-              .formatted(author.getPrincipal(), operation, shownAs));
+      throw denial(author, operation, resource, shownAs);
     }
+  }
+
+  private GatewayException denial(
+      Author author, Operation operation, Resource resource, String shownAs) {
+    // Only the name reaches the audit log.
+    var principal =
+        new Principal(author.getPrincipal(), Principal.Kind.CERTIFICATE, Principal.NEVER, 0);
+    broker
+        .audit()
+        .denied(
+            RequestContext.ofClient(principal, connection.get().withHost(author.getHost())),
+            operation,
+            resource);
+    return new GatewayException(
+        GatewayException.Kind.ACCESS_DENIED,
+        "user %s has no %s permission on %s".formatted(author.getPrincipal(), operation, shownAs));
   }
 }

@@ -8,6 +8,7 @@ import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.RoutingKeyAccess;
 import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.TopicAddress;
 import dev.funes.gateway.TopicSession;
@@ -17,12 +18,17 @@ import dev.funes.gateway.publish.ClientPublisher;
 import dev.funes.gateway.pubsub.FeedSubscriber;
 import dev.funes.gateway.pubsub.TopicRecord;
 import dev.funes.proto.v1.TableRow;
+import dev.funes.security.MqttRuleFilter.Scope;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -159,6 +165,42 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
           subscriber.schedule();
           return saveSubscriptions().thenApply(_ -> existed);
         });
+  }
+
+  @Override
+  public CompletableFuture<Void> authorize(String pattern) {
+    return subscriber.authorize(pattern);
+  }
+
+  @Override
+  public CompletableFuture<Void> authorizeShared(String bindingKey) {
+    return caller.requireOnKey(
+        Operation.READ, EXCHANGE, RoutingKeyAccess.filterOf(bindingKey), Scope.EVERY);
+  }
+
+  @Override
+  public CompletableFuture<Void> joinShared(
+      String queue, String label, Function<Boolean, CompletableFuture<Void>> open) {
+    if (!node.shares.isEnabled()) {
+      return whileOpen(() -> open.apply(false));
+    }
+    String resource = caller.queueResource(queue);
+    return caller
+        .require(Operation.READ, Resource.group(resource))
+        .thenCompose(_ -> writer == null ? node.createRows(this, caller) : DONE)
+        .thenApply(_ -> Objects.requireNonNull(writer).asMember(label))
+        .thenCompose(
+            member ->
+                inTurn(
+                    () -> node.shares.join(resource, member).thenCompose(_ -> open.apply(true))));
+  }
+
+  @Override
+  public CompletableFuture<Void> leaveShared(String queue) {
+    SessionWriter current = writer;
+    return current == null
+        ? DONE
+        : inTurn(() -> node.shares.leave(caller.queueResource(queue), current.asMember("")));
   }
 
   @Override

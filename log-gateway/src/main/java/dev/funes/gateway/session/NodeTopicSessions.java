@@ -50,6 +50,7 @@ public final class NodeTopicSessions implements AutoCloseable {
 
   final SharedFeeds feeds;
   final SessionDepartures departures;
+  final SharedSubscriptions shares;
 
   private final Broker broker;
   private final int self;
@@ -96,12 +97,14 @@ public final class NodeTopicSessions implements AutoCloseable {
             clock,
             counter(
                 registry, "sessions.expired", "Persistent sessions that this node has expired"));
+    this.shares = new SharedSubscriptions(node, departures.rows());
     this.sweeper = new SessionSweeper(broker, node.own(), self, departures, held, GONE_MILLIS);
     broker.holders().onRecall(this::recall);
     var _ =
         workers.repeat("store sessions", () -> held.values().forEach(ConnectedTopicSession::tick));
     var _ = workers.repeat("sweep sessions", sweeper::sweepLedShards);
     var _ = workers.repeat("check sessions", sweeper::checkOwn);
+    var _ = workers.repeat("end shared subscriptions", shares::sweep);
     Runnable retain = workers.repeat("store retained messages", feeds.retainedWriter());
     broker
         .catalog()
@@ -189,14 +192,28 @@ public final class NodeTopicSessions implements AutoCloseable {
     return session;
   }
 
-  private CompletableFuture<ConnectedTopicSession> claim(
-      ConnectedTopicSession session, SessionAcquisition takeover) {
+  /** Gives rows to a session that has needed none so far. If that fails, so does the session. */
+  CompletableFuture<Void> createRows(ConnectedTopicSession session, GatewayCaller caller) {
+    return hold(session, takeover(caller, SessionSpec.unnamed(1), () -> false))
+        .whenComplete(
+            (_, failure) -> {
+              if (failure != null) {
+                session.fail(GatewayException.from(failure));
+              }
+            });
+  }
+
+  private CompletableFuture<Void> hold(ConnectedTopicSession session, SessionAcquisition takeover) {
     String holder = takeover.head().getHolder();
     held.put(holder, session);
     sweeper.hasSessions();
     var _ = session.closed().thenRun(() -> held.remove(holder));
-    return session
-        .open(takeover)
+    return session.open(takeover);
+  }
+
+  private CompletableFuture<ConnectedTopicSession> claim(
+      ConnectedTopicSession session, SessionAcquisition takeover) {
+    return hold(session, takeover)
         .thenApply(_ -> session)
         .exceptionallyCompose(
             failure -> session.close(false).thenCompose(_ -> failedFuture(failure)));

@@ -134,7 +134,7 @@ final class SessionRows {
                 });
   }
 
-  private static GatewayException full(String owner, long bytesMax) {
+  static GatewayException full(String owner, long bytesMax) {
     return new GatewayException(
         GatewayException.Kind.LIMIT,
         "the sessions of %s must not exceed %d bytes; see 'funes session list'"

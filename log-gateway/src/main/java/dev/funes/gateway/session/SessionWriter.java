@@ -6,6 +6,7 @@ import dev.funes.concurrent.Futures;
 import dev.funes.concurrent.SharedCall;
 import dev.funes.gateway.GatewayException;
 import dev.funes.proto.v1.StoredSession;
+import dev.funes.proto.v1.StoredShareMember;
 import dev.funes.proto.v1.StoredWill;
 import dev.funes.proto.v1.TableRow;
 import java.util.List;
@@ -41,6 +42,14 @@ final class SessionWriter {
     this.expiryMillis = head.getExpiryMillis();
     this.will = will;
     this.state = state;
+  }
+
+  StoredShareMember asMember(String label) {
+    return StoredShareMember.newBuilder()
+        .setSession(name)
+        .setHolder(head.getHolder())
+        .setLabel(label)
+        .build();
   }
 
   void expireAfter(long millis) {

@@ -15,6 +15,7 @@ import dev.funes.gateway.pubsub.TopicRecord;
 import dev.funes.gateway.route.RoutingTable;
 import dev.funes.proto.v1.StoredWill;
 import dev.funes.record.MessageHeaders;
+import dev.funes.security.MqttRuleFilter.Scope;
 import dev.funes.security.Operation;
 import io.micrometer.core.instrument.Counter;
 import java.time.InstantSource;
@@ -59,7 +60,7 @@ final class WillMessages {
     String key = message.routingKey();
     GatewayLimits.requireKey("the routing key of a will", key, message.exchange());
     if (!message.exchange().isEmpty()) {
-      return caller.requireOnExchange(Operation.WRITE, message.exchange());
+      return caller.requireOnKey(Operation.WRITE, message.exchange(), key, Scope.NAME);
     }
     if (ReplyAddress.parse(key) != null) {
       throw new GatewayException(

@@ -53,7 +53,8 @@ final class ValueCodec {
               ResourceType.TOPIC,
               ResourceType.GROUP,
               ResourceType.TRANSACTIONAL_ID,
-              ResourceType.SUBJECT));
+              ResourceType.SUBJECT,
+              ResourceType.MQTT_TOPIC));
 
   private static final Codes<Acl.Pattern> PATTERNS =
       new Codes<>("pattern", List.of(Acl.Pattern.LITERAL, Acl.Pattern.PREFIX));

@@ -16,6 +16,8 @@ import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.funes.client.AccessRule;
+import dev.funes.client.AccessRuleFilter;
 import dev.funes.server.testing.FunesCluster;
 import java.util.Arrays;
 import java.util.Collections;
@@ -124,6 +126,24 @@ final class SecurityAdminApisTest {
         .containsExactlyInAnyOrderElementsOf(all.subList(0, 4));
     assertThat(admin.describeAcls(AclBindingFilter.ANY).values().get())
         .containsExactlyInAnyOrderElementsOf(all.subList(4, 6));
+  }
+
+  @Test
+  void rulesForMqttTopicsAreNeitherListedNorDeleted() throws Exception {
+    AclBinding binding = allow("User:lamp", READ, TOPIC, "orders", LITERAL);
+    admin.createAcls(List.of(binding)).all().get();
+    var rule =
+        AccessRule.allow(
+            "lamp", AccessRule.Operation.READ, AccessRule.ResourceType.MQTT_TOPIC, "#");
+    try (var funes = CLIENTS.admin()) {
+      funes.security().addRules(List.of(rule));
+
+      assertThat(admin.describeAcls(AclBindingFilter.ANY).values().get()).containsExactly(binding);
+      assertThat(admin.deleteAcls(List.of(AclBindingFilter.ANY)).all().get())
+          .containsExactly(binding);
+      assertThat(funes.security().removeRules(List.of(AccessRuleFilter.ALL), false))
+          .containsExactly(rule);
+    }
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.funes.mqtt.message;
 
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.TopicAddress;
 import dev.funes.mqtt.wire.ReasonCode;
 import io.netty.buffer.ByteBufUtil;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +20,7 @@ final class MqttTopicNames {
 
   /** Converts in either direction. */
   static String swap(String text) {
-    char[] chars = text.toCharArray();
-    for (int i = 0; i < chars.length; i++) {
-      chars[i] = chars[i] == '/' ? '.' : chars[i] == '.' ? '/' : chars[i];
-    }
-    return new String(chars);
+    return TopicAddress.swapSeparators(text);
   }
 
   static boolean hasWildcard(String text) {

@@ -1,5 +1,6 @@
 package dev.funes.mqtt.session;
 
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.TopicSubscription;
 import dev.funes.mqtt.message.MqttTopicFilter;
@@ -104,7 +105,9 @@ final class MqttSubscriptions {
     }
   }
 
-  /** One SUBSCRIBE. Its plain filters are granted or rejected together. */
+  /**
+   * One SUBSCRIBE. The plain filters that the access rules allow are granted or rejected together.
+   */
   private final class Request {
     final int[] codes;
     @Nullable MqttException error;
@@ -162,10 +165,26 @@ final class MqttSubscriptions {
                 _ -> noting(List.of(entry.getKey()), queues.subscribe(entry.getValue())),
                 link.loop());
       }
-      return plain.isEmpty()
-          ? done
-          : done.thenCompose(
-              _ -> noting(plain.keySet(), session.subscribe(List.copyOf(plain.values()))));
+      return done.thenCompose(_ -> subscribePlain());
+    }
+
+    private CompletableFuture<Void> subscribePlain() {
+      Map<Integer, CompletableFuture<Void>> checks = new LinkedHashMap<>();
+      plain.forEach((index, each) -> checks.put(index, session.authorize(each.pattern())));
+      return Futures.ended(Futures.all(checks.values()))
+          .thenCompose(
+              _ -> {
+                checks.forEach(
+                    (index, check) -> {
+                      if (check.isCompletedExceptionally()) {
+                        plain.remove(index);
+                        reject(List.of(index), MqttFailures.of(check.exceptionNow()));
+                      }
+                    });
+                return plain.isEmpty()
+                    ? MqttSessionContext.DONE
+                    : noting(plain.keySet(), session.subscribe(List.copyOf(plain.values())));
+              });
     }
 
     private CompletableFuture<Void> noting(

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.Disposition;
-import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageSink;
@@ -24,7 +23,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +34,7 @@ final class QueueFeed implements MessageSink {
   /** Small, so that the subscribers of a queue share its backlog. */
   private static final int CREDIT_MAX = 100;
 
-  /** How long a shared subscription collects messages after its last subscriber has left. */
+  /** Ends an unused shared subscription at a feature level that does not store its members. */
   private static final Duration SHARE_EXPIRY = Duration.ofDays(1);
 
   private static final QueueArguments OF_SHARE =
@@ -50,14 +49,20 @@ final class QueueFeed implements MessageSink {
           false);
 
   private final MqttSessionContext link;
+  private final TopicSession session;
   private final MqttOutbox outbox;
   private SharedSubscriptionOptions options;
   private @Nullable ConsumerSubscription subscription;
   private boolean started;
   private boolean cancelled;
 
-  QueueFeed(MqttSessionContext link, MqttOutbox outbox, SharedSubscriptionOptions options) {
+  QueueFeed(
+      MqttSessionContext link,
+      TopicSession session,
+      MqttOutbox outbox,
+      SharedSubscriptionOptions options) {
     this.link = link;
+    this.session = session;
     this.outbox = outbox;
     this.options = options;
   }
@@ -72,36 +77,23 @@ final class QueueFeed implements MessageSink {
 
   /** Creates the queue if it is missing, and adds a consumer without credit. */
   CompletableFuture<Void> open() {
-    GatewayClient gateway = link.gateway();
-    String queue = options.filter().queue();
-    Supplier<CompletableFuture<ConsumerSubscription>> subscribe =
-        () -> gateway.subscribe(queue, false, this);
-    CompletableFuture<ConsumerSubscription> opened =
-        switch (options.filter()) {
-          case MqttTopicFilter.Shared shared ->
-              declare(queue, OF_SHARE)
-                  .thenCompose(
-                      _ ->
-                          gateway.bind(
-                              new BindingSpec(
-                                  TopicSession.EXCHANGE,
-                                  queue,
-                                  false,
-                                  shared.bindingKey(),
-                                  Map.of(),
-                                  Set.of())))
-                  .thenCompose(_ -> subscribe.get());
-          case MqttTopicFilter.Named _ ->
-              subscribe
-                  .get()
-                  .exceptionallyCompose(
-                      failure ->
-                          GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
-                              ? declare(queue, QueueArguments.NONE)
-                                  .thenCompose(_ -> subscribe.get())
-                              : failedFuture(failure));
-        };
-    return opened.thenAcceptAsync(result -> subscription = result, link.loop());
+    return switch (options.filter()) {
+      case MqttTopicFilter.Shared shared ->
+          authorize()
+              .thenCompose(
+                  _ ->
+                      session.joinShared(
+                          shared.queue(),
+                          options.noteSuffix(),
+                          hasMembers -> openShared(shared, hasMembers)));
+      case MqttTopicFilter.Named(_, String queue) ->
+          consume(queue)
+              .exceptionallyCompose(
+                  failure ->
+                      GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
+                          ? declare(queue, QueueArguments.NONE).thenCompose(_ -> consume(queue))
+                          : failedFuture(failure));
+    };
   }
 
   /** Grants the first credit. Later calls do nothing. */
@@ -139,6 +131,11 @@ final class QueueFeed implements MessageSink {
         .execute(
             () -> {
               link.output().expect(-bytes);
+              CompletableFuture<Void> allowed = authorize();
+              if (allowed.state() != Future.State.SUCCESS) {
+                giveBack(leases, allowed);
+                return;
+              }
               for (int i = 0; i < leases.size(); i++) {
                 send(leases.get(i), messages.get(i));
               }
@@ -154,6 +151,49 @@ final class QueueFeed implements MessageSink {
                 link.fail(cause);
               }
             });
+  }
+
+  private CompletableFuture<Void> openShared(MqttTopicFilter.Shared shared, boolean hasMembers) {
+    String queue = shared.queue();
+    var binding =
+        new BindingSpec(
+            TopicSession.EXCHANGE, queue, false, shared.bindingKey(), Map.of(), Set.of());
+    return declare(queue, hasMembers ? QueueArguments.NONE : OF_SHARE)
+        // The queue may be from an earlier feature level.
+        .exceptionallyCompose(
+            failure ->
+                GatewayException.from(failure).kind() == GatewayException.Kind.INEQUIVALENT
+                    ? declare(queue, OF_SHARE)
+                    : failedFuture(failure))
+        .thenCompose(_ -> link.gateway().bind(binding))
+        .thenCompose(_ -> consume(queue));
+  }
+
+  private CompletableFuture<Void> consume(String queue) {
+    return link.gateway()
+        .subscribe(queue, false, this)
+        .thenAcceptAsync(result -> subscription = result, link.loop());
+  }
+
+  private CompletableFuture<Void> authorize() {
+    return options.filter() instanceof MqttTopicFilter.Shared shared
+        ? session.authorizeShared(shared.bindingKey())
+        : MqttSessionContext.DONE;
+  }
+
+  /** Returns messages to the other members, and continues only if the denial is not confirmed. */
+  private void giveBack(List<ReceivedMessage> leases, CompletableFuture<Void> allowed) {
+    var _ = link.gateway().settle(leases, Disposition.RETURN);
+    var _ =
+        allowed.whenCompleteAsync(
+            (_, failure) -> {
+              if (failure != null) {
+                fail(GatewayException.from(failure));
+              } else {
+                grant(leases.size());
+              }
+            },
+            link.loop());
   }
 
   private CompletableFuture<QueueStatus> declare(String queue, QueueArguments arguments) {
@@ -198,8 +238,12 @@ final class QueueFeed implements MessageSink {
             .settle(
                 List.of(lease),
                 result == MqttOutbox.Result.ACCEPTED ? Disposition.ACK : Disposition.REJECT);
+    grant(1);
+  }
+
+  private void grant(int messages) {
     if (!cancelled && subscription != null && link.output().isOpen()) {
-      subscription.grant(1);
+      subscription.grant(messages);
     }
   }
 }

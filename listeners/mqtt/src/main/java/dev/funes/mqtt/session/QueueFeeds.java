@@ -55,7 +55,9 @@ final class QueueFeeds {
     QueueFeed feed = feeds.remove(filter.text());
     return feed == null
         ? completedFuture(false)
-        : store().thenCombine(feed.cancel(), (_, _) -> true);
+        : CompletableFuture.allOf(store(), feed.cancel())
+            .thenCompose(_ -> leave(filter))
+            .thenApply(_ -> true);
   }
 
   /** Starts the deliveries of new subscriptions. */
@@ -81,8 +83,20 @@ final class QueueFeeds {
               "a session must not have more than %d subscriptions to $share and $queue"
                   .formatted(MqttLimits.QUEUE_SUBSCRIPTIONS_MAX)));
     }
-    QueueFeed feed = new QueueFeed(link, outbox, options);
-    return feed.open().thenRun(() -> feeds.put(text, feed));
+    QueueFeed feed = new QueueFeed(link, session, outbox, options);
+    return feed.open()
+        .exceptionallyCompose(
+            failure ->
+                MqttFailures.of(failure).reason().rejectsFilter()
+                    ? leave(options.filter()).thenCompose(_ -> failedFuture(failure))
+                    : failedFuture(failure))
+        .thenRunAsync(() -> feeds.put(text, feed), link.loop());
+  }
+
+  private CompletableFuture<Void> leave(MqttTopicFilter.OfQueue filter) {
+    return filter instanceof MqttTopicFilter.Shared
+        ? session.leaveShared(filter.queue())
+        : MqttSessionContext.DONE;
   }
 
   private CompletableFuture<Void> forget(String note, Throwable failure) {

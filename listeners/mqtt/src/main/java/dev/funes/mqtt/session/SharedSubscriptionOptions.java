@@ -14,6 +14,11 @@ record SharedSubscriptionOptions(
     return "%d %b %d %s".formatted(qos, keepsRetainedFlag, identifier, filter.text());
   }
 
+  /** The end of the note, which does not depend on the options. */
+  String noteSuffix() {
+    return " " + filter.text();
+  }
+
   static SharedSubscriptionOptions ofNote(String note) {
     String[] parts = note.split(" ", 4);
     return new SharedSubscriptionOptions(

@@ -265,7 +265,9 @@ final class MqttConnection extends ProtocolConnection {
       throw ReasonCode.QUOTA_EXCEEDED.error(limit.message());
     }
     principal = verified;
-    return server.gateway().connect(RequestContext.ofClient(verified, client.connection()), "/");
+    return server
+        .gateway()
+        .connect(RequestContext.ofClient(verified, client.connection()), "/", clientId);
   }
 
   private CompletableFuture<MqttSession> openSession(GatewayClient gateway, SessionSpec spec) {

@@ -15,10 +15,10 @@ public final class MqttLimits {
   public static final int USER_PROPERTIES_MAX = 100;
 
   /** Of one SUBSCRIBE or UNSUBSCRIBE. */
-  public static final int FILTERS_MAX = 1_000;
+  public static final int FILTERS_MAX = 5_000;
 
   /** The subscriptions of one session to {@code $share} and {@code $queue}. */
-  public static final int QUEUE_SUBSCRIPTIONS_MAX = 32;
+  public static final int QUEUE_SUBSCRIPTIONS_MAX = 256;
 
   private MqttLimits() {}
 

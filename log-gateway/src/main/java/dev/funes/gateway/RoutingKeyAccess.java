@@ -1,0 +1,71 @@
+package dev.funes.gateway;
+
+import dev.funes.broker.Authorizer;
+import dev.funes.broker.Broker;
+import dev.funes.proto.v1.Author;
+import dev.funes.security.MqttRuleFilter.Scope;
+import dev.funes.security.MqttTopicAccess;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The routing keys of one exchange that a user may read, or write, by the rules of one moment. Only
+ * the keys of {@value TopicSession#EXCHANGE} in the default virtual host, which are the MQTT
+ * topics, have rules of their own.
+ *
+ * @param exchange the topic of the exchange
+ */
+public record RoutingKeyAccess(Resource exchange, MqttTopicAccess topics) {
+
+  /** An empty author may do everything. */
+  public static RoutingKeyAccess of(
+      Broker broker, Author author, Operation operation, String exchangeTopic) {
+    Resource exchange = Resource.topic(exchangeTopic);
+    return author.getPrincipal().isEmpty() || broker.nodeSecurity().isEmpty()
+        ? new RoutingKeyAccess(exchange, MqttTopicAccess.UNRESTRICTED)
+        : of(
+            broker.authorizer(),
+            author.getPrincipal(),
+            author.getHost(),
+            author.getClientId(),
+            operation,
+            exchange);
+  }
+
+  static RoutingKeyAccess of(
+      Authorizer rules,
+      String user,
+      String host,
+      String clientId,
+      Operation operation,
+      Resource exchange) {
+    return new RoutingKeyAccess(
+        exchange,
+        exchange.equals(MqttTopicAccess.LOG)
+            ? rules.mqttTopics(user, host, clientId, operation)
+            : MqttTopicAccess.uniform(rules.explain(user, host, operation, exchange)));
+  }
+
+  /** Returns a binding key in the MQTT dialect. If words follow a #, the result matches more. */
+  public static String filterOf(String bindingKey) {
+    List<String> words = PatternTrie.words(bindingKey);
+    return words.stream()
+        .limit(words.contains("#") ? words.indexOf("#") + 1 : words.size())
+        .map(word -> word.equals("*") ? "+" : word)
+        .collect(Collectors.joining("."));
+  }
+
+  /** Checks a routing key, or a pattern in the MQTT dialect. */
+  public boolean allows(String key, Scope scope) {
+    return topics.isUniform()
+        ? topics.hasPermission()
+        : topics.decide(TopicAddress.swapSeparators(key), scope).allowed();
+  }
+
+  /** Returns the resource that a denial of the key names. */
+  public Resource resource(String key) {
+    return topics.isUniform() ? exchange : Resource.mqttTopic(TopicAddress.swapSeparators(key));
+  }
+}

@@ -1,0 +1,43 @@
+package dev.funes.gateway.pubsub;
+
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.GatewayCaller;
+import dev.funes.gateway.RoutingKeyAccess;
+import dev.funes.gateway.SessionSpec;
+import dev.funes.gateway.TopicSession;
+import dev.funes.gateway.TopicSubscription;
+import dev.funes.security.MqttRuleFilter.Scope;
+import dev.funes.security.Operation;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Checks what one topic subscriber may read. Thread-safe. */
+record SubscriberAccess(GatewayCaller caller, SessionSpec.Dialect dialect) {
+
+  RoutingKeyAccess current() {
+    return caller.keys(Operation.READ, TopicSession.EXCHANGE);
+  }
+
+  /** Fails unless the client has a permission on some topic. */
+  CompletableFuture<Void> requireAny() {
+    return caller
+        .broker()
+        .authorizer()
+        .require(
+            caller.context(),
+            Operation.READ,
+            current().exchange(),
+            () -> current().topics().hasPermission());
+  }
+
+  /** Fails unless the client may read some topic of each subscription. */
+  CompletableFuture<Void> require(List<TopicSubscription> subscriptions) {
+    return Futures.all(subscriptions.stream().map(each -> require(each.pattern())).toList());
+  }
+
+  CompletableFuture<Void> require(String pattern) {
+    String filter =
+        dialect == SessionSpec.Dialect.MQTT ? pattern : RoutingKeyAccess.filterOf(pattern);
+    return caller.requireOnKey(Operation.READ, TopicSession.EXCHANGE, filter, Scope.SOME);
+  }
+}
