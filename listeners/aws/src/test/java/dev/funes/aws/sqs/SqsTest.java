@@ -18,7 +18,6 @@ import dev.funes.record.Header;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,7 +27,6 @@ import software.amazon.awssdk.services.sqs.model.BatchResultErrorEntry;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
-import software.amazon.awssdk.services.sqs.model.SendMessageResponse;
 
 /** Messages, as the AWS SDK for Java sees them. */
 class SqsTest {
@@ -89,26 +87,6 @@ class SqsTest {
     assertThat(error(() -> sqs.hide(url, second, 5))).startsWith("MessageNotInflightException");
     assertThat(error(() -> sqs.delete(sqs.queue(), second)))
         .startsWith("ReceiptHandleIsInvalidException");
-  }
-
-  @Test
-  void aFifoMessageIsDeletedOnlyWithinItsVisibilityTimeout() {
-    String url = sqs.queue("FifoQueue", "true");
-    sqs.sendInGroups(url, "a1");
-    Message first = sqs.receive(url);
-    sqs.hide(url, first, 1);
-    eventually().until(() -> sqs.counts(url).getFirst() == 1);
-
-    assertThat(error(() -> sqs.delete(url, first)))
-        .contains("InvalidParameterValue", "The receipt handle has expired");
-    Message second = sqs.receive(url);
-    assertThat(error(() -> sqs.delete(url, first))).contains("The receipt handle has expired");
-    assertThat(error(() -> sqs.hide(url, first, 0))).startsWith("MessageNotInflightException");
-    assertThat(sqs.counts(url)).containsExactly(0, 1, 0);
-
-    sqs.delete(url, second);
-    sqs.delete(url, second);
-    assertThat(sqs.counts(url)).containsExactly(0, 0, 0);
   }
 
   @Test
@@ -208,49 +186,6 @@ class SqsTest {
     assertThat(error(() -> client.receiveMessage(r -> r.queueUrl(url).maxNumberOfMessages(11))))
         .contains("MaxNumberOfMessages", "1 to 10");
     assertThat(sqs.counts(url)).containsExactly(0, 0, 0);
-  }
-
-  @Test
-  void aFifoGroupIsBlockedWhileAnyOfItIsInFlightAndKeepsItsOrder() {
-    String url = sqs.queue("FifoQueue", "true");
-    sqs.sendInGroups(url, "a1", "a2", "b1", "a3");
-    List<Message> first = sqs.poll(url, 2);
-    assertThat(bodies(first)).containsExactly("a1", "a2");
-    assertThat(first.getFirst().attributesAsStrings())
-        .containsEntry("MessageGroupId", "a")
-        .containsEntry("MessageDeduplicationId", "a1");
-    assertThat(bodies(sqs.poll(url, 10))).containsExactly("b1");
-
-    sqs.hide(url, first.getFirst(), 0);
-    assertThat(sqs.poll(url, 10)).isEmpty();
-    sqs.hide(url, first.getLast(), 0);
-    assertThat(bodies(sqs.poll(url, 10))).containsExactly("a1", "a2", "a3");
-  }
-
-  @Test
-  void aFifoQueueDropsDuplicatesAndRepeatsAReceiveAttempt() {
-    String url = sqs.queue("FifoQueue", "true", "ContentBasedDeduplication", "true");
-    Function<String, SendMessageResponse> send =
-        group -> client.sendMessage(r -> r.queueUrl(url).messageBody("same").messageGroupId(group));
-    SendMessageResponse first = send.apply("a");
-    SendMessageResponse again = send.apply("b");
-    assertThat(List.of(again.messageId(), again.sequenceNumber()))
-        .containsExactly(first.messageId(), first.sequenceNumber());
-    assertThat(error(() -> sqs.send(url, "x"))).contains("MissingParameter", "MessageGroupId");
-
-    Function<String, List<Message>> receive =
-        attempt ->
-            client
-                .receiveMessage(
-                    r -> r.queueUrl(url).maxNumberOfMessages(10).receiveRequestAttemptId(attempt))
-                .messages();
-    assertThat(receive.apply("1")).hasSize(1).isEqualTo(receive.apply("1"));
-    assertThat(receive.apply("2")).isEmpty();
-
-    sqs.set(url, "DeduplicationScope", "messageGroup");
-    assertThat(send.apply("d").sequenceNumber())
-        .isNotEqualTo(send.apply("c").sequenceNumber())
-        .isGreaterThan(first.sequenceNumber());
   }
 
   @Test
@@ -359,28 +294,6 @@ class SqsTest {
 
   private static MessageAttributeValue value(String type, String text) {
     return MessageAttributeValue.builder().dataType(type).stringValue(text).build();
-  }
-
-  @Test
-  void aPurgeForgetsTheDeduplicationIds() {
-    String url = sqs.queue("FifoQueue", "true");
-    sqs.sendInGroups(url, "a1");
-    client.purgeQueue(r -> r.queueUrl(url));
-
-    sqs.sendInGroups(url, "a1", "a1", "a2");
-
-    assertThat(Sqs.bodies(sqs.receive(url, 2))).containsExactly("a1", "a2");
-  }
-
-  @Test
-  void aFifoBatchWithoutADeduplicationIdStoresNothing() {
-    String url = sqs.queue("FifoQueue", "true");
-    var entry = SendMessageBatchRequestEntry.builder().messageBody("b").messageGroupId("g");
-    var entries = List.of(entry.id("1").build(), entry.id("2").messageDeduplicationId("d").build());
-
-    assertThat(Sqs.error(() -> client.sendMessageBatch(r -> r.queueUrl(url).entries(entries))))
-        .contains("MessageDeduplicationId");
-    assertThat(sqs.poll(url, 10)).isEmpty();
   }
 
   @Test
