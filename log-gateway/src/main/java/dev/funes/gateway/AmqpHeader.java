@@ -10,6 +10,7 @@ import java.net.URLEncoder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,8 @@ public final class AmqpHeader {
   public static final String PROPERTY_HINT = "P";
 
   private static final String HINT = "h.";
+  private static final String PRIORITY = "priority";
+  private static final Pattern DIGITS = Pattern.compile("\\d{1,3}");
 
   /** Names and values hold one character for each byte. */
   private final Map<String, String> entries = new HashMap<>();
@@ -50,6 +53,23 @@ public final class AmqpHeader {
     return notes;
   }
 
+  /**
+   * Reads the header of a record. A valid {@code funes-priority} is the property {@code priority}.
+   */
+  public static AmqpHeader withPriority(Map<String, byte @Nullable []> headers) {
+    AmqpHeader notes = parse(headers.get(HEADER));
+    byte[] value = headers.get(MessageHeaders.PRIORITY);
+    String priority = value == null ? "" : new String(value, ISO_8859_1);
+    if (isPriority(priority)) {
+      notes.entries.put(PRIORITY, priority);
+    }
+    return notes;
+  }
+
+  public static boolean isPriority(String text) {
+    return !text.isEmpty() && DIGITS.matcher(text).matches() && Integer.parseInt(text) <= 255;
+  }
+
   public byte @Nullable [] property(String label) {
     String value = entries.get(label);
     return value == null ? null : value.getBytes(ISO_8859_1);
@@ -74,21 +94,28 @@ public final class AmqpHeader {
   /** Builds the value of the header. */
   public static final class Builder {
     private final StringBuilder query = new StringBuilder();
+    private String priority = "0";
 
     public void property(String label, byte[] value) {
-      add(label, new String(value, ISO_8859_1));
+      String text = new String(value, ISO_8859_1);
+      add(label, text);
+      if (label.equals(PRIORITY)) {
+        priority = text;
+      }
     }
 
     public void hint(String header, String hint) {
       add(hintName(header), hint);
     }
 
-    public boolean isEmpty() {
-      return query.isEmpty();
-    }
-
-    public byte[] toBytes() {
-      return query.toString().getBytes(ISO_8859_1);
+    /** Adds the header unless it is empty, and the priority that queues read unless it is 0. */
+    public void addTo(List<Header> headers) {
+      if (!priority.equals("0")) {
+        headers.add(new Header(MessageHeaders.PRIORITY, priority.getBytes(ISO_8859_1)));
+      }
+      if (!query.isEmpty()) {
+        headers.add(new Header(HEADER, query.toString().getBytes(ISO_8859_1)));
+      }
     }
 
     private void add(String name, String value) {

@@ -3,7 +3,7 @@ package dev.funes.gateway;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.proto.v1.ExchangeType;
-import java.time.Duration;
+import dev.funes.proto.v1.OverflowPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,16 +27,20 @@ public final class DeclarationArguments {
   public static final String DEAD_LETTER_ROUTING_KEY = "x-dead-letter-routing-key";
   public static final String SINGLE_ACTIVE_CONSUMER = "x-single-active-consumer";
 
-  private static final String OVERFLOW = "x-overflow";
+  public static final String MAX_LENGTH_BYTES = "x-max-length-bytes";
+  public static final String MAX_PRIORITY = "x-max-priority";
+  public static final String OVERFLOW = "x-overflow";
+  public static final String QUEUE_TYPE = "x-queue-type";
+  public static final String CONSUMER_PRIORITY = "x-priority";
+
+  /** The values of {@link #OVERFLOW}, by the number of their policy. */
+  static final List<String> OVERFLOWS =
+      List.of("drop-head", "reject-publish", "reject-publish-dlx");
+
   private static final String DELAYED_TYPE = "x-delayed-type";
   private static final String HASH_PROPERTY = "hash-property";
   private static final Set<String> UNSUPPORTED =
-      Set.of(
-          "x-max-age",
-          "x-max-length-bytes",
-          "x-max-priority",
-          "x-stream-filter",
-          "x-stream-offset");
+      Set.of("x-max-age", "x-stream-filter", "x-stream-offset");
 
   private final Map<String, Object> unread;
   private final String subject;
@@ -52,12 +56,6 @@ public final class DeclarationArguments {
   }
 
   public QueueArguments ofQueue() {
-    allowOnly("x-queue-type", "classic", "quorum");
-    if (unread.containsKey(MAX_LENGTH)) {
-      allowOnly(OVERFLOW, "drop-head");
-    } else {
-      allowOnly(OVERFLOW, "drop-head", "reject-publish", "reject-publish-dlx");
-    }
     OptionalLong redeliveries = number(DELIVERY_LIMIT, -1, Integer.MAX_VALUE - 1);
     QueueArguments queue =
         new QueueArguments(
@@ -65,16 +63,16 @@ public final class DeclarationArguments {
             number(MAX_LENGTH, 0, Long.MAX_VALUE),
             number(EXPIRES, 1, Long.MAX_VALUE),
             redeliveries.stream().filter(limit -> limit >= 0).map(limit -> limit + 1).findAny(),
-            number(CONSUMER_TIMEOUT, 100, Duration.ofHours(12).toMillis()),
+            number(CONSUMER_TIMEOUT, 0, Long.MAX_VALUE),
             string(DEAD_LETTER_EXCHANGE),
             string(DEAD_LETTER_ROUTING_KEY),
-            flag(SINGLE_ACTIVE_CONSUMER));
+            flag(SINGLE_ACTIVE_CONSUMER),
+            number(MAX_LENGTH_BYTES, 0, Long.MAX_VALUE),
+            OverflowPolicy.forNumber(OVERFLOWS.indexOf(choice(OVERFLOW, OVERFLOWS))),
+            (int) number(MAX_PRIORITY, 0, 255).orElse(0),
+            choice(QUEUE_TYPE, List.of("classic", "quorum")).equals("quorum"));
     if (queue.deadLetterRoutingKey().isPresent() && queue.deadLetterExchange().isEmpty()) {
       throw invalid(DEAD_LETTER_ROUTING_KEY, "it requires " + DEAD_LETTER_EXCHANGE);
-    }
-    if (queue.ttlMillis().orElse(1) == 0) {
-      // RabbitMQ hands such a message to a waiting consumer. Here every message would expire.
-      throw invalid(MESSAGE_TTL, "Funes does not support the value '0'");
     }
     rejectUnsupported();
     return queue;
@@ -117,11 +115,10 @@ public final class DeclarationArguments {
         property);
   }
 
-  /** Returns this, because a consumer has no arguments that take effect. */
-  public DeclarationArguments checkConsumer() {
-    allowOnly("x-priority", "0");
+  public ConsumerOptions ofConsumer(boolean exclusive) {
     rejectUnsupported();
-    return this;
+    long priority = number(CONSUMER_PRIORITY, Integer.MIN_VALUE, Integer.MAX_VALUE).orElse(0);
+    return new ConsumerOptions(exclusive, (int) priority, true);
   }
 
   private OptionalLong number(String name, long min, long max) {
@@ -155,12 +152,14 @@ public final class DeclarationArguments {
     return Objects.equals(field, true);
   }
 
-  private void allowOnly(String name, String... values) {
-    Object field = unread.remove(name);
-    if (field != null && !List.of(values).contains(field.toString())) {
-      String value = GatewayException.shown(field.toString());
-      throw invalid(name, "Funes does not support the value '" + value + "'");
+  /** The first value is the default. */
+  private String choice(String name, List<String> values) {
+    String value = Objects.toString(unread.remove(name), values.getFirst());
+    if (!values.contains(value)) {
+      throw invalid(
+          name, "Funes does not support the value '" + GatewayException.shown(value) + "'");
     }
+    return value;
   }
 
   private void rejectUnsupported() {

@@ -2,6 +2,7 @@ package dev.funes.gateway;
 
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.GatewayException.Setting;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeadLetterPolicy;
@@ -23,7 +24,7 @@ import java.util.regex.Pattern;
  * @param isNative true if no messaging client declared the queue
  */
 public record DeclaredQueue(Queue queue, String virtualHost, String name, boolean isNative) {
-  /** Clients of the gateway cannot extend a lease, and it ends with their connection. */
+  /** The lease of a queue that is declared without one, and the default consumer timeout. */
   public static final long LEASE_MILLIS = TimeUnit.MINUTES.toMillis(30);
 
   private static final String PREFIX = "gateway.";
@@ -48,7 +49,9 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
   }
 
   /** Returns the request that creates a queue. The owner is used only if it is exclusive. */
-  public static CreateQueueRequest request(String virtualHost, QueueSpec spec, Owner owner) {
+  public static CreateQueueRequest request(
+      String virtualHost, QueueSpec spec, Owner owner, int featureLevel) {
+    boolean hasPolicies = featureLevel >= FeatureLevel.QUEUE_POLICIES;
     QueueArguments arguments = spec.arguments();
     QueueSettings.Builder settings =
         QueueSettings.newBuilder()
@@ -58,6 +61,15 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
             .setSingleActiveConsumer(arguments.singleActiveConsumer());
     arguments.ttlMillis().ifPresent(settings::setTtlMillis);
     arguments.lengthMax().ifPresent(settings::setLengthMax);
+    arguments.lengthBytesMax().ifPresent(settings::setLengthBytesMax);
+    if (arguments.rejectsWhenFull()) {
+      settings.setOverflow(arguments.overflow());
+    }
+    if (arguments.priorityMax() > 0) {
+      settings.setPriorityMax(arguments.priorityMax());
+    } else if (arguments.quorum() && hasPolicies) {
+      settings.setFairPriorities(true);
+    }
     DeadLetterPolicy.Builder policy =
         settings.getDeadLettersBuilder().setAction(DeadLetterPolicy.Action.DISCARD);
     arguments
@@ -76,6 +88,12 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
             .putAttributes(VIRTUAL_HOST, virtualHost)
             .putAttributes(NAME, spec.name());
     settings(spec).forEach((setting, value) -> request.putAttributes(attribute(setting), value));
+    if (hasPolicies) { // Also 30 minutes, which then apply instead of the node's timeout.
+      arguments
+          .leaseMillis()
+          .ifPresent(
+              millis -> request.putAttributes(attribute(Setting.LEASE), Long.toString(millis)));
+    }
     if (spec.exclusive()) {
       request.putAttributes(OWNER, owner.node() + "/" + owner.incarnation() + "/" + owner.client());
     }
@@ -108,22 +126,41 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
     if (arguments.singleActiveConsumer()) {
       settings.put(Setting.SINGLE_ACTIVE_CONSUMER, "true");
     }
+    number.accept(Setting.LENGTH_BYTES_MAX, arguments.lengthBytesMax());
+    if (arguments.rejectsWhenFull()) {
+      settings.put(
+          Setting.OVERFLOW, DeclarationArguments.OVERFLOWS.get(arguments.overflow().getNumber()));
+    }
+    if (arguments.priorityMax() > 0) {
+      settings.put(Setting.PRIORITY_MAX, Integer.toString(arguments.priorityMax()));
+    }
     return settings;
   }
 
   /**
    * Returns the settings that a declaration must have. A native queue accepts one that leaves out
-   * any of them, and is durable or not.
+   * any of them, and is durable or not. As in RabbitMQ, the consumer timeout may differ.
    */
   public Map<Setting, String> expectedOf(Map<Setting, String> received) {
     Map<Setting, String> expected = new EnumMap<>(Setting.class);
     for (Setting setting : Setting.values()) {
       String value = received.get(setting);
       Optional<String> current =
-          !isNative ? declared(setting) : value == null ? Optional.empty() : actual(setting, value);
+          !isNative && setting != Setting.LEASE
+              ? declared(setting)
+              : value == null ? Optional.empty() : actual(setting, value);
       current.ifPresent(text -> expected.put(setting, text));
     }
     return expected;
+  }
+
+  /** How long a consumer may hold a message. The lease of a native queue can only raise that. */
+  public long consumerTimeoutMillis(long defaultMillis) {
+    long lease = queue.getSettings().getLeaseMillis();
+    if (isNative) {
+      return Math.max(lease, defaultMillis);
+    }
+    return lease != LEASE_MILLIS || declared(Setting.LEASE).isPresent() ? lease : defaultMillis;
   }
 
   public boolean isAutoDelete() {
@@ -173,12 +210,15 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
   private Optional<String> actual(Setting setting, String received) {
     QueueSettings settings = queue.getSettings();
     return switch (setting) {
-      case DURABLE -> Optional.of(received);
+      case DURABLE, LEASE -> Optional.of(received);
       case AUTO_DELETE -> Optional.of("false");
       case MESSAGE_TTL -> limit(settings.getTtlMillis());
       case LENGTH_MAX -> limit(settings.getLengthMax());
       case DELIVERIES_MAX -> limit(settings.getDeliveriesMax());
-      case LEASE -> limit(settings.getLeaseMillis());
+      case LENGTH_BYTES_MAX ->
+          limit(settings.hasLengthBytesMax() ? settings.getLengthBytesMax() : -1);
+      case OVERFLOW -> Optional.of(DeclarationArguments.OVERFLOWS.get(settings.getOverflowValue()));
+      case PRIORITY_MAX -> limit(settings.getPriorityMax());
       case SINGLE_ACTIVE_CONSUMER ->
           Optional.of(Boolean.toString(settings.getSingleActiveConsumer()));
       case DEAD_LETTER_EXCHANGE -> deadLetterExchange().map(ExchangeName::name);

@@ -72,13 +72,14 @@ public interface GatewayClient {
    */
   CompletableFuture<Void> capacity();
 
-  /**
-   * Adds a consumer, without credit.
-   *
-   * @param exclusive true to fail with IN_USE if the queue has a consumer, and to keep others out
-   */
+  /** Adds a consumer, without credit. */
   CompletableFuture<ConsumerSubscription> subscribe(
-      String queue, boolean exclusive, MessageSink sink);
+      String queue, ConsumerOptions options, MessageSink sink);
+
+  default CompletableFuture<ConsumerSubscription> subscribe(
+      String queue, boolean exclusive, MessageSink sink) {
+    return subscribe(queue, ConsumerOptions.of(exclusive), sink);
+  }
 
   /** Adds a consumer of direct replies, without credit. Its queue name is the reply address. */
   CompletableFuture<ConsumerSubscription> subscribeToReplies(MessageSink sink);

@@ -30,6 +30,8 @@ public final class GatewayException extends RuntimeException {
     UNSUPPORTED,
     /** A size or count exceeds its limit. */
     LIMIT,
+    /** A queue at its length limit has rejected the message. The other targets have it. */
+    FULL,
     /** The cluster did not complete the operation in time. It may still take effect. */
     UNAVAILABLE,
     INTERNAL
@@ -49,7 +51,10 @@ public final class GatewayException extends RuntimeException {
     LEASE,
     DEAD_LETTER_EXCHANGE,
     DEAD_LETTER_ROUTING_KEY,
-    SINGLE_ACTIVE_CONSUMER
+    SINGLE_ACTIVE_CONSUMER,
+    LENGTH_BYTES_MAX,
+    OVERFLOW,
+    PRIORITY_MAX
   }
 
   /** The first setting in which a declaration differs. An empty value was not given. */

@@ -1,7 +1,9 @@
 package dev.funes.gateway;
 
+import dev.funes.proto.v1.OverflowPolicy;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * The optional settings of a queue.
@@ -11,9 +13,13 @@ import java.util.OptionalLong;
  * @param expiresMillis the queue is deleted when it has been unused for this long
  * @param deliveriesMax a message becomes a dead letter after this many deliveries, including the
  *     first
- * @param leaseMillis how long a consumer may hold a message; 30 minutes if absent
+ * @param leaseMillis how long a consumer may hold a message; the node's consumer timeout if absent
  * @param deadLetterExchange without one, dead letters are discarded
  * @param deadLetterRoutingKey replaces the routing key of a dead letter
+ * @param lengthBytesMax like lengthMax, for the total size of the bodies
+ * @param overflow what happens at either limit
+ * @param priorityMax 0 if priorities have no effect
+ * @param quorum true for the priorities of RabbitMQ's quorum queues, unless priorityMax is set
  */
 public record QueueArguments(
     OptionalLong ttlMillis,
@@ -23,7 +29,11 @@ public record QueueArguments(
     OptionalLong leaseMillis,
     Optional<String> deadLetterExchange,
     Optional<String> deadLetterRoutingKey,
-    boolean singleActiveConsumer) {
+    boolean singleActiveConsumer,
+    OptionalLong lengthBytesMax,
+    OverflowPolicy overflow,
+    int priorityMax,
+    boolean quorum) {
   public static final QueueArguments NONE =
       new QueueArguments(
           OptionalLong.empty(),
@@ -34,4 +44,47 @@ public record QueueArguments(
           Optional.empty(),
           Optional.empty(),
           false);
+
+  /**
+   * Creates the arguments of a classic queue without priorities, which drops its head when full.
+   */
+  public QueueArguments(
+      OptionalLong ttlMillis,
+      OptionalLong lengthMax,
+      OptionalLong expiresMillis,
+      OptionalLong deliveriesMax,
+      OptionalLong leaseMillis,
+      Optional<String> deadLetterExchange,
+      Optional<String> deadLetterRoutingKey,
+      boolean singleActiveConsumer) {
+    this(
+        ttlMillis,
+        lengthMax,
+        expiresMillis,
+        deliveriesMax,
+        leaseMillis,
+        deadLetterExchange,
+        deadLetterRoutingKey,
+        singleActiveConsumer,
+        OptionalLong.empty(),
+        OverflowPolicy.OVERFLOW_POLICY_DROP_HEAD,
+        0,
+        false);
+  }
+
+  /** True if nothing is set but the type of the queue. */
+  public boolean isEmpty() {
+    return Stream.of(
+                ttlMillis, lengthMax, expiresMillis, deliveriesMax, leaseMillis, lengthBytesMax)
+            .allMatch(OptionalLong::isEmpty)
+        && deadLetterExchange.isEmpty()
+        && !singleActiveConsumer
+        && priorityMax == 0;
+  }
+
+  /** True if the queue has a limit at which it rejects new messages. */
+  public boolean rejectsWhenFull() {
+    return overflow != OverflowPolicy.OVERFLOW_POLICY_DROP_HEAD
+        && (lengthMax.isPresent() || lengthBytesMax.isPresent());
+  }
 }

@@ -2,6 +2,9 @@ package dev.funes.gateway;
 
 /** A message that a client holds until it passes it to {@link GatewayClient#settle}. */
 public interface ReceivedMessage {
+  /** Equal for all deliveries of a message. Transient queues have the id 0. */
+  record Position(String queue, long queueId, int partition, long offset) {}
+
   /** Decodes the message. Call it once: after that, this object no longer holds its bytes. */
   Message takeMessage();
 
@@ -13,4 +16,15 @@ public interface ReceivedMessage {
 
   /** The record's timestamp. */
   long timestampMillis();
+
+  Position position();
+
+  /** How long the client may hold the message, according to its queue. */
+  long timeoutMillis(long defaultMillis);
+
+  /**
+   * Keeps the later of its own lease and that of another delivery of the same message. Settling
+   * this one then settles both.
+   */
+  void merge(ReceivedMessage copy);
 }

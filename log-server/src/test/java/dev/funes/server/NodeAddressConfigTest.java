@@ -88,6 +88,17 @@ class NodeAddressConfigTest {
   }
 
   @Test
+  void aConsumerTimeoutIsADuration() throws Exception {
+    String node = "host: a, amqp-port: 5672, amqp-consumer-timeout-millis: ";
+
+    assertThat(load("", node + "24h", "host: b").listeners())
+        .extracting(address -> address.setting("consumer-timeout-millis"))
+        .containsExactly(List.of("86400000"));
+    assertThatThrownBy(() -> load("", node + "0", "host: b"))
+        .hasMessageContaining("nodes[0].amqp-consumer-timeout-millis");
+  }
+
+  @Test
   void rejectsAListenerThatIsNotOnTheClassPath() throws IOException {
     NodeConfig config = load("", "host: a, kafka-port: 9092", "host: b");
 

@@ -11,6 +11,7 @@ import com.rabbitmq.client.GetResponse;
 import com.rabbitmq.client.ShutdownSignalException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -120,5 +121,12 @@ final class Amqp {
           "connection " + close.getReplyCode() + " " + close.getReplyText();
       case null, default -> signal.toString();
     };
+  }
+
+  static Map<String, Object> deadLettersTo(String queue, Map<String, Object> more) {
+    Map<String, Object> arguments = new HashMap<>(more);
+    arguments.put("x-dead-letter-exchange", "");
+    arguments.put("x-dead-letter-routing-key", queue);
+    return arguments;
   }
 }

@@ -130,26 +130,16 @@ class ErrorsTest {
   }
 
   @Test
-  void anUnknownExchangeTypeClosesTheConnection() throws Exception {
-    onlyFunes();
-    assertThat(errorOf(c -> exchange(c, "round"))).startsWith("connection 503");
+  void anUnknownExchangeTypeClosesTheChannel() throws Exception {
+    assertThat(errorOf(c -> exchange(c, "x-random")))
+        .contains("channel 406", "exchange type 'x-random'");
   }
 
   @Test
   void unsupportedFeaturesAreRejectedByName() throws Exception {
     onlyFunes();
     Map<String, Object> unsupported =
-        Map.of(
-            "x-message-ttl",
-            0,
-            "x-max-priority",
-            5,
-            "x-max-length-bytes",
-            5,
-            "x-queue-type",
-            "stream",
-            "x-overflow",
-            "unheard-of");
+        Map.of("x-max-age", "1D", "x-queue-type", "stream", "x-overflow", "unheard-of");
     for (var argument : unsupported.entrySet()) {
       assertThat(errorOf(c -> queue(c, Map.ofEntries(argument))))
           .startsWith("channel 406 PRECONDITION_FAILED - invalid arg '" + argument.getKey())
@@ -160,11 +150,10 @@ class ErrorsTest {
             errorOf(
                 c ->
                     c.basicConsume(
-                        queue, true, Map.of("x-priority", 1), (_, _) -> {}, (String _) -> {})))
-        .contains("406", "'x-priority'");
-    assertThat(errorOf(c -> queue(c, Map.of("x-overflow", "reject-publish", "x-max-length", 1))))
-        .contains("406", "'x-overflow'");
-    assertThat(errorOf(c -> exchange(c, "x-random"))).contains("540", "x-random");
+                        queue, true, Map.of("x-stream-offset", 1), (_, _) -> {}, (String _) -> {})))
+        .contains("406", "'x-stream-offset'");
+    assertThat(errorOf(c -> queue(c, Map.of("x-max-priority", 256))))
+        .contains("406", "'x-max-priority'", "0 to 255");
     assertThat(errorOf(c -> exchange(c, "x-delayed-message"))).contains("406", "'x-delayed-type'");
   }
 

@@ -7,6 +7,7 @@ import com.rabbitmq.client.Delivery;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -21,10 +22,19 @@ final class Inbox {
   private final Channel channel;
 
   Inbox(Channel channel, String queue, boolean noAck) throws IOException {
+    this(channel, queue, noAck, Map.of());
+  }
+
+  Inbox(Channel channel, String queue, boolean noAck, Map<String, Object> arguments)
+      throws IOException {
     this.channel = channel;
     this.tag =
         channel.basicConsume(
-            queue, noAck, (_, delivery) -> deliveries.add(delivery), cancelled::complete);
+            queue,
+            noAck,
+            arguments,
+            (_, delivery) -> deliveries.add(delivery),
+            cancelled::complete);
   }
 
   Delivery next() throws InterruptedException {

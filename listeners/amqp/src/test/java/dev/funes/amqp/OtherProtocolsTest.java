@@ -94,7 +94,9 @@ class OtherProtocolsTest {
 
   @Test
   void anAmqpClientReadsANativeRecord() throws Exception {
-    List<Header> headers = List.of(header("n", "42"), header("funes-message-id", "m1"));
+    List<Header> headers =
+        List.of(
+            header("n", "42"), header("funes-message-id", "m1"), header("funes-priority", "200"));
     try (Producer producer = Producer.open(config)) {
       producer
           .send(new ProducerRecord(queue, null, null, null, headers, ProducerRecord.NOW))
@@ -105,6 +107,7 @@ class OtherProtocolsTest {
 
     assertThat(message.getBody()).isEmpty();
     assertThat(message.getProps().getMessageId()).isEqualTo("m1");
+    assertThat(message.getProps().getPriority()).isEqualTo(200);
     assertThat(message.getProps().getHeaders()).hasToString("{n=42}");
   }
 

@@ -1,5 +1,6 @@
 package dev.funes.amqp;
 
+import static dev.funes.amqp.Amqp.deadLettersTo;
 import static dev.funes.amqp.Amqp.eventually;
 import static dev.funes.amqp.Amqp.exchange;
 import static dev.funes.amqp.Amqp.get;
@@ -219,13 +220,6 @@ class PublishingTest {
     channel.basicPublish("", queue, headers(Map.of("x-delay", "20")), "soon".getBytes(UTF_8));
 
     assertThat(new Inbox(channel, queue, true).bodies(1)).containsExactly("soon");
-  }
-
-  private static Map<String, Object> deadLettersTo(String queue, Map<String, Object> more) {
-    Map<String, Object> arguments = new HashMap<>(more);
-    arguments.put("x-dead-letter-exchange", "");
-    arguments.put("x-dead-letter-routing-key", queue);
-    return arguments;
   }
 
   private static List<String> deaths(BasicProperties properties, String... fields) {

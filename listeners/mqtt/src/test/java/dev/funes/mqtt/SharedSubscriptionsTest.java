@@ -9,6 +9,7 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.client.Admin;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.QueueArguments;
 import dev.funes.gateway.QueueSpec;
@@ -82,7 +83,8 @@ class SharedSubscriptionsTest {
         DeclaredQueue.request(
                 "/",
                 new QueueSpec(queue, true, false, false, QueueArguments.NONE),
-                new DeclaredQueue.Owner(1, "", 0))
+                new DeclaredQueue.Owner(1, "", 0),
+                FeatureLevel.SUPPORTED)
             .toBuilder()
             .putAttributes("gateway.expires", "86400000");
     Broker broker = node.broker();

@@ -212,6 +212,41 @@ class StompTest {
   }
 
   @Test
+  void aSubscriptionWithoutAPrefetchCountHoldsThousandsOfMessages() throws IOException {
+    TestClient client = connect();
+    client.raw(("SEND\n" + queue + "\n\nm\0").repeat(2_500));
+    client.call("SUBSCRIBE id:0 ack:client selector:ignored " + queue);
+
+    assertThat(client.bodies(2_500)).containsOnly("m");
+  }
+
+  @Test
+  void aConsumerTimeoutEndsTheConnectionAndRequeuesItsMessages() throws IOException {
+    TestClient client = connect();
+    client.call("SEND x-consumer-timeout:100 " + queue);
+    client.write("SUBSCRIBE id:0 ack:client " + queue, "");
+
+    assertThat(client.rest())
+        .containsOnlyOnce("MESSAGE")
+        .contains("ERROR", "timed out after 100 ms");
+    TestClient next = connect();
+    next.call("SUBSCRIBE id:0 " + queue);
+    assertThat(next.message().header("redelivered")).isEqualTo("true");
+  }
+
+  @Test
+  void aSenderCreatesAQueueAgainThatWasDeleted() throws IOException {
+    TestClient client = connect();
+    client.call("SUBSCRIBE id:0 auto-delete:true " + queue);
+    send(client, "a");
+    assertThat(client.bodies(1)).containsExactly("a");
+    client.call("UNSUBSCRIBE id:0");
+    send(client, "b");
+
+    assertThat(drain()).containsExactly("b");
+  }
+
+  @Test
   void aVirtualHostHasItsOwnQueues() throws IOException {
     open().connect("accept-version:1.2 host:staging").call("SEND " + queue, "a");
     assertThat(connect().rejected("SUBSCRIBE id:0 destination:/amq/queue/" + name))
@@ -229,10 +264,10 @@ class StompTest {
             Map.entry("SEND destination:/topic/" + "x".repeat(1_025), "must not exceed 1024"),
             Map.entry("SEND expiration:soon " + queue, "invalid expiration 'soon'"),
             Map.entry("SEND funes-dedup-id:1 " + queue, "reserved prefix"),
-            Map.entry("SEND x-max-priority:5 " + queue, "x-max-priority"),
+            Map.entry("SEND x-max-priority:256 " + queue, "x-max-priority"),
             Map.entry("SEND transaction:t " + queue, "'t' is not open"),
             Map.entry("SEND content-length:99999999 " + queue, "body must not exceed"),
-            Map.entry("SUBSCRIBE id:0 selector:a=1 " + queue, "selectors"),
+            Map.entry("SUBSCRIBE id:0 x-priority:top " + queue, "x-priority"),
             Map.entry("SUBSCRIBE id:0 ack:manual " + queue, "auto, client or client-individual"),
             Map.entry("UNSUBSCRIBE id:0", "no subscription '0'"),
             Map.entry("ACK id:1", "has not received"),

@@ -3,6 +3,7 @@ package dev.funes.gateway.consume;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.concurrent.Futures;
+import dev.funes.gateway.ConsumerOptions;
 import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.GetResult;
@@ -38,9 +39,9 @@ public final class ClientConsumers {
   }
 
   public CompletableFuture<ConsumerSubscription> subscribe(
-      QueueHandle queue, boolean exclusive, MessageSink sink) {
-    ConsumerHolder holder = add(queue, sink);
-    return holder.open(exclusive).thenApply(_ -> holder);
+      QueueHandle queue, ConsumerOptions options, MessageSink sink) {
+    ConsumerHolder holder = add(queue, options, sink);
+    return holder.open().thenApply(_ -> holder);
   }
 
   public CompletableFuture<Optional<GetResult>> get(QueueHandle queue) {
@@ -51,7 +52,7 @@ public final class ClientConsumers {
       getter = getters.remove(queue);
       isNew = getter == null;
       if (getter == null) {
-        getter = add(queue, null);
+        getter = add(queue, ConsumerOptions.of(false), null);
       }
       getters.put(queue, getter);
       if (getters.size() > GETTERS_MAX) {
@@ -62,7 +63,7 @@ public final class ClientConsumers {
       var _ = evicted.cancel();
     }
     if (isNew) {
-      var _ = getter.open(false); // A failure also fails take().
+      var _ = getter.open(); // A failure also fails take().
     }
     return getter
         .take()
@@ -85,8 +86,7 @@ public final class ClientConsumers {
         };
     Set<CompletableFuture<Void>> requests = Collections.newSetFromMap(new IdentityHashMap<>(1));
     for (ReceivedMessage message : messages) {
-      UnsettledDelivery lease = (UnsettledDelivery) message;
-      requests.add(lease.holder.settle(lease.receipt, action));
+      requests.add(((UnsettledDelivery) message).settle(action));
     }
     return Futures.all(requests);
   }
@@ -100,8 +100,9 @@ public final class ClientConsumers {
     return Futures.all(all.stream().map(ConsumerHolder::close).toList());
   }
 
-  private synchronized ConsumerHolder add(QueueHandle queue, @Nullable MessageSink sink) {
-    ConsumerHolder holder = new ConsumerHolder(queue, sink, executor, this::remove);
+  private synchronized ConsumerHolder add(
+      QueueHandle queue, ConsumerOptions options, @Nullable MessageSink sink) {
+    ConsumerHolder holder = new ConsumerHolder(queue, options, sink, executor, this::remove);
     holders.add(holder);
     return holder;
   }

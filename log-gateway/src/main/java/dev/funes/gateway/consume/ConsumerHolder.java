@@ -7,6 +7,7 @@ import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
+import dev.funes.gateway.ConsumerOptions;
 import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.MessageSink;
@@ -33,6 +34,7 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
   private static final long HAND_OVER_SECONDS_MAX = 10;
 
   private final QueueHandle queue;
+  private final ConsumerOptions options;
   private final @Nullable MessageSink sink;
   private final LeaseSettler settler;
   private final Consumer<ConsumerHolder> onEnd;
@@ -51,18 +53,20 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
    */
   ConsumerHolder(
       QueueHandle queue,
+      ConsumerOptions options,
       @Nullable MessageSink sink,
       Executor executor,
       Consumer<ConsumerHolder> onEnd) {
     this.queue = queue;
+    this.options = options;
     this.sink = sink;
     this.settler =
         new LeaseSettler(queue::settle, BrokerCalls::retryIdempotent, executor, this::release);
     this.onEnd = onEnd;
   }
 
-  CompletableFuture<Void> open(boolean exclusive) {
-    return Futures.call(() -> sink == null ? queue.hold(this) : queue.consume(this, exclusive))
+  CompletableFuture<Void> open() {
+    return Futures.call(() -> sink == null ? queue.hold(this) : queue.consume(this, options))
         .whenComplete(
             (opened, failure) -> {
               if (failure == null) {
@@ -199,7 +203,8 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
     return leases;
   }
 
-  private void release(int count) {
+  /** This many messages no longer need the session. */
+  void release(int count) {
     CompletableFuture<Void> waiting;
     boolean leaves;
     synchronized (this) {

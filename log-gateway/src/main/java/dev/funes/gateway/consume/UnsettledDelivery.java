@@ -5,14 +5,17 @@ import dev.funes.gateway.ReceivedMessage;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Receipt;
 import dev.funes.proto.v1.Record;
+import dev.funes.proto.v1.Settlement;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A delivery that a client has not settled yet. */
 final class UnsettledDelivery implements ReceivedMessage {
-  final ConsumerHolder holder;
-  final Receipt receipt;
+
   private final int deliveryCount;
   private final long timestampMillis;
+  private ConsumerHolder holder;
+  private Receipt receipt;
   private @Nullable Record record;
 
   UnsettledDelivery(ConsumerHolder holder, Delivery delivery) {
@@ -46,5 +49,31 @@ final class UnsettledDelivery implements ReceivedMessage {
   @Override
   public long timestampMillis() {
     return timestampMillis;
+  }
+
+  @Override
+  public Position position() {
+    return new Position(queue(), receipt.getQueueId(), receipt.getPartition(), receipt.getOffset());
+  }
+
+  @Override
+  public long timeoutMillis(long defaultMillis) {
+    return holder.handle().consumerTimeoutMillis(defaultMillis);
+  }
+
+  @Override
+  public void merge(ReceivedMessage copy) {
+    UnsettledDelivery other = (UnsettledDelivery) copy;
+    if (other.receipt.getLeaseId() > receipt.getLeaseId()) {
+      holder.release(1);
+      holder = other.holder;
+      receipt = other.receipt;
+    } else {
+      other.holder.release(1);
+    }
+  }
+
+  CompletableFuture<Void> settle(Settlement.Action action) {
+    return holder.settle(receipt, action);
   }
 }

@@ -4,6 +4,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.broker.ErrorCode;
+import dev.funes.broker.queue.catalog.QueueRules;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.DeclaredQueue;
@@ -167,13 +170,12 @@ public final class ClientQueues {
           Kind.ACCESS_DENIED, caller.queue(spec.name()) + " has the reserved prefix 'amq.'");
     }
     QueueStatus empty = new QueueStatus(spec.name(), 0, 0);
-    if (spec.exclusive() && spec.arguments().equals(QueueArguments.NONE)) {
+    if (spec.exclusive() && spec.arguments().isEmpty()) {
       return exclusive
           .createTransientQueue(spec)
           .thenCompose(created -> created ? completedFuture(empty) : definitions.conflict());
     }
-    CreateQueueRequest request =
-        DeclaredQueue.request(caller.virtualHost(), spec, exclusive.owner());
+    CreateQueueRequest request = request(spec);
     if (spec.exclusive()) {
       exclusive.addStored(request.getName());
     }
@@ -185,6 +187,25 @@ public final class ClientQueues {
                 BrokerCalls.failedWith(failure, ErrorCode.QUEUE_EXISTS)
                     ? definitions.conflict()
                     : failedFuture(failure));
+  }
+
+  /** The broker rejects the other arguments that need a higher feature level. */
+  private CreateQueueRequest request(QueueSpec spec) {
+    int level = caller.broker().view().featureLevel();
+    if (spec.arguments().ttlMillis().orElse(1) == 0 && level < FeatureLevel.QUEUE_POLICIES) {
+      // An older leader would expire every message, even if a consumer is waiting.
+      throw new GatewayException(
+          Kind.INVALID,
+          "an x-message-ttl of 0 requires feature level " + FeatureLevel.QUEUE_POLICIES);
+    }
+    var request =
+        DeclaredQueue.request(caller.virtualHost(), spec, exclusive.owner(), level).toBuilder();
+    long lease = request.getSettings().getLeaseMillis();
+    request
+        .getSettingsBuilder()
+        .setLeaseMillis(
+            Math.clamp(lease, QueueRules.LEASE_MILLIS_MIN, QueueTimeLimits.LEASE_MILLIS_MAX));
+    return request.build();
   }
 
   private CompletableFuture<QueueStatus> created(Queue queue, QueueStatus empty) {

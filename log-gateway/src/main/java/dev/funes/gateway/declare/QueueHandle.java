@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
+import dev.funes.gateway.ConsumerOptions;
 import dev.funes.gateway.QueueStatus;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
@@ -22,9 +23,15 @@ public sealed interface QueueHandle permits StoredQueue, TransientQueueHandle {
     return false;
   }
 
-  CompletableFuture<QueueSession> consume(QueueSink sink, boolean exclusive);
+  /** How long a consumer may hold a message. */
+  long consumerTimeoutMillis(long defaultMillis);
 
-  /** Opens a session that takes messages one at a time, and does not count as a consumer. */
+  CompletableFuture<QueueSession> consume(QueueSink sink, ConsumerOptions options);
+
+  /**
+   * Opens a session that takes messages one at a time, and does not count as a consumer. It keeps
+   * its leases.
+   */
   CompletableFuture<QueueSession> hold(QueueSink sink);
 
   CompletableFuture<SettleResponse> settle(List<Settlement> settlements);

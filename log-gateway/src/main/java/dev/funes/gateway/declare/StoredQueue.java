@@ -8,8 +8,10 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
+import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
+import dev.funes.gateway.ConsumerOptions;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
@@ -78,9 +80,23 @@ final class StoredQueue implements QueueHandle {
   }
 
   @Override
-  public CompletableFuture<QueueSession> consume(QueueSink sink, boolean exclusive) {
+  public long consumerTimeoutMillis(long defaultMillis) {
+    Queue altered = caller.broker().queueLookup().byId(id());
+    return new DeclaredQueue(
+            altered == null ? declared.queue() : altered,
+            declared.virtualHost(),
+            name(),
+            declared.isNative())
+        .consumerTimeoutMillis(defaultMillis);
+  }
+
+  @Override
+  public CompletableFuture<QueueSession> consume(QueueSink sink, ConsumerOptions options) {
     // A repeated attempt is the same holder, so it cannot be locked out by its own first attempt.
-    OpenConsumer.Builder open = newHolder().setExclusive(exclusive);
+    OpenConsumer.Builder open =
+        newHolder(options.keepsLeases())
+            .setExclusive(options.exclusive())
+            .setPriority(options.priority());
     return idempotent(
         () ->
             queues.consume(caller.context(), open.setAttempt(open.getAttempt() + 1).build(), sink));
@@ -88,7 +104,7 @@ final class StoredQueue implements QueueHandle {
 
   @Override
   public CompletableFuture<QueueSession> hold(QueueSink sink) {
-    return idempotent(() -> queues.hold(caller.context(), newHolder().build(), sink));
+    return idempotent(() -> queues.hold(caller.context(), newHolder(true).build(), sink));
   }
 
   @Override
@@ -170,13 +186,14 @@ final class StoredQueue implements QueueHandle {
     return declared.queue().getQueueId();
   }
 
-  private OpenConsumer.Builder newHolder() {
-    long lease = declared.queue().getSettings().getLeaseMillis();
+  private OpenConsumer.Builder newHolder(boolean keepsLeases) {
+    long lease =
+        declared.isNative() ? declared.consumerTimeoutMillis(DeclaredQueue.LEASE_MILLIS) : 0;
     return OpenConsumer.newBuilder()
         .setQueue(resource)
         .setQueueId(id())
         .setHolder(caller.context().connection().listener() + "-" + UUID.randomUUID())
-        .setLeaseMillis(declared.isNative() ? Math.max(lease, DeclaredQueue.LEASE_MILLIS) : 0);
+        .setLeaseMillis(keepsLeases ? QueueTimeLimits.LEASE_MILLIS_MAX : lease);
   }
 
   private CompletableFuture<QueueSummary> describe() {

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
+import dev.funes.gateway.ConsumerOptions;
 import dev.funes.gateway.QueueSpec;
 import dev.funes.gateway.QueueStatus;
 import dev.funes.gateway.transientqueue.TransientQueue;
@@ -26,9 +27,15 @@ record TransientQueueHandle(
     return spec.name();
   }
 
+  /** No other connection is waiting for its messages. */
   @Override
-  public CompletableFuture<QueueSession> consume(QueueSink sink, boolean exclusive) {
-    return queue.consume(sink, exclusive);
+  public long consumerTimeoutMillis(long defaultMillis) {
+    return Long.MAX_VALUE;
+  }
+
+  @Override
+  public CompletableFuture<QueueSession> consume(QueueSink sink, ConsumerOptions options) {
+    return queue.consume(sink, options.exclusive(), options.priority());
   }
 
   @Override

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BindingSpec;
+import dev.funes.gateway.ConsumerOptions;
 import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.ExchangeSpec;
@@ -167,12 +168,9 @@ final class LocalClient implements GatewayClient {
 
   @Override
   public CompletableFuture<ConsumerSubscription> subscribe(
-      String queue, boolean isExclusive, MessageSink sink) {
+      String queue, ConsumerOptions options, MessageSink sink) {
     return run(
-        () ->
-            queues
-                .open(queue)
-                .thenCompose(opened -> consumers.subscribe(opened, isExclusive, sink)));
+        () -> queues.open(queue).thenCompose(opened -> consumers.subscribe(opened, options, sink)));
   }
 
   @Override
@@ -181,7 +179,9 @@ final class LocalClient implements GatewayClient {
         () ->
             exclusive
                 .openReplies()
-                .thenCompose(transientQueue -> consumers.subscribe(transientQueue, true, sink)));
+                .thenCompose(
+                    transientQueue ->
+                        consumers.subscribe(transientQueue, ConsumerOptions.of(true), sink)));
   }
 
   @Override

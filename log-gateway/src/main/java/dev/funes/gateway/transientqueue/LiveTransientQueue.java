@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +36,13 @@ final class LiveTransientQueue {
   private final TransientQueueMessages messages;
   private final List<TransientQueueSession> sessions = new ArrayList<>();
 
-  /** The subscribed sessions; the first has the next turn. */
+  /** The subscribed sessions; among those of one priority, the first has the next turn. */
   private final Deque<TransientQueueSession> consumers = new ArrayDeque<>();
 
   private final Deque<Get> gets = new ArrayDeque<>();
   private @Nullable BrokerError ended;
+  private @Nullable Future<?> timer;
+  private long timerMillis = TransientQueueMessages.NONE;
 
   LiveTransientQueue(
       TransientQueueContext node, String id, Queue queue, Consumer<BrokerError> onLost) {
@@ -66,6 +70,10 @@ final class LiveTransientQueue {
   /** Adds the next record of the inbox. {@link #dispatch} must follow. */
   void add(TransientQueueRecord record) {
     messages.add(record);
+  }
+
+  int delayedCount() {
+    return messages.delayedCount();
   }
 
   long missingOffset() {
@@ -150,9 +158,12 @@ final class LiveTransientQueue {
 
   /** Delivers what is wanted, and frees the memory that the queue may not keep. */
   void dispatch() {
+    wakeAt(messages.releaseDue(node.clock().millis()));
     expire();
     serveGets();
     serveConsumers();
+    messages.endRound();
+    expire();
     messages.trim();
     boolean isWanted =
         !gets.isEmpty() || consumers.stream().anyMatch(TransientQueueSession::wantsMore);
@@ -179,6 +190,7 @@ final class LiveTransientQueue {
       return;
     }
     ended = error;
+    wakeAt(TransientQueueMessages.NONE);
     node.queues().remove(id);
     node.rereads().cancel(this);
     node.meters().countDropped(Drop.DELETED, messages.clear());
@@ -211,21 +223,46 @@ final class LiveTransientQueue {
   }
 
   private void serveConsumers() {
-    for (int skipped = 0; skipped < consumers.size(); ) {
-      TransientQueueSession consumer = consumers.getFirst();
-      if (consumer.wantsMore()) {
-        Delivery delivery = lease(consumer);
-        if (delivery == null) {
-          break;
-        }
-        consumer.add(delivery);
-        skipped = 0;
-      } else {
-        skipped++;
+    for (TransientQueueSession consumer; (consumer = nextConsumer()) != null; ) {
+      Delivery delivery = lease(consumer);
+      if (delivery == null) {
+        break;
       }
-      consumers.addLast(consumers.removeFirst());
+      consumer.add(delivery);
+      consumers.remove(consumer);
+      consumers.addLast(consumer);
     }
     consumers.forEach(TransientQueueSession::flush);
+  }
+
+  private @Nullable TransientQueueSession nextConsumer() {
+    TransientQueueSession next = null;
+    for (TransientQueueSession each : consumers) {
+      if ((next == null || each.priority() > next.priority()) && each.wantsMore()) {
+        next = each;
+      }
+    }
+    return next;
+  }
+
+  private void wakeAt(long millis) {
+    if (millis == timerMillis) {
+      return;
+    }
+    if (timer != null) {
+      timer.cancel(false);
+    }
+    timerMillis = millis;
+    timer =
+        millis == TransientQueueMessages.NONE
+            ? null
+            : node.thread()
+                .schedule(this::wake, millis - node.clock().millis(), TimeUnit.MILLISECONDS);
+  }
+
+  private void wake() {
+    timerMillis = TransientQueueMessages.NONE;
+    dispatch();
   }
 
   private @Nullable Delivery lease(TransientQueueSession holder) {

@@ -13,9 +13,8 @@ import java.util.function.Supplier;
 
 /**
  * A queue in the memory of this node. It has the sessions and settlements of a stored queue, but no
- * delays, lease deadlines or dead letters. Thread-safe; the operations of one thread take effect in
- * order. Sinks and dependent actions run on the thread of {@link TransientQueues}, and must not
- * block.
+ * lease deadlines or dead letters. Thread-safe; the operations of one thread take effect in order.
+ * Sinks and dependent actions run on the thread of {@link TransientQueues}, and must not block.
  *
  * <p>Once the transient queue has ended, its sinks and operations fail with UNKNOWN_QUEUE and the
  * reason.
@@ -44,10 +43,11 @@ public final class TransientQueue {
   }
 
   /** Adds a consumer without credit. Fails with QUEUE_IN_USE if it conflicts with another. */
-  public CompletableFuture<QueueSession> consume(QueueSink sink, boolean exclusive) {
+  public CompletableFuture<QueueSession> consume(QueueSink sink, boolean exclusive, int priority) {
     return call(
         () -> {
-          TransientQueueSession session = new TransientQueueSession(node, live, sink, exclusive);
+          TransientQueueSession session =
+              new TransientQueueSession(node, live, sink, exclusive, priority);
           live.subscribe(session);
           return session;
         });
@@ -57,7 +57,7 @@ public final class TransientQueue {
   public CompletableFuture<QueueSession> hold(QueueSink sink) {
     return call(
         () -> {
-          TransientQueueSession session = new TransientQueueSession(node, live, sink, false);
+          TransientQueueSession session = new TransientQueueSession(node, live, sink, false, 0);
           live.join(session);
           return session;
         });

@@ -2,7 +2,7 @@ package dev.funes.gateway.transientqueue;
 
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 
 /**
  * What the transient queues of a node share.
@@ -11,7 +11,7 @@ import java.util.concurrent.Executor;
  * @param queues the open queues by id
  */
 record TransientQueueContext(
-    Executor thread,
+    ScheduledExecutorService thread,
     InstantSource clock,
     Map<String, LiveTransientQueue> queues,
     InboxReader inbox,

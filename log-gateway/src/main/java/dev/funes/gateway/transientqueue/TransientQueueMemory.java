@@ -8,6 +8,9 @@ final class TransientQueueMemory {
   static final long NODE_BYTES_MAX = 64 << 20;
   static final long QUEUE_BYTES_MAX = 4 << 20;
 
+  /** Each delayed message has a small entry, even if its record is not in memory. */
+  static final int DELAYED_MAX = 500_000;
+
   /**
    * The second half of the node's memory is given in small shares, so that many queues get some.
    */
@@ -16,6 +19,7 @@ final class TransientQueueMemory {
   private final long nodeBytesMax;
   private final long queueBytesMax;
   private volatile long usedBytes;
+  private int delayedCount;
 
   TransientQueueMemory(long nodeBytesMax, long queueBytesMax) {
     this.nodeBytesMax = nodeBytesMax;
@@ -37,5 +41,13 @@ final class TransientQueueMemory {
   @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
   void add(long bytes) {
     usedBytes += bytes;
+  }
+
+  void countDelayed(int change) {
+    delayedCount += change;
+  }
+
+  boolean hasTooManyDelayed() {
+    return delayedCount > DELAYED_MAX;
   }
 }

@@ -1,8 +1,10 @@
 package dev.funes.gateway.transientqueue;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -11,10 +13,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The ready messages are a prefix that has entries, and a <b>backlog</b> that is only counted:
  * all of the queue's records from one offset on. A message that has been delivered keeps its entry
- * until it is settled, but may lose its record.
+ * until it is settled, but may lose its record. So does a delayed message, which is never part of
+ * the backlog.
  */
 final class TransientQueueMessages {
-  static final int LEASES_MAX = 10_000;
+  static final int LEASES_MAX = 200_000;
   static final long NONE = -1;
 
   /** One delivery of a message. */
@@ -23,6 +26,12 @@ final class TransientQueueMessages {
   private static final class Entry {
     final long offset;
     final long expiresAtMillis;
+    final long dueMillis;
+    final boolean hasTimeToLive;
+
+    /** The round in which it became ready; 0 if it came from the backlog. */
+    long round;
+
     @Nullable TransientQueueRecord record;
     int deliveryCount;
     long leaseId;
@@ -31,6 +40,8 @@ final class TransientQueueMessages {
     Entry(TransientQueueRecord record) {
       this.offset = record.offset();
       this.expiresAtMillis = record.expiresAtMillis();
+      this.dueMillis = record.dueMillis();
+      this.hasTimeToLive = record.hasTimeToLive();
       this.record = record;
     }
 
@@ -42,6 +53,10 @@ final class TransientQueueMessages {
   private final TransientQueueMemory memory;
   private final TreeMap<Long, Entry> ready = new TreeMap<>();
   private final Map<Long, Entry> leased = new HashMap<>();
+  private final PriorityQueue<Entry> delayed =
+      new PriorityQueue<>(1, Comparator.comparingLong(entry -> entry.dueMillis));
+  private long round = 1;
+  private long delayedBytes;
   private long readyBytes;
   private long leasedBytes;
   private long backlogOffset;
@@ -62,11 +77,41 @@ final class TransientQueueMessages {
 
   /** Adds the next record of the inbox. Call {@link #trim} after leasing what is wanted. */
   void add(TransientQueueRecord record) {
-    if (backlogCount > 0) {
+    Entry entry = new Entry(record);
+    if (entry.dueMillis != 0) {
+      if (delayedBytes + record.sizeBytes() > memory.allowanceBytes()) {
+        entry.record = null;
+      }
+      delayed.add(entry);
+      chargeDelayed(1, entry.sizeBytes());
+    } else if (backlogCount > 0) {
       backlogCount++;
     } else {
-      putReady(new Entry(record));
+      entry.round = round;
+      putReady(entry);
     }
+  }
+
+  int delayedCount() {
+    return delayed.size();
+  }
+
+  /**
+   * Makes the messages ready whose delay has ended. Returns the end of the next, or {@link #NONE}.
+   */
+  long releaseDue(long nowMillis) {
+    while (!delayed.isEmpty() && delayed.element().dueMillis <= nowMillis) {
+      Entry entry = delayed.remove();
+      chargeDelayed(-1, -entry.sizeBytes());
+      entry.round = round;
+      putReady(entry);
+    }
+    return delayed.isEmpty() ? NONE : delayed.element().dueMillis;
+  }
+
+  /** The waiting consumers have been offered the new messages, whose time to live now applies. */
+  void endRound() {
+    round++;
   }
 
   /** The offset from which the inbox must be read before the next lease, or {@link #NONE}. */
@@ -86,7 +131,10 @@ final class TransientQueueMessages {
       if (entry != null && entry.record == null) {
         entry.record = record;
         chargeReady(record.sizeBytes());
-      } else if (reachesBacklog && backlogCount > 0 && record.offset() >= backlogOffset) {
+      } else if (reachesBacklog
+          && backlogCount > 0
+          && record.offset() >= backlogOffset
+          && record.dueMillis() == 0) {
         backlogCount--;
         putReady(new Entry(record));
       }
@@ -99,7 +147,7 @@ final class TransientQueueMessages {
   /** Removes the expired messages at the head, and returns their number. */
   int expire(long nowMillis) {
     int count = 0;
-    while (!ready.isEmpty() && ready.firstEntry().getValue().expiresAtMillis <= nowMillis) {
+    while (!ready.isEmpty() && isExpired(ready.firstEntry().getValue(), nowMillis)) {
       chargeReady(-ready.pollFirstEntry().getValue().sizeBytes());
       count++;
     }
@@ -154,7 +202,7 @@ final class TransientQueueMessages {
       chargeReady(-entry.sizeBytes());
       entry.record = null;
       // Leases go in order, so no message after one that was never leased has been leased.
-      if (entry.leaseId == 0) {
+      if (entry.leaseId == 0 && entry.dueMillis == 0) {
         each.remove();
         backlogOffset = entry.offset;
         backlogCount++;
@@ -162,9 +210,11 @@ final class TransientQueueMessages {
     }
   }
 
-  /** Removes the ready messages and returns their number. */
+  /** Removes the ready and delayed messages and returns their number. */
   long purge() {
-    long count = readyCount();
+    long count = readyCount() + delayed.size();
+    chargeDelayed(-delayed.size(), -delayedBytes);
+    delayed.clear();
     ready.clear();
     backlogCount = 0;
     chargeReady(-readyBytes);
@@ -188,6 +238,16 @@ final class TransientQueueMessages {
     entry.holder = null;
     chargeLeased(-entry.sizeBytes());
     return entry;
+  }
+
+  private boolean isExpired(Entry entry, long nowMillis) {
+    return entry.expiresAtMillis <= nowMillis && !(entry.hasTimeToLive && entry.round == round);
+  }
+
+  private void chargeDelayed(int count, long bytes) {
+    delayedBytes += bytes;
+    memory.add(bytes);
+    memory.countDelayed(count);
   }
 
   private void putReady(Entry entry) {

@@ -3,6 +3,7 @@ package dev.funes.gateway.transientqueue;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.gateway.MessageTimes;
 import dev.funes.proto.v1.Record;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
@@ -18,8 +19,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sizeBytes approximately what it occupies on the heap
  * @param expiresAtMillis {@code Long.MAX_VALUE} if it does not expire
+ * @param dueMillis the end of its delay; 0 if it had none left when it was stored
+ * @param hasTimeToLive true if its publisher limited the time in the queue, instead of setting a
+ *     deadline
  */
-public record TransientQueueRecord(Record record, int sizeBytes, long expiresAtMillis) {
+public record TransientQueueRecord(
+    Record record, int sizeBytes, long expiresAtMillis, long dueMillis, boolean hasTimeToLive) {
   private static final int RECORD_OVERHEAD_BYTES = 200;
   private static final int HEADER_OVERHEAD_BYTES = 80;
 
@@ -51,7 +56,16 @@ public record TransientQueueRecord(Record record, int sizeBytes, long expiresAtM
         added.setValue(unsafeWrap(header.value()));
       }
     }
-    return new TransientQueueRecord(record.build(), sizeBytes, expiresAtMillis(headers));
+    long delay =
+        MessageTimes.millisLeft(
+                MessageHeaders.value(headers, MessageHeaders.DELIVER_AT), stored.timestampMillis())
+            .orElse(0);
+    return new TransientQueueRecord(
+        record.build(),
+        sizeBytes,
+        expiresAtMillis(headers),
+        delay == 0 ? 0 : stored.timestampMillis() + delay,
+        MessageHeaders.value(headers, MessageHeaders.EXPIRATION) != null);
   }
 
   public static int sizeBytes(LogRecord record) {

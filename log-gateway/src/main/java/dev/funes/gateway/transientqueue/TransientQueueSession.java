@@ -20,17 +20,23 @@ final class TransientQueueSession implements QueueSession {
   private final LiveTransientQueue queue;
   private final QueueSink sink;
   private final boolean exclusive;
+  private final int priority;
   private List<Delivery> batch = new ArrayList<>();
   private int batchBytes;
   private int credit;
   private boolean unsubscribed;
 
   TransientQueueSession(
-      TransientQueueContext node, LiveTransientQueue queue, QueueSink sink, boolean exclusive) {
+      TransientQueueContext node,
+      LiveTransientQueue queue,
+      QueueSink sink,
+      boolean exclusive,
+      int priority) {
     this.node = node;
     this.queue = queue;
     this.sink = sink;
     this.exclusive = exclusive;
+    this.priority = priority;
   }
 
   @Override
@@ -93,6 +99,10 @@ final class TransientQueueSession implements QueueSession {
 
   boolean isExclusive() {
     return exclusive;
+  }
+
+  int priority() {
+    return priority;
   }
 
   boolean wantsMore() {

@@ -3,10 +3,13 @@ package dev.funes.gateway.transientqueue;
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.ErrorCode;
 import dev.funes.broker.RequestContext;
 import dev.funes.proto.v1.Queue;
 import dev.funes.record.LogRecord;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -139,6 +142,14 @@ public final class TransientQueues implements AutoCloseable {
         }
       }
       changed.forEach(LiveTransientQueue::dispatch);
+      while (node.memory().hasTooManyDelayed()) {
+        Collections.max(queues.values(), Comparator.comparingInt(LiveTransientQueue::delayedCount))
+            .lose(
+                BrokerErrors.of(
+                    ErrorCode.LIMIT_EXCEEDED,
+                    "the exclusive queues of a node must have at most %d delayed messages"
+                        .formatted(TransientQueueMemory.DELAYED_MAX)));
+      }
     }
 
     @Override

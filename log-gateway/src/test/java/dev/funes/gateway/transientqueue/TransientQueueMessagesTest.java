@@ -38,6 +38,28 @@ class TransientQueueMessagesTest {
   }
 
   @Test
+  void aDelayedMessageThatDoesNotFitInMemoryIsReadAgainOnlyOnce() {
+    var memory = new TransientQueueMemory(NODE_BYTES_MAX, QUEUE_BYTES_MAX);
+    var messages = new TransientQueueMessages(memory);
+    var delayed = new TransientQueueRecord(record(1, 0).record(), 2_000, Long.MAX_VALUE, 50, false);
+    List<TransientQueueRecord> log = List.of(record(0, 2_000), delayed, record(2, 10));
+    log.forEach(messages::add);
+    messages.trim();
+    assertThat(memory.usedBytes()).isZero();
+
+    assertThat(messages.releaseDue(49)).isEqualTo(50);
+    messages.reread(0, log, 3);
+    assertThat(messages.lease(this).record().offset()).isZero();
+    assertThat(messages.lease(this).record().offset()).isEqualTo(2);
+    assertThat(messages.readyCount()).isZero();
+
+    messages.releaseDue(50);
+    messages.reread(messages.missingOffset(), log.subList(1, 3), 3);
+    assertThat(messages.lease(this).record()).isEqualTo(delayed);
+    assertThat(messages.readyCount()).isZero();
+  }
+
+  @Test
   void leasesAreLimited() {
     TransientQueueMessages messages =
         new TransientQueueMessages(new TransientQueueMemory(NODE_BYTES_MAX, QUEUE_BYTES_MAX));
@@ -52,7 +74,7 @@ class TransientQueueMessagesTest {
 
   private static TransientQueueRecord record(long offset, int sizeBytes) {
     return new TransientQueueRecord(
-        Record.newBuilder().setOffset(offset).build(), sizeBytes, Long.MAX_VALUE);
+        Record.newBuilder().setOffset(offset).build(), sizeBytes, Long.MAX_VALUE, 0, false);
   }
 
   /**

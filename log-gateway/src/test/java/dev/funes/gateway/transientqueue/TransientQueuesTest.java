@@ -88,8 +88,8 @@ class TransientQueuesTest {
   void consumersTakeTurnsWithinTheirCredit() {
     TransientQueue queue = queue();
     Sink other = new Sink();
-    queue.consume(sink, false).join().grant(2);
-    QueueSession session = queue.consume(other, false).join();
+    queue.consume(sink, false, 0).join().grant(2);
+    QueueSession session = queue.consume(other, false, 0).join();
     session.grant(5);
     publish(numbers(6), queue);
 
@@ -97,7 +97,8 @@ class TransientQueuesTest {
     assertThat(values(sink.received)).containsExactly("0", "2");
     assertThat(values(other.received)).containsExactly("1", "3", "4", "5");
     assertThat(session.withdraw().join()).isEqualTo(1);
-    assertThatThrownBy(queue.consume(new Sink(), true)::join).hasMessageContaining("exclusive use");
+    assertThatThrownBy(queue.consume(new Sink(), true, 0)::join)
+        .hasMessageContaining("exclusive use");
   }
 
   @Test
@@ -133,7 +134,7 @@ class TransientQueuesTest {
   void aSlowQueueHoldsLittleMemoryAndCatchesUpInOrder() {
     TransientQueue queue = queue();
     sink.ready = false;
-    QueueSession session = queue.consume(sink, false).join();
+    QueueSession session = queue.consume(sink, false, 0).join();
     session.grant(10_000);
     publish(numbers(2_000), queue);
     assertThat(queue.counts().join().ready()).isEqualTo(2_000);
@@ -149,7 +150,7 @@ class TransientQueuesTest {
     // Most of the unsettled messages are no longer in memory.
     session.leave().join();
     Sink next = new Sink();
-    queue.consume(next, false).join().grant(10_000);
+    queue.consume(next, false, 0).join().grant(10_000);
     await(() -> assertThat(values(next.received)).isEqualTo(numbers(2_000)));
     assertThat(next.received).allMatch(delivery -> delivery.getDeliveryCount() == 2);
   }
@@ -174,7 +175,7 @@ class TransientQueuesTest {
       var _ = admin.trimTopic(InboxFormat.topic(node), new LogPosition.End(), false);
     }
 
-    slow.consume(sink, false).join().grant(1_000);
+    slow.consume(sink, false, 0).join().grant(1_000);
     assertThat(sink.failure.join().message())
         .startsWith("exclusive queue q has ended: retention removed offset");
     assertThat(values(sink.received)).isEqualTo(numbers(sink.received.size()));
@@ -187,7 +188,7 @@ class TransientQueuesTest {
 
   @Test
   void deletingTheInboxEndsItsQueuesAndTheNextQueueCreatesItAgain() {
-    queue().consume(sink, false).join();
+    queue().consume(sink, false, 0).join();
     try (Admin admin = Admin.open(config())) {
       admin.deleteTopic(InboxFormat.topic(node));
     }
@@ -202,7 +203,7 @@ class TransientQueuesTest {
   void aClosedQueueFailsItsConsumersAndFreesItsMemory() {
     TransientQueue queue = queue();
     publish(numbers(3), queue);
-    queue.consume(sink, false).join().grant(1);
+    queue.consume(sink, false, 0).join().grant(1);
     assertThat(queue.counts().join().ready()).isEqualTo(2);
     queue.close();
 

@@ -1,6 +1,7 @@
 package dev.funes.server.config;
 
 import dev.funes.broker.ListenerAddress;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,8 +10,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings that only one listener reads. Each is a list in a node's entry of the configuration
- * file, under the key {@code LISTENER-NAME}. See {@link ListenerAddress#setting}.
+ * The settings that only one listener reads. Each is a list or a duration in a node's entry of the
+ * configuration file, under the key {@code LISTENER-NAME}. See {@link ListenerAddress#setting}.
  */
 public final class ListenerSettings {
   private record Setting(String listener, String name, Predicate<String> isValid, String expected) {
@@ -22,6 +23,7 @@ public final class ListenerSettings {
   private static final Predicate<String> IS_ORIGIN =
       Pattern.compile("\\*|[a-zA-Z][a-zA-Z0-9+.-]*://([\\w.-]+|\\[[0-9a-fA-F:.]+\\])(:\\d{1,5})?/?")
           .asMatchPredicate();
+  private static final String CONSUMER_TIMEOUT = "consumer-timeout-millis";
   private static final String ORIGINS = "origins such as https://app.example.com, or \"*\"";
 
   private static final Predicate<String> IS_URL_PREFIX =
@@ -49,11 +51,15 @@ public final class ListenerSettings {
     Map<String, List<String>> settings = new HashMap<>();
     for (Setting setting : ALL) {
       if (setting.listener.equals(listener) && node.has(setting.key())) {
-        if (!node.has(listener + "-port")) {
-          throw node.problem(setting.key(), "requires '" + listener + "-port'");
-        }
+        requirePort(node, listener, setting.key());
         settings.put(setting.name, list(node, setting.key(), setting.isValid, setting.expected));
       }
+    }
+    String timeout = listener + "-" + CONSUMER_TIMEOUT;
+    if (List.of("amqp", "stomp").contains(listener) && node.has(timeout)) {
+      requirePort(node, listener, timeout);
+      long millis = node.millis(timeout, 1_000, Duration.ofDays(3_650).toMillis(), 0);
+      settings.put(CONSUMER_TIMEOUT, List.of(Long.toString(millis)));
     }
     return settings;
   }
@@ -82,5 +88,11 @@ public final class ListenerSettings {
 
   private static Setting option(String listener, String value) {
     return new Setting(listener, "options", value::equals, value);
+  }
+
+  private static void requirePort(ConfigSection node, String listener, String key) {
+    if (!node.has(listener + "-port")) {
+      throw node.problem(key, "requires '" + listener + "-port'");
+    }
   }
 }

@@ -35,7 +35,7 @@ final class AmqpConsumer implements MessageSink {
     this.session = session;
     this.tag = tag;
     this.noAck = noAck;
-    this.prefetch = prefetch == 0 ? UnackedDeliveries.COUNT_MAX : prefetch;
+    this.prefetch = prefetch == 0 ? Integer.MAX_VALUE : prefetch;
   }
 
   @Override
@@ -67,7 +67,7 @@ final class AmqpConsumer implements MessageSink {
 
   /** Grants the credit that its own prefetch count and that of the channel allow. */
   void refill(int channelRoom) {
-    int room = noAck ? CREDIT_MAX : Math.min(prefetch - unacked, channelRoom);
+    int room = noAck ? channelRoom : Math.min(prefetch - unacked, channelRoom);
     int more = Math.min(room, CREDIT_MAX) - expected;
     if (more > 0 && subscription != null) {
       expected += more;
@@ -77,7 +77,7 @@ final class AmqpConsumer implements MessageSink {
 
   /** Takes back the credit for which nothing has been leased yet. Never fails. */
   CompletableFuture<Void> withdraw() {
-    return subscription == null || noAck
+    return subscription == null
         ? AmqpSession.DONE
         : session.then(subscription.withdraw().exceptionally(_ -> 0), unused -> expected -= unused);
   }

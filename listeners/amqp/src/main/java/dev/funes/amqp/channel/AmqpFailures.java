@@ -21,7 +21,8 @@ public final class AmqpFailures {
         switch (cause.kind()) {
           case NOT_FOUND -> ReplyCode.NOT_FOUND;
           case LOCKED -> ReplyCode.RESOURCE_LOCKED;
-          case INEQUIVALENT, IN_USE, NOT_EMPTY, INVALID, LIMIT -> ReplyCode.PRECONDITION_FAILED;
+          case INEQUIVALENT, IN_USE, NOT_EMPTY, INVALID, LIMIT, FULL ->
+              ReplyCode.PRECONDITION_FAILED;
           case ACCESS_DENIED -> ReplyCode.ACCESS_REFUSED;
           case UNAUTHENTICATED -> ReplyCode.CONNECTION_FORCED;
           case UNSUPPORTED -> ReplyCode.NOT_IMPLEMENTED;
@@ -57,6 +58,9 @@ public final class AmqpFailures {
           case DEAD_LETTER_EXCHANGE -> DeclarationArguments.DEAD_LETTER_EXCHANGE;
           case DEAD_LETTER_ROUTING_KEY -> DeclarationArguments.DEAD_LETTER_ROUTING_KEY;
           case SINGLE_ACTIVE_CONSUMER -> DeclarationArguments.SINGLE_ACTIVE_CONSUMER;
+          case LENGTH_BYTES_MAX -> DeclarationArguments.MAX_LENGTH_BYTES;
+          case OVERFLOW -> DeclarationArguments.OVERFLOW;
+          case PRIORITY_MAX -> DeclarationArguments.MAX_PRIORITY;
         };
     return ReplyCode.PRECONDITION_FAILED.error(
         "inequivalent arg '%s' for %s: received %s but current is %s"

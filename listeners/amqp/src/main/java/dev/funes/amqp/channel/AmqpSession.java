@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.funes.amqp.wire.AmqpOutput;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.gateway.GatewayClient;
+import dev.funes.gateway.HoldingLimits;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -27,7 +28,8 @@ public record AmqpSession(
     BrokerLimits limits,
     AmqpMeters meters,
     InstantSource clock,
-    boolean ignoresDelay) {
+    boolean ignoresDelay,
+    HoldingLimits holding) {
   static final CompletableFuture<Void> DONE = completedFuture(null);
 
   /** Continues on the event loop when an operation has succeeded. */

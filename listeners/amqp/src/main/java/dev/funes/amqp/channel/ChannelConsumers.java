@@ -6,10 +6,11 @@ import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
 import dev.funes.concurrent.Futures;
+import dev.funes.gateway.ConsumerOptions;
 import dev.funes.gateway.ConsumerSubscription;
-import dev.funes.gateway.DeclarationArguments;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.HeldMessages;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,14 +41,16 @@ final class ChannelConsumers {
   private final AmqpSession session;
   private final ChannelResponder responder;
   private final UnackedDeliveries unacked;
+  private final HeldMessages held;
   private final ChannelSettlements settlements;
   private final Consumer<AmqpException> failChannel;
   private final Map<String, AmqpConsumer> byTag = new LinkedHashMap<>();
   private final Queue<Waiting> waiting = new ArrayDeque<>();
   private @Nullable AmqpConsumer replies;
   private int consumerPrefetch;
-  private int channelRoom = UnackedDeliveries.COUNT_MAX;
-  private int channelPrefetch = UnackedDeliveries.COUNT_MAX;
+  private int channelRoom = Integer.MAX_VALUE;
+  private int channelPrefetch = Integer.MAX_VALUE;
+  private boolean pausesAutoAck;
   private boolean refillScheduled;
   private boolean stopped;
   private long tick;
@@ -55,11 +58,13 @@ final class ChannelConsumers {
   ChannelConsumers(
       ChannelResponder responder,
       UnackedDeliveries unacked,
+      HeldMessages held,
       ChannelSettlements settlements,
       Consumer<AmqpException> failChannel) {
     this.session = responder.session();
     this.responder = responder;
     this.unacked = unacked;
+    this.held = held;
     this.settlements = settlements;
     this.failChannel = failChannel;
   }
@@ -75,7 +80,8 @@ final class ChannelConsumers {
       consumerPrefetch = count;
       return responder.ok(AmqpMethod.BASIC_QOS_OK);
     }
-    int change = (count == 0 ? UnackedDeliveries.COUNT_MAX : count) - channelPrefetch;
+    int change = (count == 0 ? Integer.MAX_VALUE : count) - channelPrefetch;
+    pausesAutoAck = global;
     channelPrefetch += change;
     channelRoom += change;
     if (change < 0) {
@@ -89,16 +95,18 @@ final class ChannelConsumers {
     String given = in.string();
     WireReader.Bits flags = in.bits(); // no-local (ignored), no-ack, exclusive, no-wait
     String subject = GatewayException.subject("queue", session.virtualHost(), queue);
-    var _ =
+    ConsumerOptions options =
         AmqpArguments.read(
-            in.table(), "a consumer of " + subject, DeclarationArguments::checkConsumer);
+            in.table(),
+            "a consumer of " + subject,
+            arguments -> arguments.ofConsumer(flags.has(2)));
     String tag = given.isEmpty() ? "amq.ctag-" + UUID.randomUUID() : given;
     AmqpConsumer consumer = new AmqpConsumer(this, session, tag, flags.has(1), consumerPrefetch);
     add(consumer, queue.equals(REPLY_QUEUE));
     var subscribed =
         consumer.equals(replies)
             ? session.gateway().subscribeToReplies(consumer)
-            : session.gateway().subscribe(queue, flags.has(2), consumer);
+            : session.gateway().subscribe(queue, options, consumer);
     return responder.after(
         subscribed.exceptionally(failure -> rejectSubscription(failure, subject)),
         flags.has(3),
@@ -164,6 +172,10 @@ final class ChannelConsumers {
       waiting.forEach(this::giveBack);
       waiting.clear();
     }
+    if (!stopped) {
+      held.timedOut().map(ReplyCode.PRECONDITION_FAILED::error).ifPresent(failChannel);
+      refill(); // Other channels may have made room.
+    }
   }
 
   long heapBytes() {
@@ -175,7 +187,7 @@ final class ChannelConsumers {
       Waiting next = new Waiting(consumer, message, tick);
       if (!isActive(consumer)) {
         giveBack(next);
-      } else if (consumer.noAck && session.output().isOpen()) {
+      } else if (isUnlimited(consumer) && session.output().isOpen()) {
         send(next);
       } else {
         waiting.add(next);
@@ -252,26 +264,43 @@ final class ChannelConsumers {
     if (stopped || !session.output().isOpen()) {
       return;
     }
-    while (channelRoom > 0 && !waiting.isEmpty()) {
+    while (!waiting.isEmpty() && room(waiting.element().consumer()) > 0) {
       send(waiting.remove());
     }
-    byTag.values().forEach(consumer -> consumer.refill(channelRoom));
+    byTag.values().forEach(consumer -> consumer.refill(room(consumer)));
+  }
+
+  /** Automatic acks take no room, but as in RabbitMQ, they wait while the channel is full. */
+  private int room(AmqpConsumer consumer) {
+    if (!consumer.noAck) {
+      return Math.min(channelRoom, held.room());
+    }
+    return channelRoom > 0 || isUnlimited(consumer) ? Integer.MAX_VALUE : 0;
+  }
+
+  private boolean isUnlimited(AmqpConsumer consumer) {
+    return consumer.noAck && (!pausesAutoAck || consumer.equals(replies));
   }
 
   private void send(Waiting next) {
     AmqpConsumer consumer = next.consumer();
     EncodedDelivery message = next.message();
+    consumer.creditUsed();
+    if (held.absorb(message.received())) {
+      session.output().expect(-message.bytes());
+      return;
+    }
     long tag = unacked.nextTag();
     WireWriter method =
         message.describe(WireWriter.of(AmqpMethod.BASIC_DELIVER).string(consumer.tag), tag);
     session.output().deliver(responder.channel(), method, message.header(), message.body());
     session.output().expect(-message.bytes());
     session.meters().count(AmqpMeters.Event.DELIVERED, 1);
-    consumer.creditUsed();
     if (consumer.noAck) {
       settlements.add(message.received(), Disposition.ACK);
     } else {
       unacked.add(new UnackedDeliveries.Entry(tag, message.received(), consumer));
+      held.add(message.received());
       consumer.countUnacked(1);
       channelRoom--;
     }

@@ -157,11 +157,7 @@ final class ChannelDeclarations {
   private static ExchangeType exchangeType(String type) {
     return ExchangeTypes.parse(type)
         .orElseThrow(
-            () ->
-                type.startsWith("x-")
-                    ? ReplyCode.NOT_IMPLEMENTED.error(
-                        "Funes does not support the exchange type '" + type + "'")
-                    : ReplyCode.COMMAND_INVALID.error("invalid exchange type '" + type + "'"));
+            () -> ReplyCode.PRECONDITION_FAILED.error("unknown exchange type '" + type + "'"));
   }
 
   private static BindingSpec binding(

@@ -7,6 +7,7 @@ import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.GetResult;
+import dev.funes.gateway.HeldMessages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,7 @@ final class ChannelMethods {
   private final ChannelDeclarations declarations;
   private final ChannelPublishes publishes;
   private final UnackedDeliveries unacked = new UnackedDeliveries();
+  private final HeldMessages held;
   private final ChannelSettlements settlements;
   private final ChannelConsumers consumers;
   private @Nullable ChannelTransaction transaction;
@@ -40,10 +42,15 @@ final class ChannelMethods {
     this.declarations = new ChannelDeclarations(responder);
     this.publishes =
         new ChannelPublishes(responder, e -> failChannel.accept(e, AmqpMethod.BASIC_PUBLISH));
+    this.held = new HeldMessages(session.holding());
     this.settlements = new ChannelSettlements(session);
     this.consumers =
         new ChannelConsumers(
-            responder, unacked, settlements, e -> failChannel.accept(e, AmqpMethod.BASIC_CONSUME));
+            responder,
+            unacked,
+            held,
+            settlements,
+            e -> failChannel.accept(e, AmqpMethod.BASIC_CONSUME));
   }
 
   /** Returns a future that completes when the next method may start. */
@@ -122,7 +129,7 @@ final class ChannelMethods {
 
   long heapBytes() {
     long buffered = transaction == null ? 0 : transaction.heapBytes();
-    return buffered + publishes.heapBytes() + unacked.heapBytes() + consumers.heapBytes();
+    return buffered + publishes.heapBytes() + held.heapBytes() + consumers.heapBytes();
   }
 
   private CompletableFuture<Void> publish(BasicPublish publish) {
@@ -159,6 +166,7 @@ final class ChannelMethods {
       var _ = settleFirst(entries, disposition);
       return;
     }
+    entries.forEach(entry -> held.remove(entry.message()));
     entries.forEach(entry -> settlements.add(entry.message(), disposition));
     entries.forEach(consumers::settled);
   }
@@ -166,24 +174,33 @@ final class ChannelMethods {
   /** Gives new credit only after the result, so that no later message overtakes a requeued one. */
   private CompletableFuture<Void> settleFirst(
       List<UnackedDeliveries.Entry> entries, Disposition disposition) {
+    entries.forEach(entry -> held.remove(entry.message()));
     return settlements
         .settle(entries.stream().map(UnackedDeliveries.Entry::message).toList(), disposition)
         .whenCompleteAsync((_, _) -> entries.forEach(consumers::settled), session.loop());
   }
 
   private CompletableFuture<Void> get(String queue, boolean noAck) {
-    if (!noAck && unacked.size() >= UnackedDeliveries.COUNT_MAX) {
+    if (!noAck && held.room() == 0) {
       throw ReplyCode.PRECONDITION_FAILED.error(
-          "a channel must have at most "
-              + UnackedDeliveries.COUNT_MAX
-              + " unacknowledged messages");
+          "the node has reached its limit of unacknowledged messages, and this channel has "
+              + held.size());
     }
-    return session.then(
-        session.gateway().get(queue),
-        result ->
-            result.ifPresentOrElse(
-                taken -> sendTaken(taken, noAck),
-                () -> responder.send(WireWriter.of(AmqpMethod.BASIC_GET_EMPTY).string(""))));
+    return session
+        .gateway()
+        .get(queue)
+        .thenComposeAsync(
+            result -> {
+              if (result.isEmpty()) {
+                return respond(WireWriter.of(AmqpMethod.BASIC_GET_EMPTY).string(""));
+              }
+              if (held.absorb(result.get().received())) {
+                return get(queue, noAck);
+              }
+              sendTaken(result.get(), noAck);
+              return AmqpSession.DONE;
+            },
+            session.loop());
   }
 
   private void sendTaken(GetResult taken, boolean noAck) {
@@ -201,6 +218,7 @@ final class ChannelMethods {
       settlements.add(taken.received(), Disposition.ACK);
     } else {
       unacked.add(new UnackedDeliveries.Entry(tag, taken.received(), null));
+      held.add(taken.received());
     }
   }
 
@@ -232,6 +250,7 @@ final class ChannelMethods {
       throw ReplyCode.PRECONDITION_FAILED.error("cannot switch from confirm to tx mode");
     }
     if (transaction == null) {
+      publishes.selectTransactions();
       transaction = new ChannelTransaction(session.limits().connectionBytesMax());
     }
     return responder.ok(AmqpMethod.TX_SELECT_OK);

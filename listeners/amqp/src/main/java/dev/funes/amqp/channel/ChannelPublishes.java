@@ -5,6 +5,7 @@ import dev.funes.amqp.wire.AmqpException;
 import dev.funes.amqp.wire.AmqpMethod;
 import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireWriter;
+import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import java.util.ArrayDeque;
 import java.util.Objects;
@@ -43,6 +44,7 @@ final class ChannelPublishes {
   private long nextSequence;
   private long committed;
   private long confirmed;
+  private boolean transactional;
 
   ChannelPublishes(ChannelResponder responder, Consumer<AmqpException> failChannel) {
     this.session = responder.session();
@@ -52,6 +54,10 @@ final class ChannelPublishes {
 
   void selectConfirms() {
     nextSequence = Math.max(1, nextSequence);
+  }
+
+  void selectTransactions() {
+    transactional = true;
   }
 
   boolean usesConfirms() {
@@ -122,11 +128,19 @@ final class ChannelPublishes {
     committed = done.sequence();
   }
 
-  /** Returns null if a nack has reported the failure. */
+  /**
+   * Returns null if the channel stays open. Without confirms or a transaction, only its queue
+   * reports a message that it had no room for.
+   */
   private @Nullable AmqpException failed(Pending done) {
     session.meters().count(AmqpMeters.Event.FAILED, 1);
-    AmqpException error = AmqpFailures.of(done.routed().exceptionNow());
-    if (done.sequence() == 0 || error.code() != ReplyCode.INTERNAL_ERROR) {
+    GatewayException cause = GatewayException.from(done.routed().exceptionNow());
+    boolean isFull = cause.kind() == GatewayException.Kind.FULL;
+    AmqpException error = AmqpFailures.of(cause);
+    if (done.sequence() == 0) {
+      return isFull && !transactional ? null : error;
+    }
+    if (!isFull && error.code() != ReplyCode.INTERNAL_ERROR) {
       return error;
     }
     sendConfirm();

@@ -12,7 +12,6 @@ import java.util.Queue;
 
 /** What a channel in transaction mode has sent since its last commit or rollback. */
 final class ChannelTransaction {
-  private static final int ACKNOWLEDGEMENT_HEAP_BYTES = 200;
 
   final Queue<BasicPublish> publishes = new ArrayDeque<>();
   final Map<Disposition, List<UnackedDeliveries.Entry>> acknowledged =
@@ -38,7 +37,6 @@ final class ChannelTransaction {
 
   void add(List<UnackedDeliveries.Entry> entries, Disposition disposition) {
     acknowledged.computeIfAbsent(disposition, _ -> new ArrayList<>()).addAll(entries);
-    count((long) entries.size() * ACKNOWLEDGEMENT_HEAP_BYTES);
   }
 
   long heapBytes() {

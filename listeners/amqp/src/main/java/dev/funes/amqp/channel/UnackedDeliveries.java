@@ -11,10 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The deliveries of one channel that the client has not acknowledged, by delivery tag. */
 final class UnackedDeliveries {
-  /** Applies if the client sets no prefetch count. It is the largest count that AMQP allows. */
-  static final int COUNT_MAX = 65_535;
-
-  private static final int ENTRY_HEAP_BYTES = 200;
 
   /**
    * One delivery.
@@ -53,14 +49,6 @@ final class UnackedDeliveries {
 
   List<Entry> removeAll() {
     return take(entries);
-  }
-
-  int size() {
-    return entries.size();
-  }
-
-  long heapBytes() {
-    return (long) entries.size() * ENTRY_HEAP_BYTES;
   }
 
   private static List<Entry> take(Map<Long, Entry> range) {

@@ -49,9 +49,7 @@ public record InboundAmqpMessage(Message message, List<String> moreRoutingKeys) 
         notes.hint(name, FieldText.hint(field, plain));
       }
     }
-    if (!notes.isEmpty()) {
-      headers.add(new Header(AmqpHeader.HEADER, notes.toBytes()));
-    }
+    notes.addTo(headers);
     return new InboundAmqpMessage(
         new Message(exchange, routingKey, key, body, headers), routingKeys(table));
   }

@@ -63,7 +63,7 @@ public final class OutboundAmqpMessage {
         reserved.put(header.name(), header.value());
       }
     }
-    AmqpHeader notes = AmqpHeader.parse(reserved.get(AmqpHeader.HEADER));
+    AmqpHeader notes = AmqpHeader.withPriority(reserved);
     readHeaders(message, notes);
     for (AmqpProperty property : PROPERTIES) {
       String header = HeaderNames.OF_PROPERTIES.get(property);

@@ -202,7 +202,8 @@ final class AmqpHandshake {
                     server.broker().limits(),
                     server.meters(),
                     server.clock(),
-                    server.ignoresDelay()));
+                    server.ignoresDelay(),
+                    server.holding()));
   }
 
   private static GatewayClient rejectVirtualHost(Throwable failure) {

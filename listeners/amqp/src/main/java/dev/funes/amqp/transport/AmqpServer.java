@@ -6,6 +6,7 @@ import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.ListenerContext;
 import dev.funes.gateway.Gateway;
+import dev.funes.gateway.HoldingLimits;
 import dev.funes.gateway.MessageTimes;
 import dev.funes.listener.ProtocolServer;
 import java.io.IOException;
@@ -13,7 +14,12 @@ import java.time.InstantSource;
 
 /** What all connections of the listener share. */
 public record AmqpServer(
-    Broker broker, Gateway gateway, InstantSource clock, AmqpMeters meters, boolean ignoresDelay) {
+    Broker broker,
+    Gateway gateway,
+    InstantSource clock,
+    AmqpMeters meters,
+    boolean ignoresDelay,
+    HoldingLimits holding) {
   /**
    * Listens on every bind address.
    *
@@ -28,7 +34,8 @@ public record AmqpServer(
             node.component(Gateway.class),
             node.clock(),
             meters,
-            address.hasOption(MessageTimes.IGNORE_DELAY_OPTION));
+            address.hasOption(MessageTimes.IGNORE_DELAY_OPTION),
+            HoldingLimits.of(address));
     return new ProtocolServer(
         "AMQP",
         node,

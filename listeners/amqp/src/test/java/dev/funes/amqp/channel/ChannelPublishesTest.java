@@ -12,6 +12,7 @@ import dev.funes.amqp.wire.WireReader;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.HoldingLimits;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -115,6 +116,7 @@ class ChannelPublishesTest {
         new BrokerLimits(1 << 20, 1 << 20, 1 << 20, 1, 1 << 20, 1 << 20, 1),
         new AmqpMeters(registry),
         InstantSource.system(),
-        false);
+        false,
+        new HoldingLimits(1, 0));
   }
 }

@@ -33,14 +33,12 @@ final class AmqpProperties {
       notes.property(DELIVERY_MODE, new byte[] {'2'});
       notes.hint(PERSISTENT, AmqpHeader.PROPERTY_HINT);
     }
-    if (!notes.isEmpty()) {
-      headers.add(new Header(AmqpHeader.HEADER, notes.toBytes()));
-    }
+    notes.addTo(headers);
   }
 
   static void addToFrame(
       Map<String, byte @Nullable []> stored, Map<String, byte @Nullable []> visible) {
-    AmqpHeader notes = AmqpHeader.parse(stored.get(AmqpHeader.HEADER));
+    AmqpHeader notes = AmqpHeader.withPriority(stored);
     for (String name : SAME_NAME) {
       byte[] value = notes.property(name);
       if (value != null) {
@@ -55,7 +53,7 @@ final class AmqpProperties {
 
   private static boolean fits(String name, String value, String user) {
     return switch (name) {
-      case "priority" -> value.matches("\\d{1,3}") && Integer.parseInt(value) <= 255;
+      case "priority" -> AmqpHeader.isPriority(value);
       case "timestamp" -> value.matches("\\d{1,18}");
       case "user-id" -> value.equals(user);
       default -> value.getBytes(UTF_8).length <= GatewayLimits.NAME_BYTES_MAX;

@@ -1,5 +1,6 @@
 package dev.funes.stomp.message;
 
+import dev.funes.gateway.ConsumerOptions;
 import dev.funes.gateway.DeclarationArguments;
 import dev.funes.gateway.QueueArguments;
 import dev.funes.gateway.QueueSpec;
@@ -23,11 +24,11 @@ public final class QueueHeaders {
           DeclarationArguments.DELIVERY_LIMIT,
           DeclarationArguments.CONSUMER_TIMEOUT,
           DeclarationArguments.SINGLE_ACTIVE_CONSUMER,
+          DeclarationArguments.MAX_LENGTH_BYTES,
+          DeclarationArguments.MAX_PRIORITY,
+          DeclarationArguments.OVERFLOW,
+          DeclarationArguments.QUEUE_TYPE,
           "x-max-age",
-          "x-max-length-bytes",
-          "x-max-priority",
-          "x-overflow",
-          "x-queue-type",
           "x-stream-filter",
           "x-stream-offset");
 
@@ -51,6 +52,16 @@ public final class QueueHeaders {
         : new DeclarationArguments(values, "the queue of " + frame.command()).ofQueue();
   }
 
+  /** Reads the arguments of a consumer. Throws INVALID if one is invalid. */
+  public static ConsumerOptions consumer(ClientFrame subscribe) {
+    Map<String, Object> values = new LinkedHashMap<>();
+    String priority = subscribe.header(DeclarationArguments.CONSUMER_PRIORITY);
+    if (priority != null) {
+      values.put(DeclarationArguments.CONSUMER_PRIORITY, typed(priority));
+    }
+    return new DeclarationArguments(values, "a subscription").ofConsumer(false);
+  }
+
   /** Describes a queue that several connections can use. By default, it stays until deleted. */
   public static QueueSpec named(ClientFrame frame, String name) {
     return new QueueSpec(
@@ -63,9 +74,7 @@ public final class QueueHeaders {
 
   /** True if the frame leaves every setting of the queue open, so that any existing queue fits. */
   public static boolean isDefault(QueueSpec queue) {
-    return !queue.exclusive()
-        && !queue.autoDelete()
-        && queue.arguments().equals(QueueArguments.NONE);
+    return !queue.exclusive() && !queue.autoDelete() && queue.arguments().isEmpty();
   }
 
   private static Object typed(String text) {

@@ -8,6 +8,7 @@ import dev.funes.gateway.MessageSink;
 import dev.funes.gateway.ReceivedMessage;
 import dev.funes.record.Header;
 import dev.funes.stomp.message.StompDestination;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +17,16 @@ import org.jspecify.annotations.Nullable;
 final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements MessageSink {
   private static final int OVERHEAD_BYTES = 128;
 
+  /** Bounds what is leased at once. */
+  private static final int CREDIT_MAX = 1_000;
+
   private final StompDeliveries deliveries;
   private @Nullable ConsumerSubscription subscription;
   private boolean cancelled;
+  private int unsettled;
+
+  /** Credit that has not led to a delivery yet. */
+  private int expected;
 
   QueueSubscriber(SessionContext context, Options options, StompDeliveries deliveries) {
     super(context, options);
@@ -30,7 +38,7 @@ final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements 
     return subscribing.thenApplyAsync(
         started -> {
           subscription = started;
-          started.grant(options.prefetch());
+          refill();
           return started.queue();
         },
         context.loop());
@@ -75,6 +83,11 @@ final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements 
   }
 
   @Override
+  void tick() {
+    refill(); // Other connections may have made room.
+  }
+
+  @Override
   CompletableFuture<Void> cancel() {
     cancelled = true;
     return subscription == null ? SessionContext.DONE : subscription.cancel();
@@ -82,19 +95,31 @@ final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements 
 
   @Override
   CompletableFuture<Void> settle(List<ReceivedMessage> messages, Disposition disposition) {
+    messages.forEach(deliveries.held::remove);
     CompletableFuture<Void> settled = context.gateway().settle(messages, disposition);
     int count = messages.size();
     if (disposition == Disposition.REQUEUE) {
       // Earlier credit would let a later message overtake the requeued ones.
-      return settled.whenCompleteAsync((_, _) -> grant(count), context.loop());
+      return settled.whenCompleteAsync((_, _) -> countSettled(count), context.loop());
     }
-    grant(count);
+    countSettled(count);
     return settled;
   }
 
-  private void grant(int count) {
-    if (subscription != null && !cancelled) {
-      subscription.grant(count);
+  private void countSettled(int count) {
+    unsettled -= count;
+    refill();
+  }
+
+  private void refill() {
+    int room =
+        options.mode() == AckMode.AUTO
+            ? CREDIT_MAX
+            : Math.min(options.prefetch() - unsettled, deliveries.held.room());
+    int more = Math.min(room, CREDIT_MAX) - expected;
+    if (more > 0 && subscription != null && !cancelled) {
+      expected += more;
+      subscription.grant(more);
     }
   }
 
@@ -103,16 +128,26 @@ final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements 
       var _ = context.gateway().settle(received, Disposition.RETURN);
       return;
     }
+    List<ReceivedMessage> sent = new ArrayList<>(received.size());
     for (int i = 0; i < received.size(); i++) {
       ReceivedMessage each = received.get(i);
+      if (deliveries.held.absorb(each)) {
+        continue;
+      }
+      sent.add(each);
       StompDestination sentTo =
           options.destination().type() == StompDestination.Type.TEMP_QUEUE
               ? options.destination()
               : StompDestination.of(messages.get(i), each.queue());
       deliveries.send(this, each, messages.get(i), sentTo, each.deliveryCount() > 1);
     }
+    expected -= received.size();
+    unsettled += sent.size();
     if (options.mode() == AckMode.AUTO) {
-      var _ = settle(received, Disposition.ACK); // If this fails, the queue delivers them again.
+      var _ = settle(sent, Disposition.ACK); // If this fails, the queue delivers them again.
+    } else {
+      sent.forEach(deliveries.held::add);
+      refill();
     }
   }
 

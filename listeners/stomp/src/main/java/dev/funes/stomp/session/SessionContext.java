@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.HoldingLimits;
 import dev.funes.stomp.frame.FrameWriter;
 import dev.funes.stomp.frame.StompVersion;
 import java.time.InstantSource;
@@ -32,7 +33,8 @@ public record SessionContext(
     BrokerLimits limits,
     StompMeters meters,
     InstantSource clock,
-    boolean ignoresDelay) {
+    boolean ignoresDelay,
+    HoldingLimits holding) {
   static final CompletableFuture<Void> DONE = completedFuture(null);
 
   /** Continues on the event loop when an operation has succeeded; at once if it already has. */

@@ -1,6 +1,7 @@
 package dev.funes.stomp.session;
 
 import dev.funes.gateway.Disposition;
+import dev.funes.gateway.HeldMessages;
 import dev.funes.gateway.Message;
 import dev.funes.stomp.frame.ClientFrame;
 import dev.funes.stomp.frame.StompRejections;
@@ -19,6 +20,9 @@ import java.util.function.Supplier;
 final class StompDeliveries {
   private static final int UNACKED_HEAP_BYTES = 300;
 
+  /** The unacknowledged messages that come from queues. */
+  final HeldMessages held;
+
   private final SessionContext context;
 
   /** Keeps an id from an earlier connection from settling another message. */
@@ -29,6 +33,7 @@ final class StompDeliveries {
 
   StompDeliveries(SessionContext context) {
     this.context = context;
+    this.held = new HeldMessages(context.holding());
     this.idPrefix = context.id() + "-";
   }
 
@@ -85,8 +90,14 @@ final class StompDeliveries {
         : () -> settle(delivery, Disposition.REJECT, StompMeters.Event.REJECTED);
   }
 
+  /** Call it when the connection ends. */
+  void clear() {
+    held.clear();
+    unacked.clear();
+  }
+
   long heapBytes() {
-    return (long) unacked.size() * UNACKED_HEAP_BYTES;
+    return held.heapBytes() + (long) (unacked.size() - held.size()) * UNACKED_HEAP_BYTES;
   }
 
   /**

@@ -37,6 +37,24 @@ final class StompSends {
 
   /** Validates the frame, and returns the action that sends it. */
   Supplier<FrameProgress> prepare(ClientFrame frame) {
+    Supplier<FrameProgress> send = prepareSend(frame);
+    boolean wantsResult = frame.header("receipt") != null || frame.header("transaction") != null;
+    return wantsResult ? send : () -> ignoringFullQueues(send.get());
+  }
+
+  /** An error would end the connection, and with it the messages for other queues. */
+  private static FrameProgress ignoringFullQueues(FrameProgress send) {
+    return new FrameProgress(
+        send.next(),
+        send.result()
+            .exceptionallyCompose(
+                failure ->
+                    GatewayException.from(failure).kind() == GatewayException.Kind.FULL
+                        ? completedFuture(null)
+                        : CompletableFuture.failedFuture(failure)));
+  }
+
+  private Supplier<FrameProgress> prepareSend(ClientFrame frame) {
     StompDestination to = StompDestination.parse(frame.required("destination"));
     if (to.type() == StompDestination.Type.TEMP_QUEUE) {
       throw StompRejections.invalid(
@@ -77,7 +95,7 @@ final class StompSends {
   private FrameProgress send(Message message, StompDestination to, @Nullable QueueSpec queue) {
     boolean isFirst = queue != null && !known.contains(queue);
     CompletableFuture<Void> stored =
-        (queue != null && isFirst ? publishFirst(message, queue) : publish(message))
+        (queue == null ? publish(message) : publishToQueue(message, queue, isFirst))
             .thenAccept(routed -> requireQueue(routed, to))
             .whenComplete(
                 (_, failure) ->
@@ -102,9 +120,13 @@ final class StompSends {
     return context.gateway().capacity();
   }
 
-  /** Tries the queue before it declares it, which needs more permissions than sending does. */
-  private CompletableFuture<Boolean> publishFirst(Message message, QueueSpec queue) {
-    return (QueueHeaders.isDefault(queue) ? publish(message) : completedFuture(false))
+  /**
+   * Tries the queue before it declares it, which needs more permissions than sending does. A queue
+   * that was deleted after the first message is declared again.
+   */
+  private CompletableFuture<Boolean> publishToQueue(
+      Message message, QueueSpec queue, boolean isFirst) {
+    return (!isFirst || QueueHeaders.isDefault(queue) ? publish(message) : completedFuture(false))
         .thenCompose(
             routed ->
                 routed

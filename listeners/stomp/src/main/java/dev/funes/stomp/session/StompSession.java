@@ -41,6 +41,16 @@ public final class StompSession {
     subscriptions.resume();
   }
 
+  /** Call this once a second. */
+  public void tick() {
+    subscriptions.tick();
+    deliveries
+        .held
+        .timedOut()
+        .map(reason -> new GatewayException(GatewayException.Kind.LIMIT, reason))
+        .ifPresent(context.fail());
+  }
+
   public long heapBytes() {
     return deliveries.heapBytes() + transactions.heapBytes() + subscriptions.heapBytes();
   }
@@ -50,6 +60,7 @@ public final class StompSession {
     context.output().stopDeliveries();
     subscriptions.forget();
     transactions.clear();
+    deliveries.clear();
     return context.gateway().close();
   }
 }

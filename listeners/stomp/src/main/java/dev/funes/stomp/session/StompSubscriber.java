@@ -1,7 +1,9 @@
 package dev.funes.stomp.session;
 
+import dev.funes.gateway.ConsumerOptions;
 import dev.funes.gateway.Disposition;
 import dev.funes.stomp.frame.ClientFrame;
+import dev.funes.stomp.message.QueueHeaders;
 import dev.funes.stomp.message.StompDestination;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,10 +25,15 @@ abstract class StompSubscriber<T> {
   /**
    * What a SUBSCRIBE frame asks for.
    *
-   * @param prefetch the messages that may be unacknowledged, or on their way in mode AUTO
+   * @param prefetch the messages that may be unacknowledged
    */
-  record Options(String id, StompDestination destination, AckMode mode, int prefetch) {
-    static final int PREFETCH_MAX = 1_000;
+  record Options(
+      String id,
+      StompDestination destination,
+      AckMode mode,
+      int prefetch,
+      ConsumerOptions consumer) {
+    static final int UNLIMITED = Integer.MAX_VALUE;
 
     static Options of(ClientFrame frame, String id) {
       AckMode mode =
@@ -40,12 +47,13 @@ abstract class StompSubscriber<T> {
       if (!count.matches("\\d{1,9}")) {
         throw frame.invalid("prefetch-count", "a number");
       }
-      int prefetch = mode == AckMode.AUTO ? 0 : Math.min(Integer.parseInt(count), PREFETCH_MAX);
+      int prefetch = mode == AckMode.AUTO ? 0 : Integer.parseInt(count);
       return new Options(
           id,
           StompDestination.parse(frame.required("destination")),
           mode,
-          prefetch == 0 ? PREFETCH_MAX : prefetch);
+          prefetch == 0 ? UNLIMITED : prefetch,
+          QueueHeaders.consumer(frame));
     }
   }
 
@@ -62,6 +70,9 @@ abstract class StompSubscriber<T> {
 
   /** The client has read earlier messages. */
   abstract void resume();
+
+  /** Runs once a second. */
+  void tick() {}
 
   /** Ends deliveries. Unacknowledged messages can still be settled. Never fails. */
   abstract CompletableFuture<Void> cancel();

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BindingSpec;
+import dev.funes.gateway.ConsumerOptions;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
@@ -55,9 +56,7 @@ final class StompSubscriptions {
   }
 
   CompletableFuture<?> subscribe(ClientFrame frame) {
-    if (!frame.headers().getOrDefault("selector", "").isEmpty()) {
-      throw StompRejections.unsupported("selectors");
-    }
+
     StompSubscriber.Options options = StompSubscriber.Options.of(frame, id(frame));
     StompDestination from = options.destination();
     return switch (from.type()) {
@@ -101,7 +100,8 @@ final class StompSubscriptions {
                           id,
                           temporary,
                           StompSubscriber.AckMode.AUTO,
-                          StompSubscriber.Options.PREFETCH_MAX);
+                          StompSubscriber.Options.UNLIMITED,
+                          ConsumerOptions.of(true));
                   var subscriber = add(new QueueSubscriber(context, options, deliveries), null);
                   return subscriber.start(gateway.subscribeToReplies(subscriber));
                 }));
@@ -109,6 +109,10 @@ final class StompSubscriptions {
 
   void resume() {
     byId.values().forEach(entry -> entry.subscriber().resume());
+  }
+
+  void tick() {
+    byId.values().forEach(entry -> entry.subscriber().tick());
   }
 
   long heapBytes() {
@@ -128,9 +132,7 @@ final class StompSubscriptions {
     boolean durable = isDurable(frame);
     String name = frame.headers().getOrDefault(QUEUE_NAME, durable ? durableName(options) : "");
     QueueArguments arguments = QueueHeaders.arguments(frame);
-    if (from.type() == StompDestination.Type.TOPIC
-        && name.isEmpty()
-        && arguments.equals(QueueArguments.NONE)) {
+    if (from.type() == StompDestination.Type.TOPIC && name.isEmpty() && arguments.isEmpty()) {
       return add(new TopicSubscriber(context, options, deliveries), null).start();
     }
     boolean exclusive = name.isEmpty() || frame.flag("exclusive", false);
@@ -178,7 +180,7 @@ final class StompSubscriptions {
       Supplier<CompletableFuture<String>> queue) {
     var subscriber = add(new QueueSubscriber(context, options, deliveries), durableQueue);
     return subscriber.start(
-        queue.get().thenCompose(name -> gateway.subscribe(name, false, subscriber)));
+        queue.get().thenCompose(name -> gateway.subscribe(name, options.consumer(), subscriber)));
   }
 
   private <S extends StompSubscriber<?>> S add(S subscriber, @Nullable String durableQueue) {

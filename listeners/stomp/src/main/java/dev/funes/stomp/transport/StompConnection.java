@@ -182,7 +182,8 @@ final class StompConnection extends ProtocolConnection {
                 server.broker().limits(),
                 server.meters(),
                 server.clock(),
-                server.ignoresDelay()));
+                server.ignoresDelay(),
+                server.holding()));
     input.use(agreed.version());
     output.use(agreed.version());
     silence.reset();
@@ -210,6 +211,8 @@ final class StompConnection extends ProtocolConnection {
           new GatewayException(
               GatewayException.Kind.UNAUTHENTICATED, "the credential has expired or was revoked"),
           null);
+    } else if (session != null) {
+      session.tick();
     }
   }
 

@@ -5,6 +5,7 @@ import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.ListenerContext;
 import dev.funes.gateway.Gateway;
+import dev.funes.gateway.HoldingLimits;
 import dev.funes.gateway.MessageTimes;
 import dev.funes.listener.KnownHosts;
 import dev.funes.listener.ProtocolServer;
@@ -21,7 +22,8 @@ public record StompServer(
     InstantSource clock,
     KnownHosts hosts,
     StompMeters meters,
-    boolean ignoresDelay) {
+    boolean ignoresDelay,
+    HoldingLimits holding) {
   /**
    * Listens on every bind address.
    *
@@ -37,7 +39,8 @@ public record StompServer(
             node.clock(),
             new KnownHosts(address),
             meters,
-            address.hasOption(MessageTimes.IGNORE_DELAY_OPTION));
+            address.hasOption(MessageTimes.IGNORE_DELAY_OPTION),
+            HoldingLimits.of(address));
     var webSockets =
         new WebSockets(
             address, List.of("v12.stomp", "v11.stomp", "v10.stomp"), /* prefersText= */ true);

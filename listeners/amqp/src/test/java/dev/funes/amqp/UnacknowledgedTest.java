@@ -1,0 +1,93 @@
+package dev.funes.amqp;
+
+import static dev.funes.amqp.Amqp.error;
+import static dev.funes.amqp.Amqp.get;
+import static dev.funes.amqp.Amqp.queue;
+import static dev.funes.amqp.Amqp.ready;
+import static dev.funes.amqp.Amqp.send;
+import static dev.funes.amqp.Amqp.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rabbitmq.client.Channel;
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Messages that a consumer holds for long or in large numbers, as Celery does with scheduled tasks.
+ */
+class UnacknowledgedTest {
+  @RegisterExtension static final TestBroker broker = new TestBroker();
+
+  private Channel channel;
+
+  @BeforeEach
+  void open() throws Exception {
+    channel = broker.channel();
+  }
+
+  @Test
+  void aConsumerTimeoutClosesTheChannelAfterOneCopy() throws Exception {
+    String queue = queue(channel, Map.of("x-consumer-timeout", 100));
+    Channel slow = channel.getConnection().createChannel();
+    Inbox inbox = new Inbox(slow, queue, false);
+    send(channel, queue, "task");
+
+    assertThat(inbox.bodies(1)).containsExactly("task");
+    assertThat(error(slow, () -> {})).contains("channel 406", "timed out", "100 ms");
+    assertThat(inbox.deliveries).isEmpty();
+    assertThat(get(channel, queue).getEnvelope().isRedeliver()).isTrue();
+  }
+
+  @Test
+  void aTimeoutMayBeLongAndDifferInARedeclaration() throws Exception {
+    String queue = queue(channel, Map.of("x-consumer-timeout", Long.MAX_VALUE));
+    channel.queueDeclare(queue, true, false, false, Map.of("x-consumer-timeout", 86_400_000));
+    channel.queueDeclare(queue, true, false, false, null);
+    send(channel, queue, "task");
+
+    assertThat(new Inbox(channel, queue, false).bodies(1)).containsExactly("task");
+  }
+
+  @Test
+  void aChannelGetsNoSecondCopyWhenALeaseEndsAndItsAckStillCounts() throws Exception {
+    var config = ClientConfig.builder().servers(broker.cluster().addresses()).build();
+    String queue = queue(channel);
+    send(channel, queue, "held");
+    long tag = get(channel, queue).getEnvelope().getDeliveryTag();
+
+    try (Admin admin = Admin.open(config)) {
+      admin.queues().rewind(queue);
+      assertThat(ready(channel, queue)).isOne();
+      assertThat(channel.basicGet(queue, false)).isNull();
+      admin.queues().rewind(queue);
+    }
+    channel.basicQos(1);
+    Inbox inbox = new Inbox(channel, queue, false);
+    send(channel, queue, "next");
+    assertThat(inbox.bodies(1)).containsExactly("next");
+
+    channel.basicAck(tag, false);
+    channel.close();
+    assertThat(text(get(broker.channel(), queue).getBody())).isEqualTo("next");
+  }
+
+  @Test
+  void automaticAcksWaitWhileTheChannelPrefetchIsFull() throws Exception {
+    String manual = queue(channel);
+    String automatic = channel.queueDeclare().getQueue();
+    channel.basicQos(1, true);
+    Inbox busy = new Inbox(channel, manual, false);
+    send(channel, manual, "a");
+    var held = busy.next();
+    Inbox paused = new Inbox(channel, automatic, true);
+    send(channel, automatic, "b");
+
+    assertThat(ready(channel, automatic)).isOne();
+    busy.ack(held);
+    assertThat(paused.bodies(1)).containsExactly("b");
+  }
+}
