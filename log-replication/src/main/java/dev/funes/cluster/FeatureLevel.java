@@ -66,6 +66,9 @@ public final class FeatureLevel {
    */
   public static final int MQTT_TOPICS = 7;
 
+  /** Adds the modes of the schema registry, large schemas, metadata and default message types. */
+  public static final int SCHEMA_IMPORTS = 7;
+
   /** Adds exchanges that route by a consistent hash. */
   public static final int HASH_EXCHANGES = 7;
 

@@ -5,7 +5,7 @@ import dev.funes.cluster.FeatureLevel;
 import java.util.function.Consumer;
 
 /**
- * Whether a change may store what {@link FeatureLevel#QUEUE_POLICIES} adds.
+ * Whether a change may store what {@link FeatureLevel#SCHEMA_IMPORTS} adds.
  *
  * @param check throws {@link BrokerException}, which names the feature, if it may not
  */

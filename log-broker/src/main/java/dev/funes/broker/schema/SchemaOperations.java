@@ -264,7 +264,7 @@ public final class SchemaOperations implements SchemaApi {
 
   private RegistryLevel level() {
     return new RegistryLevel(
-        routing.replica().view().featureLevel() >= FeatureLevel.QUEUE_POLICIES,
-        feature -> routing.features().requireApplied(FeatureLevel.QUEUE_POLICIES, feature));
+        routing.replica().view().featureLevel() >= FeatureLevel.SCHEMA_IMPORTS,
+        feature -> routing.features().requireApplied(FeatureLevel.SCHEMA_IMPORTS, feature));
   }
 }

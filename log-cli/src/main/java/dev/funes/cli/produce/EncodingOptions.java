@@ -24,7 +24,7 @@ final class EncodingOptions {
       names = "--message",
       paramLabel = "NAME",
       description =
-          "The full name of the Protobuf message to encode. Default: the first in the schema.")
+          "The full name of the Protobuf message to encode. Default: the first in the subject's first version.")
   private @Nullable String message;
 
   /** Returns a source of values that the topic accepts. The caller closes both sources. */
