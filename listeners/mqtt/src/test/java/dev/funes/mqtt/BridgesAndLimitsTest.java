@@ -104,4 +104,14 @@ class BridgesAndLimitsTest {
         .atMost(RawClient.PATIENCE)
         .until(() -> rows.largestShardBytes(RowTable.ROW_TABLE_RETAINED) < 500_000);
   }
+
+  @Test
+  void aSessionHasDozensOfSharedSubscriptions() {
+    String[] filters =
+        IntStream.range(0, 33).mapToObj(i -> "$share/g/" + topic + "/" + i).toArray(String[]::new);
+
+    RawClient client = node.client().subscribe(1, filters);
+
+    assertThat(client.publish(topic + "/32", "last").bodies(1)).containsExactly("last");
+  }
 }

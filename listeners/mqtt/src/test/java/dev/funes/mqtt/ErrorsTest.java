@@ -27,6 +27,7 @@ import io.netty.handler.codec.mqtt.MqttProperties.UserProperty;
 import io.netty.handler.codec.mqtt.MqttVersion;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,11 @@ class ErrorsTest {
   @RegisterExtension static final TestNode node = new TestNode();
 
   private final String topic = unique();
+
+  @BeforeAll
+  static void onlyFunes() {
+    TestNode.assumeFunes("the limits and reason strings are those of Funes");
+  }
 
   @Test
   void anInvalidConnectIsRejectedWithItsCause() {

@@ -30,6 +30,9 @@ class PahoTest {
   @CsvSource({"tcp, 3", "tcp, 4", "ws, 4"})
   void deliversWithTheLowerQosOfMessageAndSubscription(String scheme, int version)
       throws Exception {
+    if (scheme.equals("ws")) {
+      TestNode.assumeFunes("other brokers serve WebSocket on another port");
+    }
     MqttClient client = client(scheme, unique());
     MqttConnectOptions options = new MqttConnectOptions();
     options.setMqttVersion(version);

@@ -14,6 +14,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.funes.client.Admin;
 import dev.funes.client.TopicSettings;
+import dev.funes.gateway.SessionSpec;
 import dev.funes.mqtt.RawClient.Got;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttMessageIdVariableHeader;
@@ -51,6 +52,7 @@ class SessionsTest {
     RawClient publisher = node.client().publish(topic, "removed");
     try (Admin admin = Admin.open(node.nativeConfig())) {
       long before = admin.describeTopic(log).topic().settings().retentionMillis();
+      assertThat(before).isEqualTo(SessionSpec.EXPIRY_MAX.toMillis());
       admin.alterTopic(log, TopicSettings.DEFAULTS.withRetentionMillis(1_000));
       try {
         await()
@@ -74,18 +76,21 @@ class SessionsTest {
 
     RawClient silent = node.socket().connected(withWill(connect(id).keepAlive(1), topic));
 
-    assertThat(silent.error()).isEqualTo("8d it sent nothing for 1.5 times its keep-alive of 1 s");
     assertThat(watcher.bodies(1)).containsExactly("gone");
+    TestNode.assumeFunes("Mosquitto closes the connection without a DISCONNECT");
+    assertThat(silent.error()).isEqualTo("8d it sent nothing for 1.5 times its keep-alive of 1 s");
   }
 
   @Test
   void aTakeoverPublishesTheOldWillUnlessItHasADelay() {
+    TestNode.assumeFunes("Mosquitto 2.0.11 publishes no will when a session is taken over");
     RawClient watcher = node.client().subscribe(0, topic + "/+");
     var delay = new IntegerProperty(MqttProperties.WILL_DELAY_INTERVAL, 300);
     RawClient first = node.socket().connected(withWill(persistent(id), topic + "/delayed", delay));
 
     node.socket().connected(withWill(persistent(id), topic + "/at-once"));
     assertThat(first.error()).startsWith("8e another connection has the same client id");
+
     node.socket().connected(persistent(id));
 
     assertThat(watcher.receive().topic()).isEqualTo(topic + "/at-once");
@@ -125,8 +130,10 @@ class SessionsTest {
     RawClient second = node.socket().connected(persistent(id));
     second.send(message(topic, "once", 2, false, 7)).next(PUBREC);
     assertThat(outcome(second.reply(PUBREL, 7).next(PUBCOMP))).isEqualTo("00");
-    assertThat(outcome(second.reply(PUBREL, 7).next(PUBCOMP))).isEqualTo("92");
+    assertThat(outcome(second.reply(PUBREL, 7).next(PUBCOMP)))
+        .isEqualTo(TestNode.isFunes() ? "92" : "00");
     second.send(message(topic, "reused", 2, false, 7)).next(PUBREC);
+    second.reply(PUBREL, 7);
 
     assertThat(watcher.bodies(2)).containsExactly("once", "reused");
   }
@@ -136,6 +143,7 @@ class SessionsTest {
     RawClient first = node.socket().connected(persistent(id)).subscribe(2, topic);
     RawClient publisher = node.client();
     publisher.send(message(topic, "once", 2, false, 1)).next(PUBREC);
+    publisher.reply(PUBREL, 1);
     int packetId = first.receive().id();
     first.reply(PUBREC, packetId).next(PUBREL);
 

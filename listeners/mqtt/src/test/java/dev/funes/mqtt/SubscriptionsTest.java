@@ -36,9 +36,12 @@ class SubscriptionsTest {
     client.subscribe(0, topic + "/+");
     Got replaced = client.publish(topic + "/a", "2").receive();
 
+    TestNode.assumeFunes("Mosquitto sends a copy for each subscription");
     assertThat(both.qos()).isOne();
     assertThat(identifiers(both)).containsExactlyInAnyOrder(1, 2);
+
     assertThat(replaced.body() + " " + replaced.qos()).isEqualTo("2 0");
+
     assertThat(identifiers(replaced)).containsExactly(1);
     assertThat(client.unsubscribe(topic + "/#", "none", "#/bad")).hasToString("[0, 17, 17]");
   }
@@ -80,6 +83,7 @@ class SubscriptionsTest {
 
   @Test
   void aGroupSharesItsMessagesAndTakesBackThoseOfALostMember() {
+    TestNode.assumeFunes("Mosquitto assigns a message to one member for good");
     String filter = "$share/g/" + topic + "/+";
     RawClient lost = node.socket().connected(connect("", receiveMaximum(1)));
     assertThat(lost.trySubscribe(2, filter)).containsExactly(1);
@@ -120,7 +124,8 @@ class SubscriptionsTest {
             .connected(
                 connect(
                     "",
-                    receiveMaximum(1),
+                    // Mosquitto keeps counting the skipped message as in flight.
+                    receiveMaximum(TestNode.isFunes() ? 1 : 2),
                     new IntegerProperty(MqttProperties.MAXIMUM_PACKET_SIZE, 100)));
 
     client.subscribe(1, topic).publish(topic, "x".repeat(100), "small");

@@ -20,9 +20,11 @@ import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.BuiltInExchanges;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.route.RoutingTable;
 import dev.funes.log.LogSettings;
 import dev.funes.proto.v1.Exchange;
+import dev.funes.security.MqttTopicAccess;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +42,11 @@ public final class DefinitionWriter {
 
   private static final LogSettings TOPIC_SETTINGS =
       new LogSettings(64 << 20, TimeUnit.HOURS.toMillis(1), TimeUnit.HOURS.toMillis(24), 1 << 30);
+
+  /** Keeps messages for as long as a session can be offline. */
+  private static final LogSettings SESSION_TOPIC_SETTINGS =
+      new LogSettings(
+          64 << 20, TimeUnit.DAYS.toMillis(1), SessionSpec.EXPIRY_MAX.toMillis(), 1 << 30);
 
   private final Broker broker;
   private final RoutingTable routes;
@@ -89,7 +96,13 @@ public final class DefinitionWriter {
     Topic topic = broker.view().topic(exchange.getTopic());
     CatalogChange change = CatalogChange.NONE.require(key, CatalogChange.ABSENT);
     if (topic == null) {
-      change = change.createTopic(exchange.getTopic(), 1, TOPIC_SETTINGS);
+      change =
+          change.createTopic(
+              exchange.getTopic(),
+              1,
+              exchange.getTopic().equals(MqttTopicAccess.LOG.name())
+                  ? SESSION_TOPIC_SETTINGS
+                  : TOPIC_SETTINGS);
     } else {
       TopicSuitability.requireForExchange(topic, exchange);
     }

@@ -2,7 +2,6 @@ package dev.funes.mqtt.session;
 
 import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.TopicSession;
-import dev.funes.mqtt.wire.MqttLimits;
 import dev.funes.mqtt.wire.PacketProperties;
 import dev.funes.mqtt.wire.ReasonCode;
 import io.netty.handler.codec.mqtt.MqttMessage;
@@ -153,7 +152,7 @@ public final class MqttSession {
       }
       if (seconds >= 0) {
         session.expireAfter(
-            Duration.ofSeconds(Math.min(seconds, MqttLimits.SESSION_EXPIRY_SECONDS_MAX)));
+            Duration.ofSeconds(Math.min(seconds, SessionSpec.EXPIRY_MAX.toSeconds())));
       }
     }
     if (reason == 0) {

@@ -41,8 +41,8 @@ record ConnectPacket(
             properties,
             MqttProperties.SESSION_EXPIRY_INTERVAL,
             version5 || header.isCleanSession() ? 0 : Long.MAX_VALUE);
-    if (expirySeconds > MqttLimits.SESSION_EXPIRY_SECONDS_MAX) {
-      expirySeconds = MqttLimits.SESSION_EXPIRY_SECONDS_MAX;
+    if (expirySeconds > SessionSpec.EXPIRY_MAX.toSeconds()) {
+      expirySeconds = SessionSpec.EXPIRY_MAX.toSeconds();
       response.add(
           new IntegerProperty(MqttProperties.SESSION_EXPIRY_INTERVAL, (int) expirySeconds));
     }

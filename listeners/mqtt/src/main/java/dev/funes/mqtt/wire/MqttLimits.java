@@ -1,7 +1,5 @@
 package dev.funes.mqtt.wire;
 
-import java.time.Duration;
-
 /** The limits of the listener. Those of sessions are the gateway's. */
 public final class MqttLimits {
   /** Only the payload of a PUBLISH may exceed it. */
@@ -10,7 +8,6 @@ public final class MqttLimits {
   /** Of the first packet, which arrives before the client has logged in. */
   public static final int CONNECT_BYTES_MAX = 64 << 10;
 
-  public static final long SESSION_EXPIRY_SECONDS_MAX = Duration.ofDays(30).toSeconds();
   public static final int TOPIC_ALIASES_MAX = 64;
   public static final int USER_PROPERTIES_MAX = 100;
 
