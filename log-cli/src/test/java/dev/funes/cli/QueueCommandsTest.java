@@ -7,6 +7,7 @@ import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.StandardStreams;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.QueueConsumer;
+import dev.funes.client.QueueOptions;
 import dev.funes.client.QueueRecord;
 import dev.funes.client.SettleOutcome;
 import dev.funes.server.testing.FunesCluster;
@@ -18,6 +19,7 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -134,6 +136,43 @@ class QueueCommandsTest {
 
     assertThat(queue("delete", "--yes").succeeded().text()).endsWith(" and its topic\n");
     queue("describe").failedWith(ExitCode.NOT_FOUND, "does not exist");
+  }
+
+  @Test
+  void anUrgentRecordOvertakesAndAFullQueueKeepsWhatIsProduced() {
+    name += ".ranked";
+    queue("create", "--max-priority", "5", "--ordered-by-key")
+        .failedWith(ExitCode.USAGE, "priorities");
+    assertThat(queue("create", "--max-priority", "5", "--lease", "365d").succeeded().text())
+        .contains("max-priority 5");
+    assertThat(queue("alter", "--max-bytes", "2", "--overflow", "reject").succeeded().text())
+        .contains("max-bytes 2", "overflow reject");
+    produce("a", "b");
+    produce("--priority", "5", "c");
+    produce("--priority", "200", "d");
+
+    awaitDescription("\"readyBytes\":4", "\"lengthBytesMax\":2", "\"overflow\":\"reject\"");
+    assertThat(queue("consume", "-e", "--priority", "-3").succeeded().lines())
+        .containsExactly("c", "d", "a", "b");
+  }
+
+  @Test
+  void oneConsumerHoldsAHundredThousandRecords() {
+    int count = 100_000;
+    cli.runWithInput("x\n".repeat(count).getBytes(StandardCharsets.UTF_8), "produce", name)
+        .succeeded();
+    var config = ClientConfig.builder().servers(CLUSTER.addresses()).build();
+    var options = QueueOptions.DEFAULTS.withPrefetch(count).withLease(Duration.ofDays(365));
+    try (var holder = QueueConsumer.open(config, name, options)) {
+      for (int held = 0; held < count; ) {
+        int polled = holder.poll(WAIT).size();
+        assertThat(polled).as("records after %d", held).isPositive();
+        held += polled;
+      }
+      produce("next");
+
+      assertThat(queue("consume", "-n", "1").succeeded().lines()).containsExactly("next");
+    }
   }
 
   @Test

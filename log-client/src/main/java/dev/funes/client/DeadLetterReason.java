@@ -8,7 +8,9 @@ public enum DeadLetterReason {
   DELIVERY_LIMIT,
   /** Its time to live ended. */
   EXPIRED,
-  /** Its partition exceeded {@link QueueSettings#lengthMax}. */
+  /**
+   * Its partition exceeded {@link QueueSettings#lengthMax} or {@link QueueSettings#lengthBytesMax}.
+   */
   LENGTH_LIMIT,
   /** A reason that this client does not know. */
   UNKNOWN

@@ -31,6 +31,9 @@ public record ProducerRecord(
   /** The timestamp value that the producer replaces with the current time. */
   public static final long NOW = -1;
 
+  /** The highest priority of a record. */
+  public static final int PRIORITY_MAX = 255;
+
   /**
    * Creates a record.
    *
@@ -68,7 +71,7 @@ public record ProducerRecord(
    * Returns a copy that queues deliver no earlier than this long from now. Consumers of the topic
    * see it at once.
    *
-   * @throws IllegalArgumentException if the delay is negative or longer than 7 days
+   * @throws IllegalArgumentException if the delay is negative or longer than 365 days
    */
   public ProducerRecord withDelay(Duration delay) {
     return withTime(MessageHeaders.DELIVER_AT, Instant.now().plus(QueueRecord.checkedDelay(delay)));
@@ -87,11 +90,28 @@ public record ProducerRecord(
     return withTime(MessageHeaders.EXPIRES_AT, Instant.now().plus(timeToLive));
   }
 
+  /**
+   * Returns a copy that overtakes records with a lower priority in queues that {@linkplain
+   * QueueSettings#priorityMax have priorities}. The default is 0.
+   *
+   * @throws IllegalArgumentException unless the priority is 0 to 255
+   */
+  public ProducerRecord withPriority(int priority) {
+    if (priority < 0 || priority > PRIORITY_MAX) {
+      throw new IllegalArgumentException(
+          "priority: " + priority + " is not between 0 and " + PRIORITY_MAX);
+    }
+    return withNumber(MessageHeaders.PRIORITY, priority);
+  }
+
   private ProducerRecord withTime(String name, Instant time) {
+    return withNumber(name, time.toEpochMilli());
+  }
+
+  private ProducerRecord withNumber(String name, long number) {
     List<Header> changed = new ArrayList<>(headers);
     changed.removeIf(header -> header.name().equals(name));
-    changed.add(
-        new Header(name, Long.toString(time.toEpochMilli()).getBytes(StandardCharsets.UTF_8)));
+    changed.add(new Header(name, Long.toString(number).getBytes(StandardCharsets.UTF_8)));
     return new ProducerRecord(topic, partition, key, value, changed, timestampMillis);
   }
 }

@@ -47,6 +47,7 @@ public final class QueueAdmin {
    */
   public QueueInfo create(NewQueue queue) {
     CreateQueueRequest request = queue.request;
+    calls.requireSupport(request.getSettings());
     UnaryCalls.Result<CreateQueueResponse> result =
         calls.execute(QueueServiceGrpc.getCreateQueueMethod(), request);
     if (result.failedWith(ErrorCode.QUEUE_EXISTS) && result.maybeRepeated()) {
@@ -69,6 +70,7 @@ public final class QueueAdmin {
    * @throws FunesException INVALID_ARGUMENT
    */
   public QueueInfo alter(String name, QueueSettings settings) {
+    calls.requireSupport(settings.message);
     return new QueueInfo(
         calls
             .call(

@@ -6,6 +6,8 @@ import io.grpc.MethodDescriptor;
  * Unary calls of queues and exchanges, with a clear error from nodes that lack them. Thread-safe.
  */
 final class QueueCalls {
+  private static final int POLICIES_FEATURE_LEVEL = 7;
+
   private final UnaryCalls calls;
 
   QueueCalls(UnaryCalls calls) {
@@ -29,6 +31,17 @@ final class QueueCalls {
   /** Makes a call that can be repeated, and returns a permanent error instead of throwing it. */
   <Q, A> UnaryCalls.Result<A> execute(MethodDescriptor<Q, A> method, Q request) {
     return calls.execute(method, request, true);
+  }
+
+  /** Throws if the node would ignore one of the settings. */
+  void requireSupport(dev.funes.proto.v1.QueueSettings settings) {
+    if (settings.getPriorityMax() != 0
+        || settings.getFairPriorities()
+        || settings.getOverflowValue() != 0
+        || (settings.hasLengthBytesMax() && settings.getLengthBytesMax() >= 0)) {
+      NodeFeatures.require(
+          calls, POLICIES_FEATURE_LEVEL, "priorities, byte limits and overflow policies");
+    }
   }
 
   static <A> A value(UnaryCalls.Result<A> result) {

@@ -56,7 +56,8 @@ public final class QueueConsumer implements AutoCloseable {
             .setQueue(queue)
             .setHolder(id)
             .setLeaseMillis(lease == null ? 0 : lease.toMillis())
-            .setExclusive(options.exclusive());
+            .setExclusive(options.exclusive())
+            .setPriority(options.priority());
     this.config = config;
     this.queue = queue;
     this.connections = new NodeConnections(config.servers(), System::nanoTime, waits);

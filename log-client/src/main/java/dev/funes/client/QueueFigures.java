@@ -21,6 +21,14 @@ public final class QueueFigures {
     return message.getReady();
   }
 
+  /**
+   * Returns the total size of the values of the ready records, or 0 unless the queue has a {@link
+   * QueueSettings#lengthBytesMax}.
+   */
+  public long readyBytes() {
+    return message.getReadyBytes();
+  }
+
   /** Returns the number of records that consumers hold. */
   public long leased() {
     return message.getLeased();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueRecord {
   /** The longest delay of a {@link #nack(Duration)} or of {@link ProducerRecord#withDelay}. */
-  public static final Duration DELAY_MAX = Duration.ofDays(7);
+  public static final Duration DELAY_MAX = Duration.ofDays(365);
 
   private static final int REASON_BYTES_MAX = 1_024;
 
@@ -102,7 +102,7 @@ public final class QueueRecord {
   /**
    * Lets the queue deliver the record again after a delay. This delivery counts toward the limit.
    *
-   * @throws IllegalArgumentException if the delay is negative or longer than 7 days
+   * @throws IllegalArgumentException if the delay is negative or longer than 365 days
    */
   public CompletableFuture<SettleOutcome> nack(Duration delay) {
     return leases.settle(
@@ -127,7 +127,7 @@ public final class QueueRecord {
   /**
    * Makes the lease end this long from now.
    *
-   * @throws IllegalArgumentException unless the duration is 100 ms to 12 hours
+   * @throws IllegalArgumentException unless the duration is 100 ms to 365 days
    * @throws IllegalStateException if the record is already settled
    */
   public CompletableFuture<SettleOutcome> extend(Duration duration) {
@@ -140,7 +140,7 @@ public final class QueueRecord {
 
   static Duration checkedDelay(Duration delay) {
     if (delay.isNegative() || delay.compareTo(DELAY_MAX) > 0) {
-      throw new IllegalArgumentException("delay: must be between 0 and 7 days");
+      throw new IllegalArgumentException("delay: must be between 0 and 365 days");
     }
     return delay;
   }

@@ -22,7 +22,7 @@ public final class QueueSettings {
   }
 
   /**
-   * Returns how long a consumer may hold a record, 100 ms to 12 hours. The default is 30 seconds.
+   * Returns how long a consumer may hold a record, 100 ms to 365 days. The default is 30 seconds.
    */
   public @Nullable Long leaseMillis() {
     return message.hasLeaseMillis() ? message.getLeaseMillis() : null;
@@ -46,7 +46,7 @@ public final class QueueSettings {
 
   /**
    * Returns how long after its timestamp a record without a delay of its own is delivered, at most
-   * 7 days. The default is 0.
+   * 365 days. The default is 0.
    */
   public @Nullable Long delayMillis() {
     return message.hasDelayMillis() ? message.getDelayMillis() : null;
@@ -69,8 +69,8 @@ public final class QueueSettings {
   }
 
   /**
-   * Returns the number of ready records in a partition beyond which the oldest become dead letters,
-   * or {@link #UNLIMITED}, the default.
+   * Returns the number of ready records in a partition beyond which the {@link #overflow} policy
+   * applies, or {@link #UNLIMITED}, the default.
    */
   public @Nullable Long lengthMax() {
     return message.hasLengthMax() ? message.getLengthMax() : null;
@@ -86,6 +86,33 @@ public final class QueueSettings {
   /** Returns what happens to dead letters. The default is {@link DeadLetterPolicy#KEEP}. */
   public @Nullable DeadLetterPolicy deadLetters() {
     return message.hasDeadLetters() ? DeadLetterPolicy.of(message.getDeadLetters()) : null;
+  }
+
+  /** Returns a limit like {@link #lengthMax} on the total size of the ready records' values. */
+  public @Nullable Long lengthBytesMax() {
+    return message.hasLengthBytesMax() ? message.getLengthBytesMax() : null;
+  }
+
+  /** Returns what happens at a length limit. The default is {@link OverflowPolicy#DROP_HEAD}. */
+  public @Nullable OverflowPolicy overflow() {
+    return message.hasOverflow() ? OverflowPolicy.of(message.getOverflow()) : null;
+  }
+
+  /**
+   * Returns the highest {@linkplain ProducerRecord#withPriority priority} that the queue
+   * distinguishes, at most 255. The default is 0, which ignores priorities. It cannot be altered,
+   * or combined with {@link #orderedByKey}.
+   */
+  public @Nullable Integer priorityMax() {
+    return message.hasPriorityMax() ? message.getPriorityMax() : null;
+  }
+
+  /**
+   * Returns whether the queue delivers two records with a priority above 4 for each other one. This
+   * replaces {@link #priorityMax}, and has the same restrictions. The default is false.
+   */
+  public @Nullable Boolean fairPriorities() {
+    return message.hasFairPriorities() ? message.getFairPriorities() : null;
   }
 
   /** Returns a copy with the given {@link #leaseMillis}. */
@@ -131,6 +158,26 @@ public final class QueueSettings {
   /** Returns a copy with the given {@link #deadLetters}. */
   public QueueSettings withDeadLetters(DeadLetterPolicy value) {
     return new QueueSettings(message.toBuilder().setDeadLetters(value.message).build());
+  }
+
+  /** Returns a copy with the given {@link #lengthBytesMax}. */
+  public QueueSettings withLengthBytesMax(long value) {
+    return new QueueSettings(message.toBuilder().setLengthBytesMax(value).build());
+  }
+
+  /** Returns a copy with the given {@link #overflow}. */
+  public QueueSettings withOverflow(OverflowPolicy value) {
+    return new QueueSettings(message.toBuilder().setOverflow(value.toProto()).build());
+  }
+
+  /** Returns a copy with the given {@link #priorityMax}. */
+  public QueueSettings withPriorityMax(int value) {
+    return new QueueSettings(message.toBuilder().setPriorityMax(value).build());
+  }
+
+  /** Returns a copy with the given {@link #fairPriorities}. */
+  public QueueSettings withFairPriorities(boolean value) {
+    return new QueueSettings(message.toBuilder().setFairPriorities(value).build());
   }
 
   @Override

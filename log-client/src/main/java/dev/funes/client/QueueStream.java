@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * consumer's loop.
  */
 final class QueueStream {
+  private static final int REQUEST_CREDIT_MAX = 10_000;
   private static final long OPEN_MILLIS_MAX = 10_000;
   private static final long PAUSE_MILLIS_MIN = 20;
   private static final long PAUSE_MILLIS_MAX = 500;
@@ -107,8 +108,8 @@ final class QueueStream {
     if (attempt == null || !attempt.isOpen || leaving) {
       return;
     }
-    int more = leases.capacity() - attempt.credit;
-    if (more > 0) {
+    for (int left = leases.capacity() - attempt.credit; left > 0; left -= REQUEST_CREDIT_MAX) {
+      int more = Math.min(left, REQUEST_CREDIT_MAX);
       attempt.credit += more;
       attempt.requests.onNext(ConsumeRequest.newBuilder().setCredit(more).build());
     }

@@ -4,13 +4,10 @@ import dev.funes.proto.v1.AddPartitionsRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
 import dev.funes.proto.v1.AlterTopicRequest;
 import dev.funes.proto.v1.AlterTopicResponse;
-import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.CreateTopicRequest;
 import dev.funes.proto.v1.CreateTopicResponse;
 import dev.funes.proto.v1.DeleteTopicRequest;
 import dev.funes.proto.v1.DeleteTopicResponse;
-import dev.funes.proto.v1.DescribeClusterRequest;
-import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.DescribeTopicRequest;
 import dev.funes.proto.v1.ListTopicsRequest;
 import dev.funes.proto.v1.Topic;
@@ -46,15 +43,15 @@ final class TopicCalls {
             .setPartitionCount(partitionCount)
             .setSettings(ToProto.settings(settings));
     if (!cleanup.equals(CleanupSettings.DEFAULTS)) {
-      require(COMPACTION_FEATURE_LEVEL, "compaction");
+      NodeFeatures.require(calls, COMPACTION_FEATURE_LEVEL, "compaction");
       request.setCleanup(CleanupMessages.toProto(cleanup));
     }
     if (!schema.equals(TopicSchema.NONE) && !schema.equals(TopicSchema.UNCHANGED)) {
-      require(SCHEMAS_FEATURE_LEVEL, "schemas");
+      NodeFeatures.require(calls, SCHEMAS_FEATURE_LEVEL, "schemas");
       request.setSchema(SchemaMessages.toProto(schema));
     }
     if (!local.equals(LocalRetention.DEFAULTS)) {
-      require(TIERING_FEATURE_LEVEL, "tiered storage");
+      NodeFeatures.require(calls, TIERING_FEATURE_LEVEL, "tiered storage");
       request.setLocalRetention(local.toProto());
     }
     UnaryCalls.Result<CreateTopicResponse> result =
@@ -112,15 +109,15 @@ final class TopicCalls {
     AlterTopicRequest.Builder request =
         AlterTopicRequest.newBuilder().setName(name).setSettings(ToProto.settings(settings));
     if (!cleanup.equals(CleanupSettings.DEFAULTS)) {
-      require(COMPACTION_FEATURE_LEVEL, "compaction");
+      NodeFeatures.require(calls, COMPACTION_FEATURE_LEVEL, "compaction");
       request.setCleanup(CleanupMessages.toProto(cleanup));
     }
     if (!schema.equals(TopicSchema.UNCHANGED)) {
-      require(SCHEMAS_FEATURE_LEVEL, "schemas");
+      NodeFeatures.require(calls, SCHEMAS_FEATURE_LEVEL, "schemas");
       request.setSchema(SchemaMessages.toProto(schema));
     }
     if (!local.equals(LocalRetention.DEFAULTS)) {
-      require(TIERING_FEATURE_LEVEL, "tiered storage");
+      NodeFeatures.require(calls, TIERING_FEATURE_LEVEL, "tiered storage");
       request.setLocalRetention(local.toProto());
     }
     return changed(
@@ -130,50 +127,28 @@ final class TopicCalls {
         request.hasLocalRetention());
   }
 
-  /** An older node would ignore the settings of the feature and apply the rest of the request. */
-  private void require(int level, String feature) {
-    DescribeClusterResponse cluster =
-        calls.call(
-            ClusterServiceGrpc.getDescribeClusterMethod(),
-            DescribeClusterRequest.newBuilder().setAddressesOnly(true).build());
-    if (cluster.getNodesList().stream()
-        .filter(node -> node.getAddress().getNodeId() == cluster.getNodeId())
-        .anyMatch(node -> node.getSupportedFeatureLevel() < level)) {
-      throw unsupported("node " + cluster.getNodeId() + " runs a release without " + feature);
-    }
-  }
-
-  /** The request may have reached another node than the one that {@link #require} asked. */
+  /** The request may have reached another node than the one that {@link NodeFeatures} asked. */
   private static TopicDetails changed(
       Topic topic, boolean sentCleanup, String sentSubject, boolean sentLocal) {
     if (!sentSubject.isEmpty() && !topic.hasSchema()) {
-      throw unsupported(
+      throw NodeFeatures.unsupported(
           "a node that runs a release without schemas applied the request for topic "
               + topic.getName()
               + ", except for the schema");
     }
     if (sentLocal && !topic.hasLocalRetention()) {
-      throw unsupported(
+      throw NodeFeatures.unsupported(
           "a node that runs a release without tiered storage applied the request for topic "
               + topic.getName()
               + ", except for the local retention");
     }
     if (sentCleanup && !topic.hasCleanup()) {
-      throw unsupported(
+      throw NodeFeatures.unsupported(
           "a node that runs a release without compaction applied the request for topic "
               + topic.getName()
               + ", except for the cleanup settings");
     }
     return FromProto.topic(topic);
-  }
-
-  private static FunesException unsupported(String problem) {
-    return new FunesException(
-        ErrorCode.INVALID_ARGUMENT,
-        problem + "; upgrade every node, then run 'funes cluster upgrade'",
-        "feature_level",
-        0,
-        null);
   }
 
   TopicDetails alterConfigs(String name, Map<String, String> set, Collection<String> delete) {

@@ -142,7 +142,7 @@ class HeldLeasesTest {
   void anInvalidSettlementIsNotSentAndALongReasonIsCutBetweenCharacters() throws Exception {
     QueueRecord record = takeOne(OPTIONS);
 
-    assertThatThrownBy(() -> record.nack(Duration.ofDays(8))).hasMessageStartingWith("delay:");
+    assertThatThrownBy(() -> record.nack(Duration.ofDays(366))).hasMessageStartingWith("delay:");
     assertThatThrownBy(() -> record.extend(Duration.ZERO)).hasMessageStartingWith("lease:");
     record.reject("€".repeat(1_000));
 

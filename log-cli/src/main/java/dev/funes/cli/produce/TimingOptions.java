@@ -14,7 +14,7 @@ final class TimingOptions {
       paramLabel = "DURATION",
       converter = DurationConverter.class,
       description =
-          "Queues deliver each record this long after it is sent; at most 7d. Consumers of the topic see it at once.")
+          "Queues deliver each record this long after it is sent; at most 365d. Consumers of the topic see it at once.")
   private @Nullable Duration delay;
 
   @Option(
@@ -25,9 +25,19 @@ final class TimingOptions {
           "In queues, each record becomes a dead letter unless it is delivered within this time, which includes --delay.")
   private @Nullable Duration timeToLive;
 
+  @Option(
+      names = "--priority",
+      paramLabel = "N",
+      description =
+          "Queues with priorities deliver records with a higher one first; 0, the default, to 255.")
+  private @Nullable Integer priority;
+
   void validate() {
+    if (priority != null && (priority < 0 || priority > ProducerRecord.PRIORITY_MAX)) {
+      throw new IllegalArgumentException("--priority must be 0 to " + ProducerRecord.PRIORITY_MAX);
+    }
     if (delay != null && delay.compareTo(QueueRecord.DELAY_MAX) > 0) {
-      throw new IllegalArgumentException("--delay must be at most 7d");
+      throw new IllegalArgumentException("--delay must be at most 365d");
     }
     if (timeToLive != null && timeToLive.compareTo(delay == null ? Duration.ZERO : delay) <= 0) {
       throw new IllegalArgumentException(
@@ -36,7 +46,8 @@ final class TimingOptions {
   }
 
   ProducerRecord applyTo(ProducerRecord record) {
-    ProducerRecord delayed = delay == null ? record : record.withDelay(delay);
+    ProducerRecord ranked = priority == null ? record : record.withPriority(priority);
+    ProducerRecord delayed = delay == null ? ranked : ranked.withDelay(delay);
     return timeToLive == null ? delayed : delayed.withTimeToLive(timeToLive);
   }
 }

@@ -98,6 +98,13 @@ final class QueueConsumeCommand implements Callable<Integer> {
   private @Nullable Integer prefetch;
 
   @Option(
+      names = "--priority",
+      paramLabel = "N",
+      description =
+          "Receive records only while the consumers with a higher priority are busy. Default: 0.")
+  private int priority;
+
+  @Option(
       names = "--lease",
       paramLabel = "DURATION",
       converter = DurationConverter.class,
@@ -161,7 +168,11 @@ final class QueueConsumeCommand implements Callable<Integer> {
             ? prefetch
             : (int) Math.min(count, exec.isGiven() ? exec.concurrency() : PRINT_PREFETCH);
     QueueOptions options =
-        QueueOptions.DEFAULTS.withPrefetch(records).withAutoExtend(true).withExclusive(exclusive);
+        QueueOptions.DEFAULTS
+            .withPrefetch(records)
+            .withAutoExtend(true)
+            .withExclusive(exclusive)
+            .withPriority(priority);
     return lease == null ? options : options.withLease(lease);
   }
 

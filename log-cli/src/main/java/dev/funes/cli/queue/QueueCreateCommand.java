@@ -9,6 +9,7 @@ import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import dev.funes.client.NewQueue;
 import dev.funes.client.QueueInfo;
+import dev.funes.client.QueueSettings;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "  funes queue create jobs",
       "  funes queue create jobs --lease 5m --max-deliveries 3 --ttl 1d",
+      "  funes queue create jobs --max-priority 9",
       "  funes queue create billing --topic orders --ordered-by-key --start-at-end",
       "  funes queue create big --topic orders --filter 'json.total > 100'"
     })
@@ -58,6 +60,19 @@ final class QueueCreateCommand implements Callable<Integer> {
       description = "Do not deliver a record while an earlier one with its key is unsettled.")
   private boolean orderedByKey;
 
+  @Option(
+      names = "--max-priority",
+      paramLabel = "N",
+      description =
+          "Deliver records with a higher 'produce --priority' first. A priority above N, at most 255, counts as N.")
+  private @Nullable Integer priorityMax;
+
+  @Option(
+      names = "--fair-priorities",
+      description =
+          "Instead of --max-priority: deliver two records with a priority above 4 for each other one.")
+  private boolean fairPriorities;
+
   @Option(names = "--start-at-end", description = "Skip the records that the topic already has.")
   private boolean startAtEnd;
 
@@ -72,7 +87,7 @@ final class QueueCreateCommand implements Callable<Integer> {
         NewQueue.named(name)
             .withTopic(topic == null ? name : topic)
             .withStartAtEnd(startAtEnd)
-            .withSettings(settings.settings().withOrderedByKey(orderedByKey));
+            .withSettings(allSettings());
     if (partitions != null) {
       queue = queue.withPartitions(partitions);
     }
@@ -87,6 +102,14 @@ final class QueueCreateCommand implements Callable<Integer> {
       }
     }
     return ExitCode.OK;
+  }
+
+  private QueueSettings allSettings() {
+    QueueSettings all = settings.settings().withOrderedByKey(orderedByKey);
+    if (priorityMax != null) {
+      all = all.withPriorityMax(priorityMax);
+    }
+    return fairPriorities ? all.withFairPriorities(true) : all;
   }
 
   private void print(QueueInfo queue, boolean created) {

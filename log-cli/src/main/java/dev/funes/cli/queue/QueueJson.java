@@ -5,6 +5,7 @@ import dev.funes.cli.common.JsonOut;
 import dev.funes.cli.format.JsonRecordFormat;
 import dev.funes.client.DeadLetter;
 import dev.funes.client.DeadLetterPolicy;
+import dev.funes.client.OverflowPolicy;
 import dev.funes.client.QueueDescription;
 import dev.funes.client.QueueFigures;
 import dev.funes.client.QueueHolder;
@@ -44,6 +45,12 @@ final class QueueJson {
     json.writeStringField("filter", settings.filter());
     json.writeStringField("deadLetters", QueueSettingOptions.describe(policy));
     json.writeStringField("deadLetterRoutingKey", policy.routingKey());
+    json.writeObjectField("lengthBytesMax", settings.lengthBytesMax());
+    json.writeStringField(
+        "overflow",
+        word(Objects.requireNonNullElse(settings.overflow(), OverflowPolicy.DROP_HEAD)));
+    json.writeObjectField("priorityMax", settings.priorityMax());
+    json.writeObjectField("fairPriorities", settings.fairPriorities());
     writeMap("attributes", queue.attributes(), json);
   }
 
@@ -73,6 +80,7 @@ final class QueueJson {
     json.writeNumberField("ackedTotal", figures.ackedTotal());
     json.writeNumberField("deadTotal", figures.deadTotal());
     json.writeNumberField("lostTotal", figures.lostTotal());
+    json.writeNumberField("readyBytes", figures.readyBytes());
     json.writeNumberField("retainedBytes", figures.retainedBytes());
     json.writeNumberField("behindTransaction", figures.behindTransaction());
     json.writeObjectFieldStart("droppedTotal");

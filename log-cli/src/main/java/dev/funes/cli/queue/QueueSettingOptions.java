@@ -3,8 +3,10 @@ package dev.funes.cli.queue;
 import dev.funes.cli.common.DurationConverter;
 import dev.funes.cli.common.Hints;
 import dev.funes.cli.common.OptionValues;
+import dev.funes.cli.format.SizeFormat;
 import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.DeadLetterPolicy;
+import dev.funes.client.OverflowPolicy;
 import dev.funes.client.QueueSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +25,7 @@ final class QueueSettingOptions {
       paramLabel = "DURATION",
       converter = DurationConverter.class,
       description =
-          "How long a consumer may hold a record, 100ms to 12h. Default for a new queue: 30s.")
+          "How long a consumer may hold a record, 100ms to 365d. Default for a new queue: 30s.")
   private @Nullable Duration lease;
 
   @Option(
@@ -45,15 +47,28 @@ final class QueueSettingOptions {
       paramLabel = "DURATION",
       converter = DurationConverter.class,
       description =
-          "How long a record without a delay of its own waits, at most 7d. Default for a new queue: 0s.")
+          "How long a record without a delay of its own waits, at most 365d. Default for a new queue: 0s.")
   private @Nullable Duration delay;
 
   @Option(
       names = "--max-length",
       paramLabel = "N",
       description =
-          "Ready records in a partition beyond which the oldest become dead letters, or 'unlimited', the default for a new queue.")
+          "Ready records in a partition beyond which --overflow applies, or 'unlimited', the default for a new queue.")
   private @Nullable String lengthMax;
+
+  @Option(
+      names = "--max-bytes",
+      paramLabel = "SIZE",
+      description = "Like --max-length, for the total size of the values, such as 100MiB.")
+  private @Nullable String lengthBytesMax;
+
+  @Option(
+      names = "--overflow",
+      paramLabel = "POLICY",
+      description =
+          "What a full queue does: drop-head, the default for a new queue, makes its first records dead letters. reject and reject-and-dead-letter reject new messages, but not records that are produced to its topic.")
+  private @Nullable String overflow;
 
   @Option(
       names = "--filter",
@@ -98,6 +113,16 @@ final class QueueSettingOptions {
     if (lengthMax != null) {
       settings = settings.withLengthMax(limit("--max-length", lengthMax, Long.MAX_VALUE));
     }
+    if (lengthBytesMax != null) {
+      settings =
+          settings.withLengthBytesMax(
+              lengthBytesMax.equals(UNLIMITED)
+                  ? QueueSettings.UNLIMITED
+                  : OptionValues.parse("--max-bytes", lengthBytesMax, SizeFormat::parse));
+    }
+    if (overflow != null) {
+      settings = settings.withOverflow(overflow(overflow));
+    }
     if (filter != null) {
       settings = settings.withFilter(filter);
     }
@@ -120,6 +145,18 @@ final class QueueSettingOptions {
           "%s: '%s' is too large; use 'unlimited'".formatted(option, text));
     }
     return Long.parseLong(text);
+  }
+
+  private static OverflowPolicy overflow(String text) {
+    return switch (text) {
+      case "drop-head" -> OverflowPolicy.DROP_HEAD;
+      case "reject" -> OverflowPolicy.REJECT;
+      case "reject-and-dead-letter" -> OverflowPolicy.REJECT_AND_DEAD_LETTER;
+      default ->
+          throw new IllegalArgumentException(
+              "--overflow: '%s' is not drop-head, reject or reject-and-dead-letter"
+                  .formatted(text));
+    };
   }
 
   private static DeadLetterPolicy policy(String text) {
@@ -158,6 +195,20 @@ final class QueueSettingOptions {
     }
     if (isLimit(settings.lengthMax())) {
       words.add("max-length " + settings.lengthMax());
+    }
+    Long bytesMax = settings.lengthBytesMax();
+    if (bytesMax != null && isLimit(bytesMax)) {
+      words.add("max-bytes " + SizeFormat.print(bytesMax));
+    }
+    OverflowPolicy whenFull = settings.overflow();
+    if (whenFull != null && whenFull != OverflowPolicy.DROP_HEAD) {
+      words.add("overflow " + QueueJson.word(whenFull));
+    }
+    if (Objects.requireNonNullElse(settings.priorityMax(), 0) > 0) {
+      words.add("max-priority " + settings.priorityMax());
+    }
+    if (Objects.equals(settings.fairPriorities(), true)) {
+      words.add("fair-priorities");
     }
     if (Objects.equals(settings.orderedByKey(), true)) {
       words.add("ordered-by-key");

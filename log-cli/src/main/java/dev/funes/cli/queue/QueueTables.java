@@ -53,9 +53,10 @@ final class QueueTables {
     out.println("topic:    " + info.topic() + (info.ownsTopic() ? " (created for the queue)" : ""));
     out.println("settings: " + Terminal.printable(QueueSettingOptions.describe(info.settings())));
     out.println(
-        "records:  %s ready, %s leased, %s delayed, %s dead%s"
+        "records:  %s ready%s, %s leased, %s delayed, %s dead%s"
             .formatted(
                 SizeFormat.count(total.ready()),
+                total.readyBytes() > 0 ? " (" + SizeFormat.print(total.readyBytes()) + ")" : "",
                 SizeFormat.count(total.leased()),
                 SizeFormat.count(total.delayed()),
                 SizeFormat.count(total.dead()),

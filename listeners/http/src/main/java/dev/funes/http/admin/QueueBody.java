@@ -5,6 +5,7 @@ import dev.funes.http.web.InputChecks;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.OverflowPolicy;
 import dev.funes.proto.v1.QueueSettings;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,10 @@ record QueueBody(
     @Nullable Long ttlMillis,
     @Nullable Long delayMillis,
     @Nullable Long lengthMax,
+    @Nullable Long lengthBytesMax,
+    @Nullable String overflow,
+    @Nullable Integer priorityMax,
+    @Nullable Boolean fairPriorities,
     @Nullable Boolean singleActiveConsumer,
     @Nullable String filter,
     @Nullable String deadLetters,
@@ -47,6 +52,8 @@ record QueueBody(
     requireAbsent("partitionCount", partitionCount);
     requireAbsent("startAtEnd", startAtEnd);
     requireAbsent("orderedByKey", orderedByKey);
+    requireAbsent("priorityMax", priorityMax);
+    requireAbsent("fairPriorities", fairPriorities);
     QueueSettings settings = settings();
     if (settings.equals(QueueSettings.getDefaultInstance())) {
       throw HttpProblem.invalid("body", "at least one setting is required");
@@ -63,6 +70,26 @@ record QueueBody(
       case TO_EXCHANGE -> EXCHANGE_PREFIX + policy.getTarget();
       case UNRECOGNIZED -> "unknown";
     };
+  }
+
+  static String format(OverflowPolicy policy) {
+    return switch (policy) {
+      case OVERFLOW_POLICY_DROP_HEAD -> "drop-head";
+      case OVERFLOW_POLICY_REJECT -> "reject";
+      case OVERFLOW_POLICY_REJECT_AND_DEAD_LETTER -> "reject-and-dead-letter";
+      case UNRECOGNIZED -> "unknown";
+    };
+  }
+
+  private static OverflowPolicy overflowPolicy(String text) {
+    for (OverflowPolicy policy : OverflowPolicy.values()) {
+      if (policy != OverflowPolicy.UNRECOGNIZED && format(policy).equals(text)) {
+        return policy;
+      }
+    }
+    throw HttpProblem.invalid(
+        "overflow",
+        "overflow must be drop-head, reject or reject-and-dead-letter, was '" + text + "'");
   }
 
   private QueueSettings settings() {
@@ -84,6 +111,18 @@ record QueueBody(
     }
     if (lengthMax != null) {
       settings.setLengthMax(lengthMax);
+    }
+    if (lengthBytesMax != null) {
+      settings.setLengthBytesMax(lengthBytesMax);
+    }
+    if (overflow != null) {
+      settings.setOverflow(overflowPolicy(overflow));
+    }
+    if (priorityMax != null) {
+      settings.setPriorityMax(priorityMax);
+    }
+    if (fairPriorities != null) {
+      settings.setFairPriorities(fairPriorities);
     }
     if (singleActiveConsumer != null) {
       settings.setSingleActiveConsumer(singleActiveConsumer);

@@ -35,6 +35,10 @@ final class QueueResponses {
       long ttlMillis,
       long delayMillis,
       long lengthMax,
+      long lengthBytesMax,
+      String overflow,
+      int priorityMax,
+      boolean fairPriorities,
       boolean orderedByKey,
       boolean singleActiveConsumer,
       String filter,
@@ -62,6 +66,10 @@ final class QueueResponses {
           settings.getTtlMillis(),
           settings.getDelayMillis(),
           settings.getLengthMax(),
+          settings.getLengthBytesMax(),
+          QueueBody.format(settings.getOverflow()),
+          settings.getPriorityMax(),
+          settings.getFairPriorities(),
           settings.getOrderedByKey(),
           settings.getSingleActiveConsumer(),
           settings.getFilter(),
@@ -75,6 +83,7 @@ final class QueueResponses {
 
   record Figures(
       long ready,
+      long readyBytes,
       long leased,
       long delayed,
       long dead,
@@ -89,6 +98,7 @@ final class QueueResponses {
     static Figures of(QueueFigures figures) {
       return new Figures(
           figures.getReady(),
+          figures.getReadyBytes(),
           figures.getLeased(),
           figures.getDelayed(),
           figures.getDead(),

@@ -21,6 +21,8 @@ public final class ErrorFieldNames {
           Map.entry("ttl_millis", "ttlMillis"),
           Map.entry("delay_millis", "delayMillis"),
           Map.entry("length_max", "lengthMax"),
+          Map.entry("length_bytes_max", "lengthBytesMax"),
+          Map.entry("priority_max", "priorityMax"),
           Map.entry("ordered_by_key", "orderedByKey"),
           Map.entry("dead_letters.target", "deadLetters"),
           Map.entry("dead_letters.routing_key", "deadLetterRoutingKey"));

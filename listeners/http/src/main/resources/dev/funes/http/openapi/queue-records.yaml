@@ -12,7 +12,7 @@ paths:
       parameters:
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 1}, description: "The maximum number of records."}
         - {name: waitMillis, in: query, schema: {type: integer, minimum: 0, maximum: 20000, default: 0}, description: "How long to wait for the first record."}
-        - {name: leaseMillis, in: query, schema: {type: integer, minimum: 100, maximum: 43200000}, description: "Default: the queue's setting."}
+        - {name: leaseMillis, in: query, schema: {type: integer, format: int64, minimum: 100, maximum: 31536000000}, description: "Default: the queue's setting."}
       responses:
         "200":
           description: The leased records; none if the wait ended first.
@@ -135,7 +135,7 @@ components:
       properties:
         receipt: {type: string}
         action: {type: string, enum: [ack, nack, reject, release, extend]}
-        millis: {type: integer, format: int64, description: "For nack, the delay, at most 7 days. For extend, the time from now until the lease ends; the default is the queue's setting."}
+        millis: {type: integer, format: int64, description: "For nack, the delay, at most 365 days. For extend, the time from now until the lease ends; the default is the queue's setting."}
         reason: {type: string, description: "For reject. At most 1,024 bytes, kept with the dead letter."}
     SettleOutcomes:
       type: object

@@ -108,7 +108,7 @@ components:
   schemas:
     QueueDefinition:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName]
       properties:
         name: {type: string}
         id: {type: integer, format: int64, description: "Never reused."}
@@ -116,11 +116,15 @@ components:
         ownsTopic: {type: boolean, description: "True if the topic was created for the queue."}
         createdMillis: {type: integer, format: int64}
         orderedByKey: {type: boolean, description: "A record is not leased while an earlier one with its key is unsettled."}
-        leaseMillis: {type: integer, format: int64, description: "How long a consumer may hold a record, 100 ms to 12 hours. Default: 30 s."}
+        leaseMillis: {type: integer, format: int64, description: "How long a consumer may hold a record, 100 ms to 365 days. Default: 30 s."}
         deliveriesMax: {type: integer, description: "Deliveries after which a record becomes a dead letter; -1 for no limit. Default: 10."}
         ttlMillis: {type: integer, format: int64, description: "Age at which a record that is not leased becomes a dead letter; -1, the default, for no limit."}
-        delayMillis: {type: integer, format: int64, description: "How long a record without a delay of its own waits, at most 7 days. Default: 0."}
-        lengthMax: {type: integer, format: int64, description: "Ready records in a partition beyond which the oldest become dead letters; -1, the default, for no limit."}
+        delayMillis: {type: integer, format: int64, description: "How long a record without a delay of its own waits, at most 365 days. Default: 0."}
+        lengthMax: {type: integer, format: int64, description: "Ready records in a partition beyond which the overflow policy applies; -1, the default, for no limit."}
+        lengthBytesMax: {type: integer, format: int64, description: "Like lengthMax, for the total size of the values."}
+        overflow: {type: string, description: "drop-head (the default), reject or reject-and-dead-letter. A record that is written to the topic, as this API does, is never rejected."}
+        priorityMax: {type: integer, description: "Records with a higher header funes-priority are leased first. A priority above this value, at most 255, counts as this value. Default: 0."}
+        fairPriorities: {type: boolean, description: "Instead of priorityMax: two records with a priority above 4 are leased for each other one."}
         singleActiveConsumer: {type: boolean, description: "Only the consumer that subscribed first gets records."}
         filter: {type: string, description: "The queue skips records that do not match this expression. Empty selects all."}
         deadLetters: {type: string, description: "keep (the default), discard, queue:NAME or exchange:NAME."}
@@ -137,11 +141,15 @@ components:
         partitionCount: {type: integer, minimum: 1, description: "For a topic that is created. Default: 1."}
         startAtEnd: {type: boolean, description: "Skips the records that the topic already has."}
         orderedByKey: {$ref: "#/components/schemas/QueueDefinition/properties/orderedByKey"}
+        priorityMax: {$ref: "#/components/schemas/QueueDefinition/properties/priorityMax"}
+        fairPriorities: {$ref: "#/components/schemas/QueueDefinition/properties/fairPriorities"}
         leaseMillis: {$ref: "#/components/schemas/QueueDefinition/properties/leaseMillis"}
         deliveriesMax: {$ref: "#/components/schemas/QueueDefinition/properties/deliveriesMax"}
         ttlMillis: {$ref: "#/components/schemas/QueueDefinition/properties/ttlMillis"}
         delayMillis: {$ref: "#/components/schemas/QueueDefinition/properties/delayMillis"}
         lengthMax: {$ref: "#/components/schemas/QueueDefinition/properties/lengthMax"}
+        lengthBytesMax: {$ref: "#/components/schemas/QueueDefinition/properties/lengthBytesMax"}
+        overflow: {$ref: "#/components/schemas/QueueDefinition/properties/overflow"}
         singleActiveConsumer: {$ref: "#/components/schemas/QueueDefinition/properties/singleActiveConsumer"}
         filter: {$ref: "#/components/schemas/QueueDefinition/properties/filter"}
         deadLetters: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetters"}
@@ -154,6 +162,8 @@ components:
         ttlMillis: {$ref: "#/components/schemas/QueueDefinition/properties/ttlMillis"}
         delayMillis: {$ref: "#/components/schemas/QueueDefinition/properties/delayMillis"}
         lengthMax: {$ref: "#/components/schemas/QueueDefinition/properties/lengthMax"}
+        lengthBytesMax: {$ref: "#/components/schemas/QueueDefinition/properties/lengthBytesMax"}
+        overflow: {$ref: "#/components/schemas/QueueDefinition/properties/overflow"}
         singleActiveConsumer: {$ref: "#/components/schemas/QueueDefinition/properties/singleActiveConsumer"}
         filter: {$ref: "#/components/schemas/QueueDefinition/properties/filter"}
         deadLetters: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetters"}
@@ -166,7 +176,7 @@ components:
         queues: {type: array, items: {$ref: "#/components/schemas/QueueSummary"}}
     QueueSummary:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName, ready, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete]
       properties:
         name: {type: string}
         id: {$ref: "#/components/schemas/QueueDefinition/properties/id"}
@@ -174,11 +184,15 @@ components:
         ownsTopic: {$ref: "#/components/schemas/QueueDefinition/properties/ownsTopic"}
         createdMillis: {type: integer, format: int64}
         orderedByKey: {$ref: "#/components/schemas/QueueDefinition/properties/orderedByKey"}
+        priorityMax: {$ref: "#/components/schemas/QueueDefinition/properties/priorityMax"}
+        fairPriorities: {$ref: "#/components/schemas/QueueDefinition/properties/fairPriorities"}
         leaseMillis: {$ref: "#/components/schemas/QueueDefinition/properties/leaseMillis"}
         deliveriesMax: {$ref: "#/components/schemas/QueueDefinition/properties/deliveriesMax"}
         ttlMillis: {$ref: "#/components/schemas/QueueDefinition/properties/ttlMillis"}
         delayMillis: {$ref: "#/components/schemas/QueueDefinition/properties/delayMillis"}
         lengthMax: {$ref: "#/components/schemas/QueueDefinition/properties/lengthMax"}
+        lengthBytesMax: {$ref: "#/components/schemas/QueueDefinition/properties/lengthBytesMax"}
+        overflow: {$ref: "#/components/schemas/QueueDefinition/properties/overflow"}
         singleActiveConsumer: {$ref: "#/components/schemas/QueueDefinition/properties/singleActiveConsumer"}
         filter: {$ref: "#/components/schemas/QueueDefinition/properties/filter"}
         deadLetters: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetters"}
@@ -187,6 +201,7 @@ components:
         vhost: {$ref: "#/components/schemas/QueueDefinition/properties/vhost"}
         amqpName: {$ref: "#/components/schemas/QueueDefinition/properties/amqpName"}
         ready: {type: integer, format: int64, description: "Includes the records that the queue has not read yet."}
+        readyBytes: {type: integer, format: int64, description: "The total size of the values of the ready records; 0 without a lengthBytesMax."}
         leased: {type: integer, format: int64}
         delayed: {type: integer, format: int64}
         dead: {type: integer, format: int64}
@@ -202,7 +217,7 @@ components:
         incomplete: {type: boolean, description: "True if the figures lack a partition that did not respond."}
     Queue:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName, ready, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete, partitionList, consumers]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete, partitionList, consumers]
       properties:
         name: {type: string}
         id: {$ref: "#/components/schemas/QueueDefinition/properties/id"}
@@ -210,11 +225,15 @@ components:
         ownsTopic: {$ref: "#/components/schemas/QueueDefinition/properties/ownsTopic"}
         createdMillis: {type: integer, format: int64}
         orderedByKey: {$ref: "#/components/schemas/QueueDefinition/properties/orderedByKey"}
+        priorityMax: {$ref: "#/components/schemas/QueueDefinition/properties/priorityMax"}
+        fairPriorities: {$ref: "#/components/schemas/QueueDefinition/properties/fairPriorities"}
         leaseMillis: {$ref: "#/components/schemas/QueueDefinition/properties/leaseMillis"}
         deliveriesMax: {$ref: "#/components/schemas/QueueDefinition/properties/deliveriesMax"}
         ttlMillis: {$ref: "#/components/schemas/QueueDefinition/properties/ttlMillis"}
         delayMillis: {$ref: "#/components/schemas/QueueDefinition/properties/delayMillis"}
         lengthMax: {$ref: "#/components/schemas/QueueDefinition/properties/lengthMax"}
+        lengthBytesMax: {$ref: "#/components/schemas/QueueDefinition/properties/lengthBytesMax"}
+        overflow: {$ref: "#/components/schemas/QueueDefinition/properties/overflow"}
         singleActiveConsumer: {$ref: "#/components/schemas/QueueDefinition/properties/singleActiveConsumer"}
         filter: {$ref: "#/components/schemas/QueueDefinition/properties/filter"}
         deadLetters: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetters"}
@@ -223,6 +242,7 @@ components:
         vhost: {$ref: "#/components/schemas/QueueDefinition/properties/vhost"}
         amqpName: {$ref: "#/components/schemas/QueueDefinition/properties/amqpName"}
         ready: {$ref: "#/components/schemas/QueueSummary/properties/ready"}
+        readyBytes: {$ref: "#/components/schemas/QueueSummary/properties/readyBytes"}
         leased: {type: integer, format: int64}
         delayed: {type: integer, format: int64}
         dead: {type: integer, format: int64}
@@ -240,13 +260,14 @@ components:
         consumers: {type: array, items: {$ref: "#/components/schemas/QueueConsumer"}, description: "At most 1,000."}
     QueuePartition:
       type: object
-      required: [partition, leader, nextOffset, endOffset, ready, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, blockingKey, problem]
+      required: [partition, leader, nextOffset, endOffset, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, blockingKey, problem]
       properties:
         partition: {type: integer}
         leader: {type: [integer, "null"], description: "A node id; null if the partition did not respond. Its figures are then 0."}
         nextOffset: {type: integer, format: int64, description: "The first offset that the queue has not read."}
         endOffset: {type: integer, format: int64}
         ready: {$ref: "#/components/schemas/QueueSummary/properties/ready"}
+        readyBytes: {$ref: "#/components/schemas/QueueSummary/properties/readyBytes"}
         leased: {type: integer, format: int64}
         delayed: {type: integer, format: int64}
         dead: {type: integer, format: int64}

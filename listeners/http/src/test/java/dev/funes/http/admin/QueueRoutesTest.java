@@ -48,6 +48,24 @@ class QueueRoutesTest {
   }
 
   @Test
+  void aQueueHasPrioritiesAndAnOverflowPolicy() throws Exception {
+    api.post("/queues", "{'name':'ranked','priorityMax':5,'lengthBytesMax':100}");
+    api.send("PATCH", "/queues/ranked", "{'overflow':'reject'}").ok();
+    api.post("/topics/ranked/records", "{}");
+
+    expect(
+        "ranked",
+        "5 false 100 reject 2",
+        "priorityMax",
+        "fairPriorities",
+        "lengthBytesMax",
+        "overflow",
+        "readyBytes");
+    assertThat(api.problem("PATCH", "/queues/ranked", "{'priorityMax':6}"))
+        .startsWith("400 INVALID_ARGUMENT priorityMax");
+  }
+
+  @Test
   void aTopicWhoseQueueHasMessagesIsDeletedOnlyByForce() {
     api.post("/queues", "{'name':'unseen','topic':'shared'}");
     api.post("/topics/shared/records", "{}");
@@ -228,6 +246,9 @@ class QueueRoutesTest {
         POST /queues {'name':'q','ttlMillis':-2} | 400 INVALID_ARGUMENT ttlMillis
         POST /queues {'name':'q','delayMillis':-1} | 400 INVALID_ARGUMENT delayMillis
         POST /queues {'name':'q','lengthMax':-2} | 400 INVALID_ARGUMENT lengthMax
+        POST /queues {'name':'q','lengthBytesMax':-2} | 400 INVALID_ARGUMENT lengthBytesMax
+        POST /queues {'name':'q','priorityMax':256} | 400 INVALID_ARGUMENT priorityMax
+        POST /queues {'name':'q','overflow':'unknown'} | 400 INVALID_ARGUMENT overflow
         POST /queues {'name':'q','filter':'('} | 400 INVALID_ARGUMENT filter
         POST /queues {'name':'q','deadLetters':'drop'} | 400 INVALID_ARGUMENT deadLetters
         POST /queues {'name':'q','deadLetters':'queue:'} | 400 INVALID_ARGUMENT deadLetters

@@ -103,6 +103,9 @@ function settings(page, queue) {
         ["Time to live", queue.ttlMillis < 0 ? "forever" : duration(queue.ttlMillis)],
         ["Default delay", queue.delayMillis === 0 ? "none" : duration(queue.delayMillis)],
         ["Maximum length", queue.lengthMax < 0 ? "unlimited" : `${count(queue.lengthMax)} per partition`],
+        ["Maximum size", queue.lengthBytesMax < 0 ? "unlimited" : `${bytes(queue.lengthBytesMax)} per partition`],
+        ["Overflow", queue.overflow],
+        ["Priorities", queue.fairPriorities ? "fair" : queue.priorityMax > 0 ? `0 to ${queue.priorityMax}` : "none"],
         [
           "Dead letters",
           visible(queue.deadLetters + (routingKey === null ? "" : `, with the routing key ${routingKey}`)),

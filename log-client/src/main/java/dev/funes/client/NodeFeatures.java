@@ -1,0 +1,33 @@
+package dev.funes.client;
+
+import dev.funes.proto.v1.ClusterServiceGrpc;
+import dev.funes.proto.v1.DescribeClusterRequest;
+import dev.funes.proto.v1.DescribeClusterResponse;
+
+/**
+ * Detects a node that would ignore the settings of a newer feature and apply the rest of a request.
+ */
+final class NodeFeatures {
+  private NodeFeatures() {}
+
+  static void require(UnaryCalls calls, int level, String feature) {
+    DescribeClusterResponse cluster =
+        calls.call(
+            ClusterServiceGrpc.getDescribeClusterMethod(),
+            DescribeClusterRequest.newBuilder().setAddressesOnly(true).build());
+    if (cluster.getNodesList().stream()
+        .filter(node -> node.getAddress().getNodeId() == cluster.getNodeId())
+        .anyMatch(node -> node.getSupportedFeatureLevel() < level)) {
+      throw unsupported("node " + cluster.getNodeId() + " runs a release without " + feature);
+    }
+  }
+
+  static FunesException unsupported(String problem) {
+    return new FunesException(
+        ErrorCode.INVALID_ARGUMENT,
+        problem + "; upgrade every node, then run 'funes cluster upgrade'",
+        "feature_level",
+        0,
+        null);
+  }
+}
