@@ -26,7 +26,7 @@ class TransactionFaultsTest extends FakeGroupMembers {
 
   private static Transaction begun(TransactionalProducer producer) {
     Transaction transaction = producer.begin();
-    var _ = transaction.send(RECORD);
+    var unused = transaction.send(RECORD);
     return transaction;
   }
 
@@ -57,7 +57,7 @@ class TransactionFaultsTest extends FakeGroupMembers {
       Transaction transaction = begun(producer);
       transaction.flush();
       cluster.faults = request -> fault;
-      var _ = transaction.send(RECORD);
+      var unused = transaction.send(RECORD);
 
       assertThat(failure(transaction::commit)).isInstanceOf(TransactionAbortedException.class);
 
