@@ -79,4 +79,7 @@ public interface QueueApi {
    * idempotent.
    */
   CompletableFuture<Void> report(Queue queue, ForwardingReport report);
+
+  /** Asks the partition's leader once. It checks no permissions. */
+  CompletableFuture<QueueBacklog> backlog(Queue queue, int partition);
 }

@@ -5,6 +5,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.QueueApi;
+import dev.funes.broker.QueueBacklog;
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
 import dev.funes.broker.RequestContext;
@@ -197,6 +198,11 @@ final class AuthorizedQueues implements QueueApi {
   @Override
   public CompletableFuture<Void> report(Queue queue, ForwardingReport report) {
     return queues.operations(QueueAccess.NONE).report(queue, report);
+  }
+
+  @Override
+  public CompletableFuture<QueueBacklog> backlog(Queue queue, int partition) {
+    return queues.operations(QueueAccess.NONE).backlog(queue, partition);
   }
 
   private interface Call<Q, R> {

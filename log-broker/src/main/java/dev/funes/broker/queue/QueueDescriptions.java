@@ -3,6 +3,8 @@ package dev.funes.broker.queue;
 import com.google.protobuf.ByteString;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.QueueBacklog;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.Retry;
 import dev.funes.concurrent.Futures;
@@ -70,6 +72,33 @@ final class QueueDescriptions {
             });
     return Futures.allEnded(calls)
         .thenApply(_ -> queues.stream().map(queue -> merge(queue, reports, errors)).toList());
+  }
+
+  CompletableFuture<QueueBacklog> backlog(QueueLayout layout, int partition) {
+    QueueParts parts = layout.partsOf(partition);
+    var request =
+        DescribePartsRequest.newBuilder()
+            .setRaftGroup(parts.getRaftGroup())
+            .addQueues(parts)
+            .setBacklogOnly(true);
+    return leaders
+        .describe(request.build())
+        .thenApply(response -> backlog(response.getQueues(0), partition));
+  }
+
+  private static QueueBacklog backlog(Parts report, int partition) {
+    for (QueuePartition each : report.getPartitionsList()) {
+      if (each.getPartition() == partition) {
+        QueueFigures figures = each.getFigures();
+        return new QueueBacklog(
+            figures.getReady() + figures.getBehindTransaction(),
+            figures.getReadyBytes(),
+            report.getChanging());
+      }
+    }
+    throw new BrokerException(
+        BrokerErrors.unavailable(
+            "the leader has not loaded partition " + partition + " of the queue"));
   }
 
   static DescribeQueueResponse merge(

@@ -3,6 +3,7 @@ package dev.funes.broker.queue;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.QueueApi;
+import dev.funes.broker.QueueBacklog;
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
 import dev.funes.broker.RequestContext;
@@ -291,6 +292,12 @@ final class QueueOperations implements QueueApi {
   public CompletableFuture<Void> report(Queue queue, ForwardingReport report) {
     return layout(queue, IntStream.of(report.getPartition()))
         .thenCompose(layout -> node.changes.report(layout, report));
+  }
+
+  @Override
+  public CompletableFuture<QueueBacklog> backlog(Queue queue, int partition) {
+    return layout(queue, IntStream.of(partition))
+        .thenCompose(layout -> node.descriptions.backlog(layout, partition));
   }
 
   /** Finds and authorizes a queue. The id 0 matches any. */

@@ -3,28 +3,17 @@ package dev.funes.gateway.forward;
 import static dev.funes.gateway.forward.BlockingCalls.await;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.funes.broker.InternalNames;
-import dev.funes.broker.QueueLookup;
 import dev.funes.cluster.ClusterView;
-import dev.funes.concurrent.Futures;
 import dev.funes.gateway.DeclaredQueue;
-import dev.funes.gateway.DeclaredQueue.ExchangeName;
 import dev.funes.gateway.GatewayException;
-import dev.funes.gateway.GatewayLimits;
-import dev.funes.gateway.Message;
 import dev.funes.gateway.forward.ForwardMeters.DeadLetterResult;
-import dev.funes.gateway.route.RouteTargets;
-import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.DeadLetter;
-import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DiscardReason;
 import dev.funes.proto.v1.ForwardingReport;
 import dev.funes.proto.v1.ListDeadLettersRequest;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueuePosition;
 import dev.funes.proto.v1.RedriveRequest;
-import dev.funes.security.Operation;
-import dev.funes.security.Resource;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -35,8 +24,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,11 +39,12 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
   private static final int KEPT_MAX = 1_000;
   private static final long KEPT_RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** Publishes a message to the target. */
-  private interface Target {
-    CompletableFuture<DeadLetterResult> publish(DeadLetter letter, DeadMessage dead);
-  }
+  /** A full target is retried sooner, but less often the more dead letters wait for it. */
+  private static final long FULL_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+  private static final long FULL_RETRY_NANOS_PER_RECORD = TimeUnit.MICROSECONDS.toNanos(200);
+
+  private final DeadLetterTargets targets;
   private final ForwardContext node;
   private final ForwardMeters meters;
   private final Semaphore pages;
@@ -70,6 +58,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
   private long keptBelow;
 
   private long keptSinceNanos = System.nanoTime();
+  private long keptForFullTarget;
   private boolean hasWarned;
   private boolean hasReported;
 
@@ -82,6 +71,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
   DeadLetterForwarder(
       ForwardContext node, ForwardMeters meters, Semaphore pages, long queueId, int partition) {
     this.node = node;
+    this.targets = new DeadLetterTargets(node);
     this.meters = meters;
     this.pages = pages;
     this.queueId = queueId;
@@ -93,7 +83,11 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
     ClusterView view = node.broker().view();
     List<Object> settings =
         List.of(view.version(), view.security(), node.routes().catalog().version());
-    boolean isDue = System.nanoTime() - keptSinceNanos > KEPT_RETRY_NANOS;
+    long keptNanos = System.nanoTime() - keptSinceNanos;
+    boolean isDue =
+        keptNanos > KEPT_RETRY_NANOS
+            || (keptForFullTarget > 0
+                && keptNanos > FULL_RETRY_NANOS + keptForFullTarget * FULL_RETRY_NANOS_PER_RECORD);
     // Reading many dead letters after each change of the cluster would be too expensive.
     if (isDue || (keptBelow == 0 && !settings.equals(keptUnder))) {
       kept.clear();
@@ -102,7 +96,8 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
     }
     if (isDue) {
       keptSinceNanos = System.nanoTime();
-      hasWarned = false;
+      hasWarned &= keptForFullTarget > 0;
+      keptForFullTarget = 0;
     }
     hasReported = false;
     QueuePosition from =
@@ -124,7 +119,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
   /** Returns where to continue; null at the end. */
   private @Nullable QueuePosition forwardPage(QueuePosition from) throws InterruptedException {
     Queue queue = node.broker().queueLookup().byId(queueId);
-    if (queue == null || target(DeclaredQueue.of(queue)) == null) {
+    if (queue == null || !hasTarget(DeclaredQueue.of(queue))) {
       return null;
     }
     var request =
@@ -149,8 +144,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
   private void forward(List<DeadLetter> letters) throws InterruptedException {
     Queue queue = node.broker().queueLookup().byId(queueId);
     DeclaredQueue source = queue == null ? null : DeclaredQueue.of(queue);
-    Target target = source == null ? null : target(source);
-    if (source == null || target == null) {
+    if (source == null || !hasTarget(source)) {
       return;
     }
     List<CompletableFuture<DeadLetterResult>> results =
@@ -158,14 +152,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
             .map(
                 letter ->
                     letter.hasRecord()
-                        ? Futures.call(
-                            () -> {
-                              node.dispatcher()
-                                  .authors()
-                                  .requireRead(
-                                      source.queue().getDeadLetterAuthor(), source.queue());
-                              return target.publish(letter, DeadMessage.of(source, letter));
-                            })
+                        ? targets.forward(source, letter)
                         : completedFuture(DeadLetterResult.LOST))
             .toList();
     Map<DiscardReason, List<QueuePosition>> done = new EnumMap<>(DiscardReason.class);
@@ -177,7 +164,11 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
         meters.count(result);
         done.computeIfAbsent(discardReason(result), _ -> new ArrayList<>()).add(position);
       } catch (GatewayException e) {
-        if (BlockingCalls.isPermanent(e)) {
+        if (e.kind() == GatewayException.Kind.FULL) {
+          kept.add(position.getOffset());
+          keptForFullTarget++;
+          warn(source, "the queue that would receive them is at its length limit");
+        } else if (BlockingCalls.isPermanent(e)) {
           kept.add(position.getOffset());
           meters.count(DeadLetterResult.KEPT);
           warn(source, e.getMessage());
@@ -213,109 +204,14 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
     };
   }
 
-  /** Returns null if the policy names no target, or one that does not exist. */
-  private @Nullable Target target(DeclaredQueue source) throws InterruptedException {
-    DeadLetterPolicy policy = source.queue().getSettings().getDeadLetters();
-    Author author = source.queue().getDeadLetterAuthor();
-    Optional<ExchangeName> exchange = source.deadLetterExchange();
-    if (exchange.isPresent()) {
-      ExchangeName name = exchange.get();
-      if (name.name().isEmpty()
-          || await(node.definitions().use(name.virtualHost(), name.name())).isPresent()) {
-        return (_, dead) -> publish(author, name, dead.to(name.name(), policy), dead.cycles());
-      }
-      warn(
-          source,
-          GatewayException.notFound("exchange", name.virtualHost(), name.name()).getMessage());
-    } else if (policy.getAction() == DeadLetterPolicy.Action.TO_QUEUE) {
-      Queue queue = node.broker().queueLookup().byName(policy.getTarget());
-      if (queue != null) {
-        return (letter, dead) -> append(author, queue, letter, dead);
-      }
-      warn(source, "its target, queue " + policy.getTarget() + ", does not exist");
+  /** Returns false if the policy names no target, or one that does not exist. */
+  private boolean hasTarget(DeclaredQueue source) throws InterruptedException {
+    if (!DeadLetterTargets.isNamedBy(source)) {
+      return false;
     }
-    return null;
-  }
-
-  private CompletableFuture<DeadLetterResult> publish(
-      Author author, ExchangeName exchange, Message message, Set<String> cycles) {
-    Set<String> skipped = new HashSet<>();
-    Predicate<String> skip = queue -> returnsTo(cycles, queue) && skipped.add(queue);
-    RouteTargets targets = node.dispatcher().route(exchange.virtualHost(), message, author);
-    targets.queues().keySet().removeIf(skip);
-    targets.notified().removeIf(each -> skip.test(each.queue()));
-    return node.dispatcher()
-        .forwardDeadLetter(exchange.virtualHost(), message, targets)
-        .exceptionallyCompose(failure -> explained(failure, () -> rejection(targets, author)))
-        .thenApply(
-            routed ->
-                routed
-                    ? DeadLetterResult.FORWARDED
-                    : skipped.isEmpty() ? DeadLetterResult.UNROUTABLE : DeadLetterResult.CYCLE);
-  }
-
-  private CompletableFuture<DeadLetterResult> append(
-      Author author, Queue target, DeadLetter letter, DeadMessage dead) {
-    if (returnsTo(dead.cycles(), target.getName())) {
-      return completedFuture(DeadLetterResult.CYCLE);
-    }
-    Message message = dead.message();
-    return node.dispatcher()
-        .append(
-            author,
-            target.getTopic(),
-            message.key(),
-            message.value(),
-            dead.recordHeaders(),
-            TransferIds.ofDeadLetter(target, queueId, letter))
-        .exceptionallyCompose(
-            failure ->
-                explained(
-                    failure,
-                    () ->
-                        "queue %s rejects them because of the size limit, compaction or schema of its topic"
-                            .formatted(target.getName())))
-        .thenApply(_ -> DeadLetterResult.FORWARDED);
-  }
-
-  /**
-   * Replaces the text of a rejection, which can quote the record, and would not name the target.
-   */
-  private static <T> CompletableFuture<T> explained(Throwable failure, Supplier<String> text) {
-    GatewayException cause = GatewayException.from(failure);
-    return CompletableFuture.failedFuture(
-        BlockingCalls.isPermanent(cause) && cause.kind() != GatewayException.Kind.ACCESS_DENIED
-            ? new GatewayException(cause.kind(), text.get())
-            : cause);
-  }
-
-  private String rejection(RouteTargets targets, Author author) {
-    if (targets.refusals().isEmpty()) {
-      return targets.storedCount() > GatewayLimits.COPIES_MAX
-          ? "they match more than " + GatewayLimits.COPIES_MAX + " queues"
-          : "a target of the exchange rejects them";
-    }
-    RouteTargets.Refusal first = targets.refusals().getFirst();
-    boolean isNamed =
-        !first.queue().isEmpty()
-            && !InternalNames.isRouter(first.queue())
-            && node.broker()
-                .authorizer()
-                .allowsAuthor(author, Operation.DESCRIBE, Resource.group(first.queue()));
-    return "%s rejects them (%s)"
-        .formatted(
-            isNamed ? "queue " + first.queue() : "the exchange or one of its targets",
-            first.reason().label());
-  }
-
-  /** A copy for a queue reaches every queue that reads the same topic. */
-  private boolean returnsTo(Set<String> cycles, String target) {
-    QueueLookup queues = node.broker().queueLookup();
-    Queue queue = queues.byName(target);
-    return queue != null
-        && queues.ofTopic(queue.getTopicId()).stream()
-            .map(Queue::getName)
-            .anyMatch(cycles::contains);
+    Optional<String> problem = await(targets.problem(source));
+    problem.ifPresent(cause -> warn(source, cause));
+    return problem.isEmpty();
   }
 
   private void warn(DeclaredQueue source, String cause) {

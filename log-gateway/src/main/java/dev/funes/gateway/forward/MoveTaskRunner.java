@@ -182,6 +182,7 @@ final class MoveTaskRunner implements ForwardingWorkers.Task {
     return node.dispatcher()
         .append(
             task.getAuthor(),
+            destination.getName(),
             destination.getTopic(),
             message.key(),
             message.value(),

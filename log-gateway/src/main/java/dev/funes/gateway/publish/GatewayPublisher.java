@@ -145,7 +145,7 @@ final class GatewayPublisher implements AutoCloseable {
     context.connection().close();
   }
 
-  private static int partition(Topic topic, PublishRecord record, PublishSource sender) {
+  static int partition(Topic topic, PublishRecord record, PublishSource sender) {
     if (topic.partitionCount() == 1 || ResourceNames.usesOnePartition(topic.name())) {
       return 0;
     }

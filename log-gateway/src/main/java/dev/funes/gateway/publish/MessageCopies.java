@@ -3,16 +3,19 @@ package dev.funes.gateway.publish;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.Topic;
+import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.route.RouteTargets;
 import dev.funes.gateway.route.RoutingDropReason;
 import dev.funes.gateway.transientqueue.InboxFormat;
 import dev.funes.gateway.transientqueue.TransientQueueAddress;
+import dev.funes.proto.v1.Queue;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +24,11 @@ import org.jspecify.annotations.Nullable;
  * time may use it.
  */
 final class MessageCopies {
+  /** A copy that a full queue has rejected. */
+  record Overflow(Queue queue, PublishRecord record, GatewayException cause) {}
+
+  private final List<Overflow> overflows = new ArrayList<>(0);
+  private final CompletableFuture<Void> written = new CompletableFuture<>();
   private final RouteTargets targets;
   private final AcceptanceRule acceptance;
   private final List<MessageCopy> copies = new ArrayList<>(2);
@@ -42,6 +50,13 @@ final class MessageCopies {
   static MessageCopies only(Topic topic, PublishRecord record) {
     MessageCopies only = new MessageCopies(new RouteTargets(""), AcceptanceRule.ALL);
     only.copies.add(new MessageCopy(topic, record, record.bytes()));
+    return only;
+  }
+
+  /** Returns the single copy of a message that can wait where it is while the queue is full. */
+  static MessageCopies onlyForQueue(String queue, Topic topic, PublishRecord record) {
+    MessageCopies only = only(topic, record);
+    only.queuesByTopic.put(topic.name(), List.of(queue));
     return only;
   }
 
@@ -142,18 +157,61 @@ final class MessageCopies {
     }
   }
 
+  /** The stored queues that get the copy now. */
+  List<String> queuesOf(MessageCopy copy) {
+    boolean isFallback = fallbacks.containsValue(copy) && !copies.contains(copy);
+    return isRoutedLater() || isFallback
+        ? List.of()
+        : queuesByTopic.getOrDefault(copy.topic().name(), List.of());
+  }
+
+  /** Unlike {@link #reject}, it never keeps the other copies from being written. */
+  void rejectAsFull(MessageCopy copy, List<Queue> queues) {
+    copies.remove(copy);
+    for (Queue queue : queues) {
+      // The publisher may not be allowed to know the queue.
+      var cause =
+          new GatewayException(
+              GatewayException.Kind.FULL,
+              "a queue rejected the message, because it is at its length limit");
+      targets
+          .refusals()
+          .add(new RouteTargets.Refusal(queue.getName(), RoutingDropReason.QUEUE_FULL, cause));
+      if (!fallbacks.containsKey(queue.getName())) {
+        overflows.add(new Overflow(queue, copy.record(), cause));
+      }
+    }
+  }
+
+  List<Overflow> overflows() {
+    return overflows;
+  }
+
+  AcceptanceRule acceptance() {
+    return acceptance;
+  }
+
+  /** Whoever appends the copies completes it, once they are committed or have failed. */
+  CompletableFuture<Void> written() {
+    return written;
+  }
+
   /** Returns the copies to write. Throws if the rejections fail the whole message. */
   List<MessageCopy> accepted() {
     if (exchangeRejection != null && acceptance == AcceptanceRule.EACH) {
       throw exchangeRejection;
     }
     targets.refusals().removeIf(this::fallBack);
+    if (acceptance == AcceptanceRule.ANY && !isRouted() && !overflows.isEmpty()) {
+      return List.of(); // Each attempt would add a copy to the exchange's topic.
+    }
     for (RouteTargets.Refusal refusal : targets.refusals()) {
       boolean fails =
           switch (acceptance) {
             // Another user's binding must not stop the publishers of an exchange.
             case ALL ->
                 refusal.reason() != RoutingDropReason.DENIED
+                    && refusal.reason() != RoutingDropReason.QUEUE_FULL
                     && refusal.reason() != RoutingDropReason.UNDELIVERABLE;
             case EACH -> false;
             case ANY -> !isRouted();

@@ -2,15 +2,12 @@ package dev.funes.gateway.publish;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.ErrorCode;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
-import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayCaller;
-import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.PublishResult;
 import dev.funes.gateway.ReplyAddress;
@@ -18,20 +15,12 @@ import dev.funes.gateway.declare.DefinitionWriter;
 import dev.funes.gateway.route.BindingRouter;
 import dev.funes.gateway.route.DeclarationAuthors;
 import dev.funes.gateway.route.RouteTargets;
-import dev.funes.gateway.route.RoutingDropReason;
 import dev.funes.gateway.route.RoutingTable;
 import dev.funes.proto.v1.Author;
 import dev.funes.record.Header;
-import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -46,30 +35,32 @@ public final class MessageDispatcher implements AutoCloseable {
   public static final String LISTENER = "gateway";
 
   private final ListenerContext node;
-  private final Function<String, RequestContext> contexts;
   private final RoutingTable routes;
   private final BindingRouter router;
   private final DeclarationAuthors authors;
   private final DefinitionWriter definitions;
-  private final Map<String, GatewayPublisher> publishers = new ConcurrentHashMap<>();
   private final ExchangeCopyRule exchangeCopies;
-  private final SchemaGate gate;
+  private final CopyAppender appender;
   private final DropCounts drops;
-  private final Counter routed;
-  private final Counter unroutable;
-  private final Counter failed;
 
-  /** The forwarders limit what they have in flight themselves. */
-  private final PublishSource forwarders =
-      new PublishSource() {
-        @Override
-        public int number() {
-          return 0;
-        }
+  /**
+   * The forwarders to one exchange or queue, so that a target without a leader delays no others.
+   * They limit what they have in flight themselves.
+   */
+  private record Forwarders(String router, String queue) implements PublishSource {
+    static Forwarders of(Message message, RouteTargets targets) {
+      return new Forwarders(
+          targets.router(), message.exchange().isEmpty() ? message.routingKey() : "");
+    }
 
-        @Override
-        public void pauseUntil(CompletableFuture<Void> room) {}
-      };
+    @Override
+    public int number() {
+      return 0;
+    }
+
+    @Override
+    public void pauseUntil(CompletableFuture<Void> room) {}
+  }
 
   /**
    * The appends of one message.
@@ -96,24 +87,14 @@ public final class MessageDispatcher implements AutoCloseable {
       RoutingTable routes,
       DefinitionWriter definitions) {
     this.node = node;
-    this.contexts = contexts;
+    this.drops = new DropCounts(node.broker());
+    this.appender = new CopyAppender(node, contexts, drops);
     this.routes = routes;
-    this.authors = new DeclarationAuthors(node.broker(), () -> publisher(LISTENER).connection());
+    this.authors =
+        new DeclarationAuthors(node.broker(), () -> appender.publisher(LISTENER).connection());
     this.router = new BindingRouter(routes, authors, node.clock());
     this.definitions = definitions;
     this.exchangeCopies = new ExchangeCopyRule(node);
-    this.drops = new DropCounts(node.broker());
-    this.gate = new SchemaGate(node.broker().schemaCheck(), node.executor());
-    MeterRegistry registry = node.broker().metrics().registry();
-    this.routed = counter(registry, "routed");
-    this.unroutable = counter(registry, "unroutable");
-    this.failed = counter(registry, "failed");
-    Gauge.builder(
-            "gateway.unconfirmed.bytes",
-            publishers,
-            all -> all.values().stream().mapToLong(GatewayPublisher::bytes).sum())
-        .description("Bytes of the published messages that are not committed yet, for each copy")
-        .register(registry);
   }
 
   /** Opens the publishing side of a client. */
@@ -138,7 +119,13 @@ public final class MessageDispatcher implements AutoCloseable {
   public CompletableFuture<Boolean> forwardRecord(Message message, RouteTargets targets) {
     return Futures.call(
         () ->
-            dispatch(LISTENER, forwarders, record(message), null, targets, AcceptanceRule.EACH)
+            dispatch(
+                    LISTENER,
+                    Forwarders.of(message, targets),
+                    record(message),
+                    null,
+                    targets,
+                    AcceptanceRule.EACH)
                 .committed());
   }
 
@@ -156,9 +143,20 @@ public final class MessageDispatcher implements AutoCloseable {
           String topic = ResourceNames.exchangeTopic(virtualHost, message.exchange());
           String kept = routes.exchangeOfTopic(topic) != null ? topic : null;
           PublishRecord record = record(message).withDeduplicationId(null);
-          return dispatch(LISTENER, forwarders, record, kept, targets, AcceptanceRule.ANY)
+          return dispatch(
+                  LISTENER,
+                  Forwarders.of(message, targets),
+                  record,
+                  kept,
+                  targets,
+                  AcceptanceRule.ANY)
               .committed();
         });
+  }
+
+  /** Call it before any message is published. */
+  public void setOverflowTarget(OverflowTarget target) {
+    appender.setOverflowTarget(target);
   }
 
   public DropCounts drops() {
@@ -166,11 +164,13 @@ public final class MessageDispatcher implements AutoCloseable {
   }
 
   /**
-   * Appends a record to a topic, for a forwarder, with the given deduplication id or none. Fails
-   * with UNKNOWN_TOPIC if there is none, and with ACCESS_DENIED unless the author may write to it.
+   * Appends a record to a queue's topic, for a forwarder, with the given deduplication id or none.
+   * Fails with UNKNOWN_TOPIC if there is none, with FULL if the queue rejects it, and with
+   * ACCESS_DENIED unless the author may write to it.
    */
   public CompletableFuture<Void> append(
       Author author,
+      String queue,
       String topic,
       byte @Nullable [] key,
       byte @Nullable [] value,
@@ -186,20 +186,13 @@ public final class MessageDispatcher implements AutoCloseable {
           PublishRecord record =
               new PublishRecord(node.clock().millis(), key, value, headers)
                   .withDeduplicationId(deduplicationId);
-          GatewayPublisher publisher = publisher(LISTENER);
-          return checked(
-                  publisher,
-                  forwarders,
-                  MessageCopies.only(found, record),
-                  () -> publisher.append(found, record, record.bytes(), forwarders))
-              .thenCompose(QueuedPublish::committed)
-              .thenAccept(_ -> {});
+          return appender.transfer(new Forwarders("", queue), queue, found, record);
         });
   }
 
   @Override
   public void close() {
-    publishers.values().forEach(GatewayPublisher::close);
+    appender.close();
   }
 
   PublishRecord record(Message message) {
@@ -245,94 +238,19 @@ public final class MessageDispatcher implements AutoCloseable {
     if (kept != null && exchangeCopies.needsCopy(kept, record, targets)) {
       copies.addForExchange(new MessageCopy(kept, record, bytes));
     }
-    return append(listener, sender, copies);
+    return appender.append(listener, sender, copies);
   }
 
   /** Appends a reply to the topic that a native requester reads, if that exists. */
   Dispatched reply(String listener, PublishSource sender, ReplyAddress to, Message reply) {
     Topic topic = node.broker().view().topic(to.topic());
     if (topic == null) {
-      unroutable.increment();
-      return new Dispatched(0, CompletableFuture.completedFuture(false), Optional::empty);
+      return appender.unroutable();
     }
     List<Header> headers = reply.headers();
     var record =
         new PublishRecord(
             node.clock().millis(), ReplyAddress.key(headers), reply.value(), to.headers(headers));
-    return append(listener, sender, MessageCopies.only(topic, record));
-  }
-
-  private Dispatched append(String listener, PublishSource sender, MessageCopies copies) {
-    GatewayPublisher publisher = publisher(listener);
-    int count = copies.count();
-    CompletableFuture<Dispatched> passed =
-        checked(publisher, sender, copies, () -> appendChecked(publisher, sender, copies, count));
-    return passed.state() == Future.State.SUCCESS
-        ? passed.resultNow()
-        : new Dispatched(
-            count,
-            passed.thenCompose(Dispatched::committed),
-            () -> passed.resultNow().position().get());
-  }
-
-  /** Rejects the copies that their topics would, and then runs the append in the sender's order. */
-  private <T> CompletableFuture<T> checked(
-      GatewayPublisher publisher, PublishSource sender, MessageCopies copies, Supplier<T> append) {
-    List<MessageCopy> all = copies.remaining();
-    for (MessageCopy copy : all) {
-      try {
-        publisher.check(copy.topic(), copy.record(), copy.bytes());
-      } catch (BrokerException e) {
-        RoutingDropReason reason =
-            e.error().code() == ErrorCode.RECORD_TOO_LARGE
-                ? RoutingDropReason.TOO_LARGE
-                : RoutingDropReason.MISSING_KEY;
-        copies.reject(copy, reason, e);
-      }
-    }
-    return gate.holds(sender, all)
-        ? gate.hold(sender, copies, append)
-        : CompletableFuture.completedFuture(append.get());
-  }
-
-  private Dispatched appendChecked(
-      GatewayPublisher publisher, PublishSource sender, MessageCopies checked, int count) {
-    List<MessageCopy> copies = checked.accepted();
-    boolean isRouted = checked.isRouted();
-    List<CompletableFuture<Void>> appends = new ArrayList<>(copies.size());
-    QueuedPublish last = null;
-    for (MessageCopy copy : copies) {
-      last = publisher.append(copy.topic(), copy.record(), copy.bytes(), sender);
-      // A queue that is deleted meanwhile would have lost the message anyway.
-      appends.add(BrokerCalls.ignoring(ErrorCode.UNKNOWN_TOPIC, last.committed()));
-    }
-    CompletableFuture<Void> all = appends.size() == 1 ? appends.getFirst() : Futures.all(appends);
-    return new Dispatched(
-        count,
-        all.handle(
-            (_, failure) -> {
-              (failure != null ? failed : isRouted ? routed : unroutable).increment();
-              if (failure != null) {
-                throw GatewayException.from(failure);
-              }
-              checked.countDrops(drops);
-              return isRouted;
-            }),
-        last == null ? Optional::empty : last::position);
-  }
-
-  private GatewayPublisher publisher(String listener) {
-    GatewayPublisher known = publishers.get(listener);
-    return known != null
-        ? known
-        : publishers.computeIfAbsent(
-            listener, _ -> new GatewayPublisher(node, contexts.apply(listener)));
-  }
-
-  private static Counter counter(MeterRegistry registry, String result) {
-    return Counter.builder("gateway.messages")
-        .description("Messages that were published or forwarded through exchanges")
-        .tag("result", result)
-        .register(registry);
+    return appender.append(listener, sender, MessageCopies.only(topic, record));
   }
 }

@@ -15,7 +15,9 @@ public enum RoutingDropReason {
   FILTER_ERROR,
   UNROUTABLE,
   /** Neither a subscriber nor its dead-letter queue accepted the message. */
-  UNDELIVERABLE;
+  UNDELIVERABLE,
+  /** The queue is at a length limit, and rejects new messages. */
+  QUEUE_FULL;
 
   /** The name among a queue's counts of dropped records. */
   public String label() {

@@ -231,6 +231,7 @@ final class Webhook implements ForwardingWorkers.Task {
             node.dispatcher()
                 .append(
                     current.subscriber().getDeadLetterAuthor(),
+                    queue.queue(),
                     queue.topic().name(),
                     message.key(),
                     message.value(),

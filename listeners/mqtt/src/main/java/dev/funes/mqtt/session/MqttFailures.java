@@ -17,7 +17,7 @@ public final class MqttFailures {
     ReasonCode reason =
         switch (cause.kind()) {
           case ACCESS_DENIED, UNAUTHENTICATED, LOCKED -> ReasonCode.NOT_AUTHORIZED;
-          case LIMIT -> ReasonCode.QUOTA_EXCEEDED;
+          case LIMIT, FULL -> ReasonCode.QUOTA_EXCEEDED;
           // These end the connection, because a rejection would hide that the outcome is unknown.
           case UNAVAILABLE -> ReasonCode.SERVER_BUSY;
           case INTERNAL -> ReasonCode.UNSPECIFIED_ERROR;

@@ -27,7 +27,9 @@ enum DropReason {
   SCHEMA_MISMATCH,
   DENIED,
   UNROUTABLE,
-  UNDELIVERABLE;
+  UNDELIVERABLE,
+  // Only a queue with settings of feature level 7 has it.
+  QUEUE_FULL;
 
   /** The reason for a record that the queue's policy does not keep as a dead letter. */
   static DropReason of(DeadLetterReason reason) {

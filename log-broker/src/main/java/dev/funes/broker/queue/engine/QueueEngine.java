@@ -214,7 +214,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
                   .map(
                       target ->
                           orIfDeleted(
-                              describe(leadership, target),
+                              describe(leadership, target, request.getBacklogOnly()),
                               DescribePartsResponse.Parts.getDefaultInstance()))
                   .toList();
           return allOf(results)
@@ -235,13 +235,13 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
   }
 
   private CompletableFuture<DescribePartsResponse.Parts> describe(
-      QueueLeadership leadership, QueueParts target) {
+      QueueLeadership leadership, QueueParts target, boolean backlogOnly) {
     return find(target)
         .thenApply(leadership::runner)
         .thenCompose(
             runner ->
                 runner
-                    .submit(new DescribeCall())
+                    .submit(backlogOnly ? new BacklogCall() : new DescribeCall())
                     .thenApplyAsync(
                         described -> {
                           DescribePartsResponse.Parts.Builder response =

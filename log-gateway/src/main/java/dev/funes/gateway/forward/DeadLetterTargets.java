@@ -1,0 +1,217 @@
+package dev.funes.gateway.forward;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.InternalNames;
+import dev.funes.broker.PlainRecords;
+import dev.funes.broker.QueueLookup;
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.DeclaredQueue;
+import dev.funes.gateway.DeclaredQueue.ExchangeName;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.forward.ForwardMeters.DeadLetterResult;
+import dev.funes.gateway.publish.OverflowTarget;
+import dev.funes.gateway.route.RouteTargets;
+import dev.funes.proto.v1.Author;
+import dev.funes.proto.v1.DeadLetter;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.DeadLetterReason;
+import dev.funes.proto.v1.Queue;
+import dev.funes.record.LogRecord;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Publishes dead letters to the queue or exchange that their queue names. Thread-safe. */
+final class DeadLetterTargets implements OverflowTarget {
+  private final ForwardContext node;
+
+  DeadLetterTargets(ForwardContext node) {
+    this.node = node;
+  }
+
+  static boolean isNamedBy(DeclaredQueue source) {
+    return source.deadLetterExchange().isPresent()
+        || policy(source).getAction() == DeadLetterPolicy.Action.TO_QUEUE;
+  }
+
+  /** Empty if the target exists. */
+  CompletableFuture<Optional<String>> problem(DeclaredQueue source) {
+    ExchangeName exchange = source.deadLetterExchange().orElse(null);
+    if (exchange == null) {
+      String queue = policy(source).getTarget();
+      return completedFuture(
+          node.broker().queueLookup().byName(queue) != null
+              ? Optional.empty()
+              : Optional.of(missing(queue)));
+    }
+    if (exchange.name().isEmpty()) {
+      return completedFuture(Optional.empty());
+    }
+    return node.definitions()
+        .use(exchange.virtualHost(), exchange.name())
+        .thenApply(
+            found ->
+                found.isPresent()
+                    ? Optional.empty()
+                    : Optional.of(
+                        GatewayException.notFound(
+                                "exchange", exchange.virtualHost(), exchange.name())
+                            .getMessage()));
+  }
+
+  /** Publishes a dead letter that has its record. Calls keep their order. */
+  CompletableFuture<DeadLetterResult> forward(DeclaredQueue source, DeadLetter letter) {
+    return Futures.call(
+        () -> {
+          Author author = source.queue().getDeadLetterAuthor();
+          node.dispatcher().authors().requireRead(author, source.queue());
+          DeadMessage dead = DeadMessage.of(source, letter);
+          DeadLetterPolicy policy = policy(source);
+          ExchangeName name = source.deadLetterExchange().orElse(null);
+          if (name != null) {
+            return publish(author, name, dead.to(name.name(), policy), dead.cycles());
+          }
+          Queue target = node.broker().queueLookup().byName(policy.getTarget());
+          if (target == null) {
+            throw new GatewayException(
+                GatewayException.Kind.NOT_FOUND, missing(policy.getTarget()));
+          }
+          return append(
+              author,
+              target,
+              dead,
+              letter.hasPosition()
+                  ? TransferIds.ofDeadLetter(target, source.queue().getQueueId(), letter)
+                  : null);
+        });
+  }
+
+  @Override
+  public CompletableFuture<Boolean> deadLetter(Queue full, LogRecord rejected) {
+    DeclaredQueue source = DeclaredQueue.of(full);
+    if (!isNamedBy(source)) {
+      return completedFuture(false);
+    }
+    DeadLetter letter =
+        DeadLetter.newBuilder()
+            .setRecord(PlainRecords.of(rejected))
+            .setReason(DeadLetterReason.DEAD_LETTER_REASON_LENGTH_LIMIT)
+            .setDeadMillis(rejected.timestampMillis())
+            .build();
+    return problem(source)
+        .thenCompose(
+            problem ->
+                problem.isPresent()
+                    ? completedFuture(false)
+                    : forward(source, letter)
+                        .thenApply(result -> result == DeadLetterResult.FORWARDED))
+        .exceptionally(
+            failure -> {
+              GatewayException cause = GatewayException.from(failure);
+              if (cause.kind() == GatewayException.Kind.UNAVAILABLE
+                  || cause.kind() == GatewayException.Kind.INTERNAL) {
+                throw cause;
+              }
+              return false;
+            });
+  }
+
+  private static DeadLetterPolicy policy(DeclaredQueue source) {
+    return source.queue().getSettings().getDeadLetters();
+  }
+
+  private static String missing(String queue) {
+    return "its target, queue " + queue + ", does not exist";
+  }
+
+  private CompletableFuture<DeadLetterResult> publish(
+      Author author, ExchangeName exchange, Message message, Set<String> cycles) {
+    Set<String> skipped = new HashSet<>();
+    Predicate<String> skip = queue -> returnsTo(cycles, queue) && skipped.add(queue);
+    RouteTargets targets = node.dispatcher().route(exchange.virtualHost(), message, author);
+    targets.queues().keySet().removeIf(skip);
+    targets.notified().removeIf(each -> skip.test(each.queue()));
+    return node.dispatcher()
+        .forwardDeadLetter(exchange.virtualHost(), message, targets)
+        .exceptionallyCompose(failure -> explained(failure, () -> rejection(targets, author)))
+        .thenApply(
+            routed ->
+                routed
+                    ? DeadLetterResult.FORWARDED
+                    : skipped.isEmpty() ? DeadLetterResult.UNROUTABLE : DeadLetterResult.CYCLE);
+  }
+
+  private CompletableFuture<DeadLetterResult> append(
+      Author author, Queue target, DeadMessage dead, byte @Nullable [] transferId) {
+    if (returnsTo(dead.cycles(), target.getName())) {
+      return completedFuture(DeadLetterResult.CYCLE);
+    }
+    Message message = dead.message();
+    return node.dispatcher()
+        .append(
+            author,
+            target.getName(),
+            target.getTopic(),
+            message.key(),
+            message.value(),
+            dead.recordHeaders(),
+            transferId)
+        .exceptionallyCompose(
+            failure ->
+                explained(
+                    failure,
+                    () ->
+                        "queue %s rejects them because of the size limit, compaction or schema of its topic"
+                            .formatted(target.getName())))
+        .thenApply(_ -> DeadLetterResult.FORWARDED);
+  }
+
+  /**
+   * Replaces the text of a rejection, which can quote the record, and would not name the target.
+   */
+  private static <T> CompletableFuture<T> explained(Throwable failure, Supplier<String> text) {
+    GatewayException cause = GatewayException.from(failure);
+    return CompletableFuture.failedFuture(
+        BlockingCalls.isPermanent(cause) && cause.kind() != GatewayException.Kind.ACCESS_DENIED
+            ? new GatewayException(cause.kind(), text.get())
+            : cause);
+  }
+
+  private String rejection(RouteTargets targets, Author author) {
+    if (targets.refusals().isEmpty()) {
+      return targets.storedCount() > GatewayLimits.COPIES_MAX
+          ? "they match more than " + GatewayLimits.COPIES_MAX + " queues"
+          : "a target of the exchange rejects them";
+    }
+    RouteTargets.Refusal first = targets.refusals().getFirst();
+    boolean isNamed =
+        !first.queue().isEmpty()
+            && !InternalNames.isRouter(first.queue())
+            && node.broker()
+                .authorizer()
+                .allowsAuthor(author, Operation.DESCRIBE, Resource.group(first.queue()));
+    return "%s rejects them (%s)"
+        .formatted(
+            isNamed ? "queue " + first.queue() : "the exchange or one of its targets",
+            first.reason().label());
+  }
+
+  /** A copy for a queue reaches every queue that reads the same topic. */
+  private boolean returnsTo(Set<String> cycles, String target) {
+    QueueLookup queues = node.broker().queueLookup();
+    Queue queue = queues.byName(target);
+    return queue != null
+        && queues.ofTopic(queue.getTopicId()).stream()
+            .map(Queue::getName)
+            .anyMatch(cycles::contains);
+  }
+}

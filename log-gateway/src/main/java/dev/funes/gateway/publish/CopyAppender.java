@@ -1,0 +1,208 @@
+package dev.funes.gateway.publish;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.ListenerContext;
+import dev.funes.broker.RequestContext;
+import dev.funes.cluster.Topic;
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.BrokerCalls;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.publish.MessageDispatcher.Dispatched;
+import dev.funes.gateway.route.RoutingDropReason;
+import dev.funes.proto.v1.OverflowPolicy;
+import dev.funes.record.LogRecord;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Checks the copies of a message, appends those that pass, and counts the others. Thread-safe. */
+final class CopyAppender implements AutoCloseable {
+  private final ListenerContext node;
+  private final Function<String, RequestContext> contexts;
+  private final Map<String, GatewayPublisher> publishers = new ConcurrentHashMap<>();
+  private final DropCounts drops;
+  private final LengthLimits limits;
+  private final PublishGate gate;
+  private final Counter routed;
+  private final Counter unroutable;
+  private final Counter failed;
+  private volatile OverflowTarget overflowTarget =
+      (_, _) -> CompletableFuture.completedFuture(false);
+
+  CopyAppender(ListenerContext node, Function<String, RequestContext> contexts, DropCounts drops) {
+    this.node = node;
+    this.contexts = contexts;
+    this.drops = drops;
+    this.limits = new LengthLimits(node);
+    this.gate = new PublishGate(node.broker().schemaCheck(), limits, node.executor());
+    MeterRegistry registry = node.broker().metrics().registry();
+    this.routed = counter(registry, "routed");
+    this.unroutable = counter(registry, "unroutable");
+    this.failed = counter(registry, "failed");
+    Gauge.builder(
+            "gateway.unconfirmed.bytes",
+            publishers,
+            all -> all.values().stream().mapToLong(GatewayPublisher::bytes).sum())
+        .description("Bytes of the published messages that are not committed yet, for each copy")
+        .register(registry);
+  }
+
+  void setOverflowTarget(OverflowTarget target) {
+    overflowTarget = target;
+  }
+
+  @Override
+  public void close() {
+    limits.close();
+    publishers.values().forEach(GatewayPublisher::close);
+  }
+
+  /** Returns the result of a message without a target. */
+  Dispatched unroutable() {
+    unroutable.increment();
+    return new Dispatched(0, CompletableFuture.completedFuture(false), Optional::empty);
+  }
+
+  /** Appends a record that can wait where it is. Fails unless a topic has stored it. */
+  CompletableFuture<Void> transfer(
+      PublishSource sender, String queue, Topic topic, PublishRecord record) {
+    GatewayPublisher publisher = publisher(MessageDispatcher.LISTENER);
+    MessageCopies copies = MessageCopies.onlyForQueue(queue, topic, record);
+    Supplier<Dispatched> append =
+        () -> {
+          CompletableFuture<?> stored =
+              copies.overflows().isEmpty()
+                  ? publisher.append(topic, record, record.bytes(), sender).committed()
+                  : deadLetter(copies, true);
+          return new Dispatched(1, stored.thenApply(_ -> true), Optional::empty);
+        };
+    return checked(publisher, sender, copies, append)
+        .thenCompose(Dispatched::committed)
+        .thenRun(() -> copies.countDrops(drops))
+        .whenComplete((_, _) -> copies.written().complete(null));
+  }
+
+  Dispatched append(String listener, PublishSource sender, MessageCopies copies) {
+    GatewayPublisher publisher = publisher(listener);
+    int count = copies.count();
+    CompletableFuture<Dispatched> passed =
+        checked(publisher, sender, copies, () -> appendChecked(publisher, sender, copies, count));
+    return passed.state() == Future.State.SUCCESS
+        ? passed.resultNow()
+        : new Dispatched(
+            count,
+            passed.thenCompose(Dispatched::committed),
+            () -> passed.resultNow().position().get());
+  }
+
+  /** Rejects the copies that their topics would, and then runs the append in the sender's order. */
+  private <T> CompletableFuture<T> checked(
+      GatewayPublisher publisher, PublishSource sender, MessageCopies copies, Supplier<T> append) {
+
+    for (MessageCopy copy : copies.remaining()) {
+      try {
+        publisher.check(copy.topic(), copy.record(), copy.bytes());
+      } catch (BrokerException e) {
+        RoutingDropReason reason =
+            e.error().code() == ErrorCode.RECORD_TOO_LARGE
+                ? RoutingDropReason.TOO_LARGE
+                : RoutingDropReason.MISSING_KEY;
+        copies.reject(copy, reason, e);
+      }
+    }
+    return gate.holds(sender, copies)
+        ? gate.hold(sender, copies, append)
+        : CompletableFuture.completedFuture(append.get());
+  }
+
+  private Dispatched appendChecked(
+      GatewayPublisher publisher, PublishSource sender, MessageCopies checked, int count) {
+    List<MessageCopy> copies = checked.accepted();
+    boolean isRouted = checked.isRouted();
+    List<CompletableFuture<Void>> appends = new ArrayList<>(copies.size());
+    QueuedPublish last = null;
+    for (MessageCopy copy : copies) {
+      last = publisher.append(copy.topic(), copy.record(), copy.bytes(), sender);
+      // A queue that is deleted meanwhile would have lost the message anyway.
+      appends.add(BrokerCalls.ignoring(ErrorCode.UNKNOWN_TOPIC, last.committed()));
+    }
+    CompletableFuture<Void> all = appends.size() == 1 ? appends.getFirst() : Futures.all(appends);
+    var _ = all.whenComplete((_, _) -> checked.written().complete(null));
+    boolean overflows = !checked.overflows().isEmpty();
+    boolean waits = checked.acceptance() == AcceptanceRule.ANY && !isRouted;
+    CompletableFuture<Void> done =
+        overflows ? CompletableFuture.allOf(all, deadLetter(checked, waits)) : all;
+    return new Dispatched(
+        count,
+        done.handle(
+            (_, failure) -> {
+              if (failure != null) {
+                failed.increment();
+                throw GatewayException.from(failure);
+              }
+              checked.countDrops(drops);
+              if (overflows && checked.acceptance() == AcceptanceRule.ALL) {
+                failed.increment();
+                throw checked.overflows().getFirst().cause();
+              }
+              (isRouted || overflows ? routed : unroutable).increment();
+              return isRouted || overflows;
+            }),
+        last == null ? Optional::empty : last::position);
+  }
+
+  /**
+   * Sends a message to the dead-letter targets of the full queues that ask for it. Only one queue
+   * passes a dead letter on, or queues that share an exchange would multiply it.
+   *
+   * @param required fails the result with FULL unless a target takes the message
+   */
+  private CompletableFuture<Void> deadLetter(MessageCopies copies, boolean required) {
+    List<CompletableFuture<Boolean>> results =
+        copies.overflows().stream()
+            .filter(
+                each ->
+                    each.queue().getSettings().getOverflow()
+                        == OverflowPolicy.OVERFLOW_POLICY_REJECT_AND_DEAD_LETTER)
+            .limit(copies.acceptance() == AcceptanceRule.ANY ? 1 : Long.MAX_VALUE)
+            .map(each -> overflowTarget.deadLetter(each.queue(), unstored(each.record())))
+            .toList();
+    return Futures.results(results)
+        .thenAccept(
+            taken -> {
+              if (required && !taken.contains(true)) {
+                throw copies.overflows().getFirst().cause();
+              }
+            });
+  }
+
+  private static LogRecord unstored(PublishRecord record) {
+    return new LogRecord(
+        -1, record.timestampMillis(), record.key(), record.value(), record.headers());
+  }
+
+  GatewayPublisher publisher(String listener) {
+    GatewayPublisher known = publishers.get(listener);
+    return known != null
+        ? known
+        : publishers.computeIfAbsent(
+            listener, _ -> new GatewayPublisher(node, contexts.apply(listener)));
+  }
+
+  private static Counter counter(MeterRegistry registry, String result) {
+    return Counter.builder("gateway.messages")
+        .description("Messages that were published or forwarded through exchanges")
+        .tag("result", result)
+        .register(registry);
+  }
+}

@@ -1,0 +1,223 @@
+package dev.funes.gateway.forward;
+
+import static dev.funes.gateway.forward.TestClient.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.DeadLetterPolicy;
+import dev.funes.client.OverflowPolicy;
+import dev.funes.client.Producer;
+import dev.funes.client.ProducerRecord;
+import dev.funes.client.QueueSettings;
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.DeathHistory;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.Message;
+import dev.funes.proto.v1.ReceiveRequest;
+import dev.funes.server.testing.FunesCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Queues that reject messages at their length limits. */
+@Tag("slow")
+@Timeout(120)
+class OverflowTest {
+  @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(2);
+
+  private final TestClient client = new TestClient(CLUSTER, 1);
+  private final TestClient other = new TestClient(CLUSTER, 2);
+  private final ClientConfig config = ClientConfig.builder().servers(CLUSTER.addresses()).build();
+  private final Admin admin = Admin.open(config);
+
+  @AfterEach
+  void close() {
+    admin.close();
+    client.api.close().join();
+    other.api.close().join();
+  }
+
+  @Test
+  void aPipelineFillsAQueueExactlyFromEveryNodeAndALeaseMakesRoom() {
+    admin.queues().create("five", rejecting(5));
+
+    assertThat(publish(client, "", "five", "a b c d e f g h i j")).isEqualTo("a b c d e");
+    assertThat(publish(other, "", "five", "k")).isEmpty();
+    assertThat(lease("five", 2)).isEqualTo("a b");
+    assertThat(publish(other, "", "five", "l m n")).isEqualTo("l m");
+    assertThat(lease("five", 5)).isEqualTo("c d e l m");
+    client.awaitDropped("five", "queue-full", 7);
+  }
+
+  @Test
+  void aSmallMessageFitsWhereALargeOneDoesNot() {
+    admin.queues().create("bytes", rejecting(QueueSettings.UNLIMITED).withLengthBytesMax(6));
+
+    assertThat(publish(client, "", "bytes", "1234567 aaaa bbb cc d")).isEqualTo("aaaa cc");
+    assertThat(lease("bytes", 1)).isEqualTo("aaaa");
+    assertThat(publish(other, "", "bytes", "eeeee ffff")).isEqualTo("ffff");
+  }
+
+  @Test
+  void nothingIsRejectedThatAConsumerHasCreditFor() throws Exception {
+    admin.queues().create("flowing", rejecting(5));
+    var consumer = other.consume("flowing");
+    client.publish("", "flowing", "first");
+    consumer.next();
+    String values = "x ".repeat(60).strip();
+
+    assertThat(publish(client, "", "flowing", values)).isEqualTo(values);
+    await(() -> assertThat(consumer.received).hasSize(60));
+  }
+
+  @Test
+  void concurrentPublishersExceedTheLimitOnlyOncePerNode() {
+    client.fanout("race", "race.a", "race.b");
+    admin.queues().alter("race.a", rejecting(10));
+    admin.queues().alter("race.b", rejecting(20));
+    TestClient third = new TestClient(CLUSTER, 1);
+    List<CompletableFuture<Boolean>> results = new ArrayList<>();
+    for (int i = 0; i < 50; i++) {
+      for (TestClient each : List.of(client, other, third)) {
+        results.add(send(each, "race", "", "x"));
+      }
+    }
+    Futures.all(results).join();
+    third.api.close().join();
+
+    assertThat(client.figures("race.a").getReady()).isBetween(10L, 20L);
+    assertThat(client.figures("race.b").getReady()).isBetween(20L, 40L);
+    client.awaitDropped("race.a", "queue-full", 150 - client.figures("race.a").getReady());
+  }
+
+  @Test
+  void theOtherQueuesGetTheirCopiesAndADirectRecordIsNeverRejected() {
+    client.fanout("fan", "fan.full", "fan.free");
+    admin.queues().alter("fan.full", rejecting(1));
+
+    assertThat(publish(client, "fan", "", "a b")).isEqualTo("a");
+    assertThat(client.api.publishToEach(message("fan", "", "c")).join()).isTrue();
+    try (Producer producer = Producer.open(config)) {
+      producer.send(ProducerRecord.of("exchange.fan", null, "d".getBytes(UTF_8))).join();
+      producer.send(ProducerRecord.of("fan.full", null, "e".getBytes(UTF_8))).join();
+    }
+
+    assertThat(lease("fan.free", 4)).isEqualTo("a b c d");
+    client.awaitDropped("fan.full", "queue-full", 3);
+    assertThat(lease("fan.full", 2)).isEqualTo("a e");
+  }
+
+  @Test
+  void rejectedMessagesSpillThroughDeadLetterTargetsButDoNotCircle() throws Exception {
+    client.fanout("spill", "third");
+    admin.queues().create("second", spilling(DeadLetterPolicy.toExchange("spill", null)));
+    admin.queues().create("first", spilling(DeadLetterPolicy.toQueue("second")));
+    admin.queues().alter("third", spilling(DeadLetterPolicy.toQueue("first")));
+
+    assertThat(publish(client, "", "first", "a b c d")).isEqualTo("a");
+
+    assertThat(List.of("first", "second", "third"))
+        .allMatch(queue -> client.figures(queue).getReady() == 1);
+    assertThat(lease("second", 1)).isEqualTo("b");
+    Message last = client.consume("third").next();
+    assertThat(TestClient.text(last)).isEqualTo("c");
+    assertThat(DeathHistory.of(last.headers()).deaths())
+        .map(death -> death.queue() + " " + death.reason())
+        .containsExactly("second maxlen", "first maxlen");
+    client.awaitDropped("first", "queue-full", 3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"queue", "exchange"})
+  void aDeadLetterWaitsUntilItsTargetHasRoom(String way) {
+    String target = way + "-target";
+    client.fanout(target, target);
+    admin.queues().alter(target, rejecting(1));
+    var policy =
+        way.equals("queue")
+            ? DeadLetterPolicy.toQueue(target)
+            : DeadLetterPolicy.toExchange(target, null);
+    admin.queues().create(way, QueueSettings.DEFAULTS.withLengthMax(0).withDeadLetters(policy));
+
+    assertThat(publish(client, "", way, "a b")).isEqualTo("a b");
+    client.awaitAdvice(way, "at its length limit");
+
+    assertThat(lease(target, 2)).isEqualTo("a b");
+    await(() -> assertThat(client.figures(way).getDead()).isZero());
+    assertThat(client.figures(target).getDroppedTotalMap()).isEmpty();
+  }
+
+  private static QueueSettings rejecting(long lengthMax) {
+    return QueueSettings.DEFAULTS
+        .withLeaseMillis(600_000)
+        .withLengthMax(lengthMax)
+        .withOverflow(OverflowPolicy.REJECT);
+  }
+
+  private static QueueSettings spilling(DeadLetterPolicy target) {
+    return rejecting(1).withOverflow(OverflowPolicy.REJECT_AND_DEAD_LETTER).withDeadLetters(target);
+  }
+
+  /** Publishes the words without waiting in between, and returns those that were accepted. */
+  private static String publish(TestClient client, String exchange, String key, String words) {
+    var results =
+        Stream.of(words.split(" "))
+            .map(word -> Map.entry(word, send(client, exchange, key, word)))
+            .toList();
+    return results.stream()
+        .filter(each -> each.getValue().join())
+        .map(Map.Entry::getKey)
+        .collect(Collectors.joining(" "));
+  }
+
+  private static CompletableFuture<Boolean> send(
+      TestClient client, String exchange, String key, String value) {
+    return client
+        .api
+        .publish(message(exchange, key, value), List.of())
+        .exceptionally(
+            failure -> {
+              assertThat(GatewayException.from(failure).kind())
+                  .as("%s", failure)
+                  .isEqualTo(GatewayException.Kind.FULL);
+              return false;
+            });
+  }
+
+  private static Message message(String exchange, String key, String value) {
+    return new Message(exchange, key, null, value.getBytes(UTF_8), List.of());
+  }
+
+  private String lease(String queue, int count) {
+    List<String> values = new ArrayList<>();
+    await(
+        () -> {
+          var request =
+              ReceiveRequest.newBuilder()
+                  .setQueue(queue)
+                  .setRecordsMax(count - values.size())
+                  .build();
+          client
+              .broker
+              .queues()
+              .receive(client.context, request)
+              .join()
+              .getDeliveriesList()
+              .forEach(each -> values.add(each.getRecord().getValue().toStringUtf8()));
+          assertThat(values).hasSize(count);
+        });
+    return String.join(" ", values);
+  }
+}
