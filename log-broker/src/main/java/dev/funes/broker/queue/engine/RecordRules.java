@@ -3,6 +3,7 @@ package dev.funes.broker.queue.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.broker.InternalNames;
+import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.filter.Filter;
 import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.DeadLetterPolicy;
@@ -13,13 +14,12 @@ import dev.funes.proto.v1.QueueSettings;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 import dev.funes.record.MessageHeaders;
-import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Applies a queue's settings to records. Not thread-safe. */
 final class RecordRules {
-  static final long DELAY_MILLIS_MAX = Duration.ofDays(365).toMillis();
+  static final long DELAY_MILLIS_MAX = QueueTimeLimits.DELAY_MILLIS_MAX;
   static final long NEVER = Long.MAX_VALUE;
 
   /** How long a record with a time to live of 0 may take to reach a waiting consumer. */
