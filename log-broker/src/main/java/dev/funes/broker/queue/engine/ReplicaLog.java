@@ -43,6 +43,8 @@ final class ReplicaLog implements QueuePartitionLog {
   private final DownloadWatch downloads;
   private volatile boolean follows = true;
   private long generation;
+  private long uncommittedEnd;
+  private long end;
   private @Nullable IsolatedLog isolated;
 
   /** The action runs on the apply thread, or after a download. */
@@ -61,8 +63,9 @@ final class ReplicaLog implements QueuePartitionLog {
   }
 
   /**
-   * Finds the log if it has been created or replaced, and notices compaction. Call it before each
-   * step.
+   * Finds the log if it has been created or replaced, and fixes its end for one step. A record that
+   * arrived after the step had served its consumers could otherwise be dropped as one that nobody
+   * takes.
    */
   void open() {
     if (isolated == null || isolated.log().isClosed()) {
@@ -73,6 +76,10 @@ final class ReplicaLog implements QueuePartitionLog {
         log.addListener(onAppend);
       }
     }
+    follows = true; // First, so that a later append causes another step.
+    // In this order, so that an append meanwhile is not taken for an open transaction.
+    uncommittedEnd = isolated == null ? 0 : isolated.log().endOffset();
+    end = isolated == null ? 0 : isolated.end();
     long current = isolated == null ? 0 : isolated.log().lastGeneration();
     if (generation != current) {
       generation = current;
@@ -94,12 +101,12 @@ final class ReplicaLog implements QueuePartitionLog {
 
   @Override
   public long end() {
-    return isolated == null ? 0 : isolated.end();
+    return end;
   }
 
   @Override
   public long uncommittedEnd() {
-    return isolated == null ? 0 : isolated.log().endOffset();
+    return uncommittedEnd;
   }
 
   @Override

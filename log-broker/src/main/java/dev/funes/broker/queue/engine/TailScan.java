@@ -23,7 +23,7 @@ final class TailScan {
 
   TailScan(QueueStep step, QueuePartitionState state) {
     this.log = state.log();
-    // Read first, so that an append meanwhile is not taken for an open transaction.
+
     this.to = step.hasFeature(FeatureLevel.DROP_COUNTS) ? log.uncommittedEnd() : 0;
     this.from = Math.max(state.next(), log.end());
     this.offset = from;
