@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class KeyBatches {
   private static final int AHEAD_RECORDS_MAX = 1_000;
   private static final int AHEAD_BYTES_MAX = 4 << 20;
+  private static final int UNINTERRUPTED_RECORDS = 10;
 
   private final QueuePartitionState state;
 
@@ -19,6 +20,13 @@ final class KeyBatches {
 
   KeyBatches(QueuePartitionState state) {
     this.state = state;
+  }
+
+  /**
+   * The end of a step's budget does not cut a small batch short, because the rest would be blocked.
+   */
+  static boolean mustContinue(LeaseGrant grant) {
+    return !grant.batchedKeys().isEmpty() && grant.deliveries().size() < UNINTERRUPTED_RECORDS;
   }
 
   /** Moves unread records into the window, where they can be found by key. */

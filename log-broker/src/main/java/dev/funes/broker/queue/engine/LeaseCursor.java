@@ -120,7 +120,7 @@ final class LeaseCursor {
               boolean more = true;
               while (more
                   && grant.hasCapacity()
-                  && step.hasBudget()
+                  && (KeyBatches.mustContinue(grant) || step.hasBudget())
                   && step.hasDeliveryCapacity()) {
                 more = leaseOne(step, grant);
               }
