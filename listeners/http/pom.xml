@@ -35,6 +35,10 @@
       <artifactId>listener-common</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.funes</groupId>
+      <artifactId>listener-gateway</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

@@ -5,6 +5,7 @@ import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.ListenerContext;
 import dev.funes.http.admin.AdminRoutes;
 import dev.funes.http.console.ConsoleRoutes;
+import dev.funes.http.management.ManagementRoutes;
 import dev.funes.http.monitoring.MonitoringRoutes;
 import dev.funes.http.records.RecordRoutes;
 import dev.funes.http.registry.RegistryRoutes;
@@ -14,6 +15,7 @@ import dev.funes.http.transport.HttpLimits;
 import dev.funes.http.transport.HttpServer;
 import dev.funes.http.web.HttpRoute;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -35,11 +37,13 @@ public final class HttpListener implements Listener {
       return Optional.empty();
     }
     ConsoleSessions sessions = ConsoleSessions.of(node);
+    List<HttpRoute> routes = new ArrayList<>(routes(node, sessions));
+    routes.addAll(ManagementRoutes.of(node));
     return Optional.of(
-        HttpServer.start(
-            node, address.get(), routes(node, sessions), sessions, HttpLimits.DEFAULTS));
+        HttpServer.start(node, address.get(), routes, sessions, HttpLimits.DEFAULTS));
   }
 
+  /** The console, and the routes of the OpenAPI description. */
   static List<HttpRoute> routes(ListenerContext node, ConsoleSessions sessions) {
     return Stream.of(
             SessionRoutes.of(node.broker(), sessions),

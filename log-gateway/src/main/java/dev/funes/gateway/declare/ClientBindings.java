@@ -9,12 +9,12 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
+import dev.funes.gateway.BindingRules;
 import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.RoutingKeyAccess;
-import dev.funes.gateway.route.BindingRouter;
 import dev.funes.gateway.route.DeclarationAuthors;
 import dev.funes.gateway.route.RoutingTable;
 import dev.funes.proto.v1.Binding;
@@ -68,7 +68,7 @@ public final class ClientBindings {
                         use(spec.exchange())
                             .thenCompose(
                                 source -> {
-                                  BindingRouter.validate(source.getType(), spec);
+                                  BindingRules.validate(source.getType(), spec);
                                   return add(stored(spec, destination), destination.id());
                                 })));
   }

@@ -3,7 +3,6 @@ package dev.funes.gateway.route;
 import dev.funes.broker.InternalNames;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.Topic;
-import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.Notification;
@@ -42,22 +41,6 @@ public final class BindingRouter {
     this.authors = authors;
     this.routes = routes;
     this.clock = clock;
-  }
-
-  /** Throws INVALID if a binding from an exchange of this type cannot have the key or arguments. */
-  public static void validate(ExchangeType type, BindingSpec binding) {
-    if (type == ExchangeType.EXCHANGE_TYPE_CONSISTENT_HASH) {
-      var _ = ConsistentHashMatcher.weight(binding.routingKey());
-    }
-    String mode = binding.arguments().get(HeadersMatcher.MODE);
-    if (type == ExchangeType.EXCHANGE_TYPE_HEADERS
-        && mode != null
-        && !HeadersMatcher.MODES.contains(mode)) {
-      throw new GatewayException(
-          GatewayException.Kind.INVALID,
-          "x-match must be one of %s, was '%s'"
-              .formatted(String.join(", ", HeadersMatcher.MODES), GatewayException.shown(mode)));
-    }
   }
 
   /**

@@ -3,7 +3,7 @@ package dev.funes.gateway.route;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.gateway.AmqpHeader;
-import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.BindingRules;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.record.Header;
@@ -31,21 +31,11 @@ final class ConsistentHashMatcher implements BindingMatcher {
     this.exchange = exchange;
   }
 
-  /** Throws INVALID unless the key is a positive integer. */
-  static int weight(String bindingKey) {
-    if (!bindingKey.matches("\\+?0*[1-9]\\d{0,8}")) {
-      throw new GatewayException(
-          GatewayException.Kind.INVALID,
-          "the binding key of an x-consistent-hash exchange must be an integer from 1 to 999999999, was '%s'"
-              .formatted(GatewayException.shown(bindingKey)));
-    }
-    return Integer.parseInt(bindingKey);
-  }
-
   @Override
   public void add(StoredBinding stored) {
     long seed = hash(stored.getBinding().getResource().getBytes(UTF_8));
-    candidates.put(stored, new Candidate(seed, weight(stored.getBinding().getRoutingKey())));
+    candidates.put(
+        stored, new Candidate(seed, BindingRules.weight(stored.getBinding().getRoutingKey())));
   }
 
   @Override

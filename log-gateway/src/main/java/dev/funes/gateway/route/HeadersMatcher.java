@@ -3,6 +3,7 @@ package dev.funes.gateway.route;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.gateway.AmqpHeader;
+import dev.funes.gateway.BindingRules;
 import dev.funes.gateway.DeathHistory;
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.StoredBinding;
@@ -17,13 +18,11 @@ import java.util.function.Consumer;
 
 /** Matches for headers exchanges. It compares values as UTF-8 text, and tries every binding. */
 final class HeadersMatcher implements BindingMatcher {
-  static final String MODE = "x-match";
-  static final List<String> MODES = List.of("all", "any", "all-with-x", "any-with-x");
 
   /** A header without a value here matches any value. */
   private record Condition(boolean all, List<Header> headers) {
     static Condition of(Binding binding) {
-      String mode = binding.getArgumentsOrDefault(MODE, "all");
+      String mode = binding.getArgumentsOrDefault(BindingRules.MODE, "all");
       List<Header> headers = new ArrayList<>();
       binding
           .getArgumentsMap()
@@ -32,7 +31,7 @@ final class HeadersMatcher implements BindingMatcher {
       headers.removeIf(
           header ->
               mode.endsWith("-with-x")
-                  ? header.name().equals(MODE)
+                  ? header.name().equals(BindingRules.MODE)
                   : header.name().startsWith("x-"));
       return new Condition(mode.startsWith("all"), headers);
     }

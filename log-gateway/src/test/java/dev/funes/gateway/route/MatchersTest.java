@@ -3,6 +3,7 @@ package dev.funes.gateway.route;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.gateway.BindingRules;
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.ExchangeType;
@@ -63,7 +64,7 @@ class MatchersTest {
   @Test
   void headersMatchAllOrAnyAndIgnoreXArgumentsUnlessAsked() {
     BindingMatcher matcher = matcher(ExchangeType.EXCHANGE_TYPE_HEADERS);
-    for (String mode : HeadersMatcher.MODES) {
+    for (String mode : BindingRules.MODES) {
       matcher.add(
           binding(
               Binding.newBuilder()

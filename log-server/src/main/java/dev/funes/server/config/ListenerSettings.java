@@ -40,6 +40,7 @@ public final class ListenerSettings {
               "URLs such as https://app.example.com/hooks/, without a wildcard or query"),
           option("amqp", "ignore-x-delay"),
           option("stomp", "ignore-x-delay"),
+          option("http", "report-stream-queue"),
           option("aws", "accept-unenforced-attributes"),
           new Setting("mqtt", "allowed-origins", IS_ORIGIN, ORIGINS),
           new Setting("stomp", "allowed-origins", IS_ORIGIN, ORIGINS));

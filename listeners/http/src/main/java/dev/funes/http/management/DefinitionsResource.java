@@ -1,0 +1,95 @@
+package dev.funes.http.management;
+
+import static dev.funes.http.management.ManagementRoutes.object;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.gateway.DeclaredQueue;
+import dev.funes.http.management.VisibleDefinitions.HostBinding;
+import dev.funes.http.web.WebResponse;
+import dev.funes.proto.v1.Exchange;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Exports and imports the queues, exchanges and bindings of one virtual host, or of all. */
+final class DefinitionsResource {
+  private DefinitionsResource() {}
+
+  static void addTo(ManagementRoutes routes) {
+    for (String path : List.of("definitions", "definitions/{vhost}")) {
+      routes.item(path, DefinitionsResource::export);
+      routes.add(
+          "POST",
+          path,
+          call -> {
+            new DefinitionsImport(call).run();
+            return WebResponse.noContent();
+          });
+    }
+  }
+
+  /** Leaves out what a declaration cannot create again, and the bindings of that. */
+  private static ObjectNode export(ManagementCall call) {
+    VisibleDefinitions visible = call.visible();
+    List<DeclaredQueue> queues =
+        visible.queues().stream()
+            .map(each -> DeclaredQueue.of(each.getQueue()))
+            .filter(
+                queue ->
+                    !queue.isNative()
+                        && queue.owner().isEmpty()
+                        && !DefinitionsImport.isReserved(queue.name()))
+            .toList();
+    List<Exchange> exchanges =
+        visible.exchanges().stream()
+            .filter(each -> !each.getOrdered() && !each.getName().isEmpty())
+            .toList();
+    Set<String> resources = new HashSet<>();
+    queues.forEach(each -> resources.add(each.queue().getName()));
+    exchanges.forEach(each -> resources.add(each.getTopic()));
+
+    ObjectNode json =
+        OverviewResource.versions()
+            .put("rabbit_version", OverviewResource.API_VERSION)
+            .put("rabbitmq_definition_format", call.hasHost() ? "single_virtual_host" : "cluster");
+    if (!call.hasHost()) {
+      json.putArray("vhosts")
+          .addAll(visible.hosts().stream().map(host -> object().put("name", host)).toList());
+    }
+    DefinitionsImport.UNSUPPORTED.forEach(json::putArray);
+    json.set("queues", section(call, queues.stream().map(QueueJson::definition)));
+    json.set(
+        "exchanges",
+        section(
+            call,
+            exchanges.stream()
+                .filter(each -> !DefinitionsImport.isReserved(each.getName()))
+                .map(ExchangeResource::json)));
+    json.set(
+        "bindings",
+        section(
+            call,
+            exchanges.stream()
+                .flatMap(visible::bindingsFrom)
+                .filter(each -> resources.contains(destination(each)))
+                .map(BindingResource::definition)));
+    return json;
+  }
+
+  private static String destination(HostBinding binding) {
+    String name = binding.spec().destination();
+    return binding.spec().toExchange()
+        ? ResourceNames.exchangeTopic(binding.host(), name)
+        : ResourceNames.queue(binding.host(), name);
+  }
+
+  private static ArrayNode section(ManagementCall call, Stream<ObjectNode> items) {
+    ArrayNode section = JsonNodeFactory.instance.arrayNode();
+    items.forEach(item -> section.add(call.hasHost() ? item.remove(List.of("vhost")) : item));
+    return section;
+  }
+}

@@ -1,0 +1,96 @@
+package dev.funes.http.management;
+
+import static dev.funes.http.management.ManagementRoutes.object;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.gateway.DeclarationArguments;
+import dev.funes.gateway.ExchangeSpec;
+import dev.funes.gateway.ExchangeTypes;
+import dev.funes.gateway.GatewayException;
+import dev.funes.http.web.WebResponse;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.ExchangeType;
+
+/** Lists, declares and deletes exchanges. */
+final class ExchangeResource {
+  static final String PATH = "exchanges/{vhost}/{exchange}";
+
+  private ExchangeResource() {}
+
+  static void addTo(ManagementRoutes routes) {
+    routes.listByHost(
+        "exchanges",
+        call -> call.visible().exchanges().stream().map(ExchangeResource::json).toList());
+    routes.item(PATH, call -> json(existing(call)));
+    routes.add("PUT", PATH, ExchangeResource::declare);
+    routes.add("DELETE", PATH, ExchangeResource::delete);
+  }
+
+  /** Returns the exchange in the path, or rejects the request if there is none. */
+  static Exchange existing(ManagementCall call) {
+    return call.visible()
+        .exchange(call.host(), call.exchange("exchange"))
+        .orElseThrow(ManagementErrors::notFound);
+  }
+
+  static ExchangeSpec read(String host, String name, JsonFields fields) {
+    String type = fields.text("type", "direct");
+    ExchangeType routing =
+        type.equals(ExchangeTypes.DELAYED)
+            ? null
+            : ExchangeTypes.parse(type)
+                .orElseThrow(
+                    () ->
+                        fields.invalid(
+                            "type",
+                            "is not a supported exchange type: '"
+                                + GatewayException.shown(type)
+                                + "'"));
+    return new DeclarationArguments(
+            fields.child("arguments").values(), GatewayException.subject("exchange", host, name))
+        .ofExchange(
+            name,
+            routing,
+            fields.flag("durable"),
+            fields.flag("auto_delete"),
+            fields.flag("internal"));
+  }
+
+  static ObjectNode json(Exchange exchange) {
+    String routing = ExchangeTypes.name(exchange.toBuilder().clearDelayed().build());
+    ObjectNode arguments = object();
+    if (exchange.getDelayed()) {
+      arguments.put("x-delayed-type", routing);
+    }
+    if (exchange.hasAlternateExchange()) {
+      arguments.put(DeclarationArguments.ALTERNATE_EXCHANGE, exchange.getAlternateExchange());
+    }
+    if (exchange.hasHashHeader()) {
+      arguments.put("hash-header", exchange.getHashHeader());
+    }
+    if (exchange.hasHashProperty()) {
+      arguments.put("hash-property", exchange.getHashProperty());
+    }
+    return object()
+        .put("name", exchange.getName())
+        .put("vhost", exchange.getVirtualHost())
+        .put("type", exchange.getDelayed() ? ExchangeTypes.DELAYED : routing)
+        .put("durable", exchange.getDurable())
+        .put("auto_delete", exchange.getAutoDelete())
+        .put("internal", exchange.getInternal())
+        .set("arguments", arguments);
+  }
+
+  private static WebResponse declare(ManagementCall call) {
+    ExchangeSpec exchange = read(call.host(), call.exchange("exchange"), call.body());
+    boolean isNew = call.visible().isNewExchange(call.host(), exchange.name());
+    call.run(client -> client.declareExchange(exchange));
+    return ManagementRoutes.declared(isNew);
+  }
+
+  private static WebResponse delete(ManagementCall call) {
+    String name = existing(call).getName();
+    call.run(client -> client.deleteExchange(name, call.request().queryFlag("if-unused")));
+    return WebResponse.noContent();
+  }
+}

@@ -1,0 +1,87 @@
+package dev.funes.http.management;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.broker.ListenerContext;
+import dev.funes.gateway.GatewayException;
+import dev.funes.http.web.HttpRoute;
+import dev.funes.http.web.WebResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * The routes of RabbitMQ's management API. They ignore unknown parameters and fields, as it does.
+ */
+public final class ManagementRoutes {
+  private final ListenerContext node;
+  private final List<HttpRoute> routes = new ArrayList<>();
+
+  private ManagementRoutes(ListenerContext node) {
+    this.node = node;
+  }
+
+  public static List<HttpRoute> of(ListenerContext node) {
+    ManagementRoutes all = new ManagementRoutes(node);
+    QueueRates rates = new QueueRates();
+    new OverviewResource(rates).addTo(all);
+    new QueueResource(rates).addTo(all);
+    ExchangeResource.addTo(all);
+    BindingResource.addTo(all);
+    MessageResource.addTo(all);
+    DefinitionsResource.addTo(all);
+    HealthResource.addTo(all);
+    return List.copyOf(all.routes);
+  }
+
+  /** Adds a route that responds with one object. */
+  void item(String path, Function<ManagementCall, ObjectNode> item) {
+    add(
+        "GET",
+        path,
+        call -> WebResponse.json(new ManagementQuery(call.request()).columns(item.apply(call))));
+  }
+
+  /** Adds a route that responds with a list, with and without a final slash. */
+  void list(String path, Function<ManagementCall, List<ObjectNode>> items) {
+    for (String each : List.of(path, path + "/")) {
+      add(
+          "GET",
+          each,
+          call -> WebResponse.json(new ManagementQuery(call.request()).list(items.apply(call))));
+    }
+  }
+
+  /** Adds a list for all virtual hosts, and one for each. */
+  void listByHost(String path, Function<ManagementCall, List<ObjectNode>> items) {
+    list(path, items);
+    list(path + "/{vhost}", items);
+  }
+
+  void add(String method, String path, Function<ManagementCall, WebResponse> handler) {
+    routes.add(
+        new HttpRoute(
+            method,
+            "/api/" + path,
+            false,
+            request -> {
+              String host = path.contains("{vhost}") ? request.path("vhost") : null;
+              try (ManagementCall call = new ManagementCall(node, request, host)) {
+                return handler.apply(call);
+              } catch (GatewayException e) {
+                throw ManagementErrors.of(e);
+              }
+            },
+            ManagementErrors::response));
+  }
+
+  /** The response to a declaration. */
+  static WebResponse.Full declared(boolean isNew) {
+    return new WebResponse.Full(isNew ? 201 : 204, Map.of(), new byte[0]);
+  }
+
+  static ObjectNode object() {
+    return JsonNodeFactory.instance.objectNode();
+  }
+}

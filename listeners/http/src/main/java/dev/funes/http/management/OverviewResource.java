@@ -1,0 +1,148 @@
+package dev.funes.http.management;
+
+import static dev.funes.http.management.ManagementRoutes.object;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.gateway.DeclaredQueue;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.http.management.QueueRates.Measured;
+import dev.funes.http.web.WebResponse;
+import dev.funes.proto.v1.Node;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * Describes the cluster, its nodes and its virtual hosts. Totals cover what the principal may
+ * describe.
+ */
+record OverviewResource(QueueRates rates) {
+  /** The release of RabbitMQ whose API this is. Clients choose their requests by it. */
+  static final String API_VERSION = "4.2.5";
+
+  void addTo(ManagementRoutes routes) {
+    routes.item("overview", this::overview);
+    routes.item("cluster-name", call -> object().put("name", clusterName(call)));
+    routes.item(
+        "whoami",
+        call ->
+            object()
+                .put("name", call.request().context().principal().name())
+                .putPOJO("tags", List.of()));
+    routes.list(
+        "nodes",
+        call -> call.cluster().getNodesList().stream().map(OverviewResource::node).toList());
+    routes.list("feature-flags", OverviewResource::featureFlags);
+    routes.list("vhosts", this::hosts);
+    routes.item("vhosts/{vhost}", call -> hosts(call).getFirst());
+    routes.add(
+        "PUT",
+        "vhosts/{vhost}",
+        call -> {
+          GatewayLimits.requireName("a virtual host", call.host());
+          DefinitionsImport.requirePlainHost(call.body());
+          return WebResponse.noContent();
+        });
+    // Funes has none, and rejects their creation.
+    routes.listByHost("policies", _ -> List.of());
+    routes.listByHost("operator-policies", _ -> List.of());
+  }
+
+  static ObjectNode versions() {
+    String version = OverviewResource.class.getPackage().getImplementationVersion();
+    return object()
+        .put("product_name", "Funes")
+        .put("product_version", Objects.requireNonNullElse(version, "0.0.0"))
+        .put("rabbitmq_version", API_VERSION);
+  }
+
+  static String nodeName(int id) {
+    return "funes@" + id;
+  }
+
+  private ObjectNode overview(ManagementCall call) {
+    VisibleDefinitions visible = call.visible();
+    List<Measured> queues = rates.measure(call, visible::queues);
+    ObjectNode json =
+        versions()
+            .put("management_version", API_VERSION)
+            .put("cluster_name", clusterName(call))
+            .put("node", nodeName(call.node().broker().topology().report().getNodeId()))
+            .put("rates_mode", "basic")
+            .put("disable_stats", false);
+    json.putObject("object_totals")
+        .put("queues", queues.size() + visible.transientQueues().size())
+        .put("exchanges", visible.exchanges().size())
+        .put(
+            "consumers",
+            queues.stream().mapToLong(each -> each.summary().getConsumerCount()).sum());
+    json.set("queue_totals", QueueJson.depth(queues));
+    json.putObject("message_stats");
+    QueueRates.putStats(json, queues);
+    return json;
+  }
+
+  private List<ObjectNode> hosts(ManagementCall call) {
+    Map<String, List<Measured>> byHost =
+        rates.measure(call, call.visible()::queues).stream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> DeclaredQueue.of(each.summary().getQueue()).virtualHost()));
+    List<ObjectNode> hosts = new ArrayList<>();
+    for (String host : call.visible().hosts()) {
+      List<Measured> queues = byHost.getOrDefault(host, List.of());
+      hosts.add(
+          QueueJson.depth(queues)
+              .put("name", host)
+              .put("tracing", false)
+              .put("default_queue_type", "classic"));
+      QueueRates.putStats(hosts.getLast(), queues);
+    }
+    return hosts;
+  }
+
+  private static ObjectNode node(Node node) {
+    ObjectNode json =
+        object()
+            .put("name", nodeName(node.getAddress().getNodeId()))
+            .put("type", "disc")
+            .put("running", node.getReachable());
+    return !node.getReachable()
+        ? json
+        : json.put("uptime", node.getUptimeMillis())
+            .put("mem_used", node.getHeapUsedBytes())
+            .put("mem_limit", node.getHeapMaxBytes())
+            .put("disk_free", node.getDataBytesFree())
+            .put("disk_free_limit", node.getDiskReserveBytes())
+            .put("disk_free_alarm", node.getDiskShort());
+  }
+
+  /**
+   * NServiceBus requires stream_queue without using streams, so an operator can have it reported.
+   */
+  private static List<ObjectNode> featureFlags(ManagementCall call) {
+    boolean streams =
+        call.node()
+            .address("http")
+            .filter(address -> address.hasOption("report-stream-queue"))
+            .isPresent();
+    return List.of(
+        flag("quorum_queue", true, "Every stored queue is replicated"),
+        flag("stream_queue", streams, "Funes rejects stream queues in either state"));
+  }
+
+  private static ObjectNode flag(String name, boolean enabled, String description) {
+    return object()
+        .put("name", name)
+        .put("state", enabled ? "enabled" : "disabled")
+        .put("desc", description)
+        .put("stability", "stable")
+        .put("provided_by", "funes");
+  }
+
+  private static String clusterName(ManagementCall call) {
+    return call.node().broker().view().placement().clusterId();
+  }
+}

@@ -1,0 +1,196 @@
+package dev.funes.http.management;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.broker.exchange.ExchangeOperations;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.broker.exchange.ShownBindings;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.gateway.BindingSpec;
+import dev.funes.gateway.BuiltInExchanges;
+import dev.funes.gateway.DeclaredQueue;
+import dev.funes.http.web.WebRequest;
+import dev.funes.proto.v1.Binding.DestinationType;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.ListQueuesRequest;
+import dev.funes.proto.v1.ListQueuesResponse;
+import dev.funes.proto.v1.QueueSummary;
+import dev.funes.proto.v1.StoredBinding;
+import dev.funes.proto.v1.StoredTap;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queues, exchanges and bindings that the principal of one request may describe. A list leaves
+ * out the others, and a lookup by name fails whether or not they exist. Its methods block.
+ */
+final class VisibleDefinitions {
+  /** A binding with its virtual host. */
+  record HostBinding(String host, BindingSpec spec) {}
+
+  private final Broker broker;
+  private final WebRequest request;
+  private final @Nullable String onlyHost;
+  private final Catalog catalog;
+
+  /** Lists cover all virtual hosts if the given one is null. */
+  VisibleDefinitions(Broker broker, WebRequest request, @Nullable String onlyHost) {
+    this.broker = broker;
+    this.request = request;
+    this.onlyHost = onlyHost;
+    request.call(() -> broker.authorizer().ready(request.context()));
+    this.catalog = request.call(broker.catalog()::sync);
+  }
+
+  /** Every virtual host exists. These are the default one and those in use. */
+  Set<String> hosts() {
+    Set<String> hosts =
+        new TreeSet<>(
+            Set.of(Objects.requireNonNullElse(onlyHost, ResourceNames.DEFAULT_VIRTUAL_HOST)));
+    storedExchanges().forEach(exchange -> hosts.add(exchange.getVirtualHost()));
+    defaultBindings().forEach(binding -> hosts.add(binding.host()));
+    return hosts;
+  }
+
+  List<QueueSummary> queues() {
+    ListQueuesRequest.Builder list = ListQueuesRequest.newBuilder();
+    List<QueueSummary> found = new ArrayList<>();
+    ListQueuesResponse page;
+    do {
+      page = request.call(() -> broker.queues().list(request.context(), list.build()));
+      for (QueueSummary each : page.getQueuesList()) {
+        if (covers(DeclaredQueue.of(each.getQueue()).virtualHost())) {
+          found.add(each);
+        }
+        list.setAfter(each.getQueue().getName());
+      }
+    } while (page.getMore());
+    return found;
+  }
+
+  List<StoredTap> transientQueues() {
+    return catalog.scan(CatalogKind.TAP, "").stream()
+        .map(ExchangeEntries::tap)
+        .filter(tap -> covers(tap.getVirtualHost()) && allows(Resource.group(tap.getResource())))
+        .toList();
+  }
+
+  boolean hasQueue(String host, String name) {
+    return transientQueue(host, name).isPresent()
+        || catalog.get(CatalogKind.QUEUE, ResourceNames.queue(host, name)) != null;
+  }
+
+  Optional<StoredTap> transientQueue(String host, String name) {
+    String resource = ResourceNames.queue(host, name);
+    require(Resource.group(resource));
+    return Optional.ofNullable(catalog.get(CatalogKind.TAP, resource)).map(ExchangeEntries::tap);
+  }
+
+  /** Includes the built-in exchanges that have not been used yet. */
+  List<Exchange> exchanges() {
+    return Stream.concat(
+            storedExchanges(),
+            hosts().stream()
+                .flatMap(VisibleDefinitions::builtIn)
+                .filter(
+                    each ->
+                        catalog.get(ExchangeEntries.key(each)) == null
+                            && allows(Resource.topic(each.getTopic()))))
+        .toList();
+  }
+
+  Optional<Exchange> exchange(String host, String name) {
+    String topic = ResourceNames.exchangeTopic(host, name);
+    require(Resource.topic(topic));
+    return Optional.ofNullable(catalog.get(CatalogKind.EXCHANGE, topic))
+        .map(this::shown)
+        .or(() -> builtIn(host).filter(each -> each.getName().equals(name)).findAny());
+  }
+
+  /** For a declaration, which the permission to create allows without that to describe. */
+  boolean isNewExchange(String host, String name) {
+    return !allows(Resource.topic(ResourceNames.exchangeTopic(host, name)))
+        || exchange(host, name).isEmpty();
+  }
+
+  Stream<HostBinding> bindings() {
+    return Stream.concat(defaultBindings(), storedExchanges().flatMap(this::bindingsFrom));
+  }
+
+  /** Leaves out SNS subscriptions, which a binding cannot express. */
+  Stream<HostBinding> bindingsFrom(Exchange source) {
+    if (source.getName().isEmpty()) {
+      return defaultBindings();
+    }
+    return ExchangeEntries.bindingsFrom(catalog, source.getTopic()).stream()
+        .map(ExchangeEntries::binding)
+        .filter(stored -> !stored.hasSubscriber())
+        .map(StoredBinding::getBinding)
+        .filter(binding -> ShownBindings.isVisible(broker.authorizer(), request.context(), binding))
+        .map(
+            binding ->
+                new HostBinding(
+                    source.getVirtualHost(),
+                    new BindingSpec(
+                        source.getName(),
+                        binding.getDestination(),
+                        binding.getDestinationType() == DestinationType.EXCHANGE,
+                        binding.getRoutingKey(),
+                        binding.getArgumentsMap(),
+                        Set.copyOf(binding.getPresentHeadersList()))));
+  }
+
+  private Stream<HostBinding> defaultBindings() {
+    return Stream.concat(
+        broker.queueLookup().all().values().stream()
+            .filter(queue -> !queue.getInternal() && allows(Resource.group(queue.getName())))
+            .map(DeclaredQueue::of)
+            .filter(queue -> covers(queue.virtualHost()))
+            .map(queue -> defaultBinding(queue.virtualHost(), queue.name())),
+        transientQueues().stream().map(tap -> defaultBinding(tap.getVirtualHost(), tap.getName())));
+  }
+
+  private Stream<Exchange> storedExchanges() {
+    return catalog.scan(CatalogKind.EXCHANGE, "").stream()
+        .filter(entry -> allows(Resource.topic(entry.name())))
+        .map(this::shown)
+        .filter(exchange -> covers(exchange.getVirtualHost()));
+  }
+
+  private Exchange shown(CatalogEntry entry) {
+    return ExchangeOperations.shown(broker.authorizer(), request.context(), entry);
+  }
+
+  private boolean covers(String host) {
+    return onlyHost == null || onlyHost.equals(host);
+  }
+
+  private boolean allows(Resource resource) {
+    return broker.authorizer().allows(request.context(), Operation.DESCRIBE, resource);
+  }
+
+  private void require(Resource resource) {
+    request.call(
+        () -> broker.authorizer().require(request.context(), Operation.DESCRIBE, resource));
+  }
+
+  private static HostBinding defaultBinding(String host, String queue) {
+    return new HostBinding(host, new BindingSpec("", queue, false, queue, Map.of(), Set.of()));
+  }
+
+  private static Stream<Exchange> builtIn(String host) {
+    return Stream.concat(
+        Stream.of(BuiltInExchanges.unnamed(host)), BuiltInExchanges.named(host).stream());
+  }
+}
