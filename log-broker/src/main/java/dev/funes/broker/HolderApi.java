@@ -1,14 +1,17 @@
 package dev.funes.broker;
 
 import dev.funes.cluster.NodeId;
+import dev.funes.proto.v1.FindSubscribersRequest;
+import dev.funes.proto.v1.FindSubscribersResponse;
 import dev.funes.proto.v1.RecallRowsRequest;
 import dev.funes.proto.v1.RecallRowsResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Ends the holder of stored rows, such as the connection of a session that is taken over or
- * deleted. It checks no permissions, so listeners must not expose it.
+ * Reaches the connections that hold sessions, on any node: to end one whose session is taken over
+ * or deleted, or to ask what they subscribe to. It checks no permissions, so listeners must not
+ * expose it.
  */
 public interface HolderApi {
   /** Asks a node to end one of its holders. Fails if that takes more than two seconds. */
@@ -19,4 +22,15 @@ public interface HolderApi {
 
   /** Sets how this node ends one of its holders. */
   void onRecall(Function<String, CompletableFuture<Void>> end);
+
+  /** Asks a node about its subscriptions. Fails if that takes more than two seconds. */
+  CompletableFuture<FindSubscribersResponse> findSubscribers(
+      NodeId node, FindSubscribersRequest request);
+
+  /** Serves {@link #findSubscribers}. */
+  CompletableFuture<FindSubscribersResponse> findSubscribersHere(FindSubscribersRequest request);
+
+  /** Sets how this node searches its subscriptions. */
+  void onFindSubscribers(
+      Function<FindSubscribersRequest, CompletableFuture<FindSubscribersResponse>> search);
 }

@@ -4,10 +4,12 @@ import java.util.concurrent.CompletableFuture;
 
 /** One consumer of a queue. Thread-safe. */
 public interface ConsumerSubscription {
+  int CREDIT_MAX = 10_000;
+
   /** The name of the queue, as the client knows it. */
   String queue();
 
-  /** Allows this many more deliveries. Unused credit must not exceed 10,000. */
+  /** Allows this many more deliveries. Unused credit must not exceed {@link #CREDIT_MAX}. */
   void grant(int messages);
 
   /**

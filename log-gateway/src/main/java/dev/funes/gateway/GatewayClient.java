@@ -58,6 +58,11 @@ public interface GatewayClient {
   CompletableFuture<Boolean> publish(Message message, List<String> moreRoutingKeys);
 
   /**
+   * Like {@link #publish}, and also returns true if a connected session subscribes to the message.
+   */
+  CompletableFuture<Boolean> publishMandatory(Message message, List<String> moreRoutingKeys);
+
+  /**
    * Like {@link #publish}, but a bound queue that rejects the message only counts it as dropped.
    */
   CompletableFuture<Boolean> publishToEach(Message message);

@@ -12,9 +12,11 @@ import static org.awaitility.Awaitility.await;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.concurrent.Futures;
+import dev.funes.gateway.session.TestSession;
 import dev.funes.proto.v1.TransferLeaderRequest;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
+import dev.funes.security.Principal;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -70,6 +73,24 @@ class GatewayClusterTest {
                                           : GatewayException.from(failure).kind().name())
                               .join()))
           .containsExactlyInAnyOrder("ok", "LOCKED", "LOCKED");
+    }
+  }
+
+  @Test
+  void aSubscriberOnAnotherNodeCountsForAMandatoryMessage() {
+    try (TestClient publisher = new TestClient(CLUSTER, 1);
+        var session = new TestSession(CLUSTER, 2, Principal.ANONYMOUS, SessionSpec.unnamed(1))) {
+      session.subscribe("wanted.*", 0);
+      Predicate<String> routes =
+          key ->
+              publisher
+                  .api
+                  .publishMandatory(TestSession.message(key, "", 0, false), List.of())
+                  .join();
+
+      // The other node does not count while it is unreachable after a restart.
+      await().atMost(Duration.ofSeconds(60)).until(() -> routes.test("wanted.a"));
+      assertThat(routes).rejects("unwanted.a");
     }
   }
 

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Each program sends through one node and receives through another. The expected lines are what it
@@ -24,6 +26,7 @@ final class AmqpClientsTest {
 
   private static final Path DIRECTORY = Path.of("src/test/amqp-clients");
   private static final String PYTHON = "/usr/bin/python3 -B";
+  private static final String CELERY_PYTHON = "../../../../target/tools/celery/bin/python -B";
   private static final List<String> PATTERNS =
       List.of(
           "simple grüße",
@@ -59,6 +62,22 @@ final class AmqpClientsTest {
 
     assertThat(run("BROKER_URL=$FIRST " + PYTHON + " celery_tasks.py $SECOND"))
         .containsExactly("squares 0 1 4 9 16", "retries 2", "ping pong", "exit 0");
+  }
+
+  /** The expected lines are those of RabbitMQ 4.2. */
+  @ParameterizedTest
+  @CsvSource({"classic, 9 2 1", "quorum, 9 1 2"})
+  void celeryRunsCountdownsRetriesAndPriorities(String queueType, String order) throws Exception {
+    Prerequisite.require(
+        DIRECTORY,
+        CELERY_PYTHON + " -c 'import celery'",
+        "micromamba create -p ./target/tools/celery -c conda-forge python=3.12 celery=5.6");
+
+    assertThat(
+            run(
+                "QUEUE_TYPE=%s BROKER_URL=$FIRST %s celery_schedules.py $SECOND"
+                    .formatted(queueType, CELERY_PYTHON)))
+        .containsExactly("priorities " + order, "countdown retried", "last");
   }
 
   private List<String> run(String command) throws Exception {

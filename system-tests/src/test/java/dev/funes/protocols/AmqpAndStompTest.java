@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,25 @@ class AmqpAndStompTest {
             "persistent:true",
             "timestamp:7")
         .endsWith("routed");
+  }
+
+  @Test
+  void aMandatoryMessageIsReturnedOnlyIfNoTopicSubscriberMatches() throws Exception {
+    List<String> returned = new CopyOnWriteArrayList<>();
+    amqp.addReturnListener(message -> returned.add(message.getRoutingKey()));
+    amqp.exchangeDeclare("front", "topic");
+    amqp.exchangeBind("amq.topic", "front", "*.routed");
+    call("SUBSCRIBE id:0 destination:/topic/wanted.*");
+
+    amqp.basicPublish("amq.topic", "wanted.direct", true, null, null);
+    amqp.basicPublish("amq.topic", "unwanted", true, null, null);
+    amqp.basicPublish("front", "wanted.routed", true, null, null);
+    amqp.basicPublish("front", "wanted.unbound", true, null, null);
+    amqp.waitForConfirmsOrDie();
+
+    assertThat(returned).containsExactly("unwanted", "wanted.unbound");
+    assertThat(read()).contains("destination:/topic/wanted.direct");
+    assertThat(read()).contains("destination:/topic/wanted.routed");
   }
 
   @Test

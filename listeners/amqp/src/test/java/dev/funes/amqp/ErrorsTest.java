@@ -185,22 +185,12 @@ class ErrorsTest {
   }
 
   @Test
-  void aDelayedMessageIsRejectedIfOneOfItsQueuesCannotDelayIt() throws Exception {
+  void aReplyToANativeRequesterCannotBeDelayed() throws Exception {
     onlyFunes();
-    Channel channel = connection.createChannel();
-    String exchange = Amqp.exchange(channel, "fanout");
-    String stored = queue(channel);
-    channel.queueBind(stored, exchange, "");
-    Amqp.bound(channel, exchange, "");
     BasicProperties delayed = headers(Map.of("x-delay", 1));
 
-    assertThat(errorOf(c -> c.basicPublish(exchange, "", delayed, null)))
-        .contains("channel 406", "x-delay");
     assertThat(errorOf(c -> c.basicPublish("", "funes.reply.replies", delayed, null)))
         .contains("channel 406", "x-delay");
-
-    Amqp.send(channel, stored, "only");
-    assertThat(channel.queuePurge(stored).getMessageCount()).isOne();
   }
 
   private String publishError(BasicProperties properties) throws Exception {

@@ -22,6 +22,7 @@ import dev.funes.amqp.wire.ContentHeader;
 import dev.funes.amqp.wire.FieldValue;
 import dev.funes.amqp.wire.WireWriter;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Date;
@@ -215,11 +216,36 @@ class PublishingTest {
   @Test
   void aDelayedMessageIsOvertaken() throws Exception {
     onlyFunes();
-    String queue = queue(channel);
-    channel.basicPublish("", queue, headers(Map.of("x-delay", 3_600_000)), "late".getBytes(UTF_8));
-    channel.basicPublish("", queue, headers(Map.of("x-delay", "20")), "soon".getBytes(UTF_8));
+    long year = Duration.ofDays(365).toMillis();
+    for (String queue : List.of(queue(channel), channel.queueDeclare().getQueue())) {
+      channel.basicPublish("", queue, headers(Map.of("x-delay", year)), "late".getBytes(UTF_8));
+      channel.basicPublish("", queue, headers(Map.of("x-delay", "200")), "soon".getBytes(UTF_8));
 
-    assertThat(new Inbox(channel, queue, true).bodies(1)).containsExactly("soon");
+      assertThat(new Inbox(channel, queue, true).bodies(1)).containsExactly("soon");
+    }
+  }
+
+  @Test
+  void aDeadLetterKeepsItsCcAndBccKeysUnlessItsQueueReplacesThem() throws Exception {
+    String dead = exchange(channel, "direct");
+    String copy = Amqp.bound(channel, dead, "cc");
+    String blind = Amqp.bound(channel, dead, "bcc");
+    String only = Amqp.bound(channel, dead, "only");
+    String replacing =
+        queue(channel, Map.of("x-dead-letter-exchange", dead, "x-dead-letter-routing-key", "only"));
+    String keeping = queue(channel, Map.of("x-dead-letter-exchange", dead));
+    var keys = headers(Map.of("CC", List.of("cc"), "BCC", List.of("bcc")));
+
+    channel.basicPublish("", replacing, keys, null);
+    channel.basicReject(get(channel, replacing).getEnvelope().getDeliveryTag(), false);
+    assertThat(get(channel, only).getProps().getHeaders()).containsKey("CC");
+
+    channel.basicPublish("", keeping, keys, null);
+    channel.basicReject(get(channel, keeping).getEnvelope().getDeliveryTag(), false);
+    for (String queue : List.of(copy, blind)) {
+      assertThat(deaths(get(channel, queue).getProps(), "routing-keys"))
+          .containsExactly("[" + keeping + ", cc]");
+    }
   }
 
   private static List<String> deaths(BasicProperties properties, String... fields) {

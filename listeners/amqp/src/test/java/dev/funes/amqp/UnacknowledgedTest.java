@@ -1,6 +1,7 @@
 package dev.funes.amqp;
 
 import static dev.funes.amqp.Amqp.error;
+import static dev.funes.amqp.Amqp.eventually;
 import static dev.funes.amqp.Amqp.get;
 import static dev.funes.amqp.Amqp.queue;
 import static dev.funes.amqp.Amqp.ready;
@@ -11,7 +12,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.Channel;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -89,5 +93,23 @@ class UnacknowledgedTest {
     assertThat(ready(channel, automatic)).isOne();
     busy.ack(held);
     assertThat(paused.bodies(1)).containsExactly("b");
+  }
+
+  @Test
+  void aHundredThousandHeldMessagesDoNotStopTheirQueue() throws Exception {
+    String exchange = Amqp.exchange(channel, "fanout");
+    String stored = queue(channel);
+    channel.queueBind(stored, exchange, "");
+    Channel worker = broker.channel();
+    CountDownLatch received = new CountDownLatch(2 * 100_001);
+    for (String queue : List.of(stored, Amqp.bound(worker, exchange, ""))) {
+      worker.basicConsume(queue, false, (_, _) -> received.countDown(), (String _) -> {});
+    }
+    Amqp.route(channel, exchange, Collections.nCopies(100_001, "").toArray(String[]::new));
+    eventually().until(() -> received.getCount() == 0);
+
+    worker.basicAck(0, true);
+    worker.close();
+    assertThat(channel.queueDelete(stored).getMessageCount()).isZero();
   }
 }

@@ -247,6 +247,21 @@ class StompTest {
   }
 
   @Test
+  void aFullPriorityQueueFailsOnlyASendThatAsksForAReceipt() throws IOException {
+    TestClient client = connect();
+    client.call(
+        "SEND x-max-priority:5 x-max-length-bytes:7 x-overflow:reject-publish " + queue, "low");
+    client.call("SEND priority:5 " + queue, "high");
+    client.write("SEND " + queue, "dropped");
+    client.write("SEND receipt:full " + queue, "rejected");
+    assertThat(client.response().lines()).contains("code:FULL", "receipt-id:full");
+
+    TestClient receiver = connect();
+    receiver.call("SUBSCRIBE id:0 x-priority:1 " + queue);
+    assertThat(receiver.bodies(2)).containsExactly("high", "low");
+  }
+
+  @Test
   void aVirtualHostHasItsOwnQueues() throws IOException {
     open().connect("accept-version:1.2 host:staging").call("SEND " + queue, "a");
     assertThat(connect().rejected("SUBSCRIBE id:0 destination:/amq/queue/" + name))

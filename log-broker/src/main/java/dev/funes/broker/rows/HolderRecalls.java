@@ -3,22 +3,31 @@ package dev.funes.broker.rows;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.HolderApi;
 import dev.funes.broker.PeerClient;
 import dev.funes.cluster.NodeId;
+import dev.funes.proto.v1.FindSubscribersRequest;
+import dev.funes.proto.v1.FindSubscribersResponse;
 import dev.funes.proto.v1.RecallRowsRequest;
 import dev.funes.proto.v1.RecallRowsResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Delivers a recall to the node of the holder. Thread-safe. */
+/** Delivers recalls and questions to the nodes of holders. Thread-safe. */
 public final class HolderRecalls implements HolderApi {
   private static final int RECALL_MILLIS_MAX = 2_000;
 
   private final NodeId self;
   private final PeerClient peers;
   private volatile Function<String, CompletableFuture<Void>> end = _ -> completedFuture(null);
+
+  private volatile Function<FindSubscribersRequest, CompletableFuture<FindSubscribersResponse>>
+      search =
+          _ ->
+              CompletableFuture.failedFuture(
+                  new BrokerException(BrokerErrors.unavailable("this node is starting")));
 
   public HolderRecalls(NodeId self, PeerClient peers) {
     this.self = self;
@@ -48,5 +57,30 @@ public final class HolderRecalls implements HolderApi {
   @Override
   public void onRecall(Function<String, CompletableFuture<Void>> end) {
     this.end = end;
+  }
+
+  @Override
+  public CompletableFuture<FindSubscribersResponse> findSubscribers(
+      NodeId node, FindSubscribersRequest request) {
+    return self.equals(node)
+        ? findSubscribersHere(request).orTimeout(RECALL_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        : peers.callDetached(
+            node,
+            request,
+            FindSubscribersResponse.class,
+            RECALL_MILLIS_MAX,
+            BrokerErrors::unavailable);
+  }
+
+  @Override
+  public CompletableFuture<FindSubscribersResponse> findSubscribersHere(
+      FindSubscribersRequest request) {
+    return search.apply(request);
+  }
+
+  @Override
+  public void onFindSubscribers(
+      Function<FindSubscribersRequest, CompletableFuture<FindSubscribersResponse>> search) {
+    this.search = search;
   }
 }

@@ -7,6 +7,7 @@ import dev.funes.gateway.DeathHistory;
 import dev.funes.gateway.DeathHistory.Death;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.RoutingKeys;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DeadLetterReason;
@@ -54,7 +55,7 @@ record DeadMessage(Message message, boolean isRouted, Set<String> cycles) {
             1,
             letter.getDeadMillis(),
             original.exchange(),
-            List.of(shortened(original.routingKey())),
+            RoutingKeys.visible(original).stream().map(DeadMessage::shortened).toList(),
             expiration);
     DeathHistory history = DeathHistory.of(original.headers()).with(death);
     headers.addAll(history.headers());
@@ -86,7 +87,9 @@ record DeadMessage(Message message, boolean isRouted, Set<String> cycles) {
   /** Returns the message that is published to the policy's exchange. */
   Message to(String exchange, DeadLetterPolicy policy) {
     String routingKey = policy.hasRoutingKey() ? policy.getRoutingKey() : message.routingKey();
-    return new Message(exchange, routingKey, message.key(), message.value(), message.headers());
+    List<Header> headers =
+        policy.hasRoutingKey() ? RoutingKeys.removeFrom(message.headers()) : message.headers();
+    return new Message(exchange, routingKey, message.key(), message.value(), headers);
   }
 
   /** Returns the headers of the record that is appended to the topic of another queue. */

@@ -188,7 +188,7 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
 
   private CompletableFuture<Settlement.Builder> publish(
       Delivery delivery, Message message, RouteTargets targets) {
-    // Stored queues delay their copies themselves, but transient queues cannot.
+    // Stored queues delay their copies themselves, and transient queues would need memory for it.
     long delayMillis = targets.transientQueues().isEmpty() ? 0 : delayMillis(delivery, message);
     var receipt = delivery.getReceipt();
     var position =

@@ -1,7 +1,9 @@
 package dev.funes.gateway.node;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.ConsumerOptions;
@@ -30,6 +32,7 @@ import dev.funes.gateway.declare.ClientQueues;
 import dev.funes.gateway.declare.ExclusiveQueues;
 import dev.funes.gateway.declare.QueueHandle;
 import dev.funes.gateway.publish.ClientPublisher;
+import dev.funes.gateway.pubsub.SubscriberSearch;
 import dev.funes.gateway.session.ClientSessions;
 import java.util.HashMap;
 import java.util.List;
@@ -50,6 +53,7 @@ final class LocalClient implements GatewayClient {
   private final ClientBindings bindings;
   private final ClientPublisher publisher;
   private final ClientSessions sessions;
+  private final SubscriberSearch search;
   private final ClientConsumers consumers;
   private final Runnable onClosed;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -67,6 +71,7 @@ final class LocalClient implements GatewayClient {
       ClientBindings bindings,
       ClientPublisher publisher,
       ClientSessions sessions,
+      SubscriberSearch search,
       ClientConsumers consumers,
       Runnable onClosed) {
     this.exchanges = exchanges;
@@ -77,6 +82,7 @@ final class LocalClient implements GatewayClient {
     this.bindings = bindings;
     this.publisher = publisher;
     this.sessions = sessions;
+    this.search = search;
     this.consumers = consumers;
     this.onClosed = onClosed;
   }
@@ -146,6 +152,17 @@ final class LocalClient implements GatewayClient {
     return closing
         ? isClosed()
         : Futures.call(() -> publisher.publish(TopicAddress.resolve(message), moreRoutingKeys));
+  }
+
+  @Override
+  public CompletableFuture<Boolean> publishMandatory(
+      Message message, List<String> moreRoutingKeys) {
+    return publish(message, moreRoutingKeys)
+        .thenCompose(
+            routed ->
+                routed
+                    ? completedFuture(true)
+                    : reachesSession(TopicAddress.resolve(message), moreRoutingKeys));
   }
 
   @Override
@@ -222,6 +239,13 @@ final class LocalClient implements GatewayClient {
                   closed.complete(null);
                 });
     return closed;
+  }
+
+  private CompletableFuture<Boolean> reachesSession(Message message, List<String> moreRoutingKeys) {
+    Topic topic = publisher.sessionTopic(message, moreRoutingKeys);
+    return topic == null
+        ? completedFuture(false)
+        : search.isSubscribed(topic, message.routingKey());
   }
 
   /** Closing waits for the operation, because it may still create a queue or a session. */

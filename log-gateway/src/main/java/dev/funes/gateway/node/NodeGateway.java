@@ -27,6 +27,7 @@ import dev.funes.gateway.declare.SubscriberDefinitions;
 import dev.funes.gateway.forward.ForwardContext;
 import dev.funes.gateway.forward.ForwardingService;
 import dev.funes.gateway.publish.MessageDispatcher;
+import dev.funes.gateway.pubsub.SubscriberSearch;
 import dev.funes.gateway.route.RoutingTable;
 import dev.funes.gateway.session.NodeTopicSessions;
 import dev.funes.gateway.transientqueue.TransientQueues;
@@ -60,6 +61,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
   private final NodeTopicSessions sessions;
   private final SubscriberDefinitions subscribers;
   private final Webhooks webhooks;
+  private final SubscriberSearch search;
   private final AtomicLong connected = new AtomicLong();
   private final Set<DeclaredQueue.Owner> clients = ConcurrentHashMap.newKeySet();
 
@@ -86,6 +88,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
             clients::contains);
     this.forwarding = new ForwardingService(background, node.clock());
     this.sessions = new NodeTopicSessions(background, node.clock());
+    this.search = new SubscriberSearch(broker);
     AllowedUrls allowed = AllowedUrls.of(node);
     this.subscribers =
         new SubscriberDefinitions(broker, own, node.clock(), routes, definitions, allowed);
@@ -144,6 +147,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
         new ClientBindings(caller, routes, definitions, removals, queues),
         publisher,
         sessions.of(caller, publisher),
+        search,
         new ClientConsumers(node.executor()),
         () -> clients.remove(owner));
   }

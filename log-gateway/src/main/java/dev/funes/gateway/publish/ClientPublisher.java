@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.quota.ConnectionThrottle;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
@@ -11,8 +12,10 @@ import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageTimes;
 import dev.funes.gateway.PublishResult;
 import dev.funes.gateway.ReplyAddress;
+import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.declare.DefinitionWriter;
 import dev.funes.gateway.route.BindingRouter;
 import dev.funes.gateway.route.RouteTargets;
@@ -29,6 +32,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Authorizes, routes and charges the messages of one client, in order. A message that has to wait,
@@ -152,6 +156,20 @@ public final class ClientPublisher {
             });
   }
 
+  /** Returns the topic in which sessions can read a message; null if it is not routed there. */
+  public @Nullable Topic sessionTopic(Message message, List<String> moreKeys) {
+    RouteTargets targets =
+        router.route(
+            caller.virtualHost(),
+            message,
+            keys(message, moreKeys),
+            Author.getDefaultInstance(),
+            true);
+    return targets.hasReaders() || targets.sessionTopic() != null
+        ? caller.broker().view().topic(caller.exchangeTopic(TopicSession.EXCHANGE))
+        : null;
+  }
+
   /** See {@link dev.funes.gateway.GatewayClient#capacity}. */
   public CompletableFuture<Void> capacity() {
     return queued
@@ -230,8 +248,13 @@ public final class ClientPublisher {
 
   private MessageDispatcher.Dispatched dispatch(
       Message message, PublishRecord record, RouteTargets targets, AcceptanceRule acceptance) {
-    if (!targets.transientQueues().isEmpty()) {
-      requireNoDelay(message);
+    int level = caller.broker().view().featureLevel();
+    MessageTimes.requireSupportedDelay(message, level, record.timestampMillis());
+    if (level < FeatureLevel.QUEUE_POLICIES && !targets.transientQueues().isEmpty()) {
+      requireNoDelay(
+          message,
+          "a direct reply address or an exclusive queue without arguments below feature level "
+              + FeatureLevel.QUEUE_POLICIES);
     }
     String topic = message.exchange().isEmpty() ? null : caller.exchangeTopic(message.exchange());
     targets.requireWithinLimit();
@@ -241,7 +264,7 @@ public final class ClientPublisher {
 
   private CompletableFuture<MessageDispatcher.Dispatched> reply(
       ReplyAddress to, Message message, PublishRecord record) {
-    requireNoDelay(message);
+    requireNoDelay(message, "the reply address of a native requester");
     // A requester creates its reply topic just before its first request.
     return caller
         .require(Operation.WRITE, Resource.topic(to.topic()))
@@ -267,12 +290,11 @@ public final class ClientPublisher {
     return dispatched;
   }
 
-  private static void requireNoDelay(Message message) {
+  private static void requireNoDelay(Message message, String target) {
     if (message.headers().stream()
         .anyMatch(header -> header.name().equals(MessageHeaders.DELIVER_AT))) {
       throw new GatewayException(
-          GatewayException.Kind.INVALID,
-          "a message with x-delay must not be routed to a reply address or to an exclusive queue without arguments, which cannot delay it");
+          GatewayException.Kind.INVALID, "a message with x-delay must not be routed to " + target);
     }
   }
 

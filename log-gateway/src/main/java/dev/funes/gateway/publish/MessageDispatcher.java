@@ -11,6 +11,7 @@ import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.PublishResult;
 import dev.funes.gateway.ReplyAddress;
+import dev.funes.gateway.RoutingKeys;
 import dev.funes.gateway.declare.DefinitionWriter;
 import dev.funes.gateway.route.BindingRouter;
 import dev.funes.gateway.route.DeclarationAuthors;
@@ -104,7 +105,7 @@ public final class MessageDispatcher implements AutoCloseable {
 
   /** Returns the targets of a message, for a forwarder. See {@link BindingRouter#route}. */
   public RouteTargets route(String virtualHost, Message message, Author author) {
-    return router.route(virtualHost, message, List.of(message.routingKey()), author, false);
+    return router.route(virtualHost, message, RoutingKeys.all(message), author, false);
   }
 
   public DeclarationAuthors authors() {

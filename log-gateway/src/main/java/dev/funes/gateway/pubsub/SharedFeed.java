@@ -91,6 +91,12 @@ final class SharedFeed implements PartitionFollower.Reader {
     }
   }
 
+  boolean hasSubscriber(String routingKey) {
+    List<FeedSubscriber> matched = new ArrayList<>();
+    trie.match(PatternTrie.words(routingKey), matched::add);
+    return !matched.isEmpty();
+  }
+
   void leave(FeedSubscriber subscriber) {
     Set<List<String>> own = patterns.remove(subscriber);
     if (own != null) {

@@ -14,6 +14,8 @@ import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.declare.DefinitionWriter;
 import dev.funes.gateway.forward.ForwardingWorkers;
+import dev.funes.proto.v1.FindSubscribersRequest;
+import dev.funes.proto.v1.FindSubscribersResponse;
 import dev.funes.proto.v1.RowTable;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -73,6 +75,9 @@ public final class SharedFeeds implements AutoCloseable {
         broker.metrics().registry(), SessionSubscriptions.NODE_WORDS_MAX, patternWords::get);
     thread.setRemoveOnCancelPolicy(true);
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    broker
+        .holders()
+        .onFindSubscribers(request -> CompletableFuture.supplyAsync(() -> find(request), thread));
   }
 
   public RetainedMessages retained() {
@@ -135,5 +140,14 @@ public final class SharedFeeds implements AutoCloseable {
       thread.execute(feed::start);
     }
     return feed;
+  }
+
+  private FindSubscribersResponse find(FindSubscribersRequest request) {
+    var response = FindSubscribersResponse.newBuilder();
+    for (FindSubscribersRequest.Key key : request.getKeysList()) {
+      SharedFeed feed = running.get(key.getTopicId());
+      response.addSubscribed(feed != null && feed.hasSubscriber(key.getRoutingKey()));
+    }
+    return response.build();
   }
 }

@@ -1,5 +1,7 @@
 package dev.funes.amqp.channel;
 
+import static dev.funes.gateway.ConsumerSubscription.CREDIT_MAX;
+
 import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.MessageSink;
@@ -13,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * belong to the event loop.
  */
 final class AmqpConsumer implements MessageSink {
-  /** Bounds what is leased at once for a consumer with a large prefetch count, or with none. */
-  private static final int CREDIT_MAX = 1_000;
 
   final String tag;
   final boolean noAck;

@@ -112,7 +112,7 @@ final class ChannelConsumers {
         flags.has(3),
         subscription -> {
           consumer.start(subscription);
-          scheduleRefill();
+          refill(); // Before the response, which the client may take to mean that it is waiting.
           return WireWriter.of(AmqpMethod.BASIC_CONSUME_OK).string(tag);
         });
   }

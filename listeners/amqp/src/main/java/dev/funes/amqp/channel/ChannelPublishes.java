@@ -70,7 +70,11 @@ final class ChannelPublishes {
     Pending next =
         new Pending(
             usesConfirms() ? nextSequence++ : 0,
-            session.gateway().publish(published.message(), published.moreRoutingKeys()),
+            publish.returnable() == null
+                ? session.gateway().publish(published.message(), published.moreRoutingKeys())
+                : session
+                    .gateway()
+                    .publishMandatory(published.message(), published.moreRoutingKeys()),
             publish.returnable() == null ? null : publish);
     pending.add(next);
     heapBytes += next.heapBytes();

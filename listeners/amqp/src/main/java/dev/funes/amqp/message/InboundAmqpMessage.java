@@ -8,6 +8,7 @@ import dev.funes.gateway.AmqpHeader;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageTimes;
+import dev.funes.gateway.RoutingKeys;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
 import java.util.ArrayList;
@@ -50,8 +51,8 @@ public record InboundAmqpMessage(Message message, List<String> moreRoutingKeys) 
       }
     }
     notes.addTo(headers);
-    return new InboundAmqpMessage(
-        new Message(exchange, routingKey, key, body, headers), routingKeys(table));
+    List<String> moreKeys = addRoutingKeys(table, headers);
+    return new InboundAmqpMessage(new Message(exchange, routingKey, key, body, headers), moreKeys);
   }
 
   /** See {@link MessageTimes#start}. Throws an {@link AmqpException} if a time is invalid. */
@@ -75,7 +76,7 @@ public record InboundAmqpMessage(Message message, List<String> moreRoutingKeys) 
     }
   }
 
-  private static List<String> routingKeys(Map<String, FieldValue> table) {
+  private static List<String> addRoutingKeys(Map<String, FieldValue> table, List<Header> headers) {
     List<String> keys = new ArrayList<>();
     for (String name : List.of(HeaderNames.CC, HeaderNames.BCC)) {
       FieldValue field = table.get(name);
@@ -85,10 +86,13 @@ public record InboundAmqpMessage(Message message, List<String> moreRoutingKeys) 
       if (field.type() != 'A') {
         throw invalid("invalid message: the header '" + name + "' must be an array of strings");
       }
-      field.asArray().stream()
-          .filter(FieldValue::isString)
-          .map(FieldValue::asString)
-          .forEach(keys::add);
+      String header = name.equals(HeaderNames.CC) ? RoutingKeys.CC : RoutingKeys.BCC;
+      for (FieldValue key : field.asArray()) {
+        if (key.isString()) {
+          keys.add(key.asString());
+          headers.add(new Header(header, key.value()));
+        }
+      }
     }
     return keys;
   }

@@ -1,5 +1,7 @@
 package dev.funes.stomp.session;
 
+import static dev.funes.gateway.ConsumerSubscription.CREDIT_MAX;
+
 import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.GatewayException;
@@ -16,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** Consumes a queue. The gateway calls the sink's methods on its own threads. */
 final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements MessageSink {
   private static final int OVERHEAD_BYTES = 128;
-
-  /** Bounds what is leased at once. */
-  private static final int CREDIT_MAX = 1_000;
 
   private final StompDeliveries deliveries;
   private @Nullable ConsumerSubscription subscription;
@@ -134,6 +133,13 @@ final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements 
       if (deliveries.held.absorb(each)) {
         continue;
       }
+      if (options.mode() != AckMode.AUTO) {
+        if (deliveries.held.room() == 0) { // Other subscriptions had credit for the same room.
+          var _ = context.gateway().settle(List.of(each), Disposition.RETURN);
+          continue;
+        }
+        deliveries.held.add(each);
+      }
       sent.add(each);
       StompDestination sentTo =
           options.destination().type() == StompDestination.Type.TEMP_QUEUE
@@ -146,7 +152,7 @@ final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements 
     if (options.mode() == AckMode.AUTO) {
       var _ = settle(sent, Disposition.ACK); // If this fails, the queue delivers them again.
     } else {
-      sent.forEach(deliveries.held::add);
+
       refill();
     }
   }

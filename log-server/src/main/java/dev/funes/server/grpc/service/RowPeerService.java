@@ -4,6 +4,8 @@ import dev.funes.broker.HolderApi;
 import dev.funes.broker.RowPeerApi;
 import dev.funes.proto.v1.AccessRowsRequest;
 import dev.funes.proto.v1.AccessRowsResponse;
+import dev.funes.proto.v1.FindSubscribersRequest;
+import dev.funes.proto.v1.FindSubscribersResponse;
 import dev.funes.proto.v1.RecallRowsRequest;
 import dev.funes.proto.v1.RecallRowsResponse;
 import dev.funes.proto.v1.RowPeerServiceGrpc;
@@ -30,5 +32,11 @@ final class RowPeerService extends RowPeerServiceGrpc.RowPeerServiceImplBase {
   @Override
   public void recallRows(RecallRowsRequest request, StreamObserver<RecallRowsResponse> responses) {
     unary.respond(responses, () -> holders.recallHere(request));
+  }
+
+  @Override
+  public void findSubscribers(
+      FindSubscribersRequest request, StreamObserver<FindSubscribersResponse> responses) {
+    unary.respond(responses, () -> holders.findSubscribersHere(request));
   }
 }

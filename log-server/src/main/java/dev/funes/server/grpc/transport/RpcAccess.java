@@ -177,7 +177,8 @@ public enum RpcAccess {
               NODES.to(CatalogPeerServiceGrpc.SERVICE_NAME, "ChangeCatalog", "AwaitCatalog"),
               NODES.to(DeduplicationPeerServiceGrpc.SERVICE_NAME, "AppendOnce"),
               NODES.to(DiskServiceGrpc.SERVICE_NAME, "DiskState"),
-              NODES.to(RowPeerServiceGrpc.SERVICE_NAME, "AccessRows", "RecallRows"),
+              NODES.to(
+                  RowPeerServiceGrpc.SERVICE_NAME, "AccessRows", "RecallRows", "FindSubscribers"),
               NODES.to(NodeReportServiceGrpc.SERVICE_NAME, "NodeReport"),
               NODES.to(
                   RaftGroupServiceGrpc.SERVICE_NAME,

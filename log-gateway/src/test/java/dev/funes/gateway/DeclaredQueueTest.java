@@ -1,0 +1,53 @@
+package dev.funes.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.proto.v1.Queue;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class DeclaredQueueTest {
+  private static final int BEFORE = FeatureLevel.QUEUE_POLICIES - 1;
+  private static final long DAY = Duration.ofDays(1).toMillis();
+
+  @Test
+  void aQuorumQueueOfAnEarlierLevelIsAnOrdinaryQueueThatCanBeRedeclared() {
+    Map<String, Object> quorum = Map.of("x-queue-type", "quorum", "x-overflow", "reject-publish");
+    var received = DeclaredQueue.settings(spec(quorum));
+
+    assertThat(declare(quorum, BEFORE)).isEqualTo(declare(Map.of(), BEFORE));
+    assertThat(declare(quorum, BEFORE).expectedOf(received)).isEqualTo(received);
+  }
+
+  @Test
+  void theTimeoutOfTheNodeAppliesUnlessTheQueueHasOne() {
+    assertThat(declare(Map.of(), BEFORE).consumerTimeoutMillis(DAY)).isEqualTo(DAY);
+    for (long millis : List.of(5_000L, DeclaredQueue.LEASE_MILLIS, 2 * DAY)) {
+      assertThat(
+              declare(Map.of("x-consumer-timeout", millis), FeatureLevel.QUEUE_POLICIES)
+                  .consumerTimeoutMillis(DAY))
+          .isEqualTo(millis);
+    }
+  }
+
+  private static QueueSpec spec(Map<String, Object> arguments) {
+    return new QueueSpec(
+        "q", true, false, false, new DeclarationArguments(new HashMap<>(arguments), "q").ofQueue());
+  }
+
+  private static DeclaredQueue declare(Map<String, Object> arguments, int featureLevel) {
+    var request =
+        DeclaredQueue.request(
+            "/", spec(arguments), new DeclaredQueue.Owner(1, "", 0), featureLevel);
+    return DeclaredQueue.of(
+        Queue.newBuilder()
+            .setName(request.getName())
+            .setSettings(request.getSettings())
+            .putAllAttributes(request.getAttributesMap())
+            .build());
+  }
+}
