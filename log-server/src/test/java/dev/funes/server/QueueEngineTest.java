@@ -99,6 +99,31 @@ class QueueEngineTest {
   }
 
   @Test
+  void prioritiesOrderAndCountOnlyCommittedRecords() {
+    admin
+        .queues()
+        .create("ranked", QueueSettings.DEFAULTS.withPriorityMax(9).withLengthBytesMax(100));
+    try (TransactionalProducer producer = TransactionalProducer.open(config, "ranked")) {
+      for (int priority : List.of(0, 9, 3, 7)) {
+        try (Transaction transaction = producer.begin()) {
+          transaction
+              .send(TestClients.record("ranked", 0, "p" + priority).withPriority(priority))
+              .join();
+          if (priority != 9) {
+            transaction.commit();
+          }
+        }
+      }
+    }
+    await().until(() -> figures("ranked"), each -> each.ready() == 3 && each.readyBytes() == 6);
+    try (QueueConsumer consumer = QueueConsumer.open(config, "ranked")) {
+      assertThat(values(receive(consumer, 3))).containsExactly("p7", "p3", "p0");
+      assertThat(figures("ranked").ready()).isZero();
+      assertThat(figures("ranked").droppedTotal()).isEmpty();
+    }
+  }
+
+  @Test
   void retentionWaitsForTheOwningQueueAndOthersCountTheirLoss() {
     create("held");
     admin.queues().create(NewQueue.named("held-other").withTopic("held"));
