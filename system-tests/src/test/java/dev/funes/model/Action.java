@@ -12,10 +12,13 @@ import java.util.regex.Pattern;
  */
 enum Action {
   CREATE(0, "queue=QUEUE"),
-  /** Sends one message for each character of {@code keys}; a hyphen means no key. */
+  /**
+   * Sends one message for each character of {@code keys}; a hyphen means no key. The digits of
+   * {@code priorities} repeat.
+   */
   PUBLISH(
       30,
-      "via=native,kafka,http,amqp,stomp,mqtt,aws to=TOPIC,EXCHANGE keys=a,aa,abab,abcdabcd,-,a-b- body=plain,plain,plain,plain,large,invalid,unwanted,plain,plain,plain,plain,huge,invalid,unwanted time=now,now,now,now,now,now,now,delayed,expired"),
+      "via=native,kafka,http,amqp,stomp,mqtt,aws to=TOPIC,EXCHANGE keys=a,aa,abab,abcdabcd,-,a-b- body=plain,plain,plain,plain,large,invalid,unwanted,plain,plain,plain,plain,huge,invalid,unwanted time=now,now,now,now,now,now,now,delayed,expired priorities=0,0,3,09,7160"),
   /** Sends messages in the open transaction, and begins one if there is none. */
   TRANSACT(5, "via=native,kafka to=TOPIC,TOPIC,EXCHANGE keys=a,abab"),
   END_TRANSACTION(3, "by=commit,commit,abort"),

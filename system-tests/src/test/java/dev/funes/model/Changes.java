@@ -55,6 +55,9 @@ final class Changes {
     if (queue.kind == QueueKind.JOBS && exchange.equals(Model.DEAD_LETTERS)) {
       return "skipped: a cycle";
     }
+    if (queue.kind == QueueKind.BOUNDED && exchange.equals(Model.DEAD_LETTERS)) {
+      return "skipped: dead letters would arrive at unknown times";
+    }
     run.awaitRouting();
     clients.channel().queueBind(queue.name, Model.exchangeOf(exchange), "#");
     queue.bindings.add(exchange);

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  *
  * @param key null if it has none
  */
-record Message(int id, String key, Body body, Time time, boolean isAvro) {
+record Message(int id, String key, Body body, Time time, boolean isAvro, int priority) {
   static final int SIZE_LIMIT = 2048;
   static final int DELAY_SECONDS = 3;
   static final String JSON_SUBJECT = "json";
@@ -82,6 +82,11 @@ record Message(int id, String key, Body body, Time time, boolean isAvro) {
         : json;
   }
 
+  /** An upper bound on the size of the value. */
+  int bytesMax() {
+    return body == Body.HUGE || body == Body.LARGE ? Integer.MAX_VALUE : json().length();
+  }
+
   byte[] keyBytes() {
     return key == null ? null : key.getBytes(UTF_8);
   }
@@ -93,6 +98,7 @@ record Message(int id, String key, Body body, Time time, boolean isAvro) {
   /** Returns the headers for the protocols that write records. */
   Map<String, String> headers() {
     Map<String, String> headers = new TreeMap<>(Map.of("funes-routing-key", Protocol.ROUTING_KEY));
+    headers.put("funes-priority", Integer.toString(priority));
     long now = System.currentTimeMillis();
     switch (time) {
       case NOW -> {}

@@ -39,12 +39,21 @@ final class Model {
         .toList();
   }
 
-  List<Copy> accept(String topic, Message message, Copy.Route route) {
+  /**
+   * @param mayOverflow true if a full queue would reject the message without an error
+   */
+  List<Copy> accept(String topic, Message message, Copy.Route route, boolean mayOverflow) {
     List<Copy> copies = new ArrayList<>();
     for (QueueModel queue : targets(topic)) {
       // A rejected copy counts only in the queue that is bound, not in others on its topic.
       if (queue.kind != QueueKind.AUDIT || !queue.rules().rejects(message)) {
+        // Later messages can fill the queue before this one is routed.
+        boolean mayBeFull =
+            queue.mayBeFull() || (queue.kind == QueueKind.BOUNDED && route == Copy.Route.ROUTED);
         copies.add(queue.add(message, route));
+        if (mayOverflow && mayBeFull) {
+          copies.getLast().dropReasons.add(QueueModel.FULL);
+        }
       } else {
         queue.rules().objections(message).forEach(reason -> queue.allowDrop(reason, _ -> false));
       }
@@ -67,7 +76,7 @@ final class Model {
       copy.drop("dead-letter-unroutable");
     } else if (targets.stream().anyMatch(target -> !target.rules().rejects(copy.message))) {
       copy.state = Copy.State.FORWARDED;
-      accept(DEAD_LETTERS, copy.message, Copy.Route.DEAD_LETTER);
+      accept(DEAD_LETTERS, copy.message, Copy.Route.DEAD_LETTER, false);
     }
   }
 

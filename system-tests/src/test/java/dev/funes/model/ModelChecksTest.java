@@ -15,7 +15,7 @@ class ModelChecksTest {
 
   private Copy publish(int id, String key) {
     return queue.add(
-        new Message(id, key, Message.Body.PLAIN, Message.Time.NOW, false), Copy.Route.DIRECT);
+        new Message(id, key, Message.Body.PLAIN, Message.Time.NOW, false, 0), Copy.Route.DIRECT);
   }
 
   @Test
@@ -63,5 +63,20 @@ class ModelChecksTest {
     publish(2, null).state = Copy.State.ABORTED;
     assertThatThrownBy(() -> queue.deliver(1)).hasMessageContaining("ACKED");
     assertThatThrownBy(() -> queue.deliver(2)).hasMessageContaining("ABORTED");
+  }
+
+  @Test
+  void onlyAHigherPriorityMayOvertake() {
+    var ranked = new QueueModel(QueueKind.RANKED, false, queue.rules());
+    int id = 0;
+    for (int priority : new int[] {0, QueueKind.PRIORITY_MAX, 9}) {
+      ranked.add(
+          new Message(++id, "a", Message.Body.PLAIN, Message.Time.NOW, false, priority),
+          Copy.Route.DIRECT);
+    }
+
+    assertThatThrownBy(() -> ranked.deliver(1)).hasMessageContaining("higher priority");
+    assertThatThrownBy(() -> ranked.deliver(3)).hasMessageContaining("of its key");
+    assertThat(ranked.deliver(2)).isTrue();
   }
 }

@@ -105,7 +105,12 @@ enum Protocol {
   private static void sendAmqp(Clients clients, String topic, Message message) throws Exception {
     Map<String, Object> headers =
         message.key() == null ? Map.of() : Map.of("funes-key", message.key());
-    var properties = MessageProperties.PERSISTENT_BASIC.builder().headers(headers).build();
+    var properties =
+        MessageProperties.PERSISTENT_BASIC
+            .builder()
+            .headers(headers)
+            .priority(message.priority())
+            .build();
     boolean isExchange = Model.isExchange(topic);
     Channel channel = clients.channel();
     channel.basicPublish(

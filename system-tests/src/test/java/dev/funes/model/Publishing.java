@@ -51,7 +51,11 @@ final class Publishing implements AutoCloseable {
               topic,
               step.get("keys"),
               step.get("body", Message.Body.class),
-              step.get("time", Message.Time.class))) {
+              step.get("time", Message.Time.class),
+              step.get("priorities"))) {
+        boolean mustOverflow =
+            reportsRejections(protocol, topic)
+                && model.targets(topic).stream().anyMatch(QueueModel::isFull);
         try {
           sender.send().send(message);
         } catch (ExecutionException
@@ -61,11 +65,16 @@ final class Publishing implements AutoCloseable {
             | MqttException
             | AwsServiceException e) {
           if (!mayReject(protocol, topic, message)) {
-            throw e;
+            if (!reportsRejections(protocol, topic)
+                || model.targets(topic).stream().noneMatch(QueueModel::mayBeFull)) {
+              throw e;
+            }
+            overflow(topic, message);
           }
           model.count("rejected");
           return accepted + ", rejected " + message.id();
         }
+        assertThat(mustOverflow).as("a full queue has accepted %s", message).isFalse();
         assertThat(model.topics.get(topic).objections(message))
             .as("rules of %s that the accepted %s breaks", topic, message)
             .isEmpty();
@@ -79,11 +88,26 @@ final class Publishing implements AutoCloseable {
     return accepted.toString();
   }
 
+  private static boolean reportsRejections(Protocol protocol, String topic) {
+    return switch (protocol) {
+      case AMQP, AWS -> true;
+      case STOMP, MQTT -> !topic.equals(Model.AMQ_TOPIC);
+      case NATIVE, KAFKA, HTTP -> false;
+    };
+  }
+
+  /** The full queue must count the message, and all other targets must have it. */
+  private void overflow(String topic, Message message) {
+    model.count("overflows");
+    model.accept(topic, message, Copy.Route.DIRECT, false);
+    model.queues.get(QueueKind.BOUNDED).copy(message.id()).drop(QueueModel.FULL);
+    if (topic.equals(Model.AMQ_TOPIC)) {
+      subscribers.expect(message);
+    }
+  }
+
   private boolean mayReject(Protocol protocol, String topic, Message message) {
-    boolean isAllOrNothing =
-        protocol == Protocol.AMQP
-            || protocol == Protocol.AWS
-            || (protocol == Protocol.STOMP && !topic.equals(Model.AMQ_TOPIC));
+    boolean isAllOrNothing = reportsRejections(protocol, topic);
     return model.topics.get(topic).rejects(message)
         || (isAllOrNothing && topic.equals(Model.AMQ_TOPIC) && subscribers.inboxRejects(message))
         || (isAllOrNothing
@@ -95,14 +119,18 @@ final class Publishing implements AutoCloseable {
     return model.accept(
         topic,
         message,
-        Model.isExchange(topic) && protocol.writesRecords()
-            ? Copy.Route.ROUTED
-            : Copy.Route.DIRECT);
+        Model.isExchange(topic) && protocol.writesRecords() ? Copy.Route.ROUTED : Copy.Route.DIRECT,
+        Model.isExchange(topic) && !reportsRejections(protocol, topic));
   }
 
   /** Creates the messages of a step, without the properties that its protocol cannot send. */
   private List<Message> messages(
-      Protocol protocol, String topic, String keys, Message.Body body, Message.Time time) {
+      Protocol protocol,
+      String topic,
+      String keys,
+      Message.Body body,
+      Message.Time time,
+      String priorities) {
     // The model could not tell when an expired message is routed or forwarded.
     boolean isForwarded = Model.isExchange(topic) || topic.equals(QueueKind.JOBS.queue);
     boolean hasTime = protocol.writesRecords() && !(time == Message.Time.EXPIRED && isForwarded);
@@ -121,7 +149,10 @@ final class Publishing implements AutoCloseable {
               hasKey ? keys.substring(i, i + 1) : null,
               body == Message.Body.HUGE && (i > 0 || !carriesHuge) ? Message.Body.LARGE : body,
               hasTime ? time : Message.Time.NOW,
-              isAvro));
+              isAvro,
+              protocol.writesRecords() || protocol == Protocol.AMQP
+                  ? priorities.charAt(i % priorities.length()) - '0'
+                  : 0));
     }
     return messages;
   }
@@ -137,7 +168,7 @@ final class Publishing implements AutoCloseable {
     }
     transactionTopics.add(topic);
     List<Message> messages =
-        messages(protocol, topic, step.get("keys"), Message.Body.PLAIN, Message.Time.NOW);
+        messages(protocol, topic, step.get("keys"), Message.Body.PLAIN, Message.Time.NOW, "05");
     for (Message message : messages) {
       transaction.write().send(topic, message);
       for (Copy copy : accept(protocol, topic, message)) {

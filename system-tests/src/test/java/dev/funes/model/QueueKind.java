@@ -3,8 +3,10 @@ package dev.funes.model;
 import dev.funes.client.Admin;
 import dev.funes.client.DeadLetterPolicy;
 import dev.funes.client.NewQueue;
+import dev.funes.client.OverflowPolicy;
 import dev.funes.client.QueueSettings;
 import dev.funes.client.TopicSettings;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +27,18 @@ enum QueueKind {
   /** A second queue on the topic of {@link #JOBS}. */
   AUDIT("audit"),
   SQS("sqs"),
-  FIFO("sqs.fifo");
+  FIFO("sqs.fifo"),
+  /** Has strict priorities, and leases of a year. */
+  RANKED("ranked"),
+  FAIR("fair"),
+  /** Has priorities, and drops records beyond {@link #BYTES_MAX}. */
+  CAPPED("capped"),
+  /** Rejects messages at {@link #LENGTH_MAX}. */
+  BOUNDED("bounded");
+
+  static final int PRIORITY_MAX = 6;
+  static final int BYTES_MAX = 400;
+  static final int LENGTH_MAX = 8;
 
   final String queue;
 
@@ -49,6 +62,18 @@ enum QueueKind {
     return this == FILTERED || this == AVRO;
   }
 
+  /**
+   * Messages of one level keep their order, and never overtake those of a higher one that came
+   * first.
+   */
+  int level(Message message) {
+    return switch (this) {
+      case RANKED, CAPPED -> Math.min(message.priority(), PRIORITY_MAX);
+      case FAIR -> message.priority() > 4 ? 1 : 0;
+      default -> 0;
+    };
+  }
+
   boolean holdsRetention() {
     return this != ATTACHED && this != AUDIT;
   }
@@ -62,6 +87,29 @@ enum QueueKind {
     NewQueue named = NewQueue.named(queue).withSettings(settings);
     switch (this) {
       case PLAIN -> admin.queues().create(named);
+      case RANKED ->
+          admin
+              .queues()
+              .create(
+                  queue,
+                  settings
+                      .withPriorityMax(PRIORITY_MAX)
+                      .withLeaseMillis(Duration.ofDays(365).toMillis()));
+      case FAIR -> admin.queues().create(queue, settings.withFairPriorities(true));
+      case CAPPED ->
+          admin
+              .queues()
+              .create(
+                  queue,
+                  settings
+                      .withPriorityMax(PRIORITY_MAX)
+                      .withLengthBytesMax(BYTES_MAX)
+                      .withDeadLetters(DeadLetterPolicy.DISCARD));
+      case BOUNDED ->
+          admin
+              .queues()
+              .create(
+                  queue, settings.withLengthMax(LENGTH_MAX).withOverflow(OverflowPolicy.REJECT));
       case ORDERED ->
           admin
               .queues()

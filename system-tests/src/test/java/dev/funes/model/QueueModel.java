@@ -12,6 +12,8 @@ import java.util.function.Predicate;
 
 /** The expected content of one queue since it was created, and the checks against it. */
 final class QueueModel {
+  static final String FULL = "queue-full";
+
   final QueueKind kind;
   final String name;
   final boolean discards;
@@ -60,7 +62,45 @@ final class QueueModel {
       copy.mayDie = true;
     }
     applyCleanup();
+    applyByteLimit();
     return copy;
+  }
+
+  /** True if a message must be rejected now. An abandoned lease may not have ended yet. */
+  boolean isFull() {
+    return kind == QueueKind.BOUNDED
+        && rules.partitions() == 1
+        && copies(QueueModel::isCertainlyReady).size() >= QueueKind.LENGTH_MAX;
+  }
+
+  boolean mayBeFull() {
+    return kind == QueueKind.BOUNDED
+        && (mayHaveDuplicates() || copies(QueueModel::mayTakeSpace).size() >= QueueKind.LENGTH_MAX);
+  }
+
+  private void applyByteLimit() {
+    if (kind == QueueKind.CAPPED
+        && (mayHaveDuplicates()
+            || copies(QueueModel::mayTakeSpace).stream()
+                    .mapToLong(copy -> copy.message.bytesMax())
+                    .sum()
+                > QueueKind.BYTES_MAX)) {
+      allowDrop("length-limit", QueueModel::mayTakeSpace);
+    }
+  }
+
+  void restart() {
+    sawRestart = true;
+    applyByteLimit();
+  }
+
+  private boolean mayHaveDuplicates() {
+    return sawRestart && !copies(copy -> copy.route != Copy.Route.DIRECT).isEmpty();
+  }
+
+  /** A leased record can return, and an expired or aborted one may still be unread. */
+  private static boolean mayTakeSpace(Copy copy) {
+    return copy.isUnsettled() || copy.state == Copy.State.ABORTED || copy.mayDie;
   }
 
   void alter(TopicRules next) {
@@ -117,9 +157,32 @@ final class QueueModel {
           .as("messages of its key that %s overtook in %s", copy, name)
           .isEmpty();
     }
+    checkPriority(copy);
     copy.state = Copy.State.LEASED;
     copy.wasDelivered = true;
     return true;
+  }
+
+  /** An open transaction may hide later messages. */
+  private void checkPriority(Copy copy) {
+    if (kind == QueueKind.RANKED
+        && rules.partitions() == 1
+        && copies(each -> each.state == Copy.State.UNCOMMITTED).isEmpty()) {
+      assertThat(
+              copies(
+                  other ->
+                      isCertainlyReady(other)
+                          && kind.level(other.message) > kind.level(copy.message)))
+          .as("messages with a higher priority that %s overtook in %s", copy, name)
+          .isEmpty();
+    }
+  }
+
+  private static boolean isCertainlyReady(Copy copy) {
+    return copy.mustArrive()
+        && !copy.wasDelivered
+        && copy.route == Copy.Route.DIRECT
+        && copy.message.time() == Message.Time.NOW;
   }
 
   private boolean mustPrecede(Copy earlier, Copy copy) {
@@ -134,6 +197,7 @@ final class QueueModel {
       return earlier.state == Copy.State.WAITING || earlier.state == Copy.State.LEASED;
     }
     return rules.partitions() == 1
+        && kind.level(earlier.message) >= kind.level(copy.message)
         && earlier.state == Copy.State.WAITING
         && !earlier.wasDelivered
         && earlier.message.time() == Message.Time.NOW;

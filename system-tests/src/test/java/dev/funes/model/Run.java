@@ -71,7 +71,7 @@ final class Run implements AutoCloseable {
     cluster.restart(1);
     cluster.awaitLeaders();
     subscribers.connect();
-    model.queues.values().forEach(queue -> queue.sawRestart = true);
+    model.queues.values().forEach(QueueModel::restart);
     model.count("restarts");
     return "";
   }
