@@ -141,12 +141,12 @@ class AtomicAppendsTest {
     try (Producer producer = producer()) {
       producer.appendAt(ORDERS, 0, records("first")).get();
       cluster.leader().stop();
-      cluster.faults = unused -> Fault.NOT_LEADER;
+      cluster.faults = _ -> Fault.NOT_LEADER;
       CompletableFuture<RecordPosition> second = producer.appendAt(ORDERS, 1, records("second"));
       // Let the backoff reach its maximum.
       await().during(Duration.ofSeconds(3)).until(() -> !second.isDone());
       cluster.moveLeader();
-      cluster.faults = unused -> Fault.NONE;
+      cluster.faults = _ -> Fault.NONE;
 
       assertThat(second.get(20, TimeUnit.SECONDS).offset()).isEqualTo(1);
     }
@@ -176,7 +176,7 @@ class AtomicAppendsTest {
       CompletableFuture<RecordPosition> second =
           producer
               .appendAtomically(ORDERS, records)
-              .thenCompose(unused -> producer.appendAtomically(ORDERS, records));
+              .thenCompose(_ -> producer.appendAtomically(ORDERS, records));
 
       assertThat(second.get(20, TimeUnit.SECONDS).offset()).isEqualTo(3);
     }

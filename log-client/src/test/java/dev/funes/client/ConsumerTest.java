@@ -41,7 +41,7 @@ class ConsumerTest {
     try (Producer producer =
         Producer.open(cluster.config().linger(Duration.ofMinutes(1)).build())) {
       for (int i = 0; i < count; i++) {
-        var unused =
+        var _ =
             producer.send(
                 new ProducerRecord(
                     partition.topic(),
@@ -208,7 +208,7 @@ class ConsumerTest {
     try (Producer producer =
         Producer.open(cluster.config().compression(Compression.NONE).build())) {
       for (int i = 0; i < 48; i++) {
-        var unused =
+        var _ =
             producer.send(
                 new ProducerRecord("orders", 0, null, new byte[batchBytes], List.of(), i));
       }
@@ -297,7 +297,7 @@ class ConsumerTest {
     byte[] zeros = new byte[1_000_000];
     try (Producer producer = Producer.open(cluster.config().build())) {
       for (int i = 0; i < 40; i++) {
-        var unused = producer.send(new ProducerRecord("orders", 0, null, zeros, List.of(), 1));
+        var _ = producer.send(new ProducerRecord("orders", 0, null, zeros, List.of(), 1));
         producer.flush();
       }
     }

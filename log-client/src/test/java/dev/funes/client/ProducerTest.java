@@ -58,7 +58,7 @@ class ProducerTest {
             () ->
                 producer
                     .send(ProducerRecord.of("met", null, null))
-                    .handle((unused, failure) -> failure == null)
+                    .handle((_, failure) -> failure == null)
                     .get());
   }
 
@@ -101,7 +101,7 @@ class ProducerTest {
     try (Producer producer =
         Producer.open(cluster.config().linger(Duration.ofMillis(50)).batchBytes(2048).build())) {
       for (int i = 0; i < 6_000; i++) {
-        var unused = producer.send(ProducerRecord.of("orders", null, bytes("value-" + i)));
+        var _ = producer.send(ProducerRecord.of("orders", null, bytes("value-" + i)));
       }
     }
 
@@ -141,7 +141,7 @@ class ProducerTest {
     try (Producer producer =
         Producer.open(cluster.config().linger(Duration.ofSeconds(60)).build())) {
       for (int partition = 0; partition < 3; partition++) {
-        var unused =
+        var _ =
             producer.send(
                 new ProducerRecord("orders", partition, null, null, List.of(), ProducerRecord.NOW));
       }
@@ -388,7 +388,7 @@ class ProducerTest {
     ClientConfig config = cluster.config().requestTimeout(Duration.ofMinutes(1)).build();
 
     try (Producer producer = Producer.open(config)) {
-      var unused = producer.send(ProducerRecord.of("orders", null, bytes("a")));
+      var _ = producer.send(ProducerRecord.of("orders", null, bytes("a")));
 
       for (String trouble : List.of("no producer id", "has not responded")) {
         await()
@@ -596,7 +596,7 @@ class ProducerTest {
   void anInterruptedFlushThrows() {
     cluster.faults = request -> Fault.WRITTEN_SILENCE;
     Producer producer = Producer.open(cluster.config().build());
-    var unused = producer.send(ProducerRecord.of("orders", bytes("a"), null));
+    var _ = producer.send(ProducerRecord.of("orders", bytes("a"), null));
 
     Thread.currentThread().interrupt();
     try {

@@ -26,7 +26,7 @@ class TransactionFaultsTest extends FakeGroupMembers {
 
   private static Transaction begun(TransactionalProducer producer) {
     Transaction transaction = producer.begin();
-    var unused = transaction.send(RECORD);
+    var _ = transaction.send(RECORD);
     return transaction;
   }
 
@@ -57,7 +57,7 @@ class TransactionFaultsTest extends FakeGroupMembers {
       Transaction transaction = begun(producer);
       transaction.flush();
       cluster.faults = request -> fault;
-      var unused = transaction.send(RECORD);
+      var _ = transaction.send(RECORD);
 
       assertThat(failure(transaction::commit)).isInstanceOf(TransactionAbortedException.class);
 
