@@ -2,6 +2,7 @@ package dev.funes.cli;
 
 import static dev.funes.cli.TieredTopic.PATIENCE;
 import static dev.funes.cli.TieredTopic.numbers;
+import static java.util.stream.Collectors.partitioningBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -88,6 +89,16 @@ class TieredReadsTest {
   void aQueue() {
     cli.run("queue", "create", "jobs", "--topic", "events").succeeded();
     assertThat(topic.keys("queue", "consume", "jobs", "-n", "230")).isEqualTo(committed());
+  }
+
+  @Test
+  void aQueueWithPriorities() {
+    cli.run("queue", "create", "ranked", "--topic", "events", "--max-priority", "1").succeeded();
+
+    // Deliveries may start while the queue still scans the backlog, so the priorities can mix.
+    var byPriority = partitioningBy((String key) -> Integer.parseInt(key) % 2 == 1);
+    assertThat(topic.keys("queue", "consume", "ranked", "-n", "230").stream().collect(byPriority))
+        .isEqualTo(committed().stream().collect(byPriority));
   }
 
   @Test

@@ -32,14 +32,16 @@ record TieredTopic(String servers, String name) {
     return ClientConfig.builder().servers(servers).compression(Compression.NONE).build();
   }
 
+  /** Odd numbers have the higher priority. */
   ProducerRecord record(int number) {
     return new ProducerRecord(
-        name,
-        0,
-        Integer.toString(number).getBytes(UTF_8),
-        "v".repeat(VALUE_BYTES).getBytes(UTF_8),
-        List.of(),
-        1_000L * number);
+            name,
+            0,
+            Integer.toString(number).getBytes(UTF_8),
+            "v".repeat(VALUE_BYTES).getBytes(UTF_8),
+            List.of(),
+            1_000L * number)
+        .withPriority(number % 2);
   }
 
   /** Writes these records, of which about 50 fill a segment. */

@@ -48,6 +48,7 @@ public final class QueueWorkload implements ExtraWorkload {
         QueueSettings.DEFAULTS
             .withLeaseMillis(QueueRun.LEASE.toMillis())
             .withDeliveriesMax(QueueSettings.UNLIMITED)
+            .withPriorityMax(queue == Queue.WORK ? QueueWriter.PRIORITY_MAX : 0)
             .withOrderedByKey(queue == Queue.ORDERED);
     admin
         .queues()

@@ -6,8 +6,13 @@ import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import java.time.Duration;
 
-/** Sends keyed records to a queue with the native producer. Some for the work queue are delayed. */
+/**
+ * Sends keyed records to a queue with the native producer. Those for the work queue have
+ * priorities, and some are delayed.
+ */
 final class QueueWriter extends QueueClient {
+  static final int PRIORITY_MAX = 3;
+
   private static final int DELAY_MILLIS_MAX = 3_000;
 
   private final Queue queue;
@@ -37,7 +42,11 @@ final class QueueWriter extends QueueClient {
     ProducerRecord record =
         ProducerRecord.of(
             queue.queueName(), new byte[] {(byte) send.key()}, IdValues.SMALL.bytes(send.id()));
-    return queue == Queue.WORK && random.nextInt(10) == 0
+    if (queue != Queue.WORK) {
+      return record;
+    }
+    record = record.withPriority(random.nextInt(PRIORITY_MAX + 1));
+    return random.nextInt(10) == 0
         ? record.withDelay(Duration.ofMillis(1 + random.nextInt(DELAY_MILLIS_MAX)))
         : record;
   }
