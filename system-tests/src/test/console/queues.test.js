@@ -31,9 +31,12 @@ pageTest(
     await dialog.getByLabel("Lease", { exact: true }).fill("600");
     await dialog.getByLabel("Maximum deliveries").fill("");
     await dialog.getByLabel("Delay", { exact: true }).fill("1");
+    await dialog.getByLabel("Maximum bytes").fill("1000000");
+    await dialog.getByLabel("Overflow").selectOption("reject");
     await confirm(page, "", "Save");
     await page.getByRole("region", { name: "Settings" }).getByText("10 min", { exact: true }).waitFor();
     await expect({ orderedByKey: true, leaseMillis: 600_000, deliveriesMax: -1, ttlMillis: -1, delayMillis: 1000 });
+    await expect({ lengthBytesMax: 1_000_000, overflow: "reject" });
     await cluster.api("PATCH", "/queues/ui-jobs", { delayMillis: 0 });
 
     const records = ["a", "b", "c"].map((key) => ({ key, value: `${key}${MARKUP}` }));

@@ -12,6 +12,7 @@ const NO_LIMIT = -1;
 const LEASE = { label: "Lease", units: TIME, unit: "seconds" };
 const DELAY = { label: "Delay", units: TIME, unit: "seconds" };
 const TTL = { label: "Time to live", units: TIME, unit: "hours", noLimit: "forever" };
+const OVERFLOW = { label: "Overflow", choices: ["drop-head", "reject", "reject-and-dead-letter"] };
 
 /** @type {Settings} */
 const DEFAULTS = {
@@ -20,6 +21,8 @@ const DEFAULTS = {
   ttlMillis: NO_LIMIT,
   delayMillis: 0,
   lengthMax: NO_LIMIT,
+  lengthBytesMax: NO_LIMIT,
+  overflow: "drop-head",
   singleActiveConsumer: false,
   filter: "",
   deadLetters: "keep",
@@ -84,7 +87,7 @@ export function editQueue(page, queue) {
  * @param {FormData} form
  */
 function settingFields(initial, form) {
-  const limit = (/** @type {"deliveriesMax" | "lengthMax"} */ name, /** @type {number} */ min) =>
+  const limit = (/** @type {"deliveriesMax" | "lengthMax" | "lengthBytesMax"} */ name, /** @type {number} */ min) =>
     html`<input
       name=${name}
       type="number"
@@ -99,6 +102,10 @@ function settingFields(initial, form) {
     <div class="fields">
       ${field("Maximum deliveries", limit("deliveriesMax", 1))}
       ${field("Maximum length per partition", limit("lengthMax", 0))}
+    </div>
+    <div class="fields">
+      ${field("Maximum bytes per partition", limit("lengthBytesMax", 0))}
+      ${configField("overflow", initial.overflow, form, OVERFLOW)}
     </div>
     ${configField("delayMillis", String(initial.delayMillis), form, DELAY)}
     ${field("Dead letters", html`<input name="deadLetters" required value=${initial.deadLetters} spellcheck="false" autocapitalize="off" />`, "keep, discard, queue:NAME or exchange:NAME")}
@@ -120,6 +127,8 @@ function changes(initial, form) {
     delayMillis: Number(configValue("delayMillis", form, DELAY)),
     deliveriesMax: Number(formText(form, "deliveriesMax") || NO_LIMIT),
     lengthMax: Number(formText(form, "lengthMax") || NO_LIMIT),
+    lengthBytesMax: Number(formText(form, "lengthBytesMax") || NO_LIMIT),
+    overflow: formText(form, "overflow"),
     deadLetters: formText(form, "deadLetters"),
     filter: formText(form, "filter"),
     singleActiveConsumer: form.has("singleActiveConsumer"),
