@@ -42,7 +42,7 @@ class BadValuesTest {
       Pattern.compile(
           String.join(
               "|",
-              "Exception|internal error|java\\.|picocli|\\bnull\\b|overflow",
+              "Exception|internal error|java\\.|picocli|\\bnull\\b|(?<!--)overflow",
               "is not an? (int|long|double|boolean)\\b|Invalid value|[Cc]annot convert|Error:",
               "For input string|could not be parsed|\\bindex \\d|case-insensitive|only one match",
               "Unclosed|Dangling|Illegal|Nul char|Missing required|Expected parameter",
