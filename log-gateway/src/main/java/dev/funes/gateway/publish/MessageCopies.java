@@ -191,7 +191,7 @@ final class MessageCopies {
     return acceptance;
   }
 
-  /** Whoever appends the copies completes it, once they are committed or have failed. */
+  /** The appender completes it once the copies are committed or have failed. */
   CompletableFuture<Void> written() {
     return written;
   }

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /**
  * Derives rates from the replicated totals of queues, by comparing them with those that an earlier
- * request has read. Queues that nobody asks for therefore cost nothing. Thread-safe.
+ * request has read. Other queues therefore cost nothing. Thread-safe.
  */
 final class QueueRates {
   private static final Duration SPAN_MIN = Duration.ofSeconds(1);
