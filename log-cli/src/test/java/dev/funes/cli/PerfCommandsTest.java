@@ -1,6 +1,7 @@
 package dev.funes.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -101,8 +102,9 @@ class PerfCommandsTest {
     assertThat(result.get("failed").asLong()).isZero();
     assertThat(result.get("not_sent").asLong()).isZero();
     assertThat(result.get("seconds").asDouble()).isPositive();
-    assertThat(result.get("records_per_s").asDouble() * result.get("seconds").asDouble())
-        .isBetween(490.0, 510.0);
+    assertThat(result.get("seconds").asDouble())
+        .as("the duration, which is rounded to milliseconds")
+        .isCloseTo(500 / result.get("records_per_s").asDouble(), within(0.001));
     assertRisingLatency(result);
     assertThat(result.get("longest_gap_ms").asDouble()).isPositive();
     assertThat(result.at("/cpu/client_s").isNumber()).isTrue();
