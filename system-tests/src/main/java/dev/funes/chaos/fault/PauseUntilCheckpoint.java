@@ -35,6 +35,7 @@ public record PauseUntilCheckpoint(String name, String topic) implements Fault {
 
   private static final Duration ROLL_MAX = Duration.ofSeconds(30);
   private static final Duration RECOVERY_MAX = Duration.ofSeconds(60);
+  private static final int ATTEMPTS_MAX = 3;
   private static final long FILE_POLL_MILLIS = 20;
   private static final long STATUS_POLL_MILLIS = 200;
 
@@ -50,6 +51,10 @@ public record PauseUntilCheckpoint(String name, String topic) implements Fault {
 
   @Override
   public FaultEvidence inject(FaultContext context) throws IOException {
+    return inject(context, ATTEMPTS_MAX);
+  }
+
+  private FaultEvidence inject(FaultContext context, int attemptsLeft) throws IOException {
     ChaosCluster cluster = context.cluster();
     PartitionDescription partition = describePartition(cluster);
     NodeAddress leader = partition.leader();
@@ -64,6 +69,13 @@ public record PauseUntilCheckpoint(String name, String topic) implements Fault {
             .orElseThrow(() -> new IOException("no follower of " + topic + "-0 is running"));
     awaitPurge(raftLog(cluster, leader.nodeId(), raftGroup), FIRST_PURGE_MAX);
     awaitNearlyFullFile(raftLog(cluster, follower.id(), raftGroup), context.random());
+    // Leadership may have returned to the preferred leader, which could be the chosen follower.
+    if (!leader.equals(describePartition(cluster).leader())) {
+      if (attemptsLeft == 1) {
+        throw new NoEvidenceException("the leader of " + topic + "-0 keeps changing");
+      }
+      return inject(context, attemptsLeft - 1);
+    }
 
     context.begin(name, List.of(follower), FaultImpact.MINORITY);
     long logPosition = follower.logPosition();
