@@ -101,6 +101,28 @@ class LargeRecordsTest {
   }
 
   @Test
+  void aRecordThatOutlastsTheRequestTimeoutIsAcknowledged() throws Exception {
+    create("slowed", Map.of());
+    ClientConfig impatient = config.toBuilder().requestTimeout(Duration.ofSeconds(2)).build();
+    try (Producer small = Producer.open(config);
+        Producer large = Producer.open(impatient)) {
+      var sent = large.send(ProducerRecord.of("slowed", new byte[] {'a'}, Payloads.of(32 * MIB)));
+      // A low-volume producer in the same Raft group slows the large record down.
+      await()
+          .atMost(PATIENCE)
+          .pollInterval(Duration.ofMillis(20))
+          .until(
+              () -> {
+                small.send(ProducerRecord.of("slowed", new byte[] {'b'}, new byte[1])).get();
+                return sent.isDone();
+              });
+
+      assertThat(read("slowed", "key == 'a'", ConsumedRecord::offset))
+          .containsExactly(sent.get().offset());
+    }
+  }
+
+  @Test
   void compactionKeepsTheLastValueOfEachKey() throws Exception {
     create(
         "compacted",

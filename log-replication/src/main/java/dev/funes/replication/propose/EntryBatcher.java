@@ -69,6 +69,7 @@ public final class EntryBatcher implements AutoCloseable {
   private final Condition changed = lock.newCondition();
   private final CommandQueue queue = new CommandQueue();
   private final BatchSplitter splitter = new BatchSplitter();
+  private final PendingLargeBatches largeBatches = new PendingLargeBatches();
   private final BulkThrottle bulkThrottle;
   private final RefillWait refill;
   private long pendingBytes; // Queued bytes plus bytes in flight.
@@ -167,14 +168,22 @@ public final class EntryBatcher implements AutoCloseable {
             .map(part -> pending(part, CommandCodec.sizeBytes(part)))
             .toList();
     long sizeBytes = parts.stream().mapToLong(Pending::sizeBytes).sum();
+    CompletableFuture<Outcome> outcome;
     lock.lock();
     try {
-      Outcome rejection = rejection(Math.min(sizeBytes, limits.pendingBytesMax()));
-      if (rejection != null) {
-        return CompletableFuture.completedFuture(rejection);
+      outcome = largeBatches.join(append);
+      if (outcome == null) {
+        Outcome rejection = rejection(Math.min(sizeBytes, limits.pendingBytesMax()));
+        if (rejection != null) {
+          return CompletableFuture.completedFuture(rejection);
+        }
+        largeBatches.add(append, parts.getLast().outcome());
+        // Only the copy times out. The replicas take no checkpoint until the parts that they have
+        // collected are appended, so the last command must be sent in any case.
+        outcome = parts.getLast().outcome().copy();
+        queue.addParts(append, parts);
+        pendingBytes += sizeBytes;
       }
-      queue.addParts(append, parts);
-      pendingBytes += sizeBytes;
       oneFollows = false;
       changed.signalAll();
     } finally {
@@ -182,10 +191,7 @@ public final class EntryBatcher implements AutoCloseable {
     }
     // With a fixed limit, no retry of a large batch could succeed over a slow link.
     long millis = limits.proposalMillisMax() * Math.ceilDiv(sizeBytes, COMMAND_BYTES_MAX);
-    return parts
-        .getLast()
-        .outcome()
-        .completeOnTimeout(timedOut(millis), millis, TimeUnit.MILLISECONDS);
+    return outcome.completeOnTimeout(timedOut(millis), millis, TimeUnit.MILLISECONDS);
   }
 
   private static Pending pending(Command command, int sizeBytes) {
@@ -357,8 +363,7 @@ public final class EntryBatcher implements AutoCloseable {
         entryBytesMax() / (smallOnly ? limits.entriesInFlightMax() : 1) - DataEntry.HEADER_BYTES;
     while (entry.isEmpty() && (smallOnly ? queue.hasSmall() : !queue.isEmpty())) {
       for (Pending next : smallOnly ? queue.takeSmall(bytesMax) : queue.take(bytesMax)) {
-        // The replicas take no checkpoint until the parts that they have collected are appended.
-        if (next.outcome().isDone() && !(next.command() instanceof Command.AppendParts)) {
+        if (next.outcome().isDone()) {
           pendingBytes -= next.sizeBytes(); // It timed out in the queue.
         } else {
           entry.add(next);

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -419,6 +420,86 @@ class EntryBatcherTest {
     assertThat(raft.sent.getFirst().entry.timeMillis()).isEqualTo(1234);
   }
 
+  @Test
+  void theRetryOfALargeBatchSharesTheAttemptThatIsStillPending() {
+    EntryBatcher batcher = pausedForLargeBatches(60_000);
+    CompletableFuture<Outcome> first = batcher.propose(large(PARTITION, 7, 0));
+    long bytes = batcher.pendingBytes();
+
+    CompletableFuture<Outcome> retry = batcher.propose(large(PARTITION, 7, 0));
+
+    assertThat(batcher.pendingBytes()).isEqualTo(bytes);
+    batcher.resume();
+    assertThat(first.orTimeout(30, SECONDS).join()).isEqualTo(new Appended(42, false));
+    assertThat(retry.orTimeout(30, SECONDS).join()).isEqualTo(new Appended(42, true));
+  }
+
+  @Test
+  void aLargeBatchThatHasTimedOutIsStillSentAndOnlyOnce() {
+    EntryBatcher batcher = pausedForLargeBatches(1);
+    for (int attempt = 0; attempt < 3; attempt++) {
+      assertThat(batcher.propose(large(PARTITION, 7, 0)).orTimeout(30, SECONDS).join())
+          .isInstanceOf(UnknownOutcome.class);
+    }
+
+    batcher.resume();
+
+    await().until(() -> batcher.pendingBytes() == 0);
+    assertThat(raft.sent.stream().flatMap(each -> each.entry.commands().stream()))
+        .filteredOn(Command.AppendParts.class::isInstance)
+        .hasSize(1);
+  }
+
+  @Test
+  void aRetryIsNotRejectedForWhatPrecededTheEarlierAttempt() {
+    EntryBatcher batcher = pausedForLargeBatches(60_000);
+    raft.ofParts = new Outcome.Invalid("rejected");
+    CompletableFuture<Outcome> first = batcher.propose(large(PARTITION, 7, 1));
+    CompletableFuture<Outcome> retry = batcher.propose(large(PARTITION, 7, 1));
+
+    batcher.resume();
+
+    assertThat(first.orTimeout(30, SECONDS).join()).isEqualTo(raft.ofParts);
+    assertThat(retry.orTimeout(30, SECONDS).join()).isInstanceOf(Busy.class);
+    raft.ofParts = new Appended(43, false);
+    await().until(() -> batcher.propose(large(PARTITION, 7, 1)).join().equals(raft.ofParts));
+  }
+
+  @Test
+  void largeBatchesThatAreNoRetriesAreAllSent() {
+    EntryBatcher batcher = pausedForLargeBatches(60_000);
+    List<CompletableFuture<Outcome>> outcomes =
+        Stream.of(
+                large(PARTITION, 7, 0),
+                large(PARTITION, 7, 1),
+                large(PARTITION, 8, 0),
+                large(OTHER, 7, 0),
+                large(PARTITION, -1, -1),
+                large(PARTITION, -1, -1))
+            .map(batcher::propose)
+            .toList();
+
+    batcher.resume();
+
+    assertThat(outcomes.stream().map(each -> each.orTimeout(30, SECONDS).join()))
+        .containsOnly(new Appended(42, false));
+  }
+
+  private EntryBatcher pausedForLargeBatches(long millis) {
+    EntryBatcher batcher = batcher(1 << 20, 8, 1 << 26, millis);
+    raft.completesAtOnce = true;
+    batcher.pause();
+    return batcher;
+  }
+
+  /** Only the header's length, producer id and base sequence are set. */
+  private static Command large(PartitionId partition, long producerId, int sequence) {
+    int bytes = RecordBatch.UNSPLIT_BYTES_MAX + 1;
+    ByteBuffer batch = ByteBuffer.allocate(bytes);
+    return new Command.Append(
+        partition, batch.putInt(8, bytes - 12).putLong(43, producerId).putInt(53, sequence));
+  }
+
   private Outcome completed(SubmissionOutcome submission) {
     raft.sent.clear();
     EntryBatcher batcher = batcher(1 << 20, 1, 1 << 26, 60_000);
@@ -463,6 +544,7 @@ class EntryBatcherTest {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private volatile @Nullable RuntimeException failNext;
     private volatile boolean completesAtOnce;
+    private volatile Applied ofParts = new Appended(42, false);
 
     @Override
     public CompletableFuture<SubmissionOutcome> submit(DataEntry entry) {
@@ -494,7 +576,13 @@ class EntryBatcherTest {
 
     void commit(int at) {
       List<Applied> outcomes =
-          numbers(at).stream().<Applied>map(number -> new Appended(number, false)).toList();
+          sent.get(at).entry.commands().stream()
+              .map(
+                  command ->
+                      command instanceof Command.Append append
+                          ? new Appended(append.batch().getInt(0), false)
+                          : ofParts)
+              .toList();
       sent.get(at)
           .respond
           .complete(new SubmissionOutcome.Committed(new EntryReply(outcomes).encode()));

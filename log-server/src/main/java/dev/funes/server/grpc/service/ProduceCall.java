@@ -19,6 +19,8 @@ import dev.funes.server.grpc.transport.SerialResponder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,10 @@ import org.jspecify.annotations.Nullable;
 final class ProduceCall implements StreamObserver<ProduceRequest> {
   private static final ProduceResponse THROTTLED =
       ProduceResponse.newBuilder().setThrottled(true).build();
+
+  /** Runs on the JDK's timer thread, because a notice only queues for the event loop. */
+  private static final Executor NEXT_NOTICE =
+      CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS, Runnable::run);
 
   private final GrpcCaller caller;
   private final Appender appender;
@@ -165,10 +171,23 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
       throttle.charge(request.getSerializedSize());
       withinQuota = throttle.whenAllowed(onThrottled);
     }
-    var _ =
-        appender
-            .append(context, ProduceMessages.decode(request, records), this::wantMore)
-            .thenAcceptBoth(withinQuota, (result, _) -> respond(id, result));
+    CompletableFuture<AppendResult> appended =
+        appender.append(context, ProduceMessages.decode(request, records), this::wantMore);
+    var _ = appended.thenAcceptBoth(withinQuota, (result, _) -> respond(id, result));
+    if (request.getBatch().size() >= LargeRequests.BYTES_MIN) {
+      sendNoticesUntil(appended);
+    }
+  }
+
+  /** A large batch gives way to small ones, so it can take longer than the client's timeout. */
+  private void sendNoticesUntil(CompletableFuture<?> appended) {
+    NEXT_NOTICE.execute(
+        () -> {
+          if (!appended.isDone() && !responses.isCancelled()) {
+            onThrottled.run();
+            sendNoticesUntil(appended);
+          }
+        });
   }
 
   @Override
