@@ -46,6 +46,7 @@ public final class AmqpLoad {
   private final long[] latencies;
   private int latencyCount;
   private long consumed;
+  private long consumedWithWarmUp;
 
   private AmqpLoad(int warmUpSeconds, int seconds, int rate) {
     measuredFrom = System.nanoTime() + TimeUnit.SECONDS.toNanos(warmUpSeconds);
@@ -83,9 +84,12 @@ public final class AmqpLoad {
     publisher.queueDelete(queue);
     Arrays.sort(latencies, 0, latencyCount);
     System.out.println(
-        "{\"messages_per_s\": %s, \"p50_ms\": %s, \"p99_ms\": %s}"
+        "{\"messages_per_s\": %s, \"p50_ms\": %s, \"p99_ms\": %s, \"messages_with_warm_up\": %s}"
             .formatted(
-                consumed * 1e9 / (measuredUntil - measuredFrom), millisAt(0.5), millisAt(0.99)));
+                consumed * 1e9 / (measuredUntil - measuredFrom),
+                millisAt(0.5),
+                millisAt(0.99),
+                consumedWithWarmUp));
   }
 
   /** A message carries the time at which it was due, so that a stall counts for all it delays. */
@@ -120,6 +124,7 @@ public final class AmqpLoad {
     long now = System.nanoTime();
     long due = ByteBuffer.wrap(delivery.getBody()).getLong();
     consumed += now >= measuredFrom && now < measuredUntil ? 1 : 0;
+    consumedWithWarmUp++;
     if (due >= measuredFrom && latencyCount < latencies.length) {
       latencies[latencyCount++] = now - due;
     }

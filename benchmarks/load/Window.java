@@ -12,6 +12,7 @@ final class Window {
 
   private final Semaphore unconsumed = new Semaphore(UNCONSUMED_MAX);
   private final LongAdder measured = new LongAdder();
+  private final LongAdder withWarmUp = new LongAdder();
   private final long from;
   private final long until;
 
@@ -32,13 +33,16 @@ final class Window {
   void consumed(int messages) {
     long now = System.nanoTime();
     measured.add(now >= from && now < until ? messages : 0);
+    withWarmUp.add(messages);
     unconsumed.release(messages);
   }
 
   /** Waits until all messages are consumed, and prints the result. */
   void finish() throws InterruptedException {
     acquire(unconsumed, UNCONSUMED_MAX, "deliveries");
-    System.out.println("{\"messages_per_s\": " + measured.sum() * 1e9 / (until - from) + "}");
+    System.out.println(
+        "{\"messages_per_s\": %s, \"messages_with_warm_up\": %s}"
+            .formatted(measured.sum() * 1e9 / (until - from), withWarmUp));
   }
 
   static void acquire(Semaphore semaphore, int permits, String what) throws InterruptedException {

@@ -10,7 +10,7 @@ from abc import ABC, abstractmethod
 from pathlib import Path
 from typing import Any, Mapping, Sequence
 
-from . import machine
+from . import costs, machine
 from .loads import Load
 from .processes import Client, Finished, Node, compiler_seconds, connections_to, cpu_seconds, memory_mib
 from .settings import Places, Settings
@@ -138,6 +138,15 @@ class Cluster(ABC):
     def node_times(self) -> tuple[float, float]:
         """CPU seconds of the nodes that run: all of them, and those in which their JVMs compiled."""
         return sum(map(cpu_seconds, self.pids())), sum(map(compiler_seconds, self.pids()))
+
+    def metrics_ports(self) -> list[int]:
+        return []
+
+    def usage(self) -> costs.Usage:
+        try:
+            return costs.usage(self.pids(), self.metrics_ports())
+        except OSError as e:
+            raise Failed(f"reading the nodes' metrics: {e}{self._dead_nodes()}") from e
 
     def memory(self) -> list[dict[str, int]]:
         return [memory_mib(pid) for pid in self.pids()]

@@ -5,6 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from enum import Enum
 
+from .costs import NAMES
+
 
 class Better(Enum):
     MORE = "more"
@@ -68,6 +70,13 @@ def _latency(scenario: str, what: str, load: str, percentile: str, **more) -> Co
 def _not_above(load: str, scenario: str, what: str, **more) -> tuple[Comparison, ...]:
     goals = {"must": Goal(1.0), "aim": Goal(0.5)}
     return tuple(_latency(scenario, what, load, percentile, **goals, **more) for percentile in ("p50", "p99"))
+
+
+def _costs(load: str, what: str) -> tuple[Comparison, ...]:
+    return tuple(
+        Comparison("P10", f"{name}, {what}", "per 1,000 records", load, f"per_thousand.{key}", Better.LESS)
+        for key, name in NAMES.items()
+    )
 
 
 COMPARISONS: tuple[Comparison, ...] = (
@@ -170,6 +179,9 @@ COMPARISONS: tuple[Comparison, ...] = (
         kafka_load="produce-synced",
     ),
     Comparison("P10", "Share of that CPU spent on JIT compilation", "%", "produce", "compiling_percent", Better.LESS),
+    *_costs("produce", "producing 1 KiB records"),
+    *_costs("produce-100b", "producing 100 B records"),
+    *_costs("latency-10000", "at 10,000 records/s"),
     Comparison("P11", "Resident memory of the largest node", "MiB", "memory", "rss_mib", Better.LESS),
     Comparison("P11", "Anonymous memory of that node", "MiB", "memory", "rss_anon_mib", Better.LESS),
     Comparison("P11", "Mapped files of that node (page cache)", "MiB", "memory", "rss_file_mib", Better.LESS),

@@ -15,12 +15,11 @@ BATCHING = {
     Batching.DEFAULT: (),
     Batching.AT_ONCE: ("--linger", "0ms"),
 }
-RAFT_LOG_KEEP_BYTES = 1 << 29
 PARTITIONS_MAX = 20_000
 
 
 class Funes(Cluster):
-    """Nodes with the defaults of the product, but for what the disk of a test machine asks for."""
+    """Nodes with the shipped defaults, except that they allow more partitions."""
 
     system = "funes"
     extra_config = ""
@@ -28,16 +27,14 @@ class Funes(Cluster):
     def prepare(self) -> None:
         nodes = "".join(
             f"  - {{id: {node}, host: 127.0.0.1, port: {self.port(node)}, raft-port: {self.peer_port(node)}"
+            f", http-port: {self._http_port(node)}"
             f"{f', kafka-port: {self._kafka_port(node)}' if self.settings.funes_client != 'own' else ''}}}\n"
             for node in self.ids()
         )
-        # The Raft log is kept for nodes that were away: by default more than a test machine has disk for.
         (self.home / "cluster.yaml").write_text(
             f"cluster: bench\n"
             f"data: {self.home}/data/node-{{id}}\n"
             f"nodes:\n{nodes}"
-            f"raft-groups: 3\n"
-            f"raft-log-keep-bytes: {RAFT_LOG_KEEP_BYTES}\n"
             f"limits:\n  partitions-max: {PARTITIONS_MAX}\n"
             f"{self.extra_config}"
         )
@@ -46,6 +43,12 @@ class Funes(Cluster):
 
     def _kafka_port(self, node: int) -> int:
         return self.places.port_base + 5 + node
+
+    def _http_port(self, node: int) -> int:
+        return self.places.port_base + 15 + node
+
+    def metrics_ports(self) -> list[int]:
+        return [self._http_port(node) for node in self.ids()]
 
     def _kafka_load(self) -> KafkaLoad:
         return KafkaLoad(self, ",".join(f"127.0.0.1:{self._kafka_port(node)}" for node in self.ids()))

@@ -25,6 +25,7 @@ class Nodes(NamedTuple):
 
     port: int
     pids: list[int]
+    metrics_ports: Sequence[int] = ()
 
 
 class Processes:
@@ -67,11 +68,11 @@ def funes_nodes(places: Places, heap: str, listener: str) -> Iterator[Nodes]:
     with Processes(home) as running:
         config = home / "cluster.yaml"
         config.write_text(
-            f"cluster: bench\ndata: {home}/data/node-{{id}}\nraft-groups: 3\n"
-            f"raft-log-keep-bytes: {1 << 29}\nlimits: {{connections-max: 12000}}\nnodes:\n"
+            f"cluster: bench\ndata: {home}/data/node-{{id}}\n"
+            "limits: {connections-max: 12000}\nnodes:\n"
             + "".join(
                 f"  - {{id: {i}, host: 127.0.0.1, port: {base + i}, raft-port: {base + 10 + i},"
-                f" {listener}-port: {base + 5 + i}}}\n"
+                f" {listener}-port: {base + 5 + i}, http-port: {base + 15 + i}}}\n"
                 for i in IDS
             )
         )
@@ -87,4 +88,4 @@ def funes_nodes(places: Places, heap: str, listener: str) -> Iterator[Nodes]:
         )
         if status.returncode != 0:
             raise Failed(f"Funes did not start: {status.stderr.strip()}")
-        yield Nodes(base + 6, [node.pid for node in running.nodes])
+        yield Nodes(base + 6, [node.pid for node in running.nodes], [base + 15 + i for i in IDS])

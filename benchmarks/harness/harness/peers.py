@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 import subprocess
 from collections.abc import Iterator, Sequence
@@ -13,7 +14,7 @@ from .kafka import COPY_DEPENDENCIES
 from .nodes import IDS, Nodes, Processes, await_logged
 from .settings import Places
 
-RABBITMQ = Path("/usr/lib/rabbitmq/bin/rabbitmq-server")
+RABBITMQ_VERSION = "4.2.5"
 MOSQUITTO = Path("/usr/sbin/mosquitto")
 ELASTICMQ_VERSION = "1.6.14"
 ELASTICMQ_POM = f"""<project>
@@ -28,13 +29,17 @@ ELASTICMQ_POM = f"""<project>
 
 
 @contextmanager
-def rabbitmq_nodes(home: Path, base: int, ids: Sequence[int] = IDS) -> Iterator[Nodes]:
+def rabbitmq_nodes(places: Places, base: int, ids: Sequence[int] = IDS) -> Iterator[Nodes]:
     """The nodes have RabbitMQ's default settings and no plugins."""
-    if not RABBITMQ.exists():
-        raise Failed(f"{RABBITMQ} is missing: install Debian's rabbitmq-server")
+    home, programs = places.work / "rabbitmq", _rabbitmq_programs(places.cache)
     with Processes(home) as running:
-        shared = {"HOME": str(home), "ERL_EPMD_ADDRESS": "127.0.0.1", "ERL_EPMD_PORT": str(base)}
-        running.start("epmd", ["epmd"], shared)
+        shared = {
+            "HOME": str(home),
+            "PATH": f"{programs}{os.pathsep}{os.environ['PATH']}",
+            "ERL_EPMD_ADDRESS": "127.0.0.1",
+            "ERL_EPMD_PORT": str(base),
+        }
+        running.start("epmd", [str(programs / "epmd")], shared)
         (home / "plugins").write_text("[].\n")
         peers = "".join(
             f"cluster_formation.classic_config.nodes.{i} = n{i}@localhost\n" for i in ids
@@ -57,7 +62,7 @@ def rabbitmq_nodes(home: Path, base: int, ids: Sequence[int] = IDS) -> Iterator[
                 "RABBITMQ_LOG_BASE": str(home / "run"),
                 "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "-start_epmd false",
             }
-            node = running.start(f"rabbitmq-{i}", [str(RABBITMQ)], env)
+            node = running.start(f"rabbitmq-{i}", [str(programs / "rabbitmq-server")], env)
             await_logged(node, "Server startup complete")
             if i != ids[0]:
                 await_logged(running.nodes[1], f"rabbit on node n{i}@localhost up")
@@ -99,6 +104,19 @@ def elasticmq_node(places: Places, heap: str, port: int) -> Iterator[Nodes]:
         node = running.start("elasticmq", argv, {})
         await_logged(node, "started in")
         yield Nodes(port, [node.pid])
+
+
+def _rabbitmq_programs(cache: Path) -> Path:
+    prefix = cache / f"rabbitmq-{RABBITMQ_VERSION}"
+    if not (prefix / "bin" / "rabbitmq-server").exists():
+        if shutil.which("micromamba") is None:
+            raise Failed("micromamba is missing; it installs RabbitMQ from conda-forge")
+        argv = ["micromamba", "create", "-y", "-q", "-p", str(prefix), "--override-channels"]
+        argv += ["-c", "conda-forge", f"rabbitmq-server={RABBITMQ_VERSION}"]
+        done = subprocess.run(argv, capture_output=True, text=True)
+        if done.returncode != 0:
+            raise Failed(f"micromamba could not install RabbitMQ: {done.stderr.strip()[:1_000]}")
+    return prefix / "bin"
 
 
 def _elasticmq_jars(cache: Path) -> Path:

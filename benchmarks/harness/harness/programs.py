@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 
+from . import costs
 from .cluster import Failed, last_json
 from .nodes import Nodes
 from .side_by_side import CLIENT_TIMEOUT_S, ROOT, heap_mib
@@ -21,12 +22,15 @@ class Program(NamedTuple):
     jars: Sequence[Path] = ()
 
     def run(self, nodes: Nodes, *words: object) -> dict[str, float]:
+        """Returns the client's figures, and the nodes' costs for 1,000 messages."""
         argv = self._argv("run", nodes.port, *words)
+        before = costs.usage(nodes.pids, nodes.metrics_ports)
         done = subprocess.run(argv, capture_output=True, text=True, timeout=CLIENT_TIMEOUT_S)
         result = last_json(done.stdout)
         if done.returncode != 0 or result is None:
             raise Failed(f"the client failed: {done.stderr.strip()[-1_000:]}")
-        return result
+        after = costs.usage(nodes.pids, nodes.metrics_ports)
+        return {**result, **costs.per_thousand(before, after, result["messages_with_warm_up"])}
 
     def idle(self, nodes: Nodes, count: int) -> str:
         """Keeps connections to the first node open, and describes what they cost."""

@@ -162,9 +162,16 @@ def heap_mib(jdk: Path, pid: int) -> float:
 
 def row(name: str, figures: Sequence[Sequence[float]]) -> list[str]:
     """The median and range of each system, and of the ratio of the second to the first."""
-    ratios = [[funes / other for other, funes in zip(*figures, strict=True)]] if figures[1:] else []
-    cells = ([_short(f(each)) for f in (median, min, max)] for each in [*figures, *ratios])
-    return [name, *("{} ({}-{})".format(*cell) for cell in cells)]
+    columns = list(figures)
+    if figures[1:]:
+        pairs = zip(*figures, strict=True) if all(figures) else ()
+        columns.append([funes / other for other, funes in pairs if other])
+    return [name, *map(_spread, columns)]
+
+
+def _spread(values: Sequence[float]) -> str:
+    """Empty for a figure that a system does not report."""
+    return "{} ({}-{})".format(*(_short(f(values)) for f in (median, min, max))) if values else ""
 
 
 def _short(value: float) -> str:

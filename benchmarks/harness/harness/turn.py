@@ -8,7 +8,7 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import replace
 from typing import Any, Iterator
 
-from . import machine
+from . import costs, machine
 from .cluster import Cluster, Failed
 from .funes import Funes
 from .kafka import Kafka
@@ -154,12 +154,15 @@ class Turn:
                 machine.settle()
             if load.measures_latency and not machine.settle_disk(self._places.work):
                 outcome["disk_uneven"] = True
+            used = cluster.usage() if load.kind is Kind.PRODUCE else None
             watch = machine.Watch(cluster.cpu_s)
             before = cluster.node_times()
             outcome["result"] = RUNS[load.kind](cluster, load, settings)
             if not load.kind.ends_nodes:
                 outcome["result"]["compiling_percent"] = _compiling_percent(before, cluster.node_times())
             outcome["watch"] = watch.result()
+            if used and (records := outcome["result"].get("records_with_warm_up")):
+                outcome["result"]["per_thousand"] = costs.per_thousand(used, cluster.usage(), records)
         except Failed as e:
             outcome["error"] = str(e)
         outcome["memory"] = cluster.memory()

@@ -1,6 +1,7 @@
 import java.util.Map;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -14,6 +15,7 @@ final class Produce {
   private final Payload.Source payloads;
   private final String topic;
   private final Tally tally = new Tally();
+  private final LongAdder recordsWithWarmUp = new LongAdder();
   private final Meter meter;
   private final CyclicBarrier warm;
 
@@ -39,6 +41,7 @@ final class Produce {
         tally.throughput("produce", topic, tally.secondsSince(meter.startNanos()));
     result.put("latency_ms", tally.latency());
     result.put("longest_gap_ms", tally.longestGapMillis());
+    result.put("records_with_warm_up", recordsWithWarmUp.sum());
     result.put("cpu", meter.cpu(tally.bytes()));
     return Facts.addTo(result, options, meter);
   }
@@ -91,6 +94,7 @@ final class Produce {
   }
 
   private void acknowledged(int size, long dueNanos, boolean counted, Exception failure) {
+    recordsWithWarmUp.add(failure == null ? 1 : 0);
     if (!counted) {
       return;
     }
