@@ -142,8 +142,7 @@ final class NodeWarmUp {
   }
 
   private static String yaml(Path data, List<Integer> ports) {
-    StringBuilder yaml =
-        new StringBuilder("cluster: warm-up\nraft-groups: 3\ndata: " + data + "/{id}\nnodes:\n");
+    StringBuilder yaml = new StringBuilder("cluster: warm-up\ndata: " + data + "/{id}\nnodes:\n");
     for (int i = 0; i < NODES; i++) {
       yaml.append(
           "  - {id: %d, host: 127.0.0.1, port: %d, raft-port: %d"

@@ -95,14 +95,15 @@ public record Placement(
         initialReplicas(nodes, replicationFactor, dataRaftGroupCount));
   }
 
-  /** For development and tests: a data Raft group for each node to lead, and at least 3. */
+  /** Returns a placement with the default number of data Raft groups. */
   public static Placement of(String clusterId, List<NodeEndpoint> nodes, int replicationFactor) {
-    return new Placement(clusterId, nodes, replicationFactor, Math.max(3, nodes.size()));
+    return new Placement(
+        clusterId, nodes, replicationFactor, defaultDataRaftGroupCount(nodes.size()));
   }
 
-  /** The default of {@code raft-groups}: even leadership on one, two, three or six nodes. */
+  /** The default of {@code raft-groups}: one for each node to lead, and at least 3 (ADR 2). */
   public static int defaultDataRaftGroupCount(int nodeCount) {
-    return Math.max(6, nodeCount);
+    return Math.max(3, nodeCount);
   }
 
   public static Placement of(String clusterId, List<NodeEndpoint> nodes) {

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 class PlacementTest {
 
   @Test
-  void givesEveryNodeARaftGroupToLeadAndSixAtLeast() {
+  void givesEveryNodeARaftGroupToLeadAndThreeAtLeast() {
     assertThat(IntStream.of(1, 3, 6, 7).map(Placement::defaultDataRaftGroupCount))
-        .containsExactly(6, 6, 6, 7);
+        .containsExactly(3, 3, 6, 7);
   }
 
   @Test

@@ -41,7 +41,7 @@ class NodeConfigTest {
     assertThat(config.endpoint().raftPort()).isEqualTo(7081);
     assertThat(config.data()).isEqualTo(Path.of("/var/lib/funes/node-2"));
     assertThat(config.placement().clusterId()).isEqualTo("demo");
-    assertThat(config.placement().dataRaftGroupCount()).isEqualTo(6);
+    assertThat(config.placement().dataRaftGroupCount()).isEqualTo(3);
     assertThat(config.limits()).isEqualTo(ApiLimits.DEFAULTS);
     assertThat(config.replicaLimits().checkpointBytes()).isEqualTo(256L << 20);
   }
@@ -58,7 +58,7 @@ class NodeConfigTest {
             7);
 
     assertThat(config.placement().replicationFactor()).isEqualTo(1);
-    assertThat(config.placement().dataRaftGroupCount()).isEqualTo(6);
+    assertThat(config.placement().dataRaftGroupCount()).isEqualTo(3);
     assertThat(config.data()).isAbsolute();
   }
 
