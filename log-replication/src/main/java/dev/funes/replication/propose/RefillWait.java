@@ -12,7 +12,9 @@ import java.util.function.LongSupplier;
  * Not thread-safe.
  */
 final class RefillWait {
-  private static final int BYTES_MIN = 256 << 10;
+  /** Four of a Kafka producer's default batches, so its next request is its last. */
+  private static final int BYTES_MIN = 60 << 10;
+
   private static final long WAIT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final LongSupplier nanos;

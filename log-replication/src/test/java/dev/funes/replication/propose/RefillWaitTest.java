@@ -32,8 +32,16 @@ class RefillWaitTest {
   }
 
   @Test
+  void appliesToFiveRequestsWithKafkasDefaultBatchSize() {
+    wait.completed(2, 31 * KIB, 47 * KIB, MILLI);
+
+    assertThat(wait.remainingNanos(47 * KIB)).isEqualTo(MILLI);
+    assertThat(wait.remainingNanos(78 * KIB)).isZero();
+  }
+
+  @Test
   void doesNotApplyToLightLoadOrToOneBatchAtATime() {
-    wait.completed(10, 128 * KIB, 127 * KIB, MILLI);
+    wait.completed(10, 30 * KIB, 29 * KIB, MILLI);
     assertThat(wait.remainingNanos(0)).isZero();
 
     wait.completed(1, 1024 * KIB, 0, MILLI);
