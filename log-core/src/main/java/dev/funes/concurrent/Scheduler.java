@@ -1,12 +1,16 @@
 package dev.funes.concurrent;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +30,8 @@ public final class Scheduler implements AutoCloseable {
   }
 
   private final ScheduledThreadPoolExecutor thread;
+  private final TickGrid grid = new TickGrid(System::nanoTime);
+  private final Set<Periodic> periodic = ConcurrentHashMap.newKeySet();
 
   public Scheduler(String threadName) {
     thread =
@@ -33,14 +39,19 @@ public final class Scheduler implements AutoCloseable {
     thread.setRemoveOnCancelPolicy(true);
   }
 
-  /** Runs a task repeatedly, with a pause before each run. */
+  /** Runs a task repeatedly, with a pause before each run that {@link TickGrid} aligns. */
   public Task every(String name, long pauseMillis, Runnable task) {
-    return repeat(name, pauseMillis, pauseMillis, task);
+    return every(name, () -> pauseMillis, task);
+  }
+
+  /** For a task that pauses longer while it has no work. The supplier is called after each run. */
+  public Task every(String name, LongSupplier pauseMillis, Runnable task) {
+    return new Periodic(name, pauseMillis, task).start(pauseMillis.getAsLong());
   }
 
   /** Like {@link #every}, but without a pause before the first run. */
   public Task nowAndEvery(String name, long pauseMillis, Runnable task) {
-    return repeat(name, 0, pauseMillis, task);
+    return new Periodic(name, () -> pauseMillis, task).start(0);
   }
 
   /** Runs a task once, after a delay. */
@@ -71,6 +82,7 @@ public final class Scheduler implements AutoCloseable {
    */
   public void shutdown() {
     thread.shutdown();
+    periodic.forEach(Periodic::cancel);
   }
 
   /** Cancels all tasks and interrupts the running one, which closes a file channel that it uses. */
@@ -86,13 +98,49 @@ public final class Scheduler implements AutoCloseable {
   /** Calls {@link #shutdown} and waits for the last task. */
   @Override
   public void close() {
+    shutdown();
     thread.close();
   }
 
-  private Task repeat(String name, long firstMillis, long pauseMillis, Runnable task) {
-    Runnable guarded = () -> run(name, task);
-    return submit(
-        () -> thread.scheduleWithFixedDelay(guarded, firstMillis, pauseMillis, MILLISECONDS));
+  /** Schedules each run after the previous one. */
+  private final class Periodic implements Task {
+    private final String name;
+    private final LongSupplier pauseMillis;
+    private final Runnable task;
+
+    // Guarded by this.
+    private Task next = () -> {};
+    private boolean cancelled;
+
+    Periodic(String name, LongSupplier pauseMillis, Runnable task) {
+      this.name = name;
+      this.pauseMillis = pauseMillis;
+      this.task = task;
+    }
+
+    Task start(long millis) {
+      periodic.add(this);
+      schedule(millis);
+      return this;
+    }
+
+    @Override
+    public synchronized void cancel() {
+      cancelled = true;
+      next.cancel();
+      periodic.remove(this);
+    }
+
+    private synchronized void schedule(long millis) {
+      if (!cancelled) {
+        next = submit(() -> thread.schedule(this::runOnce, grid.pauseNanos(millis), NANOSECONDS));
+      }
+    }
+
+    private void runOnce() {
+      run(name, task);
+      schedule(pauseMillis.getAsLong());
+    }
   }
 
   private static Task submit(Supplier<Future<?>> submission) {

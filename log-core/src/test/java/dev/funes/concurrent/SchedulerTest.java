@@ -42,6 +42,23 @@ class SchedulerTest {
   }
 
   @Test
+  void aTaskChoosesEachPauseAndCloseDoesNotWaitForIt() throws Exception {
+    CountDownLatch runs = new CountDownLatch(3);
+    scheduler.every(
+        "poll",
+        () -> runs.getCount() > 0 ? 1 : 3_600_000,
+        () -> {
+          ran.add("poll");
+          runs.countDown();
+        });
+
+    assertThat(runs.await(1, MINUTES)).isTrue();
+    scheduler.close();
+
+    assertThat(ran).hasSize(3);
+  }
+
+  @Test
   void anExceptionIsLoggedAndCountedAndTheTaskContinues() throws Exception {
     failOnceAndAwaitTheNextRun(
         () -> {

@@ -65,7 +65,7 @@ public final class TransactionCoordinator implements TransactionPeerApi, AutoClo
   }
 
   public void start() {
-    thread.nowAndEvery("drive transactions", TransactionDriver.ROUND_MILLIS, driver);
+    thread.every("drive transactions", driver::pauseMillis, driver);
   }
 
   /** The operations, without authorization. */

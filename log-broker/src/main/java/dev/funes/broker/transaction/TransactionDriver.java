@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
  * rounds.
  */
 final class TransactionDriver implements Runnable {
-  static final long ROUND_MILLIS = 100;
+  private static final long ROUND_MILLIS = 100;
+  private static final long IDLE_ROUND_MILLIS = 500;
 
   private static final Logger LOG = LoggerFactory.getLogger(TransactionDriver.class);
 
@@ -38,6 +39,7 @@ final class TransactionDriver implements Runnable {
   private final InstantSource clock;
   private final Set<Command> inFlight = ConcurrentHashMap.newKeySet();
   private final TransactionTimers timers;
+  private boolean idle;
 
   /** What one round has found. */
   private static final class Round {
@@ -58,6 +60,10 @@ final class TransactionDriver implements Runnable {
     this.timers = new TransactionTimers(clock, System::nanoTime);
   }
 
+  long pauseMillis() {
+    return idle ? IDLE_ROUND_MILLIS : ROUND_MILLIS;
+  }
+
   @Override
   public void run() {
     Round round = new Round();
@@ -74,6 +80,7 @@ final class TransactionDriver implements Runnable {
         LOG.error("could not drive the transactions of Raft group {}", group.id(), e);
       }
     }
+    idle = round.incomplete == 0 && round.owed.isEmpty() && inFlight.isEmpty();
     timers.endRound();
     deliveries.forgetAllBut(round.owed);
     meters.sampled(round.incomplete, round.oldestMillis);

@@ -1,6 +1,7 @@
 package dev.funes.gateway.forward;
 
 import dev.funes.concurrent.TaskFailures;
+import dev.funes.concurrent.TickGrid;
 import dev.funes.gateway.GatewayException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -24,6 +25,7 @@ public final class ForwardingWorkers implements AutoCloseable {
     void run() throws InterruptedException;
   }
 
+  private final TickGrid grid = new TickGrid(System::nanoTime);
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("funes-forward").factory());
 
@@ -61,7 +63,7 @@ public final class ForwardingWorkers implements AutoCloseable {
             action,
             () -> {
               while (true) {
-                var _ = wakeUps.tryAcquire(INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+                var _ = wakeUps.tryAcquire(grid.pauseNanos(INTERVAL_MILLIS), TimeUnit.NANOSECONDS);
                 wakeUps.drainPermits();
                 attempt(action, task);
               }

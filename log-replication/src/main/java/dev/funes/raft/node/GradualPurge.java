@@ -9,14 +9,21 @@ import java.util.Collection;
  */
 final class GradualPurge {
 
-  static final long STEP_MILLIS = 100;
+  private static final long STEP_MILLIS = 100;
+  static final long IDLE_MILLIS = 500;
 
   /** Each step deletes the number of purgeable files divided by this, rounded up. */
   private static final int STEPS = 100;
 
   private GradualPurge() {}
 
-  /** One thread must call this every {@link #STEP_MILLIS}. */
+  static long pauseMillis(Collection<LocalRaftGroup> groups) {
+    return groups.stream().anyMatch(group -> group.purgeable().count() > 0)
+        ? STEP_MILLIS
+        : IDLE_MILLIS;
+  }
+
+  /** One thread must call this after every {@link #pauseMillis pause}. */
   static void step(Collection<LocalRaftGroup> groups) {
     int all = 0;
     for (LocalRaftGroup group : groups) {

@@ -87,7 +87,9 @@ final class RaftWatch implements AutoCloseable {
           }
         });
     watch.thread.every(
-        "purge Raft logs", GradualPurge.STEP_MILLIS, () -> GradualPurge.step(groups.values()));
+        "purge Raft logs",
+        () -> GradualPurge.pauseMillis(groups.values()),
+        () -> GradualPurge.step(groups.values()));
     // Leaders send a heartbeat after half of the election timeout.
     LinkMonitor monitor =
         new LinkMonitor(

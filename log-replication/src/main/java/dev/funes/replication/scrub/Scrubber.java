@@ -23,6 +23,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -48,7 +49,8 @@ public final class Scrubber implements AutoCloseable {
    */
   private static final long FIRST_MILLIS_MAX = 60_000;
 
-  private static final long POLL_MILLIS = 100;
+  private static final long PAUSE_MILLIS_MIN = 100;
+  private static final long POLL_MILLIS = 1_000;
   private static final long MISSING_NANOS = TimeUnit.SECONDS.toNanos(3);
   private static final long CLOSE_MILLIS_MAX = 2_000;
 
@@ -68,6 +70,7 @@ public final class Scrubber implements AutoCloseable {
   private final Set<SegmentId> suspected = ConcurrentHashMap.newKeySet();
   private final Set<Task> postponed = new HashSet<>(); // scrubber thread only
   private final AtomicBoolean passRequested = new AtomicBoolean();
+  private final Semaphore wakeUps = new Semaphore(0);
   private volatile boolean running;
   private volatile long passDoneBytes;
   private volatile long passTotalBytes;
@@ -103,6 +106,7 @@ public final class Scrubber implements AutoCloseable {
   /** Requests a full pass. If one is running, another follows it. */
   public void startNow() {
     passRequested.set(true);
+    wakeUps.release();
   }
 
   /** Queues a check of the segment in which a reader found corruption. Thread-safe and cheap. */
@@ -111,6 +115,7 @@ public final class Scrubber implements AutoCloseable {
     Task task = new Task(partition, log, base);
     if (base >= 0 && suspected.add(task.segmentId())) {
       suspects.add(task);
+      wakeUps.release();
     }
   }
 
@@ -126,8 +131,7 @@ public final class Scrubber implements AutoCloseable {
     try {
       long untilPass = Math.min(limits.intervalMillis(), FIRST_MILLIS_MAX);
       while (true) {
-        pace.sleepMillis(POLL_MILLIS);
-        untilPass -= POLL_MILLIS;
+        untilPass -= awaitWork(untilPass > 0 ? Math.min(untilPass, POLL_MILLIS) : POLL_MILLIS);
         try {
           checkSuspects();
           if (passRequested.get() || (limits.intervalMillis() > 0 && untilPass <= 0)) {
@@ -146,6 +150,16 @@ public final class Scrubber implements AutoCloseable {
     } catch (UncheckedIOException e) {
       fatal.fatal("a repaired segment could not be made durable: " + e.getMessage(), e);
     }
+  }
+
+  /** Returns how many milliseconds it has waited. */
+  private long awaitWork(long millisMax) throws InterruptedException {
+    long startNanos = System.nanoTime();
+    var _ = wakeUps.tryAcquire(millisMax, TimeUnit.MILLISECONDS);
+    wakeUps.drainPermits();
+    pace.sleepMillis(
+        PAUSE_MILLIS_MIN - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
   }
 
   private void pass() throws InterruptedException {
@@ -276,6 +290,7 @@ public final class Scrubber implements AutoCloseable {
   @Override
   public void close() {
     pace.close();
+    wakeUps.release();
     try {
       thread.join(CLOSE_MILLIS_MAX);
     } catch (InterruptedException e) {

@@ -288,7 +288,7 @@ class RaftCheckpointTest {
     long kept;
     do {
       kept = cluster.firstKept(node, GROUP);
-      Thread.sleep(5 * GradualPurge.STEP_MILLIS);
+      Thread.sleep(2 * GradualPurge.IDLE_MILLIS);
     } while (kept != cluster.firstKept(node, GROUP));
     // Commands pass through the worker that deletes files, so this waits for earlier deletions.
     cluster.commit(GROUP, node, "settle");

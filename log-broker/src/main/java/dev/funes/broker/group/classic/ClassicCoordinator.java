@@ -31,6 +31,7 @@ import org.slf4j.LoggerFactory;
 final class ClassicCoordinator implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClassicCoordinator.class);
   private static final int TICK_MILLIS = 100;
+  private static final int IDLE_TICK_MILLIS = 500;
 
   /** The groups in memory for one Raft group, which are those with members. */
   static final int GROUPS_MAX = 10_000;
@@ -53,7 +54,10 @@ final class ClassicCoordinator implements AutoCloseable {
     this.replica = replica;
     this.limits = new ClassicLimits(configured.membersMax(), initialDelayMillis);
     this.clock = new Clocks(new ElapsedClock(), wallClock);
-    thread.every("check classic group timeouts", TICK_MILLIS, this::tick);
+    thread.every(
+        "check classic group timeouts",
+        () -> mostGroups == 0 ? IDLE_TICK_MILLIS : TICK_MILLIS,
+        this::tick);
   }
 
   /** Runs an operation on a group. The operation passes its future to the group to complete. */

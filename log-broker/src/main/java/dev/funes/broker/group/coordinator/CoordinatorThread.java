@@ -4,6 +4,7 @@ import dev.funes.concurrent.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The thread on which a coordinator runs its consumer groups. Thread-safe. */
@@ -24,7 +25,7 @@ public final class CoordinatorThread implements AutoCloseable {
     executor.after("retry a group change", millis, task);
   }
 
-  public void every(String name, long millis, Runnable task) {
+  public void every(String name, LongSupplier millis, Runnable task) {
     executor.every(name, millis, task);
   }
 

@@ -217,7 +217,7 @@ public final class GroupCoordinator implements AutoCloseable {
   }
 
   void startTicking() {
-    thread.every("check group timeouts", TICK_MILLIS, this::tick);
+    thread.every("check group timeouts", () -> TICK_MILLIS, this::tick);
   }
 
   private void tick() {

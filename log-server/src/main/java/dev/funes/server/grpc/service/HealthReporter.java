@@ -8,7 +8,7 @@ import io.grpc.protobuf.services.HealthStatusManager;
 
 /** Reports the node's readiness through the standard gRPC health service. */
 final class HealthReporter {
-  private static final int POLL_MILLIS = 200;
+  private static final int POLL_MILLIS = 250;
 
   private final Broker broker;
   private final HealthStatusManager health = new HealthStatusManager();
