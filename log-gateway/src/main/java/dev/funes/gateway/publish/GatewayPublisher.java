@@ -103,6 +103,7 @@ final class GatewayPublisher implements AutoCloseable {
     int partition = partition(topic, record, sender);
     QueuedPublish queued;
     CompletableFuture<Void> room;
+    boolean startsBatch;
     synchronized (this) {
       if (closed) {
         var failure = new BrokerException(BrokerErrors.unavailable("this node is shutting down"));
@@ -114,12 +115,18 @@ final class GatewayPublisher implements AutoCloseable {
       publisher.useTopic(topic.topicId());
       queued = publisher.add(record, bytes, batchBytesMax(topic), System.nanoTime());
       room = publisher.room();
-      toVisit.add(publisher);
+      // An existing batch is already due for a visit, or waits for a result that causes one.
+      startsBatch = queued.index() == 0;
+      if (startsBatch) {
+        toVisit.add(publisher);
+      }
     }
     if (room != null) {
       sender.pauseUntil(room);
     }
-    wake();
+    if (startsBatch) {
+      wake();
+    }
     return queued;
   }
 
