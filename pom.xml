@@ -89,6 +89,7 @@
     <spring-rabbit.version>4.2.0</spring-rabbit.version>
     <!-- The version that grpc-netty is built with. -->
     <netty.version>4.2.17.Final</netty.version>
+    <tcnative.version>2.0.82.Final</tcnative.version>
     <lit-html.version>3.3.2</lit-html.version>
     <logback.version>1.6.6</logback.version>
     <lz4.version>1.13.0</lz4.version>
@@ -460,6 +461,11 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-handler</artifactId>
         <version>${netty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-tcnative-boringssl-static</artifactId>
+        <version>${tcnative.version}</version>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>

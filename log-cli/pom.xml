@@ -41,6 +41,11 @@
       <artifactId>log-client</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.funes</groupId>
       <artifactId>log-schema</artifactId>
     </dependency>

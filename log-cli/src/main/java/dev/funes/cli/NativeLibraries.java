@@ -36,6 +36,8 @@ final class NativeLibraries {
                 "org/xerial/snappy/native/" + OSInfo.getNativeLibFolderPathForCurrentOS(),
                 "snappyjava",
                 directory));
+    String nettyArch = arch.replace("amd64", "x86_64").replace("aarch64", "aarch_64");
+    unpack("META-INF/native", "netty_tcnative_" + os + "_" + nettyArch, directory);
     new ForeignLibraries(os, arch, unpacked).removeFromJarsIn(directory.resolve("../.."));
   }
 

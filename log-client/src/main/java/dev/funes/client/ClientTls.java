@@ -6,21 +6,33 @@ import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.MethodDescriptor;
 import io.grpc.netty.GrpcSslContexts;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.nio.file.Path;
+import java.security.PublicKey;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPublicKey;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The TLS context of a client. New connections use renewed files. Thread-safe. */
+/**
+ * The TLS context of a client. New connections use renewed files. It prefers BoringSSL if that is
+ * on the class path, because the JDK's ciphers are slow until the C2 JIT compiler has compiled
+ * them. Thread-safe.
+ */
 final class ClientTls {
   private static final Logger LOG = LoggerFactory.getLogger(ClientTls.class);
 
+  private static final int NATIVE_CURVE_BITS_MAX = 384;
+
   private final ClientSecurity security;
+  private boolean prefersNative = OpenSsl.isAvailable();
   private List<String> fileStamps;
   private SslContext context;
 
@@ -28,7 +40,7 @@ final class ClientTls {
   ClientTls(ClientSecurity security) {
     this.security = security;
     this.fileStamps = stamps(security);
-    this.context = load(security);
+    this.context = load(security, prefersNative);
   }
 
   /** While changed files are invalid, as they are during a renewal, the old ones stay in use. */
@@ -36,13 +48,24 @@ final class ClientTls {
     List<String> stamps = stamps(security);
     if (!stamps.equals(fileStamps)) {
       fileStamps = stamps;
-      try {
-        context = load(security);
-      } catch (IllegalArgumentException e) {
-        LOG.warn("keeping the previous TLS certificates: {}", e.getMessage());
-      }
+      reload();
     }
     return context;
+  }
+
+  /**
+   * Switches to the JDK after a failed handshake, because BoringSSL may not support the node's key.
+   * Returns false if a retry would use the same provider.
+   */
+  synchronized boolean fallBack(SslContext failed) {
+    if (failed instanceof JdkSslContext) {
+      return false;
+    }
+    if (prefersNative) {
+      prefersNative = false;
+      reload();
+    }
+    return context instanceof JdkSslContext;
   }
 
   /** Retries the calls that a node rejects on a channel whose context has been replaced since. */
@@ -58,21 +81,40 @@ final class ClientTls {
     };
   }
 
-  private static SslContext load(ClientSecurity security) {
+  private void reload() {
+    try {
+      context = load(security, prefersNative);
+    } catch (IllegalArgumentException e) {
+      LOG.warn("keeping the previous TLS certificates: {}", e.getMessage());
+    }
+  }
+
+  private static SslContext load(ClientSecurity security, boolean prefersNative) {
+    boolean usesNative = prefersNative;
     // gRPC verifies the host name on every connection.
-    SslContextBuilder builder = GrpcSslContexts.forClient().protocols("TLSv1.3", "TLSv1.2");
+    SslContextBuilder builder = SslContextBuilder.forClient();
     if (security.ca() != null) {
       builder.trustManager(PemFiles.certificates(security.ca()));
     }
     if (security.identity() != null) {
       List<X509Certificate> chain = PemFiles.certificates(security.identity().certificate());
       builder.keyManager(PemFiles.privateKey(security.identity().key(), chain.getFirst()), chain);
+      usesNative &= isNativeKey(chain.getFirst().getPublicKey());
     }
     try {
-      return builder.build();
+      return GrpcSslContexts.configure(builder, usesNative ? SslProvider.OPENSSL : SslProvider.JDK)
+          .protocols("TLSv1.3", "TLSv1.2")
+          .build();
     } catch (SSLException e) {
       throw new IllegalArgumentException("cannot set up TLS: " + e.getMessage(), e);
     }
+  }
+
+  /** With another key, the handshake could succeed without the client's certificate. */
+  private static boolean isNativeKey(PublicKey key) {
+    return key instanceof ECPublicKey ec
+        ? ec.getParams().getOrder().bitLength() <= NATIVE_CURVE_BITS_MAX
+        : key.getAlgorithm().equals("RSA");
   }
 
   private static List<String> stamps(ClientSecurity security) {

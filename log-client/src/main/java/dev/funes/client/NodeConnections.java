@@ -248,8 +248,12 @@ final class NodeConnections implements AutoCloseable {
     if (tls == null) {
       builder.usePlaintext();
     } else {
-      SslContext context = tls.context();
-      builder.sslContext(context).intercept(new TlsFailureInterceptor(address, security, this));
+      ClientTls current = tls;
+      SslContext context = current.context();
+      builder
+          .sslContext(context)
+          .intercept(
+              new TlsFailureInterceptor(address, security, this, () -> current.fallBack(context)));
       if (credentials != null) {
         builder.intercept(credentials);
       } else {

@@ -9,6 +9,7 @@ import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.util.function.BooleanSupplier;
 
 /**
  * Gives a call whose TLS handshake failed a status that names the cause. One misconfigured node
@@ -18,8 +19,17 @@ final class TlsFailureInterceptor implements ClientInterceptor {
   private final ServerAddress node;
   private final ClientSecurity security;
   private final NodeConnections connections;
+  private final BooleanSupplier fallBack;
 
-  TlsFailureInterceptor(ServerAddress node, ClientSecurity security, NodeConnections connections) {
+  /**
+   * @param fallBack returns true if the next channel will use another TLS provider
+   */
+  TlsFailureInterceptor(
+      ServerAddress node,
+      ClientSecurity security,
+      NodeConnections connections,
+      BooleanSupplier fallBack) {
+    this.fallBack = fallBack;
     this.node = node;
     this.security = security;
     this.connections = connections;
@@ -45,6 +55,12 @@ final class TlsFailureInterceptor implements ClientInterceptor {
 
   private Status explained(Status status) {
     String explanation = TlsFailures.explain(status.getCause(), node, security);
+    if ((explanation != null || TlsFailures.isRejectedHandshake(status.getCause()))
+        && fallBack.getAsBoolean()) {
+      String reason =
+          explanation == null ? "the TLS handshake with " + node + " failed" : explanation;
+      return Status.UNAVAILABLE.withCause(new NotAcceptedException(reason, status.getCause()));
+    }
     if (explanation == null) {
       return status;
     }

@@ -1,14 +1,17 @@
 package dev.funes.client;
 
 import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /** Explains the TLS failures that a retry on the same node will not fix. */
@@ -20,10 +23,7 @@ final class TlsFailures {
   /** Returns null for any other failure, such as a connection that was closed. */
   static @Nullable String explain(
       @Nullable Throwable failure, ServerAddress node, ClientSecurity security) {
-    List<Throwable> causes =
-        Stream.iterate(failure, cause -> cause != null, Throwable::getCause)
-            .limit(CAUSES_MAX)
-            .toList();
+    List<Throwable> causes = causes(failure);
     String certificate = "the certificate of " + node;
     if (has(causes, NotSslRecordException.class, "")) {
       return node + " does not use TLS, but the client is configured for it";
@@ -55,8 +55,22 @@ final class TlsFailures {
     return null;
   }
 
+  static boolean isRejectedHandshake(@Nullable Throwable failure) {
+    List<Throwable> causes = causes(failure);
+    return has(causes, SSLHandshakeException.class, "")
+        && !has(causes, SslHandshakeTimeoutException.class, "");
+  }
+
+  private static List<Throwable> causes(@Nullable Throwable failure) {
+    return Stream.iterate(failure, cause -> cause != null, Throwable::getCause)
+        .limit(CAUSES_MAX)
+        .toList();
+  }
+
+  /** BoringSSL names the alerts in upper case. */
   private static boolean isCertificateAlert(List<Throwable> causes) {
     return Stream.of("bad_certificate", "certificate_unknown", "certificate_expired", "unknown_ca")
+        .flatMap(alert -> Stream.of(alert, alert.toUpperCase(Locale.ROOT)))
         .anyMatch(alert -> has(causes, SSLException.class, alert));
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.funes.broker.routing.NodeAddresses;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Consumer;
@@ -15,14 +16,24 @@ import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.Subscription;
 import dev.funes.client.TopicPartition;
+import dev.funes.proto.v1.ClusterServiceGrpc;
+import dev.funes.proto.v1.DescribeClusterRequest;
+import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.security.pki.CertificateAuthority;
+import dev.funes.security.pki.CertifiedKey;
 import dev.funes.security.tls.Pem;
 import dev.funes.server.testing.FunesCluster;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
 import io.grpc.TlsServerCredentials;
+import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.NettySslContextServerCredentials;
+import io.grpc.stub.StreamObserver;
+import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigInteger;
@@ -33,6 +44,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,6 +54,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
@@ -49,6 +66,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Java client's TLS: the files that it accepts, and its errors when a handshake fails. */
 @Tag("slow")
@@ -109,10 +128,26 @@ class ClientTlsTest {
     }
   }
 
+  /** Describes a cluster of one node. */
+  private static final class SingleNode extends ClusterServiceGrpc.ClusterServiceImplBase {
+    @Override
+    public void describeCluster(
+        DescribeClusterRequest request, StreamObserver<DescribeClusterResponse> out) {
+      var response = DescribeClusterResponse.newBuilder();
+      response
+          .addNodesBuilder()
+          .setReachable(true)
+          .setAddress(NodeAddresses.of(CLUSTER.node(1).replica().placement().nodes().getFirst()));
+      out.onNext(response.build());
+      out.onCompleted();
+    }
+  }
+
   private String serve(ServerCredentials credentials) throws IOException {
     servers.add(
         NettyServerBuilder.forAddress(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), credentials)
+            .addService(new SingleNode())
             .build()
             .start());
     return "127.0.0.1:" + servers.getLast().getPort();
@@ -206,22 +241,52 @@ class ClientTlsTest {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
     generator.initialize(2048); // The default size can take many seconds.
     KeyPair pair = generator.generateKeyPair();
-    Object certificate =
-        new JcaX509v3CertificateBuilder(
-                Pem.certificates(CLUSTER.caFile()).getFirst(),
-                BigInteger.ONE,
-                Date.from(Instant.now().minusSeconds(60)),
-                Date.from(tomorrow),
-                new X500Name("CN=admin"),
-                pair.getPublic())
-            .build(
-                new JcaContentSignerBuilder("SHA256withECDSA")
-                    .build(Pem.privateKey(CLUSTER.caFile().resolveSibling("ca.key"))));
+    Object certificate = certificate("admin", pair);
     String pkcs1 = traditional(pair.getPrivate());
     assertThat(pkcs1).startsWith("-----BEGIN RSA PRIVATE KEY");
     Path both = write((traditional(certificate) + pkcs1).getBytes(UTF_8));
 
     assertConnects(admin(CLUSTER.addresses()).certificate(both, both));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"secp384r1", "secp521r1", "Ed25519"})
+  void keysOfEveryTypeWorkWithBoringSslOnTheClassPath(String type) throws Exception {
+    assertThat(OpenSsl.isAvailable()).isTrue();
+    KeyPairGenerator generator =
+        KeyPairGenerator.getInstance(type.startsWith("secp") ? "EC" : type);
+    if (type.startsWith("secp")) {
+      generator.initialize(new ECGenParameterSpec(type));
+    }
+    KeyPair pair = generator.generateKeyPair();
+    X509Certificate certificate = certificate("admin", pair);
+    Path certificateFile = directory.resolve("own.pem");
+    Path keyFile = directory.resolve("own.key");
+    new CertifiedKey(certificate, pair.getPrivate()).write(certificateFile, keyFile);
+
+    assertConnects(admin(CLUSTER.addresses()).certificate(certificateFile, keyFile));
+
+    var context =
+        GrpcSslContexts.configure(
+            SslContextBuilder.forServer(pair.getPrivate(), certificate), SslProvider.JDK);
+    assertConnects(admin(serve(NettySslContextServerCredentials.create(context.build()))));
+  }
+
+  private X509Certificate certificate(String user, KeyPair pair) throws Exception {
+    var loopback = new GeneralNames(new GeneralName(GeneralName.iPAddress, "127.0.0.1"));
+    var signer =
+        new JcaContentSignerBuilder("SHA256withECDSA")
+            .build(Pem.privateKey(CLUSTER.caFile().resolveSibling("ca.key")));
+    var builder =
+        new JcaX509v3CertificateBuilder(
+                Pem.certificates(CLUSTER.caFile()).getFirst(),
+                BigInteger.ONE,
+                Date.from(Instant.now().minusSeconds(60)),
+                Date.from(tomorrow),
+                new X500Name("CN=" + user),
+                pair.getPublic())
+            .addExtension(Extension.subjectAlternativeName, false, loopback);
+    return new JcaX509CertificateConverter().getCertificate(builder.build(signer));
   }
 
   @Test
