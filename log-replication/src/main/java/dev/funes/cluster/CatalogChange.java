@@ -3,6 +3,7 @@ package dev.funes.cluster;
 import dev.funes.log.LogSettings;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes to the {@link Catalog} that take effect together or not at all. Immutable: start with
@@ -43,8 +44,14 @@ public record CatalogChange(List<Step> steps) {
   /** Deletes an entry, if it exists, with its children and theirs. */
   public record Delete(CatalogKey key, long expectedVersion) implements Step {}
 
-  /** Creates a topic. The change fails if the name is taken. */
-  public record CreateTopic(String name, int partitionCount, LogSettings settings)
+  /**
+   * Creates a topic. The change fails if the name is taken.
+   *
+   * @param leader the node that should lead the first partition if the balance allows it, or null.
+   *     Requires {@link FeatureLevel#LOCAL_QUEUES}
+   */
+  public record CreateTopic(
+      String name, int partitionCount, LogSettings settings, @Nullable NodeId leader)
       implements Step {}
 
   /**
@@ -77,7 +84,13 @@ public record CatalogChange(List<Step> steps) {
   }
 
   public CatalogChange createTopic(String name, int partitionCount, LogSettings settings) {
-    return and(new CreateTopic(name, partitionCount, settings));
+    return createTopic(name, partitionCount, settings, null);
+  }
+
+  /** See {@link CreateTopic}. */
+  public CatalogChange createTopic(
+      String name, int partitionCount, LogSettings settings, @Nullable NodeId leader) {
+    return and(new CreateTopic(name, partitionCount, settings, leader));
   }
 
   public CatalogChange deleteTopic(long topicId) {

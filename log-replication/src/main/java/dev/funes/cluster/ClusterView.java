@@ -101,6 +101,11 @@ public final class ClusterView {
 
   /** Returns the next version, in which this topic is added or replaces the one with its id. */
   public ClusterView with(Topic topic) {
+    return with(topic, null);
+  }
+
+  /** Like {@link #with(Topic)}, with the node that should lead a new topic's first partition. */
+  public ClusterView with(Topic topic, @Nullable NodeId leader) {
     Topic sameName = byName.get(topic.name());
     if (sameName != null && sameName.topicId() != topic.topicId()) {
       throw new IllegalArgumentException(
@@ -115,7 +120,7 @@ public final class ClusterView {
     boolean addsPartitions = former == null || former.partitionCount() < topic.partitionCount();
     return new ClusterView(
         addsPartitions && featureLevel >= FeatureLevel.GROWTH
-            ? PartitionSpread.place(placement, topics(), topic)
+            ? PartitionSpread.place(placement, topics(), topic, leader)
             : placement,
         members,
         changed,

@@ -81,8 +81,14 @@ public final class FeatureLevel {
   /** Adds SNS subscriptions that exist without their queue. */
   public static final int DETACHED_SUBSCRIBERS = 7;
 
+  /** Adds leases that are stored in the same Raft entry as their records. */
+  public static final int LEASES_WITH_APPENDS = 8;
+
+  /** Adds queues that are placed on the node that creates them. */
+  public static final int LOCAL_QUEUES = 8;
+
   /** The highest level that this build supports. */
-  public static final int SUPPORTED = LARGE_BATCHES;
+  public static final int SUPPORTED = LEASES_WITH_APPENDS;
 
   private FeatureLevel() {}
 

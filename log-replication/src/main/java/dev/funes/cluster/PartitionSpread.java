@@ -1,6 +1,7 @@
 package dev.funes.cluster;
 
 import java.util.Collection;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the Raft groups of new partitions. Apply calls it, so the result must never change for
@@ -11,6 +12,12 @@ import java.util.Collection;
  * leader, and narrow topics fill the Raft groups that were added last.
  */
 final class PartitionSpread {
+  /**
+   * A requested leader may get this many more partitions than the emptiest Raft group, and an
+   * eighth.
+   */
+  private static final int SURPLUS_PARTITIONS = 4;
+
   private final int raftGroupCount;
 
   // Both count partitions, and are indexed by Raft group.
@@ -27,8 +34,10 @@ final class PartitionSpread {
    * Returns the placement with the new partitions of a topic.
    *
    * @param existing all topics before the change; includes the topic unless it is new
+   * @param leader the node that should lead the first partition if the balance allows it, or null
    */
-  static Placement place(Placement placement, Collection<Topic> existing, Topic topic) {
+  static Placement place(
+      Placement placement, Collection<Topic> existing, Topic topic, @Nullable NodeId leader) {
     PartitionPlacement partitions = placement.partitions();
     PartitionSpread spread = new PartitionSpread(placement.readyRaftGroupCount());
     int[] raftGroups = new int[topic.partitionCount()];
@@ -45,13 +54,19 @@ final class PartitionSpread {
     }
     for (; placed < raftGroups.length; placed++) {
       int predecessor = placed == 0 ? 0 : raftGroups[placed - 1];
-      raftGroups[placed] = spread.take(topic.topicId() - 1 + placed, predecessor);
+      int chosen = spread.choose(topic.topicId() - 1 + placed, predecessor);
+      if (placed == 0 && leader != null) {
+        chosen = spread.ledBy(placement, leader, chosen);
+      }
+      spread.ofCluster[chosen]++;
+      spread.ofTopic[chosen]++;
+      raftGroups[placed] = chosen;
     }
     return placement.withPartitions(partitions.with(topic.topicId(), raftGroups));
   }
 
   /** Among equal Raft groups, the first from {@code rotation} on wins. */
-  private int take(long rotation, int predecessor) {
+  private int choose(long rotation, int predecessor) {
     int best = predecessor;
     for (int i = 0; i < raftGroupCount; i++) {
       int candidate = 1 + Math.floorMod(rotation + i, raftGroupCount);
@@ -59,8 +74,20 @@ final class PartitionSpread {
         best = candidate;
       }
     }
-    ofCluster[best]++;
-    ofTopic[best]++;
+    return best;
+  }
+
+  /** Returns the node's emptiest Raft group, or the emptiest of all if that has far fewer. */
+  private int ledBy(Placement placement, NodeId leader, int emptiest) {
+    int best = emptiest;
+    int bound = ofCluster[emptiest] + ofCluster[emptiest] / 8 + SURPLUS_PARTITIONS;
+    for (int candidate = 1; candidate <= raftGroupCount; candidate++) {
+      if (ofCluster[candidate] < bound
+          && placement.preferredLeader(new RaftGroupId(candidate)).equals(leader)) {
+        best = candidate;
+        bound = ofCluster[candidate];
+      }
+    }
     return best;
   }
 

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cluster.PlacementPlan.Move;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -19,6 +20,32 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GrowthPlanTest {
   private static final ClusterMembers BALANCING =
       ClusterMembers.NONE.withFounded().withBalancing(true);
+
+  @Test
+  void aRequestedLeaderGetsNewTopicsWhileTheBalanceAllowsIt() {
+    ClusterView view = view(founded(3, 0));
+    NodeId requested = new NodeId(2);
+    List<NodeId> leaders = new ArrayList<>();
+
+    for (long id = 1; id <= 304; id++) {
+      Topic topic = new Topic("topic-" + id, id, 1, TopicConfigs.DEFAULT_SETTINGS);
+      view = view.with(topic, requested);
+      leaders.add(
+          view.placement().preferredLeader(view.placement().raftGroupOf(topic.partition(0))));
+    }
+
+    assertThat(leaders.subList(0, 4)).containsOnly(requested);
+    assertThat(count(leaders.stream()).values()).containsExactlyInAnyOrder(96L, 112L, 96L);
+  }
+
+  @Test
+  void aRequestedLeaderWithoutARaftGroupIsIgnored() {
+    ClusterView view = view(founded(3, 0));
+    Topic topic = new Topic("jobs", 1, 2, TopicConfigs.DEFAULT_SETTINGS);
+
+    assertThat(raftGroups(view.with(topic, new NodeId(9)), 1))
+        .isEqualTo(raftGroups(view.with(topic), 1));
+  }
 
   @Test
   void theDefaultClusterGrowsToSixNodesWithOneLeaderEach() {

@@ -24,6 +24,7 @@ import dev.funes.client.CommittedOffset;
 import dev.funes.client.FunesException;
 import dev.funes.client.GroupInfo;
 import dev.funes.client.NodeDescription;
+import dev.funes.client.QueueSettings;
 import dev.funes.client.QuotaLimits;
 import dev.funes.client.SecurityAdmin;
 import dev.funes.client.TopicInfo;
@@ -113,7 +114,7 @@ class FeatureLevelTest {
       Server oldNode = startOldNode(old);
       try {
         ClusterNode added = new ClusterNode(2, old.host(), old.clientPort(), old.raftPort());
-        String message = "node 2 supports only feature level 0, but the cluster is at level 7";
+        String message = "node 2 supports only feature level 0, but the cluster is at level 8";
         assertThatThrownBy(() -> admin.addNode(added)).hasMessageContaining(message);
         assertThatThrownBy(() -> admin.replaceNode(1, added, false)).hasMessageContaining(message);
         assertThat(admin.describeCluster().members()).hasSize(1);
@@ -129,7 +130,7 @@ class FeatureLevelTest {
         assertThat(join.getForgotten()).isFalse();
         assertThat(join.getWhyNot()).contains("node 2 supports only feature level 0");
         assertThatThrownBy(() -> upgradeTo(channel, 0)).hasMessageContaining("cannot be lowered");
-        assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 7");
+        assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 8");
       } finally {
         channel.shutdownNow();
       }
@@ -302,6 +303,23 @@ class FeatureLevelTest {
       assertThat(identityFile(1))
           .content()
           .contains("\"featureLevel\" : " + FeatureLevel.SUPPORTED);
+    }
+  }
+
+  @Test
+  void leasesHaveTheirOwnEntriesBelowLevel8() throws Exception {
+    try (DevCluster cluster = start(1, 1);
+        Admin admin = admin()) {
+      ManagedChannel channel = PeerDialer.PLAINTEXT.channelTo(nodes.getFirst()).build();
+      try {
+        upgradeTo(channel, FeatureLevel.LEASES_WITH_APPENDS - 1);
+      } finally {
+        channel.shutdownNow();
+      }
+      admin.queues().create("jobs", QueueSettings.DEFAULTS);
+
+      assertThat(new QueueOnLeader(cluster.nodes(), "jobs").entriesPerDelivery(10))
+          .allMatch(entries -> entries >= 2);
     }
   }
 

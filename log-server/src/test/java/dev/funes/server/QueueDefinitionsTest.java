@@ -14,9 +14,11 @@ import dev.funes.broker.routing.Routing;
 import dev.funes.client.Admin;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
+import dev.funes.client.TopicSettings;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.LogSettings;
@@ -85,6 +87,24 @@ class QueueDefinitionsTest {
   @AfterAll
   static void disconnect() {
     NODES.values().forEach(Node::close);
+  }
+
+  @Test
+  void aQueueIsLedByTheNodeThatCreatesIt() {
+    try (Admin admin = Admin.open(TestClients.config(CLUSTER.addresses()))) {
+      // Topics go to the emptiest Raft group, which evens out the queues of other tests.
+      for (int i = 0; i < 8; i++) {
+        admin.createTopic("filler-" + i, 1, TopicSettings.DEFAULTS);
+      }
+    }
+    List<Integer> creators = List.of(3, 3, 2, 2, 1, 1);
+    for (int i = 0; i < creators.size(); i++) {
+      Queue queue = create(creators.get(i), request("local-" + i));
+
+      var placement = CLUSTER.node(creators.get(i)).replica().placement();
+      var group = placement.raftGroupOf(new PartitionId(queue.getTopicId(), 0));
+      assertThat(placement.preferredLeader(group).value()).isEqualTo(creators.get(i));
+    }
   }
 
   @Test

@@ -85,7 +85,7 @@ class StoredDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {5, 6})
+  @ValueSource(ints = {5, 6, 7})
   void tieredTopicsOpenWithIdenticalContent(int level) throws Exception {
     unpack("data-level-" + level + ".tar.gz");
     try (Distribution funes = new Distribution(directory)) {
@@ -95,7 +95,7 @@ class StoredDataTest {
       Files.write(directory.resolve("large"), new byte[5 << 20]);
       String produceLarge = "produce large --whole --file large --compression none";
       funes.run("topic create large");
-      assertThat(funes.start(produceLarge).waitFor()).as("exit code below level 7").isNotZero();
+      assertThat(funes.start(produceLarge).waitFor() == 0).as("accepted").isEqualTo(level >= 7);
       assertThat(funes.run("cluster upgrade --yes").getLast())
           .startsWith("raised the feature level");
       funes.run(produceLarge);

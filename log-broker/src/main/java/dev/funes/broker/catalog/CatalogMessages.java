@@ -38,7 +38,7 @@ final class CatalogMessages {
         }
         case CatalogChange.Require(CatalogKey key, _) -> requireValid(key);
         case CatalogChange.Delete(CatalogKey key, _) -> requireValid(key);
-        case CatalogChange.CreateTopic(String name, _, _) -> {
+        case CatalogChange.CreateTopic(String name, _, _, _) -> {
           String problem = TopicName.problem(name);
           if (problem != null) {
             throw new BrokerException(BrokerErrors.invalid("topic", problem));

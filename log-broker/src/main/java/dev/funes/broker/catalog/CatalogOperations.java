@@ -160,7 +160,7 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
   private CompletableFuture<Void> partitionsReady(CatalogChange change) {
     List<CompletableFuture<Void>> topics = new ArrayList<>();
     for (CatalogChange.Step step : change.steps()) {
-      if (step instanceof CatalogChange.CreateTopic(String name, _, _)) {
+      if (step instanceof CatalogChange.CreateTopic(String name, _, _, _)) {
         Topic topic = replica.view().topic(name);
         if (topic != null) {
           topics.add(readiness.await(topic));

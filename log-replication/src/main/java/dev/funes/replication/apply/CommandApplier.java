@@ -17,6 +17,7 @@ import dev.funes.replication.command.Command.ExpireProducers;
 import dev.funes.replication.command.Command.ExpireSlots;
 import dev.funes.replication.command.Command.OpenSlot;
 import dev.funes.replication.command.Command.PutPartition;
+import dev.funes.replication.command.Command.RowsAfterAppends;
 import dev.funes.replication.command.Command.TrimBefore;
 import dev.funes.replication.command.CompactionCommand;
 import dev.funes.replication.command.DataEntry;
@@ -100,14 +101,15 @@ final class CommandApplier implements AutoCloseable {
     assembly.beginEntry(term, timeMillis);
     List<Applied> outcomes = new ArrayList<>(entry.commands().size());
     for (Command command : entry.commands()) {
-      outcomes.add(apply(command, data));
+      outcomes.add(apply(command, data, outcomes));
     }
     changes.flush();
     slots.raiseStableOffsets();
     return new EntryReply(outcomes);
   }
 
-  private Applied apply(Command command, DirectData data) throws IOException {
+  private Applied apply(Command command, DirectData data, List<Applied> earlier)
+      throws IOException {
     return switch (command) {
       case Append append -> append(append);
       case AppendInTerm inTerm -> append(inTerm);
@@ -125,6 +127,10 @@ final class CommandApplier implements AutoCloseable {
       case CloseSlot close -> slots.close(close, leaderEpoch, timeMillis);
       case ExpireSlots(long beforeMillis) -> slots.expire(beforeMillis);
       case RowCommand rows -> OwnedRows.apply(rows, index, changes.now().rows());
+      case RowsAfterAppends(var appends, var rows) ->
+          appends.stream().allMatch(append -> append.isMetBy(earlier))
+              ? OwnedRows.apply(rows, index, changes.now().rows())
+              : RowsAfterAppends.MISPREDICTED;
       case GroupCommand ofGroup -> groups.apply(ofGroup, timeMillis);
       case CompactionCommand rewrite -> compaction.apply(rewrite);
       case TierCommand tier -> tiers.apply(tier, leaderEpoch);

@@ -6,6 +6,7 @@ import dev.funes.log.LogSettings;
 import dev.funes.record.RecordBatch;
 import dev.funes.transaction.TransactionEnd;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /** A command in the log of a data Raft group. */
 public sealed interface Command
@@ -13,6 +14,7 @@ public sealed interface Command
         Command.BatchPart,
         Command.ExpireProducers,
         Command.OfSlots,
+        Command.RowsAfterAppends,
         GroupCommand,
         CompactionCommand,
         TierCommand,
@@ -103,6 +105,34 @@ public sealed interface Command
     /** The outcome if a part is missing. Nothing was written, and a retry can succeed. */
     public static final Outcome.Invalid INCOMPLETE =
         new Outcome.Invalid("a part of the batch is missing");
+  }
+
+  /**
+   * Changes rows that refer to records of the same entry. Unless every append had the expected
+   * result, it changes nothing and has the outcome {@link #MISPREDICTED}. Requires feature level 8.
+   */
+  record RowsAfterAppends(List<ExpectedAppend> appends, RowCommand.ChangeRows rows)
+      implements Command {
+    public static final Outcome.Invalid MISPREDICTED =
+        new Outcome.Invalid("a batch was not appended at the expected offset");
+
+    public RowsAfterAppends {
+      appends = List.copyOf(appends);
+    }
+  }
+
+  /**
+   * Expects an earlier command of the entry to have written a new batch at this offset.
+   *
+   * @param position the index of that command in the entry
+   */
+  record ExpectedAppend(int position, long baseOffset) {
+    /** The outcomes are those of the commands that the entry has applied so far. */
+    public boolean isMetBy(List<? extends Outcome> outcomes) {
+      return position >= 0
+          && position < outcomes.size()
+          && outcomes.get(position).equals(new Outcome.Appended(baseOffset, false));
+    }
   }
 
   /** Creates a partition, or updates its settings if it exists. */

@@ -13,6 +13,7 @@ import dev.funes.replication.command.Command.DropPartition;
 import dev.funes.replication.command.Command.ExpireProducers;
 import dev.funes.replication.command.Command.OfSlots;
 import dev.funes.replication.command.Command.PutPartition;
+import dev.funes.replication.command.Command.RowsAfterAppends;
 import dev.funes.replication.command.Command.TrimBefore;
 import java.nio.ByteBuffer;
 
@@ -64,6 +65,7 @@ public final class CommandCodec {
           case ExpireProducers _ -> Long.BYTES;
           case TierCommand tier -> TierCommandCodec.sizeBytes(tier);
           case RowCommand rows -> RowCommandCodec.sizeBytes(rows);
+          case RowsAfterAppends rows -> RowCommandCodec.sizeBytes(rows);
           case OfSlots slots -> SlotCommandCodec.sizeBytes(slots);
         };
   }
@@ -126,6 +128,7 @@ public final class CommandCodec {
           case GroupCommand ofGroup -> GroupCommandCodec.encode(ofGroup, out);
           case OfSlots slots -> SlotCommandCodec.encode(slots, out);
           case RowCommand rows -> RowCommandCodec.encode(rows, out);
+          case RowsAfterAppends rows -> RowCommandCodec.encode(rows, out);
           case TierCommand tier -> TierCommandCodec.encode(tier, out);
         };
     out.put(start, type).putInt(start + Byte.BYTES, out.position() - start - HEADER_BYTES);

@@ -1,5 +1,7 @@
 package dev.funes.replication.command;
 
+import dev.funes.replication.command.Command.ExpectedAppend;
+import dev.funes.replication.command.Command.RowsAfterAppends;
 import dev.funes.replication.command.RowCommand.ChangeRows;
 import dev.funes.replication.command.RowCommand.DropOwner;
 import dev.funes.replication.command.RowCommand.Row;
@@ -11,6 +13,9 @@ import java.util.List;
 final class RowCommandCodec {
   private static final byte CHANGE_ROWS = 60;
   private static final byte DROP_OWNER = 61;
+  private static final byte ROWS_AFTER_APPENDS = 62;
+
+  private static final int EXPECTED_APPEND_BYTES = Integer.BYTES + Long.BYTES;
 
   /** The owner and the expected version. */
   private static final int HEADER_BYTES = 2 * Long.BYTES;
@@ -18,7 +23,7 @@ final class RowCommandCodec {
   private RowCommandCodec() {}
 
   static boolean hasType(byte type) {
-    return type == CHANGE_ROWS || type == DROP_OWNER;
+    return type == CHANGE_ROWS || type == DROP_OWNER || type == ROWS_AFTER_APPENDS;
   }
 
   static int sizeBytes(RowCommand command) {
@@ -33,6 +38,12 @@ final class RowCommandCodec {
       }
     }
     return bytes;
+  }
+
+  static int sizeBytes(RowsAfterAppends command) {
+    return Integer.BYTES
+        + command.appends().size() * EXPECTED_APPEND_BYTES
+        + sizeBytes(command.rows());
   }
 
   /** Writes the body and returns the type. */
@@ -50,12 +61,32 @@ final class RowCommandCodec {
     return CHANGE_ROWS;
   }
 
-  static RowCommand decode(byte type, ByteBuffer in) {
+  static byte encode(RowsAfterAppends command, ByteBuffer out) {
+    out.putInt(command.appends().size());
+    command.appends().forEach(append -> out.putInt(append.position()).putLong(append.baseOffset()));
+    var _ = encode(command.rows(), out);
+    return ROWS_AFTER_APPENDS;
+  }
+
+  static Command decode(byte type, ByteBuffer in) {
+    return switch (type) {
+      case DROP_OWNER -> new DropOwner(WireFormat.readLong(in), WireFormat.readLong(in));
+      case ROWS_AFTER_APPENDS -> new RowsAfterAppends(readExpectedAppends(in), readChange(in));
+      default -> readChange(in);
+    };
+  }
+
+  private static List<ExpectedAppend> readExpectedAppends(ByteBuffer in) {
+    List<ExpectedAppend> appends = new ArrayList<>();
+    for (int left = WireFormat.readCount(in, EXPECTED_APPEND_BYTES); left > 0; left--) {
+      appends.add(new ExpectedAppend(WireFormat.readInt(in), WireFormat.readLong(in)));
+    }
+    return appends;
+  }
+
+  private static ChangeRows readChange(ByteBuffer in) {
     long owner = WireFormat.readLong(in);
     long expectedVersion = WireFormat.readLong(in);
-    if (type == DROP_OWNER) {
-      return new DropOwner(owner, expectedVersion);
-    }
     List<Row> puts = new ArrayList<>();
     for (int left = WireFormat.readCount(in, Short.BYTES + Integer.BYTES); left > 0; left--) {
       puts.add(new Row(readKey(in), WireFormat.readBytes(in, WireFormat.readInt(in))));

@@ -27,6 +27,7 @@ import dev.funes.replication.propose.BatchSplitter;
 import dev.funes.replication.propose.BulkThrottle;
 import dev.funes.replication.propose.DirectAppends;
 import dev.funes.replication.propose.EntryBatcher;
+import dev.funes.replication.propose.EntryParticipants;
 import dev.funes.state.KeyedState;
 import dev.funes.transaction.AbortedTransaction;
 import dev.funes.transaction.PartitionSlot;
@@ -50,6 +51,7 @@ public final class DataGroup {
   private final RaftNode raft;
   private final Supplier<ClusterView> views;
   private final boolean hasObjectStore;
+  private final EntryParticipants participants = new EntryParticipants(this::log, this::state);
   private final EntryBatcher batcher;
   private final RowWindow rowWindow = new RowWindow(command -> propose(command, false));
 
@@ -83,6 +85,7 @@ public final class DataGroup {
             config.clock(),
             config.limits(),
             new BulkThrottle(contention, System::nanoTime),
+            participants,
             raft.stageTimes());
   }
 
@@ -156,7 +159,11 @@ public final class DataGroup {
     return state.slots();
   }
 
-  /** For pausing proposals. Commands must be proposed through this class. */
+  public EntryParticipants participants() {
+    return participants;
+  }
+
+  /** For pauses and reservations. Commands must be proposed through this class. */
   public EntryBatcher batcher() {
     return batcher;
   }

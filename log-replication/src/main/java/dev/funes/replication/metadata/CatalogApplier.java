@@ -168,7 +168,7 @@ final class CatalogApplier {
     if (!(outcome instanceof TopicOutcome.Created(Topic topic))) {
       return new Failed(outcome);
     }
-    view = view.with(topic);
+    view = view.with(topic, create.leader());
     createdTopicId = topic.topicId();
     return null;
   }

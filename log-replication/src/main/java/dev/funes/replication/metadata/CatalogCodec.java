@@ -30,6 +30,7 @@ public final class CatalogCodec {
   private static final byte DELETE = 3;
   private static final byte CREATE_TOPIC = 4;
   private static final byte DELETE_TOPIC = 5;
+  private static final byte CREATE_TOPIC_ON_NODE = 6;
 
   private static final byte CHANGED = 1;
   private static final byte CONFLICT = 2;
@@ -65,8 +66,11 @@ public final class CatalogCodec {
                   + 2 * (Long.BYTES + Integer.BYTES)
                   + put.value().length
                   + put.parents().stream().mapToInt(CatalogCodec::keyBytes).sum();
-          case CreateTopic(String name, _, _) ->
-              WireFormat.stringBytes(name) + Integer.BYTES + WireFormat.SETTINGS_BYTES;
+          case CreateTopic(String name, _, _, var leader) ->
+              WireFormat.stringBytes(name)
+                  + Integer.BYTES
+                  + WireFormat.SETTINGS_BYTES
+                  + (leader == null ? 0 : Integer.BYTES);
           case DeleteTopic _ -> Long.BYTES + Byte.BYTES;
         };
   }
@@ -81,9 +85,12 @@ public final class CatalogCodec {
         out.putLong(topicId).putInt(parents.size());
         parents.forEach(parent -> putKey(out, parent));
       }
-      case CreateTopic(String name, int partitionCount, var settings) -> {
-        WireFormat.putString(out.put(CREATE_TOPIC), name);
+      case CreateTopic(String name, int partitionCount, var settings, var leader) -> {
+        WireFormat.putString(out.put(leader == null ? CREATE_TOPIC : CREATE_TOPIC_ON_NODE), name);
         WireFormat.putSettings(out.putInt(partitionCount), settings);
+        if (leader != null) {
+          out.putInt(leader.value());
+        }
       }
       case DeleteTopic(long topicId, boolean ifUnused) ->
           out.put(DELETE_TOPIC).putLong(topicId).put(flag(ifUnused));
@@ -102,11 +109,14 @@ public final class CatalogCodec {
               WireFormat.readBytes(in, WireFormat.readInt(in)),
               WireFormat.readLong(in),
               readList(in, KEY_BYTES_MIN, () -> readKey(in)));
-      case CREATE_TOPIC ->
+      case CREATE_TOPIC, CREATE_TOPIC_ON_NODE ->
           new CreateTopic(
-              WireFormat.readString(in), WireFormat.readInt(in), WireFormat.readSettings(in));
+              WireFormat.readString(in),
+              WireFormat.readInt(in),
+              WireFormat.readSettings(in),
+              type == CREATE_TOPIC ? null : PlacementWire.readNode(in));
       case DELETE_TOPIC -> new DeleteTopic(WireFormat.readLong(in), WireFormat.readFlag(in));
-      default -> throw new UnknownCommandException("catalog step", type, "steps 1 to 5");
+      default -> throw new UnknownCommandException("catalog step", type, "steps 1 to 6");
     };
   }
 

@@ -41,7 +41,15 @@ final class CommandQueue {
   private static final long COMPACTOR = Long.MIN_VALUE;
 
   record Pending(
-      Command command, int sizeBytes, long queuedNanos, CompletableFuture<Outcome> outcome) {}
+      Command command, int sizeBytes, long queuedNanos, CompletableFuture<Outcome> outcome) {
+    static long sizeBytes(List<Pending> commands) {
+      long bytes = 0;
+      for (Pending each : commands) {
+        bytes += each.sizeBytes;
+      }
+      return bytes;
+    }
+  }
 
   private record Source(PartitionId partition, long producerId) {}
 

@@ -4,21 +4,14 @@ import dev.funes.raft.FutureDeadlines;
 import dev.funes.raft.RaftSettings;
 import dev.funes.raft.StageTimes;
 import dev.funes.raft.SubmissionOutcome;
-import dev.funes.raft.SubmissionOutcome.Committed;
-import dev.funes.raft.SubmissionOutcome.NotLeader;
-import dev.funes.raft.SubmissionOutcome.Rejected;
-import dev.funes.raft.SubmissionOutcome.Unknown;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.CommandCodec;
 import dev.funes.replication.command.DataEntry;
-import dev.funes.replication.command.EntryReply;
-import dev.funes.replication.command.MalformedEntryException;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.Outcome.Busy;
 import dev.funes.replication.command.Outcome.UnknownOutcome;
 import dev.funes.replication.propose.CommandQueue.Pending;
-import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The Raft groups of a node share its disk and CPU, so {@link BulkThrottle} slows large appends
  * while low-volume producers are active.
+ *
+ * <p>{@link EntryParticipants} may add rows to an entry that is sent while no other is in flight.
  *
  * <p>Only one thread submits at a time, which preserves the order. This is normally the sender
  * thread. If nothing is in flight, a thread that proposes an append may submit it inline, which
@@ -72,9 +67,13 @@ public final class EntryBatcher implements AutoCloseable {
   private final PendingLargeBatches largeBatches = new PendingLargeBatches();
   private final BulkThrottle bulkThrottle;
   private final RefillWait refill;
+  private final EntryParticipants participants;
+  private final EntryReservations reservations = new EntryReservations(System::nanoTime);
   private long pendingBytes; // Queued bytes plus bytes in flight.
   private int entriesInFlight;
   private boolean sending; // True while a thread is submitting an entry.
+  // Entries whose callbacks are running. What those propose or reserve belongs in the next entry.
+  private int completing;
   private boolean completedSinceSent;
   // An entry of only small commands was sent since the last completion.
   private boolean smallEntrySent;
@@ -88,8 +87,17 @@ public final class EntryBatcher implements AutoCloseable {
       InstantSource clock,
       ReplicaLimits limits,
       BulkThrottle bulkThrottle,
+      EntryParticipants participants,
       StageTimes times) {
-    this(name, proposals, clock, limits, bulkThrottle, times, new RefillWait(System::nanoTime));
+    this(
+        name,
+        proposals,
+        clock,
+        limits,
+        bulkThrottle,
+        participants,
+        times,
+        new RefillWait(System::nanoTime));
   }
 
   EntryBatcher(
@@ -98,8 +106,10 @@ public final class EntryBatcher implements AutoCloseable {
       InstantSource clock,
       ReplicaLimits limits,
       BulkThrottle bulkThrottle,
+      EntryParticipants participants,
       StageTimes times,
       RefillWait refill) {
+    this.participants = participants;
     this.times = times;
     this.refill = refill;
     this.proposals = proposals;
@@ -148,7 +158,7 @@ public final class EntryBatcher implements AutoCloseable {
       queue.add(pending);
       pendingBytes += sizeBytes;
       this.oneFollows = oneFollows;
-      if (command instanceof Command.Append && maySendInline()) {
+      if (command instanceof Command.Append append && maySendInline(append)) {
         inline = takeEntry();
       } else if (isDue()) {
         changed.signalAll();
@@ -167,7 +177,7 @@ public final class EntryBatcher implements AutoCloseable {
         splitter.split(append).stream()
             .map(part -> pending(part, CommandCodec.sizeBytes(part)))
             .toList();
-    long sizeBytes = parts.stream().mapToLong(Pending::sizeBytes).sum();
+    long sizeBytes = Pending.sizeBytes(parts);
     CompletableFuture<Outcome> outcome;
     lock.lock();
     try {
@@ -268,12 +278,63 @@ public final class EntryBatcher implements AutoCloseable {
     }
   }
 
-  private boolean maySendInline() {
-    return isDue() && !oneFollows && entriesInFlight == 0 && queue.bytes() <= INLINE_BYTES_MAX;
+  /**
+   * Makes the next entry wait briefly until a participant is {@link #ready}. Call it from the
+   * callback of a command.
+   *
+   * @return false if the participant could not join that entry, and has no reservation
+   */
+  public boolean reserve(EntryParticipant participant) {
+    lock.lock();
+    try {
+      if (closed
+          || completing == 0
+          || entriesInFlight > 0
+          || queue.bytes() >= EntryParticipants.ENTRY_BYTES_MAX) {
+        return false;
+      }
+      reservations.add(participant);
+      return true;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  public void ready(EntryParticipant participant) {
+    update(() -> reservations.ready(participant));
+  }
+
+  /**
+   * Makes a change under the lock, and wakes the sender if it has to send or start a timed wait.
+   */
+  private void update(Runnable change) {
+    lock.lock();
+    try {
+      change.run();
+      if (pauses > 0 || !reservations.isEmpty() || pauseNanos() > 0 || isDue()) {
+        changed.signalAll();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Participants may read from the disk, so they do not run on a connection's thread. */
+  private boolean maySendInline(Command.Append append) {
+    return isDue()
+        && !oneFollows
+        && entriesInFlight == 0
+        && queue.bytes() <= INLINE_BYTES_MAX
+        && reservations.isEmpty()
+        && !participants.awaitRecords(append.partition());
   }
 
   private boolean isDue() {
-    if (pauses > 0 || sending || entriesInFlight >= limits.entriesInFlightMax()) {
+    if (pauses > 0
+        || sending
+        || completing > 0
+        || reservations.remainingNanos() > 0
+        || entriesInFlight >= limits.entriesInFlightMax()) {
       return false;
     }
     if (onlySmallAllowed()) {
@@ -288,8 +349,15 @@ public final class EntryBatcher implements AutoCloseable {
     return !queue.hasSmall() && refill.remainingNanos(queue.bytes()) > 0;
   }
 
-  /** Returns the remaining throttle pause or refill wait; 0 or less if there is none. */
+  /**
+   * Returns the remaining time of a reservation, throttle pause or refill wait; 0 or less if there
+   * is none.
+   */
   private long pauseNanos() {
+    long reserved = reservations.remainingNanos();
+    if (reserved > 0) {
+      return reserved;
+    }
     long throttled = bulkThrottle.pauseNanos();
     return throttled > 0 ? throttled : refill.remainingNanos(0);
   }
@@ -303,23 +371,35 @@ public final class EntryBatcher implements AutoCloseable {
   }
 
   private void run() {
-    while (true) {
+    for (boolean open = true; open; ) {
       List<Pending> entry;
+      List<EntryParticipant> reserved;
+      boolean alone;
       lock.lock();
       try {
         awaitDue();
         awaitFollowing();
-        if (closed) {
-          return;
-        }
-        entry = isDue() ? takeEntry() : List.of(); // Another thread may have sent it meanwhile.
+        open = !closed;
+        alone = entriesInFlight == 0;
+        entry = open && isDue() ? takeEntry() : List.of(); // Another thread may have sent it.
+        reserved = reservations.take();
       } finally {
         lock.unlock();
       }
       if (!entry.isEmpty()) {
-        send(entry);
+        send(alone ? withParticipants(entry) : entry);
       }
+      reserved.forEach(EntryParticipant::reservationEnded);
     }
+  }
+
+  private List<Pending> withParticipants(List<Pending> entry) {
+    List<Pending> added = participants.join(entry);
+    if (!added.isEmpty()) {
+      entry.addAll(added);
+      update(() -> pendingBytes += Pending.sizeBytes(added));
+    }
+    return entry;
   }
 
   private void awaitDue() {
@@ -327,7 +407,7 @@ public final class EntryBatcher implements AutoCloseable {
       while (!closed) {
         // Read this before isDue(), because no signal marks the end of the pause.
         long pauseNanos = pauseNanos();
-        if (isDue()) {
+        if (isDue() || (completing == 0 && reservations.areDue())) {
           return;
         }
         if (pauseNanos > 0) {
@@ -423,75 +503,24 @@ public final class EntryBatcher implements AutoCloseable {
       entriesInFlight--;
       completedSinceSent = true;
       smallEntrySent = false;
-      long bytes = entry.stream().mapToLong(Pending::sizeBytes).sum();
+      long bytes = Pending.sizeBytes(entry);
       pendingBytes -= bytes;
       long tookNanos = System.nanoTime() - sentNanos;
       bulkThrottle.completed(bytes, tookNanos);
       refill.completed(entry.size(), bytes, queue.bytes(), tookNanos);
-      // Also wake the sender during a pause, so that it can start a timed wait.
-      if (pauses > 0 || pauseNanos() > 0 || isDue()) {
-        changed.signalAll();
-      }
+      reservations.completed(tookNanos);
+      completing++;
     } finally {
       lock.unlock();
     }
-    List<? extends Outcome> outcomes =
-        submission == null ? unknown(entry, failure) : outcomes(entry, submission);
-    for (int i = 0; i < entry.size(); i++) {
-      entry.get(i).outcome().complete(outcomes.get(i));
-    }
-  }
-
-  private static List<? extends Outcome> outcomes(
-      List<Pending> entry, SubmissionOutcome submission) {
-    return switch (submission) {
-      case Committed(ByteBuffer reply) -> replies(entry, reply);
-      case NotLeader(var leader, boolean unknown) ->
-          forAll(entry, new Outcome.NotLeader(leader, unknown));
-      case Rejected _ -> forAll(entry, new Busy(BUSY_RETRY_MILLIS));
-      case Unknown(String why) -> forAll(entry, new UnknownOutcome(why));
-    };
-  }
-
-  private static List<? extends Outcome> replies(List<Pending> entry, ByteBuffer reply) {
     try {
-      List<Outcome.Applied> outcomes = EntryReply.decode(reply).outcomes();
-      if (outcomes.size() == entry.size()) {
-        return markRetries(entry, outcomes);
+      List<? extends Outcome> outcomes = EntryOutcomes.of(entry, submission, failure);
+      for (int i = 0; i < entry.size(); i++) {
+        entry.get(i).outcome().complete(outcomes.get(i));
       }
-      return forAll(
-          entry,
-          new UnknownOutcome("expected " + entry.size() + " outcomes, was " + outcomes.size()));
-    } catch (MalformedEntryException e) {
-      return unknown(entry, e);
+    } finally {
+      update(() -> completing--);
     }
-  }
-
-  /**
-   * Converts the conflict of an append without an expected offset to {@link Busy}, so that the
-   * producer retries. It means that {@link DirectAppends} predicted the wrong end offset because an
-   * earlier batch was rejected. A large batch is also retried if one of its parts was rejected.
-   */
-  private static List<Outcome> markRetries(List<Pending> entry, List<Outcome.Applied> outcomes) {
-    List<Outcome> results = new ArrayList<>(outcomes);
-    for (int i = 0; i < results.size(); i++) {
-      boolean mispredicted =
-          results.get(i) instanceof Outcome.Conflict
-              && entry.get(i).command() instanceof Command.Append append
-              && append.expectedOffset() == Command.Append.ANY_OFFSET;
-      if (mispredicted || results.get(i).equals(Command.AppendParts.INCOMPLETE)) {
-        results.set(i, new Busy(BUSY_RETRY_MILLIS));
-      }
-    }
-    return results;
-  }
-
-  private static List<? extends Outcome> unknown(List<Pending> entry, @Nullable Throwable failure) {
-    return forAll(entry, new UnknownOutcome(String.valueOf(failure)));
-  }
-
-  private static List<Outcome> forAll(List<Pending> entry, Outcome outcome) {
-    return entry.stream().map(_ -> outcome).toList();
   }
 
   /** Rejects the queued commands. Those in flight complete normally or time out. */

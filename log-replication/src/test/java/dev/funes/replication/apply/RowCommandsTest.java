@@ -28,6 +28,33 @@ class RowCommandsTest {
   @TempDir Path directory;
 
   @Test
+  void rowsAfterAppendsRequireNewBatchesAtTheExpectedOffsets() throws IOException {
+    PartitionId partition = new PartitionId(1, 0);
+    StateHarness replica = new StateHarness(directory, 1 << 20);
+    replica.apply(1, entry(new Command.PutPartition(partition, "jobs", TestCommands.SMALL)));
+    Command append = new Command.Append(partition, TestCommands.batch(9, 0, 0, "a"));
+
+    // Expected in turn: a duplicate, a wrong offset, no such command twice, and the real append.
+    var outcomes =
+        replica
+            .apply(
+                2,
+                entry(
+                    append,
+                    append,
+                    after(1, 0),
+                    after(0, 1),
+                    after(-1, 0),
+                    after(5, 0),
+                    after(0, 0)))
+            .outcomes();
+
+    assertThat(outcomes.subList(2, 6)).containsOnly(Command.RowsAfterAppends.MISPREDICTED);
+    assertThat(outcomes.getLast()).isEqualTo(new RowsChanged(2));
+    replica.abandon();
+  }
+
+  @Test
   void aVersionNeverRepeatsAndIsVisibleInsideItsEntry() throws IOException {
     StateHarness replica = new StateHarness(directory, 1 << 20);
     String empty = replica.state.keyed().digest().hex();
@@ -70,7 +97,10 @@ class RowCommandsTest {
         entry(
                 new ChangeRows(
                     OWNER, 9, List.of(new Row(KEY, new byte[] {2, 3})), List.of(new byte[] {4})),
-                new RowCommand.DropOwner(OWNER, 9))
+                new RowCommand.DropOwner(OWNER, 9),
+                new Command.RowsAfterAppends(
+                    List.of(new Command.ExpectedAppend(2, 3)),
+                    new ChangeRows(OWNER, 9, List.of(), List.of())))
             .encode();
     byte[] bytes = new byte[encoded.remaining()];
     encoded.duplicate().get(bytes);
@@ -86,13 +116,23 @@ class RowCommandsTest {
                 + "00000001"
                 + "000104"
                 + "3d00000010"
-                + head);
+                + head
+                + "3e00000028"
+                + "00000001"
+                + "000000020000000000000003"
+                + head
+                + "0000000000000000");
     assertThat(DataEntry.decode(encoded.duplicate()).encode()).isEqualTo(encoded);
     for (int length = 0; length < bytes.length; length++) {
       ByteBuffer truncated = ByteBuffer.wrap(bytes, 0, length);
       assertThatThrownBy(() -> DataEntry.decode(truncated))
           .isInstanceOf(MalformedEntryException.class);
     }
+  }
+
+  private static Command after(int position, long baseOffset) {
+    return new Command.RowsAfterAppends(
+        List.of(new Command.ExpectedAppend(position, baseOffset)), put(0));
   }
 
   private static ChangeRows put(long expectedVersion) {

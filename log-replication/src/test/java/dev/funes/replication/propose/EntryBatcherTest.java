@@ -35,6 +35,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EntryBatcherTest {
 
@@ -51,6 +53,54 @@ class EntryBatcherTest {
   @AfterEach
   void close() {
     batchers.forEach(EntryBatcher::close);
+  }
+
+  @Test
+  void commandsThatCallbacksProposeShareTheNextEntry() {
+    EntryBatcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
+    var _ =
+        batcher
+            .propose(append(0, 10))
+            .thenRun(() -> propose(batcher, append(2, 10)))
+            .thenRun(() -> propose(batcher, append(3, 10)));
+    propose(batcher, append(1, 10));
+
+    raft.commit(0);
+
+    raft.awaitSent(2);
+    assertThat(raft.numbers(1)).containsExactly(1, 2, 3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"idle", "queued", "paused"})
+  void aReservationEndsEvenIfItsParticipantIsNeverReady(String state) {
+    EntryBatcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
+    RecordingParticipant participant = new RecordingParticipant();
+    var reserved = batcher.propose(append(0, 10)).thenApply(_ -> batcher.reserve(participant));
+    if (!state.equals("idle")) {
+      propose(batcher, append(1, 10));
+    }
+    if (state.equals("paused")) {
+      batcher.pause();
+    }
+
+    raft.commit(0);
+
+    assertThat(reserved).isCompletedWithValue(true);
+    await().until(() -> participant.ended.get() == 1);
+    assertThat(raft.sent).hasSize(state.equals("queued") ? 2 : 1);
+  }
+
+  @Test
+  void aClosedBatcherTakesNoReservation() {
+    EntryBatcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
+    var reserved =
+        batcher.propose(append(0, 10)).thenApply(_ -> batcher.reserve(new RecordingParticipant()));
+    batcher.close();
+
+    raft.commit(0);
+
+    assertThat(reserved).isCompletedWithValue(false);
   }
 
   @Test
@@ -519,7 +569,15 @@ class EntryBatcherTest {
         ReplicaLimits.DEFAULTS.withProposals(pendingBytes, entryBytes, inFlight, millis);
     BulkThrottle bulkThrottle = new BulkThrottle(() -> others, () -> nanos);
     EntryBatcher batcher =
-        new EntryBatcher("test", raft, clock, limits, bulkThrottle, new StageTimes(), refill);
+        new EntryBatcher(
+            "test",
+            raft,
+            clock,
+            limits,
+            bulkThrottle,
+            new EntryParticipants(_ -> null, () -> null),
+            new StageTimes(),
+            refill);
     batchers.add(batcher);
     return batcher;
   }

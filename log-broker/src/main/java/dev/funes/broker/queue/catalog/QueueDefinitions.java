@@ -20,6 +20,7 @@ import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogResult;
 import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.LogSettings;
 import dev.funes.proto.v1.AlterQueueRequest;
@@ -40,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates, alters and deletes queues, from any node. It validates the requests, but does no
@@ -137,8 +139,15 @@ public final class QueueDefinitions {
           return store(
               queue,
               CatalogChange.CREATED_TOPIC,
-              change.createTopic(queue.getTopic(), partitions, TOPIC_SETTINGS));
+              change.createTopic(queue.getTopic(), partitions, TOPIC_SETTINGS, preferredLeader()));
         });
+  }
+
+  /** The client that declares a queue usually publishes and consumes through the same node. */
+  private @Nullable NodeId preferredLeader() {
+    return routing.replica().view().featureLevel() >= FeatureLevel.LOCAL_QUEUES
+        ? routing.replica().self()
+        : null;
   }
 
   private CompletableFuture<Optional<Queue>> attach(

@@ -63,6 +63,11 @@ final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
     return !holder().isEmpty() && (request.getWaitMillis() > 0 || request.hasFurtherCredit());
   }
 
+  /** True if the call leases a record as soon as there is one. */
+  boolean waitsWithCredit() {
+    return recordsMax() > 0 && request.getWaitMillis() > 0;
+  }
+
   boolean readsAll() {
     return partitions.isEmpty();
   }

@@ -34,6 +34,7 @@ final class LeaseWaiters {
   private final SpareCredit spare = new SpareCredit();
   private List<LeaseCall> calls = new ArrayList<>();
   private int rotation;
+  private TailDemand demand = TailDemand.NONE;
 
   /** The highest priority of a consumer that has credit left in this step. */
   private int leadingPriority;
@@ -47,6 +48,11 @@ final class LeaseWaiters {
 
   List<LeaseCall> calls() {
     return calls;
+  }
+
+  /** The demand that the last step has left. */
+  TailDemand demand() {
+    return demand;
   }
 
   void add(LeaseCall call) {
@@ -88,6 +94,7 @@ final class LeaseWaiters {
 
   /** Leases records, and responds to the calls that got some or have waited long enough. */
   void serve(QueueStep step) {
+    demand = TailDemand.NONE;
     if (calls.isEmpty()) {
       return;
     }
@@ -106,6 +113,7 @@ final class LeaseWaiters {
       LeaseGrant grant = served.get(call);
       List<Delivery> deliveries = grant == null ? List.of() : grant.deliveries();
       int declinedBytes = grant == null ? 0 : grant.declinedBytes();
+      boolean followsTail = !hasRecords && call.waitsWithCredit() && mayLease(step, call);
       if (!deliveries.isEmpty()
           || declinedBytes > 0
           || over
@@ -113,6 +121,12 @@ final class LeaseWaiters {
           || (available && call.recordsMax() == 0 && unannounced-- > 0)) {
         if (mayLease(step, call)) {
           spare.keep(step, call, deliveries.size());
+        }
+        if (followsTail
+            && demand == TailDemand.NONE
+            && call.isSubscription()
+            && deliveries.size() < call.credit()) {
+          demand = TailDemand.RETURNING;
         }
         step.respond(
             call,
@@ -124,6 +138,7 @@ final class LeaseWaiters {
       } else {
         call.waits();
         staying.add(call);
+        demand = followsTail ? TailDemand.WAITING : demand;
         outrankedCredit += hasRecords && !available ? call.credit() : 0;
         step.wakeIn(hasRecords || leftMillis <= 0 ? ANNOUNCE_AGAIN_MILLIS : leftMillis);
       }

@@ -5,8 +5,10 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.Queue;
 import dev.funes.replication.data.DataGroup;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A {@link QueueStateMachine} that was loaded from the local replica, with its logs and its share
@@ -19,6 +21,7 @@ final class LoadedQueueState {
   private final EngineContext context;
   private final DataGroup group;
   private final Runnable wake;
+  private final QueueParticipant participant;
   private final QueueStateMachine machine;
   private final List<ReplicaLog> logs = new ArrayList<>(1);
   private final ChunkCache cache;
@@ -28,7 +31,12 @@ final class LoadedQueueState {
   private int partitionCount;
 
   /** The replica must have applied everything that earlier leaders committed. */
-  LoadedQueueState(EngineContext context, DataGroup group, Queue queue, Runnable wake) {
+  LoadedQueueState(
+      EngineContext context,
+      DataGroup group,
+      Queue queue,
+      Runnable wake,
+      QueueParticipant participant) {
     ReplicaRows rows = new ReplicaRows(group.rows(), queue.getQueueId());
     this.version =
         rows.version(); // First, so that a change during the load makes the next step conflict.
@@ -42,6 +50,7 @@ final class LoadedQueueState {
     this.context = context;
     this.group = group;
     this.wake = wake;
+    this.participant = participant;
     this.cache = new ChunkCache(context.memory().cache());
     this.window = context.memory().window();
     this.deliveries = context.memory().deliveries();
@@ -55,12 +64,16 @@ final class LoadedQueueState {
     return version;
   }
 
-  /** Runs a step with the queue's current definition. */
-  QueueStateMachine.Result step(Queue queue) {
+  /**
+   * Runs a step with the queue's current definition.
+   *
+   * @param staged the batches that the entry with the step's rows will append
+   */
+  QueueStateMachine.Result step(Queue queue, Map<PartitionId, ByteBuffer> staged) {
     long elapsedMillis = context.elapsedMillis().getAsLong();
     machine.alter(queue);
     addPartitions(queue, elapsedMillis);
-    logs.forEach(ReplicaLog::open);
+    logs.forEach(log -> log.open(staged.get(log.id())));
     int weight = queue.getSettings().getOrderedByKey() ? NodeMemory.ORDERED_WEIGHT : 1;
     QueueStateMachine.Result result =
         machine.step(
@@ -71,6 +84,7 @@ final class LoadedQueueState {
                 window.capacity() / weight,
                 deliveries.capacity(),
                 context.replica().view().featureLevel()));
+    participant.stepped(machine, result.step());
     cache.endStep(result.step());
     deliveries.set(result.step().deliveryBytes());
     window.set(
@@ -81,10 +95,12 @@ final class LoadedQueueState {
   /** The last step is applied, or had nothing to write. */
   void applied(long newVersion) {
     version = newVersion;
+    logs.forEach(ReplicaLog::stagedAppended);
     deliveries.set(0);
   }
 
   void close() {
+    logs.forEach(log -> group.participants().remove(log.id(), participant));
     logs.forEach(ReplicaLog::close);
     cache.clear();
     window.set(0);
@@ -98,6 +114,7 @@ final class LoadedQueueState {
       PartitionId id = topic.partition(partitionCount);
       if (view.placement().raftGroupOf(id).equals(group.id())) {
         logs.add(new ReplicaLog(context.replica(), group, id, cache, wake));
+        group.participants().add(id, participant);
         machine.addPartition(id.partition(), logs.getLast(), elapsedMillis);
       }
     }

@@ -3,11 +3,15 @@ package dev.funes.broker.queue.engine;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
+import dev.funes.cluster.PartitionId;
 import dev.funes.concurrent.FatalErrors;
 import dev.funes.proto.v1.Queue;
+import dev.funes.replication.command.Outcome;
+import dev.funes.replication.propose.EntryParticipant.Contribution;
 import dev.funes.state.StateClosedException;
-import java.util.ArrayList;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -31,13 +35,12 @@ final class QueueRunner {
   private final QueueLeadership leadership;
   private final long queueId;
   private final QueueTurnScheduler turns;
+  private final QueueInbox inbox = new QueueInbox();
+  private final QueueParticipant participant;
   private final FigureReader figures;
   private volatile Queue queue;
   private volatile @Nullable Published published;
   private volatile int queuedCalls;
-
-  // Guarded by this.
-  private List<QueueCall<?>> inbox = new ArrayList<>();
 
   // Used only during a turn.
   private final DeadLetterNotices notices = new DeadLetterNotices();
@@ -50,6 +53,8 @@ final class QueueRunner {
     this.queueId = queue.getQueueId();
     this.queue = queue;
     this.turns = new QueueTurnScheduler(context.timer(), () -> execute(this::turn));
+    this.participant =
+        new QueueParticipant(leadership.group().batcher(), turns, inbox, this::turnInEntry);
     this.figures = new FigureReader(context, leadership.group(), queue.getTopicId());
   }
 
@@ -72,12 +77,9 @@ final class QueueRunner {
   }
 
   <T> CompletableFuture<T> submit(QueueCall<T> call) {
-    boolean accepted;
-    synchronized (this) {
-      accepted = inbox.size() + queuedCalls < CALLS_MAX && inbox.add(call);
-    }
-    if (accepted) {
+    if (inbox.add(call, CALLS_MAX - queuedCalls)) {
       wake();
+      participant.reportIfReady();
     } else {
       call.fail(
           BrokerErrors.retry(
@@ -87,17 +89,11 @@ final class QueueRunner {
     return call.result();
   }
 
-  private synchronized List<QueueCall<?>> takeInbox() {
-    List<QueueCall<?>> calls = inbox;
-    inbox = new ArrayList<>();
-    return calls;
-  }
-
   private void turn() {
     Queue current = context.queues().byId(queueId);
     if (current == null || !leadership.isCurrent()) {
       BrokerError error = interruption();
-      takeInbox().forEach(call -> call.fail(error, false));
+      inbox.take().forEach(call -> call.fail(error, false));
       unload(error);
       endTurn(QueueStep.NO_WAKE);
     } else if (leadership.isReady()) {
@@ -110,24 +106,64 @@ final class QueueRunner {
 
   private void step() {
     if (loaded == null) {
-      loaded = new LoadedQueueState(context, leadership.group(), queue, this::wake);
+      loaded = new LoadedQueueState(context, leadership.group(), queue, this::wake, participant);
     }
     LoadedQueueState state = loaded;
-    takeInbox().forEach(state.machine()::submit);
-    QueueStateMachine.Result result = state.step(queue);
+    inbox.take().forEach(state.machine()::submit);
+    QueueStateMachine.Result result = state.step(queue, Map.of());
     if (result.changes().isEmpty()) {
       endTurn(respond(state, result.step(), state.version()));
       return;
     }
-    var _ =
+    whenWritten(
+        state,
+        result.step(),
         StepWriter.write(
-                leadership.group()::propose,
-                this::isSoleWriter,
-                queueId,
-                state.version(),
-                result.changes())
-            .thenAccept(
-                written -> execute(() -> guarded(() -> written(state, result.step(), written))));
+            leadership.group()::propose,
+            this::isSoleWriter,
+            queueId,
+            state.version(),
+            result.changes()));
+  }
+
+  /** Takes a turn on the thread that builds the entry with these batches. */
+  private @Nullable Contribution turnInEntry(Map<PartitionId, ByteBuffer> batches) {
+    LoadedQueueState state = loaded;
+    boolean unchanged =
+        participant.awaitsRecords()
+            && leadership.isCurrent()
+            && queue.equals(context.queues().byId(queueId));
+    List<QueueCall<?>> calls =
+        state != null && unchanged ? inbox.takeIfShort(QueueParticipant.CALLS_MAX) : null;
+    if (state == null || calls == null) {
+      execute(this::turn);
+      return null;
+    }
+    try {
+      calls.forEach(state.machine()::submit);
+      QueueStateMachine.Result result = state.step(queue, batches);
+      // Even a step without rows needs the outcome, because it may have read the batches.
+      var rows = StepWriter.command(queueId, state.version(), result.changes());
+      CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+      whenWritten(state, result.step(), outcome.thenApply(StepWriter::ofOnlyAttempt));
+      return new Contribution(rows, outcome);
+    } catch (RuntimeException | Error e) {
+      FatalErrors.raise(e);
+      failed(e); // The thread must go on, because it serves the entire Raft group.
+      return null;
+    }
+  }
+
+  private void whenWritten(
+      LoadedQueueState state, QueueStep step, CompletableFuture<StepWriter.Result> write) {
+    var _ =
+        write.thenAccept(
+            result -> {
+              if (result instanceof StepWriter.Applied) {
+                participant.reserveNextEntry();
+              }
+              execute(() -> guarded(() -> written(state, step, result)));
+            });
   }
 
   private void written(LoadedQueueState state, QueueStep step, StepWriter.Result result) {
@@ -135,6 +171,8 @@ final class QueueRunner {
       case StepWriter.Applied(long version) -> {
         if (turns.end(respond(state, step, version))) {
           turn(); // This task is new on its thread, so it has not kept others waiting.
+        } else {
+          participant.reportIfReady();
         }
       }
       case StepWriter.Failed(boolean maybeApplied) -> {
@@ -202,22 +240,26 @@ final class QueueRunner {
     try {
       work.run();
     } catch (RuntimeException e) {
-      if (!failing && isSoleWriter() && !(e instanceof StateClosedException)) {
-        LOG.error(
-            "queue {} failed in Raft group {}, and will be loaded again",
-            queue.getName(),
-            leadership.group().id(),
-            e);
-      }
-      failing = true;
-      BrokerError error = interruption();
-      takeInbox().forEach(call -> call.fail(error, false));
-      unload(error);
-      endTurn(RETRY_MILLIS);
+      failed(e);
     } catch (Error e) {
       FatalErrors.raise(e);
       throw e;
     }
+  }
+
+  private void failed(Throwable e) {
+    if (!failing && isSoleWriter() && !(e instanceof StateClosedException)) {
+      LOG.error(
+          "queue {} failed in Raft group {}, and will be loaded again",
+          queue.getName(),
+          leadership.group().id(),
+          e);
+    }
+    failing = true;
+    BrokerError error = interruption();
+    inbox.take().forEach(call -> call.fail(error, false));
+    unload(error);
+    endTurn(RETRY_MILLIS);
   }
 
   private void unload(BrokerError error) {

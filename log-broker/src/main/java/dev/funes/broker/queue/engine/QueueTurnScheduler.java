@@ -19,6 +19,7 @@ final class QueueTurnScheduler {
   // Guarded by this.
   private boolean busy;
   private boolean wanted;
+  private int deferrals;
   private Scheduler.@Nullable Task alarm;
   private long alarmNanos;
 
@@ -30,13 +31,41 @@ final class QueueTurnScheduler {
 
   void wake() {
     synchronized (this) {
-      wanted = busy;
-      if (busy) {
+      wanted = busy || deferrals > 0;
+      if (wanted) {
         return;
       }
       busy = true;
     }
     begin.run();
+  }
+
+  /** Starts a turn on the caller's thread, even a deferred one. Returns false during another. */
+  synchronized boolean tryBegin() {
+    if (busy) {
+      return false;
+    }
+    busy = true;
+    wanted = false;
+    return true;
+  }
+
+  synchronized boolean isIdle() {
+    return !busy;
+  }
+
+  /** Starts no turn on the thread pool until the matching {@link #resume}. */
+  synchronized void defer() {
+    deferrals++;
+  }
+
+  void resume() {
+    synchronized (this) {
+      if (--deferrals > 0 || busy || !wanted) {
+        return;
+      }
+    }
+    wake();
   }
 
   /**
@@ -46,9 +75,10 @@ final class QueueTurnScheduler {
    * @return true if the caller must take the next turn
    */
   synchronized boolean end(long wakeMillis) {
-    busy = wanted || wakeMillis <= 0;
-    wanted = false;
-    if (!busy && wakeMillis != QueueStep.NO_WAKE) {
+    boolean due = wanted || wakeMillis <= 0;
+    busy = due && deferrals == 0;
+    wanted = due && !busy;
+    if (!due && wakeMillis != QueueStep.NO_WAKE) {
       setAlarm(Math.min(wakeMillis, SLEEP_MILLIS_MAX));
     }
     return busy;

@@ -19,6 +19,7 @@ import dev.funes.replication.remote.DownloadWatch;
 import dev.funes.replication.remote.NotCachedException;
 import dev.funes.replication.remote.RemoteReadException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,11 @@ final class ReplicaLog implements QueuePartitionLog {
   private long end;
   private @Nullable IsolatedLog isolated;
 
+  /** The batches from {@link #storedEnd} up to {@link #end}, which are not in the log yet. */
+  private @Nullable ByteBuffer staged;
+
+  private long storedEnd;
+
   /** The action runs on the apply thread, or after a download. */
   ReplicaLog(Replica replica, DataGroup group, PartitionId id, ChunkCache cache, Runnable wake) {
     this.replica = replica;
@@ -66,8 +72,10 @@ final class ReplicaLog implements QueuePartitionLog {
    * Finds the log if it has been created or replaced, and fixes its end for one step. A record that
    * arrived after the step had served its consumers could otherwise be dropped as one that nobody
    * takes.
+   *
+   * @param appending batches to read as if they were in the log, if they continue it
    */
-  void open() {
+  void open(@Nullable ByteBuffer appending) {
     if (isolated == null || isolated.log().isClosed()) {
       close();
       PartitionLog log = group.log(id);
@@ -80,11 +88,26 @@ final class ReplicaLog implements QueuePartitionLog {
     // In this order, so that an append meanwhile is not taken for an open transaction.
     uncommittedEnd = isolated == null ? 0 : isolated.log().endOffset();
     end = isolated == null ? 0 : isolated.end();
+    storedEnd = end;
+    if (appending != null && isolated != null && RecordBatch.at(appending, 0).baseOffset() == end) {
+      staged = appending;
+      end = RecordBatch.split(appending).getLast().nextOffset();
+      uncommittedEnd = end;
+    }
     long current = isolated == null ? 0 : isolated.log().lastGeneration();
     if (generation != current) {
       generation = current;
       slots.values().forEach(cache::empty);
     }
+  }
+
+  void stagedAppended() {
+    staged = null;
+    storedEnd = end;
+  }
+
+  PartitionId id() {
+    return id;
   }
 
   void close() {
@@ -139,7 +162,8 @@ final class ReplicaLog implements QueuePartitionLog {
 
   @Override
   public long count(long from, long to) {
-    return isolated == null ? 0 : count(isolated, from, to);
+    long storedTo = staged == null ? to : Math.min(to, Math.max(from, storedEnd));
+    return isolated == null ? 0 : count(isolated, from, storedTo) + (to - storedTo);
   }
 
   /** Returns an upper bound if the log cannot be read. Any thread may call it. */
@@ -190,6 +214,9 @@ final class ReplicaLog implements QueuePartitionLog {
       if (shared != null) {
         return shared;
       }
+    }
+    if (staged != null && offset >= storedEnd) {
+      return DecodedChunk.decode(staged, _ -> false, offset, end);
     }
     return load(log, offset, cursor == Cursor.BEHIND ? RANDOM_READ_BYTES : SEQUENTIAL_READ_BYTES);
   }

@@ -55,15 +55,24 @@ final class StepWriter {
       long queueId,
       long version,
       RowDraft.Changes changes) {
-    List<RowCommand.Row> puts =
-        changes.puts().stream().map(row -> new RowCommand.Row(row.key(), row.value())).toList();
-    StepWriter writer =
-        new StepWriter(
-            proposer,
-            soleWriter,
-            new RowCommand.ChangeRows(queueId, version, puts, changes.deletes()));
+    StepWriter writer = new StepWriter(proposer, soleWriter, command(queueId, version, changes));
     writer.propose();
     return writer.result;
+  }
+
+  static RowCommand.ChangeRows command(long queueId, long version, RowDraft.Changes changes) {
+    List<RowCommand.Row> puts =
+        changes.puts().stream().map(row -> new RowCommand.Row(row.key(), row.value())).toList();
+    return new RowCommand.ChangeRows(queueId, version, puts, changes.deletes());
+  }
+
+  /** The result of a step that depends on the appends of its entry, and so cannot be repeated. */
+  static Result ofOnlyAttempt(Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.RowsChanged(long version) -> new Applied(version);
+      case Outcome.NotLeader(_, boolean unknown) -> new Failed(unknown);
+      default -> new Failed(outcome instanceof Outcome.UnknownOutcome);
+    };
   }
 
   private void propose() {
