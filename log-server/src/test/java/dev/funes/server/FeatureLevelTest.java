@@ -108,7 +108,7 @@ class FeatureLevelTest {
       assertThat(admin.describeClusterWithDetails().featureLevel())
           .isEqualTo(FeatureLevel.SUPPORTED);
       assertThat(gateError(cluster, 1, FeatureLevel.SUPPORTED)).isNull();
-      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(7, 7));
+      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(8, 8));
 
       NodeEndpoint old = endpoint(2);
       Server oldNode = startOldNode(old);
@@ -225,11 +225,11 @@ class FeatureLevelTest {
 
       cluster.start(3);
       awaitAllNodes(admin);
-      assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 7));
+      assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 8));
       assertThat(admin.describeClusterWithDetails().featureLevel()).isZero();
       assertThat(identityFile(1)).content().contains("\"format\" : 3");
 
-      assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(7);
+      assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(8);
       for (int id = 1; id <= 3; id++) {
         Path file = identityFile(id);
         await().atMost(WAIT_MAX).until(() -> Files.readString(file).contains("\"format\" : 4"));
@@ -295,7 +295,7 @@ class FeatureLevelTest {
           .hasMessageContaining("funes cluster upgrade");
       assertThat(security.listRules(AccessRuleFilter.ALL)).isEmpty();
 
-      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 7));
+      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 8));
 
       assertThat(security.addRules(List.of(rule))).containsExactly(rule);
       assertThat(security.testAccess("ann", "*", Operation.READ, ResourceType.TOPIC, "orders"))
