@@ -78,7 +78,7 @@ class DocumentedDefaultsTest {
 
     assertHasDefaultLimits(config);
     assertThat(config.placement())
-        .isEqualTo(new Placement("demo", config.placement().nodes(), 3, 3));
+        .isEqualTo(new Placement("demo", config.placement().nodes(), 3, 4));
   }
 
   @ParameterizedTest
