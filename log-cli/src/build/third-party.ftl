@@ -1,5 +1,6 @@
 <#-- Template of THIRD-PARTY.txt. check-archive expects each jar's name on a line of its own. -->
 Third-party libraries in lib/ and their licenses, as declared in their Maven metadata.
+An entry also covers the jars that add a platform to its name.
 Some jars bundle further libraries or native code; their projects list those licenses.
 RocksDB and Logback each offer a choice between the two licenses listed.
 ratis-common and ratis-server are modified versions of Apache Ratis; see NOTICE.
