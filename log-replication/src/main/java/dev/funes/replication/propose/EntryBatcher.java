@@ -237,21 +237,11 @@ public final class EntryBatcher implements AutoCloseable {
 
   /** Sends no entry until the matching {@link #resume}. Commands are still queued. */
   public void pause() {
-    changePauses(1);
+    update(() -> pauses++);
   }
 
   public void resume() {
-    changePauses(-1);
-  }
-
-  private void changePauses(int change) {
-    lock.lock();
-    try {
-      pauses += change;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+    update(() -> pauses--);
   }
 
   /** Waits during a pause until no entry is in flight. Returns false if the time ran out. */
@@ -326,7 +316,7 @@ public final class EntryBatcher implements AutoCloseable {
         && entriesInFlight == 0
         && queue.bytes() <= INLINE_BYTES_MAX
         && reservations.isEmpty()
-        && !participants.awaitRecords(append.partition());
+        && !participants.isAwaited(append.partition());
   }
 
   private boolean isDue() {

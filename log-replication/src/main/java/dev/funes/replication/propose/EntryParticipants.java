@@ -64,7 +64,7 @@ public final class EntryParticipants {
         });
   }
 
-  boolean awaitRecords(PartitionId partition) {
+  boolean isAwaited(PartitionId partition) {
     for (EntryParticipant participant : of(partition)) {
       if (participant.awaitsRecords()) {
         return true;
@@ -100,7 +100,7 @@ public final class EntryParticipants {
     Map<EntryParticipant, Offer> offers = new LinkedHashMap<>();
     for (var commands : commandsByPartition(entry).entrySet()) {
       PartitionId id = commands.getKey();
-      AppendForecast forecast = awaitRecords(id) ? forecast(id, commands.getValue()) : null;
+      AppendForecast forecast = isAwaited(id) ? forecast(id, commands.getValue()) : null;
       if (forecast != null) {
         for (EntryParticipant participant : of(id)) {
           Offer offer =
