@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.log.PartitionLog;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.LeaseRecordsResponse;
@@ -55,6 +56,10 @@ final class QueueOnLeader {
             .setQueueId(queue.getQueueId())
             .setRaftGroup(id.value())
             .build();
+  }
+
+  PartitionLog log() {
+    return group.log(partition);
   }
 
   /** Returns a call that is waiting for records. The queue must have none. */
