@@ -39,6 +39,7 @@
     <module>listeners/mqtt</module>
     <module>listeners/stomp</module>
     <module>listeners/http</module>
+    <module>log-mirror</module>
     <module>log-cli</module>
     <module>benchmarks/jmh</module>
     <module>system-tests</module>
@@ -60,6 +61,8 @@
     <!-- Test JVMs are too short-lived for the C2 JIT compiler to repay its CPU time. -->
     <funes.test.jit>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</funes.test.jit>
     <argLine/>
+    <!-- False in the modules whose API applications use. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <funes.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*/.*</funes.errorprone>
 
     <archunit.version>1.5.0</archunit.version>
@@ -165,6 +168,11 @@
       <dependency>
         <groupId>dev.funes</groupId>
         <artifactId>ratis-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.funes</groupId>
+        <artifactId>log-mirror</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -507,6 +515,25 @@
       <dependency>
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>s3</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sts</artifactId>
         <version>${aws-sdk.version}</version>
         <exclusions>
           <exclusion>
@@ -941,6 +968,48 @@
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <!-- Packages sources and Javadoc, for the Maven repository that the testkit module writes. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <executions>
+              <execution>
+                <id>sources</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <doclint>all,-missing</doclint>
+                  <quiet>true</quiet>
+                  <detectOfflineLinks>false</detectOfflineLinks>
+                  <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <!-- Writes a JaCoCo report to target/site/jacoco of each module. -->

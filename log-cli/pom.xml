@@ -51,6 +51,10 @@
     </dependency>
     <dependency>
       <groupId>dev.funes</groupId>
+      <artifactId>log-mirror</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.funes</groupId>
       <artifactId>log-server</artifactId>
     </dependency>
     <dependency>

@@ -14,6 +14,7 @@
 
   <properties>
     <maven.compiler.release>${funes.client.release}</maven.compiler.release>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
 
   <dependencies>

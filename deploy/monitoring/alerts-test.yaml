@@ -412,6 +412,35 @@ tests:
           - exp_labels: {job: funes, severity: warning}
             exp_annotations: {summary: "The newest backup of funes is older than 36 hours."}
 
+  - name: FunesMirrorStopped
+    interval: 1m
+    input_series:
+      - {series: 'funes_mirror_stopped_partitions{job="funes", instance="a", topic="orders"}', values: 1x30}
+      - {series: 'funes_mirror_stopped_partitions{job="funes", instance="b", topic="orders"}', values: 1x30}
+      - {series: 'funes_mirror_stopped_partitions{job="funes", instance="a", topic="clicks"}', values: 0x22 1x7}
+    alert_rule_test:
+      - {alertname: FunesMirrorStopped, eval_time: 4m, exp_alerts: []}
+      - alertname: FunesMirrorStopped
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, topic: orders, severity: critical}
+            exp_annotations: {summary: "The mirror orders has partitions that cannot be copied."}
+
+  - name: FunesMirrorNotReporting
+    interval: 1m
+    input_series:
+      - {series: 'funes_mirror_report_age_seconds{job="funes", instance="a", topic="orders"}', values: 0+60x30}
+      - {series: 'funes_mirror_report_age_seconds{job="funes", instance="b", topic="orders"}', values: 0+60x30}
+      - {series: 'funes_mirror_report_age_seconds{job="funes", instance="a", topic="clicks"}', values: 5x30}
+      - {series: 'funes_mirror_report_age_seconds{job="funes", instance="b", topic="clicks"}', values: 0+60x30}
+    alert_rule_test:
+      - {alertname: FunesMirrorNotReporting, eval_time: 4m, exp_alerts: []}
+      - alertname: FunesMirrorNotReporting
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, topic: orders, severity: warning}
+            exp_annotations: {summary: "No copier reports on the mirror orders."}
+
   - name: FunesOpenFilesNearLimit
     interval: 1m
     input_series:
@@ -458,12 +487,25 @@ tests:
   - name: FunesCertificateExpiring
     interval: 1m
     input_series:
-      - {series: 'funes_certificate_expiry_timestamp_seconds{job="funes", instance="a"}', values: 86400x30}
-      - {series: 'funes_certificate_expiry_timestamp_seconds{job="funes", instance="b"}', values: 8640000x30}
+      - {series: 'funes_certificate_expiry_timestamp_seconds{job="funes", instance="a", certificate="server"}', values: 86400x30}
+      - {series: 'funes_certificate_expiry_timestamp_seconds{job="funes", instance="b", certificate="node"}', values: 8640000x30}
     alert_rule_test:
       - {alertname: FunesCertificateExpiring, eval_time: 0m, exp_alerts: []}
       - alertname: FunesCertificateExpiring
         eval_time: 25m
         exp_alerts:
+          - exp_labels: {job: funes, instance: a, certificate: server, severity: warning}
+            exp_annotations: {summary: "The server certificate of a expires within 14 days."}
+
+  - name: FunesTokenKeysFailing
+    interval: 1m
+    input_series:
+      - {series: 'funes_token_keys_failing{job="funes", instance="a"}', values: 1x30}
+      - {series: 'funes_token_keys_failing{job="funes", instance="b"}', values: 1x5 0x25}
+    alert_rule_test:
+      - {alertname: FunesTokenKeysFailing, eval_time: 5m, exp_alerts: []}
+      - alertname: FunesTokenKeysFailing
+        eval_time: 25m
+        exp_alerts:
           - exp_labels: {job: funes, instance: a, severity: warning}
-            exp_annotations: {summary: "The certificate of a expires within 14 days."}
+            exp_annotations: {summary: "a cannot refresh its token keys."}

@@ -200,6 +200,22 @@ groups:
         annotations:
           summary: "The newest backup of {{ $labels.job }} is older than 36 hours."
 
+  - name: funes-mirrors
+    rules:
+      - alert: FunesMirrorStopped
+        expr: max by (job, topic) (funes_mirror_stopped_partitions) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The mirror {{ $labels.topic }} has partitions that cannot be copied."
+      # The minimum ignores a node that is cut off, and so has an old report.
+      - alert: FunesMirrorNotReporting
+        expr: min by (job, topic) (funes_mirror_report_age_seconds) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "No copier reports on the mirror {{ $labels.topic }}."
+
   - name: funes-process
     rules:
       - alert: FunesOpenFilesNearLimit
@@ -225,4 +241,10 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "The certificate of {{ $labels.instance }} expires within 14 days."
+          summary: "The {{ $labels.certificate }} certificate of {{ $labels.instance }} expires within 14 days."
+      - alert: FunesTokenKeysFailing
+        expr: funes_token_keys_failing == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot refresh its token keys."

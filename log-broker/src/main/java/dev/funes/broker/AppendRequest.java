@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param correctMaxTimestamp true to correct a wrong maximum timestamp in the buffer instead of
  *     rejecting the batch; has no effect on a request that is forwarded
  * @param transaction null unless the batch is transactional
+ * @param mirrorTopicId the id of the mirror that a copier appends to; 0 for any other writer
  */
 public record AppendRequest(
     String topic,
@@ -26,7 +27,30 @@ public record AppendRequest(
     boolean anotherFollows,
     int sizeBytes,
     boolean correctMaxTimestamp,
-    @Nullable TransactionClaim transaction) {
+    @Nullable TransactionClaim transaction,
+    long mirrorTopicId) {
+  /** A batch for an ordinary topic. */
+  public AppendRequest(
+      String topic,
+      int partition,
+      Supplier<ByteBuffer> batch,
+      OptionalLong expectedOffset,
+      boolean anotherFollows,
+      int sizeBytes,
+      boolean correctMaxTimestamp,
+      @Nullable TransactionClaim transaction) {
+    this(
+        topic,
+        partition,
+        batch,
+        expectedOffset,
+        anotherFollows,
+        sizeBytes,
+        correctMaxTimestamp,
+        transaction,
+        0);
+  }
+
   /** A batch outside any transaction. */
   public AppendRequest(
       String topic,
@@ -72,6 +96,11 @@ public record AppendRequest(
         anotherFollows,
         sizeBytes,
         correctMaxTimestamp,
-        transaction);
+        transaction,
+        mirrorTopicId);
+  }
+
+  public boolean isMirrored() {
+    return mirrorTopicId != 0;
   }
 }

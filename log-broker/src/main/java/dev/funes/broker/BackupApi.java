@@ -12,4 +12,6 @@ public interface BackupApi {
 
   CompletableFuture<DescribeBackupResponse> describe(
       RequestContext context, DescribeBackupRequest request);
+
+  CompletableFuture<BackupOverview> overview(RequestContext context);
 }

@@ -26,6 +26,8 @@ public interface Broker {
 
   TopicApi topics();
 
+  MirrorApi mirrors();
+
   CatalogApi catalog();
 
   CatalogPeerApi catalogPeers();
@@ -48,6 +50,8 @@ public interface Broker {
 
   TransactionPeerApi transactionPeers();
 
+  TraceApi traces();
+
   QueueApi queues();
 
   QueuePeerApi queuePeers();
@@ -61,6 +65,10 @@ public interface Broker {
   SchemaCheck schemaCheck();
 
   ClusterApi cluster();
+
+  ClientSockets sockets();
+
+  ConnectionApi connections();
 
   BackupApi backups();
 

@@ -11,11 +11,15 @@ import dev.funes.broker.quota.ConnectionQuota;
  *     apply on the node that they are forwarded to
  */
 public record BrokerConnection(
-    String listener, String host, ConnectionQuota quota, PeerClient peers)
+    String listener, String host, ConnectionQuota quota, PeerClient peers, ClientIdentity identity)
     implements AutoCloseable {
+  public BrokerConnection(String listener, String host, ConnectionQuota quota, PeerClient peers) {
+    this(listener, host, quota, peers, new ClientIdentity());
+  }
+
   /** The same connection, for a client whose requests another node relays over it. */
   public BrokerConnection withHost(String clientHost) {
-    return new BrokerConnection(listener, clientHost, quota, peers);
+    return new BrokerConnection(listener, clientHost, quota, peers, identity);
   }
 
   @Override

@@ -47,10 +47,12 @@ public record ListenerContext(
 
   /** Returns the component of this type; throws IllegalStateException if the node has none. */
   public <T> T component(Class<T> type) {
-    return components.stream()
-        .filter(type::isInstance)
-        .map(type::cast)
-        .findFirst()
+    return find(type)
         .orElseThrow(() -> new IllegalStateException("expected a component " + type.getName()));
+  }
+
+  /** Returns the component of this type, if the node has one. */
+  public <T> Optional<T> find(Class<T> type) {
+    return components.stream().filter(type::isInstance).map(type::cast).findFirst();
   }
 }

@@ -3,6 +3,7 @@ package dev.funes.broker;
 import dev.funes.security.tls.NodeTls;
 import dev.funes.security.token.TokenVerifier;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -13,4 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param tokens null if the node accepts no tokens
  */
 public record NodeSecurity(
-    NodeTls tls, Set<String> superUsers, @Nullable TokenVerifier tokens, Path auditLog) {}
+    NodeTls tls, Set<String> superUsers, @Nullable TokenVerifier tokens, Path auditLog) {
+
+  public int tokenKeyCount() {
+    return tokens == null ? 0 : tokens.keyCount();
+  }
+
+  /** Why the token keys may be out of date; empty if they are not. */
+  public Optional<String> tokenKeyProblem() {
+    return tokens == null ? Optional.empty() : tokens.keyProblem();
+  }
+}

@@ -1,5 +1,7 @@
 package dev.funes.broker;
 
+import dev.funes.proto.v1.CopyOffsetsRequest;
+import dev.funes.proto.v1.CopyOffsetsResponse;
 import dev.funes.proto.v1.DeleteBookmarkRequest;
 import dev.funes.proto.v1.DeleteBookmarkResponse;
 import dev.funes.proto.v1.DeleteOffsetsRequest;
@@ -27,6 +29,9 @@ import java.util.concurrent.CompletableFuture;
 public interface OffsetApi {
   /** Commits all of the offsets or none, for a client that is not a member of the group. */
   CompletableFuture<Void> commit(RequestContext context, String group, List<OffsetCommit> offsets);
+
+  /** Stores offsets from the source of mirrors, unless the group is in use here. */
+  CompletableFuture<CopyOffsetsResponse> copy(RequestContext context, CopyOffsetsRequest request);
 
   /**
    * Commits the valid offsets, and returns the errors of the other partitions. Offsets beyond the

@@ -18,8 +18,7 @@ import java.util.function.IntFunction;
  *     with at least {@link #FILE_BYTES_MIN}
  * @param isolation {@link Isolation#READ_COMMITTED} stops at the stable offset and fills {@link
  *     FetchResult#aborted}. Batches include markers and aborted records, but no fillers
- * @param marksRemovedEnd true to get a marker if compaction has removed all records from the
- *     requested offset on, so that the reader reaches the end offset. Otherwise the poll waits
+ * @param endMarker what a reader gets if only a gap lies between its offset and the end offset
  * @param fromFollower true to also read partitions that this node only follows, as long as it knows
  *     their leader
  */
@@ -31,7 +30,7 @@ public record PollSpec(
     IntFunction<ByteBuffer> buffers,
     boolean fromFiles,
     Isolation isolation,
-    boolean marksRemovedEnd,
+    EndMarker endMarker,
     boolean fromFollower) {
   public static final int BYTES_MAX = 8 << 20;
   public static final int WAIT_MILLIS_MAX = 60_000;
@@ -39,6 +38,19 @@ public record PollSpec(
 
   /** Less is cheaper to copy. This also limits the open files of a response. */
   public static final int FILE_BYTES_MIN = 256 << 10;
+
+  /** The marker that takes a reader past a gap at the end of a compacted or mirrored log. */
+  public enum EndMarker {
+    /** The reader stays where it is until the next record. */
+    NONE,
+    /** At the last offset of the gap, for readers that skip markers. */
+    IN_GAP,
+    /**
+     * Before the requested offset, in a batch that covers the gap. It does not end the wait,
+     * because a reader that ignores it would ask again at once.
+     */
+    BEFORE_GAP
+  }
 
   /**
    * Where to read one partition, and how much of it.

@@ -14,6 +14,8 @@ import dev.funes.proto.v1.ListDeadLettersResponse;
 import dev.funes.proto.v1.ListQueuesRequest;
 import dev.funes.proto.v1.ListQueuesResponse;
 import dev.funes.proto.v1.OpenConsumer;
+import dev.funes.proto.v1.PeekQueueRequest;
+import dev.funes.proto.v1.PeekQueueResponse;
 import dev.funes.proto.v1.PurgeQueueRequest;
 import dev.funes.proto.v1.PurgeQueueResponse;
 import dev.funes.proto.v1.Queue;
@@ -58,6 +60,8 @@ public interface QueueApi {
   CompletableFuture<ReceiveResponse> receive(RequestContext context, ReceiveRequest request);
 
   CompletableFuture<SettleResponse> settle(RequestContext context, SettleRequest request);
+
+  CompletableFuture<PeekQueueResponse> peek(RequestContext context, PeekQueueRequest request);
 
   CompletableFuture<ListDeadLettersResponse> deadLetters(
       RequestContext context, ListDeadLettersRequest request);

@@ -7,6 +7,9 @@ public final class QueueAttributes {
   /** The attribute with the name that an AMQP, MQTT or STOMP client declared. */
   public static final String DECLARED_NAME = "gateway.name";
 
+  /** The attribute with the virtual host of such a declaration. */
+  public static final String VIRTUAL_HOST = "gateway.virtual-host";
+
   /** The attribute with the Kafka share group that the queue was created for. */
   public static final String SHARE_GROUP = "kafka.share-group";
 

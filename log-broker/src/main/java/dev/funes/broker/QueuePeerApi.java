@@ -2,11 +2,15 @@ package dev.funes.broker;
 
 import dev.funes.proto.v1.DescribePartsRequest;
 import dev.funes.proto.v1.DescribePartsResponse;
+import dev.funes.proto.v1.InspectRecordRequest;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.LeaseRecordsResponse;
 import dev.funes.proto.v1.ListDeadLettersResponse;
+import dev.funes.proto.v1.PeekPartitionRequest;
+import dev.funes.proto.v1.PeekQueueResponse;
 import dev.funes.proto.v1.PurgePartsRequest;
 import dev.funes.proto.v1.PurgeQueueResponse;
+import dev.funes.proto.v1.QueueRecordState;
 import dev.funes.proto.v1.ReadDeadLettersRequest;
 import dev.funes.proto.v1.RedrivePartsRequest;
 import dev.funes.proto.v1.RedriveResponse;
@@ -37,6 +41,10 @@ public interface QueuePeerApi {
   CompletableFuture<SettleResponse> settle(SettlePartsRequest request);
 
   CompletableFuture<DescribePartsResponse> describe(DescribePartsRequest request);
+
+  CompletableFuture<PeekQueueResponse> peek(PeekPartitionRequest request);
+
+  CompletableFuture<QueueRecordState> inspect(InspectRecordRequest request);
 
   CompletableFuture<ListDeadLettersResponse> deadLetters(ReadDeadLettersRequest request);
 

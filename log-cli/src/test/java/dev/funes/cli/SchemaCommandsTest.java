@@ -145,6 +145,7 @@ class SchemaCommandsTest {
     assertThat(run("replay NAME --decode").lines()).isEqualTo(both);
     assertThat(run("replay NAME --decode --until json.id==1").lines()).containsExactly(both.get(0));
     assertThat(run("replay NAME --decode --exec cat").text()).isEqualTo(String.join("", both));
+    assertThat(run("queue peek NAME --decode").text()).contains(both);
     assertThat(run("queue consume NAME -n 1 --decode").lines()).containsExactly(both.get(0));
     assertThat(run("queue consume NAME -n 1 --decode --exec cat").text()).isEqualTo(both.get(1));
 

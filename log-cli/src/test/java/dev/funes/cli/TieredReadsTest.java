@@ -92,6 +92,18 @@ class TieredReadsTest {
   }
 
   @Test
+  void traceAndPeek() {
+    cli.run("queue", "create", "idle", "--topic", "events").succeeded();
+
+    assertThat(cli.run("trace", "events", "--key", "77").succeeded().text())
+        .contains("queue idle: waiting");
+    assertThat(cli.run("trace", "events", "--key", "12").succeeded().text())
+        .contains("transaction: aborted");
+    assertThat(cli.run("queue", "peek", "idle", "-n", "999", "-f", "json").succeeded().lines())
+        .hasSameSizeAs(committed());
+  }
+
+  @Test
   void aQueueWithPriorities() {
     cli.run("queue", "create", "ranked", "--topic", "events", "--max-priority", "1").succeeded();
 

@@ -25,13 +25,16 @@ public final class Admin implements AutoCloseable {
   private final OffsetCalls offsets;
   private final GroupCalls groups;
   private final ClusterCalls cluster;
+  private final MirrorAdmin mirrors;
   private final SecurityAdmin security;
   private final ActivityAdmin activity;
   private final DiagnosticsAdmin diagnostics;
   private final TransactionAdmin transactions;
   private final QueueAdmin queues;
   private final ExchangeAdmin exchanges;
+  private final DefinitionsAdmin definitions;
   private final SessionAdmin sessions;
+  private final ConnectionAdmin clientConnections;
   private final SchemaAdmin schemas;
   private final boolean ownsConnections;
 
@@ -42,6 +45,7 @@ public final class Admin implements AutoCloseable {
     this.positions = new PositionCalls(calls, topics, config.isolation());
     this.groups = new GroupCalls(calls);
     this.cluster = new ClusterCalls(calls);
+    this.mirrors = new MirrorAdmin(calls, new MirrorAppends(config, connections));
     this.offsets = new OffsetCalls(calls);
     this.security = new SecurityAdmin(calls, config.usesTls());
     this.activity = new ActivityAdmin(calls, connections);
@@ -49,7 +53,9 @@ public final class Admin implements AutoCloseable {
     this.transactions = new TransactionAdmin(calls);
     this.queues = new QueueAdmin(calls);
     this.exchanges = new ExchangeAdmin(calls);
+    this.definitions = new DefinitionsAdmin(calls);
     this.sessions = new SessionAdmin(calls);
+    this.clientConnections = new ConnectionAdmin(calls);
     this.schemas = new SchemaAdmin(calls);
     this.ownsConnections = ownsConnections;
   }
@@ -672,6 +678,11 @@ public final class Admin implements AutoCloseable {
     return security;
   }
 
+  /** Returns the operations on mirrored topics. */
+  public MirrorAdmin mirrors() {
+    return mirrors;
+  }
+
   /** Reads the rates and the lag of the cluster. */
   public ActivityAdmin activity() {
     return activity;
@@ -692,7 +703,12 @@ public final class Admin implements AutoCloseable {
     return queues;
   }
 
-  /** Lists and describes the exchanges of AMQP clients. */
+  /** Exports and applies definitions files. */
+  public DefinitionsAdmin definitions() {
+    return definitions;
+  }
+
+  /** Manages exchanges and bindings. */
   public ExchangeAdmin exchanges() {
     return exchanges;
   }
@@ -700,6 +716,11 @@ public final class Admin implements AutoCloseable {
   /** Lists and deletes the sessions of MQTT clients. */
   public SessionAdmin sessions() {
     return sessions;
+  }
+
+  /** Lists and closes the connections of all clients. */
+  public ConnectionAdmin clientConnections() {
+    return clientConnections;
   }
 
   /** Returns the operations of the schema registry. */

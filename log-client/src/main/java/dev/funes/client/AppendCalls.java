@@ -25,8 +25,7 @@ final class AppendCalls {
   private static final int RENUMBERINGS_MAX = 3;
 
   private final ClientConfig config;
-  private final NodeConnections connections;
-  private final TopicMetadataCache routes;
+  private final ProduceRouter router;
   private final Supplier<ProducerIdentity> allocateIdentity;
   private final AtomicLong throttleNotices = new AtomicLong();
   private @Nullable ProducerIdentity shared; // guarded by this
@@ -40,8 +39,7 @@ final class AppendCalls {
       TopicMetadataCache routes,
       Supplier<ProducerIdentity> allocateIdentity) {
     this.config = config;
-    this.connections = connections;
-    this.routes = routes;
+    this.router = new ProduceRouter(connections, routes, config.requestTimeout());
     this.allocateIdentity = allocateIdentity;
   }
 
@@ -68,7 +66,7 @@ final class AppendCalls {
                 ? CallFailure.of(response.getError())
                 : CallFailure.lost("the node sent a response without a result");
       } catch (StatusRuntimeException e) {
-        failure = transportFailure(e);
+        failure = ProduceRouter.transportFailure(e);
       } catch (FunesException e) { // No producer id: nothing was sent.
         if (!CallFailure.isTransient(e.code())) {
           throw append.maybeWritten ? unknown(append, e.getMessage(), e) : e;
@@ -105,49 +103,10 @@ final class AppendCalls {
       identity = identityOtherThan(sequence.abandoned());
       sequence.begin(identity);
     }
-    ServerAddress leader = routes.leader(append.partition);
-    ServerAddress address =
-        leader != null && connections.isUsable(leader) ? leader : connections.next();
-    try {
-      ProduceResponse response =
-          SingleProduceCall.send(
-              connections.channel(address),
-              append.request(identity, sequence.next()),
-              config.requestTimeout(),
-              throttleNotices::incrementAndGet);
-      connections.succeeded(address);
-      updateRoute(append.partition, address, response);
-      return response;
-    } catch (StatusRuntimeException e) {
-      if (!CallFailure.of(e).fromNode()) {
-        connections.failed(address);
-        // This node may stay down, so ask another one for the current leader.
-        routes.updateLeader(append.partition, null);
-      }
-      throw e;
-    }
-  }
-
-  private void updateRoute(
-      TopicPartition partition, ServerAddress address, ProduceResponse response) {
-    if (response.hasLeader()) {
-      ServerAddress leader = FromProto.nodeAddress(response.getLeader()).server();
-      routes.updateLeader(partition, leader);
-      if (response.hasError() && !connections.isUsable(leader)) {
-        connections.deprioritize(address); // Other nodes may know a newer leader.
-      }
-    } else if (response.hasAppended()) {
-      routes.updateLeader(partition, address);
-    } else if (response.hasError()) {
-      switch (CallFailure.of(response.getError()).code()) {
-        case NOT_LEADER, UNAVAILABLE, UNKNOWN_OUTCOME -> {
-          routes.updateLeader(partition, null);
-          connections.deprioritize(address); // It may be partitioned from the leader.
-        }
-        case UNKNOWN_TOPIC, UNKNOWN_PARTITION -> routes.invalidate(partition.topic());
-        default -> {}
-      }
-    }
+    return router.send(
+        append.partition,
+        append.request(identity, sequence.next()),
+        throttleNotices::incrementAndGet);
   }
 
   private synchronized ProducerIdentity identityOtherThan(@Nullable ProducerIdentity abandoned) {
@@ -157,14 +116,6 @@ final class AppendCalls {
       shared = identity;
     }
     return identity;
-  }
-
-  private static CallFailure transportFailure(StatusRuntimeException thrown) {
-    CallFailure failure = CallFailure.of(thrown);
-    // A stream that ends without a response is reported as INTERNAL.
-    return !failure.fromNode() && failure.code() == ErrorCode.INTERNAL
-        ? CallFailure.lost(failure.message())
-        : failure;
   }
 
   private static boolean mayRenumber(AtomicAppend append, CallFailure failure) {
@@ -214,7 +165,7 @@ final class AppendCalls {
         cause);
   }
 
-  private static boolean sleep(long millis) {
+  static boolean sleep(long millis) {
     try {
       Thread.sleep(millis);
       return true;

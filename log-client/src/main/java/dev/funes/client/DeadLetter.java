@@ -24,13 +24,7 @@ public final class DeadLetter {
 
   /** Returns why the record is a dead letter. */
   public DeadLetterReason reason() {
-    return switch (message.getReason()) {
-      case DEAD_LETTER_REASON_REJECTED -> DeadLetterReason.REJECTED;
-      case DEAD_LETTER_REASON_DELIVERY_LIMIT -> DeadLetterReason.DELIVERY_LIMIT;
-      case DEAD_LETTER_REASON_EXPIRED -> DeadLetterReason.EXPIRED;
-      case DEAD_LETTER_REASON_LENGTH_LIMIT -> DeadLetterReason.LENGTH_LIMIT;
-      default -> DeadLetterReason.UNKNOWN;
-    };
+    return DeadLetterReason.of(message.getReason());
   }
 
   /** Returns the text that was given to {@link QueueRecord#reject}, or an empty string. */

@@ -13,5 +13,15 @@ public enum DeadLetterReason {
    */
   LENGTH_LIMIT,
   /** A reason that this client does not know. */
-  UNKNOWN
+  UNKNOWN;
+
+  static DeadLetterReason of(dev.funes.proto.v1.DeadLetterReason reason) {
+    return switch (reason) {
+      case DEAD_LETTER_REASON_REJECTED -> REJECTED;
+      case DEAD_LETTER_REASON_DELIVERY_LIMIT -> DELIVERY_LIMIT;
+      case DEAD_LETTER_REASON_EXPIRED -> EXPIRED;
+      case DEAD_LETTER_REASON_LENGTH_LIMIT -> LENGTH_LIMIT;
+      default -> UNKNOWN;
+    };
+  }
 }

@@ -3,19 +3,35 @@ package dev.funes.client;
 import dev.funes.proto.v1.CheckNodesRequest;
 import dev.funes.proto.v1.DiagnosticsServiceGrpc;
 import dev.funes.proto.v1.ExplainRequest;
+import dev.funes.proto.v1.TraceServiceGrpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.List;
 
 /**
- * Explains lag and unavailability, and checks the nodes. Obtain it from {@link Admin#diagnostics}.
- * The calls also work without a quorum. Thread-safe.
+ * Explains lag and unavailability, checks the nodes, and traces messages. Obtain it from {@link
+ * Admin#diagnostics}. All calls but {@link #trace} also work without a quorum. Thread-safe.
  */
 public final class DiagnosticsAdmin {
   private final UnaryCalls calls;
 
   DiagnosticsAdmin(UnaryCalls calls) {
     this.calls = calls;
+  }
+
+  /**
+   * Finds messages, and returns their state in the groups and queues that the principal may
+   * describe. It starts with the newest records; continue with {@link TracePage#next}.
+   *
+   * @throws FunesException UNKNOWN_TOPIC, UNKNOWN_PARTITION or INVALID_ARGUMENT
+   */
+  public TracePage trace(TraceQuery query) {
+    try {
+      return new TracePage(
+          query, calls.callSlow(TraceServiceGrpc.getTraceMessagesMethod(), query.request));
+    } catch (FunesException e) {
+      throw UnaryCalls.explainUnimplemented(e, "traces");
+    }
   }
 
   /**

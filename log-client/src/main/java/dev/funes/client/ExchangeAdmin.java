@@ -1,5 +1,7 @@
 package dev.funes.client;
 
+import dev.funes.proto.v1.CreateExchangeRequest;
+import dev.funes.proto.v1.DeleteExchangeRequest;
 import dev.funes.proto.v1.DescribeExchangeRequest;
 import dev.funes.proto.v1.ExchangeServiceGrpc;
 import dev.funes.proto.v1.ListExchangesRequest;
@@ -7,10 +9,7 @@ import dev.funes.proto.v1.ListExchangesResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Lists and describes the exchanges that AMQP clients have declared. Obtain it from {@link
- * Admin#exchanges}. Thread-safe.
- */
+/** Manages exchanges and bindings. Obtain it from {@link Admin#exchanges}. Thread-safe. */
 public final class ExchangeAdmin {
   private final QueueCalls calls;
 
@@ -49,5 +48,40 @@ public final class ExchangeAdmin {
                 .setVirtualHost(virtualHost)
                 .setName(name)
                 .build()));
+  }
+
+  /**
+   * Creates an exchange. Returns false if an equivalent one exists, and throws INVALID_ARGUMENT if
+   * another one does.
+   */
+  public boolean create(NewExchange exchange) {
+    return calls
+        .call(
+            ExchangeServiceGrpc.getCreateExchangeMethod(),
+            CreateExchangeRequest.newBuilder().setExchange(exchange.message()).build())
+        .getChanged();
+  }
+
+  /**
+   * Deletes an exchange with its bindings, and its own topic unless a queue reads that. Throws
+   * UNKNOWN_EXCHANGE.
+   */
+  public void delete(String virtualHost, String name) {
+    calls.callOnce(
+        ExchangeServiceGrpc.getDeleteExchangeMethod(),
+        DeleteExchangeRequest.newBuilder().setVirtualHost(virtualHost).setName(name).build());
+  }
+
+  /**
+   * Creates a binding. Returns false if it exists, and throws UNKNOWN_EXCHANGE or UNKNOWN_QUEUE for
+   * a missing end.
+   */
+  public boolean bind(NewBinding binding) {
+    return calls.call(ExchangeServiceGrpc.getCreateBindingMethod(), binding.message()).getChanged();
+  }
+
+  /** Deletes a binding. Returns false if it does not exist. */
+  public boolean unbind(NewBinding binding) {
+    return calls.call(ExchangeServiceGrpc.getDeleteBindingMethod(), binding.message()).getChanged();
   }
 }

@@ -9,6 +9,7 @@ import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.ListDeadLettersRequest;
 import dev.funes.proto.v1.ListQueuesRequest;
 import dev.funes.proto.v1.ListQueuesResponse;
+import dev.funes.proto.v1.PeekQueueRequest;
 import dev.funes.proto.v1.PurgeQueueRequest;
 import dev.funes.proto.v1.QueueServiceGrpc;
 import dev.funes.proto.v1.RedriveRequest;
@@ -121,6 +122,21 @@ public final class QueueAdmin {
         calls.call(
             QueueServiceGrpc.getDescribeQueueMethod(),
             DescribeQueueRequest.newBuilder().setName(name).build()));
+  }
+
+  /**
+   * Returns one page of a queue's waiting and delayed records, without leasing them.
+   *
+   * @param from {@link QueuePosition#FIRST}, or {@link PeekPage#next} of the previous page
+   * @param countMax 1 to 1,000. A page also ends at about 2 MiB or after 2 s, and can be empty
+   */
+  public PeekPage peek(String name, QueuePosition from, int countMax) {
+    var request = PeekQueueRequest.newBuilder().setQueue(name).setFrom(from.toMessage());
+    return new PeekPage(
+        calls.call(
+            QueueServiceGrpc.getPeekQueueMethod(),
+            request.setRecordsMax(countMax).build(),
+            "peek"));
   }
 
   /**

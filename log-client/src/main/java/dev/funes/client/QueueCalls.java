@@ -16,10 +16,15 @@ final class QueueCalls {
 
   /** Makes a call that can be repeated. The node may have to wait for other nodes. */
   <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
+    return call(method, request, "queues");
+  }
+
+  /** Like the other method, for a call that is newer than queues. */
+  <Q, A> A call(MethodDescriptor<Q, A> method, Q request, String feature) {
     try {
       return calls.callSlow(method, request);
     } catch (FunesException e) {
-      throw explained(e);
+      throw UnaryCalls.explainUnimplemented(e, feature);
     }
   }
 

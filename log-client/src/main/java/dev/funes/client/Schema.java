@@ -35,6 +35,14 @@ public final class Schema {
     return new Schema(copy.build());
   }
 
+  /**
+   * Returns a copy with the metadata and rule set that Confluent's clients interpret. Each is a
+   * JSON object, or empty.
+   */
+  public Schema withContract(String metadata, String ruleSet) {
+    return new Schema(message.toBuilder().setMetadata(metadata).setRuleSet(ruleSet).build());
+  }
+
   /** Returns the type. */
   public SchemaType type() {
     return SchemaMessages.of(message.getType());

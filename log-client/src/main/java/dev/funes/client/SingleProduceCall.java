@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import dev.funes.proto.ProduceParts;
 import dev.funes.proto.ThrottleNotices;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.ProduceRequest;
@@ -40,7 +41,9 @@ final class SingleProduceCall implements StreamObserver<ProduceResponse> {
         ThrottleNotices.request(channel)
             .newCall(LogServiceGrpc.getProduceMethod(), CallOptions.DEFAULT);
     SingleProduceCall responses = new SingleProduceCall(throttled);
-    ClientCalls.asyncServerStreamingCall(call, request, responses);
+    StreamObserver<ProduceRequest> requests = ClientCalls.asyncBidiStreamingCall(call, responses);
+    ProduceParts.send(request, requests::onNext);
+    requests.onCompleted();
     try {
       return responses.await(timeout.toNanos());
     } catch (ExecutionException e) {

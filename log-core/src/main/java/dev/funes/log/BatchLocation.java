@@ -35,6 +35,11 @@ public final class BatchLocation {
     return segment == null ? 0 : segment.generation();
   }
 
+  /** False if the batches are known to have no fillers, and no gaps between their records. */
+  public boolean mayBeSparse() {
+    return segment == null || segment.isRewritten() || segment.gaps().isSparse();
+  }
+
   /** Whether no swap or trim has removed an offset from {@code firstOffset} on since the read. */
   @SuppressWarnings("ReferenceEquality") // A swap installs another object.
   boolean isIn(PartitionLog log, long firstOffset) {

@@ -9,8 +9,10 @@ import java.nio.channels.FileChannel;
 interface BatchWriter {
   BatchWriter TO_CHANNEL =
       (channel, parts) -> {
-        while (parts[parts.length - 1].hasRemaining()) {
-          channel.write(parts);
+        for (ByteBuffer part : parts) { // The last part of a filler is empty.
+          while (part.hasRemaining()) {
+            channel.write(parts);
+          }
         }
       };
 

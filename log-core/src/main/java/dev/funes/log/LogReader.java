@@ -63,7 +63,7 @@ final class LogReader {
       return new Fetch.BelowStart(view.startOffset());
     }
     Fetch found = stored(offset, bytesMax);
-    while (found instanceof Fetch.Batches read && read.location().generation() != 0) {
+    while (found instanceof Fetch.Batches read && read.location().mayBeSparse()) {
       RecordBatch first = RecordBatch.at(read.bytes(), 0);
       if (!Filler.is(first) || first.nextOffset() == view.endOffset()) {
         break;

@@ -17,6 +17,7 @@ final class OffsetGaps {
   private final long baseOffset;
   private volatile Samples samples = NONE;
   private volatile long latest; // The sample after the last batch; 0 while there is no gap.
+  private volatile boolean sparse;
   private int bytesUntilSample;
 
   /** The number of gaps in the segment before an offset, at which a batch starts. */
@@ -41,6 +42,9 @@ final class OffsetGaps {
     if (before + added == 0) {
       return;
     }
+    if (added > 0 && !header.isControl()) {
+      sparse = true;
+    }
     if (bytesUntilSample <= 0) {
       bytesUntilSample = SAMPLE_INTERVAL_BYTES;
       Samples now = samples;
@@ -51,6 +55,11 @@ final class OffsetGaps {
     }
     bytesUntilSample -= header.sizeBytes();
     latest = pack(offset + header.lastOffsetDelta() + 1, before + added);
+  }
+
+  /** True if the segment has gaps other than markers. */
+  boolean isSparse() {
+    return sparse;
   }
 
   /** The nearest sample at or before an offset of the segment, or the offset after its last. */

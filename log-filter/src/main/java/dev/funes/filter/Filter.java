@@ -37,6 +37,7 @@ public final class Filter {
   private final ValueDecoder decoder;
   private final @Nullable Set<String> jsonFields;
   private final Map<String, Number> literals;
+  private final boolean readsSearchText;
 
   private Filter(
       String expression,
@@ -44,13 +45,15 @@ public final class Filter {
       EvaluationBudget budget,
       ValueDecoder decoder,
       @Nullable Set<String> jsonFields,
-      Map<String, Number> literals) {
+      Map<String, Number> literals,
+      boolean readsSearchText) {
     this.expression = expression;
     this.program = program;
     this.budget = budget;
     this.decoder = decoder;
     this.jsonFields = jsonFields;
     this.literals = literals;
+    this.readsSearchText = readsSearchText;
   }
 
   /**
@@ -78,10 +81,14 @@ public final class Filter {
     LargeLiterals source = LargeLiterals.of(expression);
     CelAbstractSyntaxTree ast = FilterCompilation.compile(source);
     Set<String> jsonFields = ExpressionRules.check(ast);
+    boolean searches =
+        ast.getReferenceMap().values().stream()
+            .anyMatch(reference -> reference.name().equals(SearchText.VARIABLE));
     EvaluationBudget budget = new EvaluationBudget();
     try {
       Program program = FilterLanguage.runtime(budget).createProgram(ast);
-      return new Filter(expression, program, budget, decoder, jsonFields, source.values());
+      return new Filter(
+          expression, program, budget, decoder, jsonFields, source.values(), searches);
     } catch (CelEvaluationException e) {
       throw new InvalidFilterException(1, 1, CompileProblem.UNSUPPORTED);
     }
@@ -118,6 +125,11 @@ public final class Filter {
   /** True if the expression uses the variable {@code json}, which a schema may decode. */
   public boolean readsJson() {
     return jsonFields == null || !jsonFields.isEmpty();
+  }
+
+  /** True if the expression uses the variable {@code search_text}. */
+  public boolean readsSearchText() {
+    return readsSearchText;
   }
 
   /** Returns the source text. */

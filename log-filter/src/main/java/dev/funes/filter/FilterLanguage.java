@@ -64,6 +64,7 @@ final class FilterLanguage {
           .addVar("value_bytes", SimpleType.BYTES)
           .addVar("headers", MapType.create(SimpleType.STRING, SimpleType.STRING))
           .addVar("json", SimpleType.DYN)
+          .addVar(SearchText.VARIABLE, SimpleType.STRING)
           .addVar(NULLABLE_KEY, SimpleType.DYN)
           .addVar(NULLABLE_VALUE, SimpleType.DYN)
           .addVar(NULLABLE_HEADERS, MapType.create(SimpleType.STRING, SimpleType.DYN))

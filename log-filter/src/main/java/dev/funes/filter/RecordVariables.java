@@ -36,6 +36,7 @@ final class RecordVariables implements CelVariableResolver {
   private @Nullable String value;
   private @Nullable Map<String, String> headers;
   private @Nullable Object json;
+  private @Nullable String searchText;
   private boolean parsed;
 
   RecordVariables(
@@ -68,6 +69,7 @@ final class RecordVariables implements CelVariableResolver {
       case "value_bytes" -> Optional.of(CelByteString.of(charged(record.value())));
       case "headers" -> Optional.of(headers());
       case "json" -> json();
+      case SearchText.VARIABLE -> Optional.of(searchText());
       case FilterLanguage.NULLABLE_KEY -> Optional.of(presence(record.key()));
       case FilterLanguage.NULLABLE_VALUE -> Optional.of(presence(record.value()));
       case FilterLanguage.NULLABLE_HEADERS -> Optional.of(headerPresence());
@@ -148,6 +150,19 @@ final class RecordVariables implements CelVariableResolver {
       parsed = true;
     }
     return Optional.ofNullable(json);
+  }
+
+  private String searchText() {
+    String known = searchText;
+    if (known == null) {
+      byte[] bytes = record.value();
+      known =
+          SearchText.of(
+              key(), value(), bytes == null ? null : decoder.decode(topic, bytes), budget);
+      searchText = known;
+    }
+    budget.charge(known.length());
+    return known;
   }
 
   private byte[] charged(byte @Nullable [] bytes) {

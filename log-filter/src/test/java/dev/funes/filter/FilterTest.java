@@ -30,6 +30,7 @@ class FilterTest {
         "key == 'k'",
         "key.startsWith('k') && value.contains('Köln')",
         "key_bytes == b'k'",
+        "search_text.startsWith('k') && search_text.contains('köln')",
         "size(value_bytes) > size(value)",
         "headers.source == 'web'",
         "headers['source'].endsWith('b')",

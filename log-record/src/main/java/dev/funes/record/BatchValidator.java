@@ -112,6 +112,18 @@ public final class BatchValidator {
 
   /** Like {@link #validate(ByteBuffer)}, with the given rules. Control batches are never valid. */
   public Validation validate(ByteBuffer batch, Rules rules) {
+    return validate(batch, rules, false);
+  }
+
+  /**
+   * Validates a batch for a mirror. It has no producer id, and may have gaps or be a {@link
+   * Filler}.
+   */
+  public Validation validateMirrored(ByteBuffer batch) {
+    return validate(batch, new Rules(false, false, false), true);
+  }
+
+  private Validation validate(ByteBuffer batch, Rules rules, boolean mirrored) {
     if (batch.remaining() > batchBytesMax) {
       return new Validation.Invalid(
           Reason.BATCH_TOO_LARGE,
@@ -126,8 +138,8 @@ public final class BatchValidator {
             "batch.length",
             "expected one batch of " + batch.remaining() + " bytes, was " + view.sizeBytes());
       }
-      Validation header = header(view, rules.transactional());
-      return header instanceof Validation.Valid ? records(view, rules) : header;
+      Validation header = header(view, rules.transactional(), mirrored);
+      return header instanceof Validation.Valid && !Filler.is(view) ? records(view, rules) : header;
     } catch (InvalidBatchException e) {
       if (e.expansionLimit() > 0) {
         // After this reason, a Kafka producer splits the batch and sends the parts.
@@ -142,7 +154,7 @@ public final class BatchValidator {
     }
   }
 
-  private static Validation header(RecordBatch batch, boolean transactional) {
+  private static Validation header(RecordBatch batch, boolean transactional, boolean mirrored) {
     if (batch.magic() != BatchLayout.CURRENT_MAGIC) {
       return unsupported("batch.magic", "expected 2, was " + batch.magic());
     }
@@ -168,6 +180,9 @@ public final class BatchValidator {
           "batch.attributes",
           "only the codec and transactional bits may be set, was " + batch.attributes());
     }
+    if (mirrored) {
+      return mirroredHeader(batch);
+    }
     if (batch.recordCount() < 1 || batch.lastOffsetDelta() != batch.recordCount() - 1) {
       return corrupt(
           "batch.recordCount",
@@ -187,6 +202,27 @@ public final class BatchValidator {
     }
     if (batch.producerId() >= 0 && batch.baseSequence() < 0) {
       return corrupt("batch.baseSequence", "expected 0 or more, was " + batch.baseSequence());
+    }
+    return new Validation.Valid(batch);
+  }
+
+  private static Validation mirroredHeader(RecordBatch batch) {
+    long offsets = batch.lastOffsetDelta() + 1L;
+    if (offsets < Math.max(1, batch.recordCount()) || offsets > Filler.MIRRORED_OFFSETS_MAX) {
+      return corrupt(
+          "batch.lastOffsetDelta",
+          "must cover every record, and at most %d offsets, was %d"
+              .formatted(Filler.MIRRORED_OFFSETS_MAX, batch.lastOffsetDelta()));
+    }
+    if (batch.producerId() != BatchLayout.NONE) {
+      return unsupported("batch.producerId", "a mirrored batch must have no producer id");
+    }
+    if (Filler.is(batch)
+        && (batch.sizeBytes() != Filler.BYTES
+            || batch.attributes() != 0
+            || batch.maxTimestamp() != BatchLayout.NONE)) {
+      return corrupt(
+          "batch.recordCount", "an empty batch must have no content, codec or timestamp");
     }
     return new Validation.Valid(batch);
   }

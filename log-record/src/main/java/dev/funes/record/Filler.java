@@ -9,6 +9,9 @@ import java.nio.ByteBuffer;
 public final class Filler {
   public static final int BYTES = RecordBatch.HEADER_BYTES;
 
+  /** The most offsets that one batch of a mirror may cover, with or without records. */
+  public static final int MIRRORED_OFFSETS_MAX = 1 << 30;
+
   private Filler() {}
 
   /**

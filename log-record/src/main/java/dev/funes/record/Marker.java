@@ -48,6 +48,16 @@ public final class Marker {
   }
 
   /**
+   * Returns a placeholder whose batch also covers the offsets before {@code nextOffset}, or as many
+   * as it can.
+   */
+  public static ByteBuffer placeholder(long offset, long nextOffset) {
+    int offsets = Math.clamp(nextOffset - offset, 1, Integer.MAX_VALUE);
+    ByteBuffer batch = placeholder(offset).putInt(BatchLayout.LAST_OFFSET_DELTA, offsets - 1);
+    return batch.putInt(BatchLayout.CRC, RecordBatch.computeCrc(batch));
+  }
+
+  /**
    * Returns true if a control batch commits its transaction, and false if it aborts it.
    *
    * @throws InvalidBatchException if the batch is corrupt or is not a marker

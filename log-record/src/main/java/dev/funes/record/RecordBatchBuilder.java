@@ -38,6 +38,7 @@ public final class RecordBatchBuilder {
   private int pauseBatches; // the length of the current pause in compression
   private int batchesToSkip;
   private int recordCount;
+  private int lastDelta;
   private long baseTimestamp;
   private long maxTimestamp;
   private long producerId;
@@ -94,6 +95,30 @@ public final class RecordBatchBuilder {
    */
   public boolean append(
       long timestampMillis, byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
+    return append(lastDelta + 1, timestampMillis, key, value, headers);
+  }
+
+  /**
+   * Like {@link #append}, but may leave a gap before the record. Only a mirror accepts such a
+   * batch.
+   *
+   * @param offsetDelta the record's offset in the batch, which must exceed that of the previous one
+   */
+  public boolean appendAt(int offsetDelta, LogRecord record) {
+    if (offsetDelta <= lastDelta) {
+      throw new IllegalArgumentException(
+          "expected an offset delta above " + lastDelta + ", was " + offsetDelta);
+    }
+    return append(
+        offsetDelta, record.timestampMillis(), record.key(), record.value(), record.headers());
+  }
+
+  private boolean append(
+      int offsetDelta,
+      long timestampMillis,
+      byte @Nullable [] key,
+      byte @Nullable [] value,
+      List<Header> headers) {
     if (timestampMillis < BatchLayout.NONE) {
       throw new IllegalArgumentException(
           "expected a timestamp of -1 or more, was " + timestampMillis);
@@ -103,7 +128,7 @@ public final class RecordBatchBuilder {
     long body =
         1L
             + GrowingBuffer.varlongBytes(timestampDelta)
-            + GrowingBuffer.varintBytes(recordCount)
+            + GrowingBuffer.varintBytes(offsetDelta)
             + fieldBytes(key)
             + fieldBytes(value)
             + headerBytes(names, headers);
@@ -118,12 +143,13 @@ public final class RecordBatchBuilder {
     buffer.writeVarint((int) body);
     buffer.write(0);
     buffer.writeVarlong(timestampDelta);
-    buffer.writeVarint(recordCount);
+    buffer.writeVarint(offsetDelta);
     writeField(key);
     writeField(value);
     writeHeaders(names, headers);
     maxTimestamp = Math.max(maxTimestamp, timestampMillis);
     recordCount++;
+    lastDelta = offsetDelta;
     return true;
   }
 
@@ -185,7 +211,7 @@ public final class RecordBatchBuilder {
     batch.putInt(BatchLayout.LEADER_EPOCH, BatchLayout.NONE);
     batch.put(BatchLayout.MAGIC, BatchLayout.CURRENT_MAGIC);
     batch.putShort(BatchLayout.ATTRIBUTES, (short) codec.id());
-    batch.putInt(BatchLayout.LAST_OFFSET_DELTA, recordCount - 1);
+    batch.putInt(BatchLayout.LAST_OFFSET_DELTA, lastDelta);
     batch.putLong(BatchLayout.BASE_TIMESTAMP, baseTimestamp);
     batch.putLong(BatchLayout.MAX_TIMESTAMP, maxTimestamp);
     batch.putLong(BatchLayout.PRODUCER_ID, producerId);
@@ -202,6 +228,7 @@ public final class RecordBatchBuilder {
     buffer.clear();
     buffer.resize(RecordBatch.HEADER_BYTES);
     recordCount = 0;
+    lastDelta = -1;
     baseTimestamp = BatchLayout.NONE;
     maxTimestamp = BatchLayout.NONE;
     producerId = BatchLayout.NONE;

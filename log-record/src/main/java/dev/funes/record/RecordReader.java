@@ -86,8 +86,8 @@ final class RecordReader {
   }
 
   /**
-   * Checks every record without keeping anything of it. Offset deltas must be 0, 1, 2 and so on,
-   * and the greatest timestamp must be the one in the header.
+   * Checks every record without keeping anything of it. Offset deltas must rise to the batch's
+   * last, and the greatest timestamp must be the one in the header.
    *
    * @return the size of the first record above the limit, {@link #MISSING_KEY} if a record lacks a
    *     required key, or else -1
@@ -103,7 +103,7 @@ final class RecordReader {
         if (length > recordBytesMax) {
           return length;
         }
-        maxTimestamp = Math.max(maxTimestamp, reader.skip(i));
+        maxTimestamp = Math.max(maxTimestamp, reader.skip(count - 1 - i));
         if (reader.skippedNullKey && rules.requiresKeys()) {
           return MISSING_KEY;
         }
@@ -195,17 +195,21 @@ final class RecordReader {
   }
 
   /** Validates and skips a record, and returns its timestamp. */
-  private long skip(int expectedDelta) {
+  private long skip(int followingRecords) {
     in.read();
     long timestamp = timestamp(in.varlong());
     if (timestamp < BatchLayout.NONE) {
       throw new InvalidBatchException("record.timestamp", "expected -1 or more, was " + timestamp);
     }
     int delta = in.varint();
-    if (delta != expectedDelta) {
+    int highest = batch.lastOffsetDelta() - followingRecords;
+    int lowest = followingRecords == 0 ? highest : lastDelta + 1;
+    if (delta < lowest || delta > highest) {
       throw new InvalidBatchException(
-          "record.offsetDelta", "expected " + expectedDelta + ", was " + delta);
+          "record.offsetDelta",
+          "expected " + lowest + (lowest == highest ? "" : " to " + highest) + ", was " + delta);
     }
+    lastDelta = delta;
     int keyLength = in.varint();
     skippedNullKey = keyLength == -1;
     in.skip(skippedNullKey ? 0 : checkedLength(keyLength, "record.key"));

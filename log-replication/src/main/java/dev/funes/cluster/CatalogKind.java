@@ -13,7 +13,11 @@ public enum CatalogKind {
   /** See {@link Catalog#claim}. It has no value, and does not count as a use of its topic. */
   TOPIC_CLAIM(11),
   /** The configs of a Kafka share group. */
-  SHARE_GROUP(5);
+  SHARE_GROUP(5),
+  /** Marks the topic of this name as a mirror. */
+  MIRROR(12),
+  /** The progress of a mirror. */
+  MIRROR_REPORT(13);
 
   private final byte code;
 

@@ -87,8 +87,11 @@ public final class FeatureLevel {
   /** Adds queues that are placed on the node that creates them. */
   public static final int LOCAL_QUEUES = 8;
 
+  /** Adds mirrors, their appends with gaps, and copied group offsets. */
+  public static final int MIRRORS = 9;
+
   /** The highest level that this build supports. */
-  public static final int SUPPORTED = LEASES_WITH_APPENDS;
+  public static final int SUPPORTED = MIRRORS;
 
   private FeatureLevel() {}
 

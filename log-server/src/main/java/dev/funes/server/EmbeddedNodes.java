@@ -1,7 +1,9 @@
 package dev.funes.server;
 
+import dev.funes.broker.DeclarationApi;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftSettings;
+import dev.funes.server.definitions.Definitions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,5 +68,14 @@ public final class EmbeddedNodes {
     } catch (IOException e) {
       throw new StartException("%s cannot be read: %s".formatted(directory, e.getMessage()), e);
     }
+  }
+
+  /**
+   * Applies a definitions file without pruning, and returns the notes. Throws
+   * IllegalArgumentException if that fails.
+   */
+  public static List<String> applyDefinitions(FunesNode node, Path file) throws IOException {
+    return new Definitions(node.broker(), node.broker().service(DeclarationApi.class))
+        .applyAsNode(file);
   }
 }

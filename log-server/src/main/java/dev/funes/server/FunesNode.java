@@ -2,8 +2,8 @@ package dev.funes.server;
 
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.cluster.SecurityStatus;
-import dev.funes.broker.metrics.NodeMeters;
 import dev.funes.broker.metrics.NodeRegistry;
+import dev.funes.broker.metrics.SecurityMeters;
 import dev.funes.broker.node.BrokerParts;
 import dev.funes.broker.node.LocalBroker;
 import dev.funes.broker.quota.BrokerLimits;
@@ -96,7 +96,7 @@ public final class FunesNode implements AutoCloseable {
       ListenChecks.requireFreePorts(config);
       ListenChecks.loopbackWarning(config).ifPresent(LOG::warn);
       SecurityStatus securityStatus =
-          new SecurityStatus(config.self(), tls, ListenChecks.exposedHost(config));
+          new SecurityStatus(config.self(), security, ListenChecks.exposedHost(config));
       securityStatus.warnings().forEach(LOG::warn);
       NodeIdentity identity = StartupCheck.identity(config, contactMillis, dialer);
       directory.add(config.raftData());
@@ -133,8 +133,8 @@ public final class FunesNode implements AutoCloseable {
         LOG.warn("node {}: {}", config.self(), shortage);
       }
       PrometheusMeterRegistry registry = NodeRegistry.create();
-      if (tls != null) {
-        NodeMeters.registerCertificate(registry, tls);
+      if (security != null) {
+        SecurityMeters.register(registry, security);
       }
       broker =
           new LocalBroker(

@@ -25,6 +25,11 @@ final class ListenChecks {
     Listener.installed().forEach(listener -> installed.add(listener.name()));
     for (ListenerAddress address : config.listeners()) {
       if (!installed.contains(address.protocol())) {
+        if (!ConfiguredNodes.LISTENERS.contains(address.protocol())) {
+          throw new StartException(
+              "the listener '%s' is not one of %s; aws serves SQS and SNS, and http the schema registry"
+                  .formatted(address.protocol(), String.join(", ", ConfiguredNodes.LISTENERS)));
+        }
         throw new StartException(
             "node %s has a '%2$s-port', but the %2$s listener is not on the class path; add dev.funes:listener-%2$s"
                 .formatted(config.self(), address.listener()));

@@ -278,7 +278,9 @@ public record NodeConfig(
     long initialRebalanceDelayMillis =
         top.millis(
             "group-initial-rebalance-delay-millis", 0, 300_000, INITIAL_REBALANCE_DELAY_MILLIS);
-    SecurityConfig security = SecuritySection.read(top, paths.beside(file), cluster, nodeId, data);
+    SecurityConfig security =
+        SecuritySection.read(
+            top, paths.beside(file), cluster, nodeId, data, configured.advertisedHosts(nodeId));
     StoreSettings objectStore = StoreSection.read(top, paths.beside(file), nodeId);
     limitSection.rejectUnknownKeys();
     top.rejectUnknownKeys();

@@ -5,9 +5,11 @@ import dev.funes.security.TokenSettings;
 import dev.funes.security.tls.NodeTls;
 import dev.funes.security.tls.TlsFileException;
 import dev.funes.security.tls.TlsSettings;
+import dev.funes.security.token.JwksUrl;
 import dev.funes.security.token.TokenVerifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -17,15 +19,33 @@ import org.jspecify.annotations.Nullable;
  *
  * @param superUsers the principals to which no access rule applies
  * @param tokens null if the node accepts no tokens
+ * @param jwksUrl null if the operator provides the file of token keys
  */
 public record SecurityConfig(
-    TlsSettings tls, Set<String> superUsers, @Nullable TokenSettings tokens, Path auditLog) {
+    TlsSettings tls,
+    Set<String> superUsers,
+    @Nullable TokenSettings tokens,
+    Path auditLog,
+    @Nullable JwksUrl jwksUrl) {
 
   /** The default audit log, relative to the data directory. */
   static final String AUDIT_LOG_DEFAULT = "audit/audit.log";
 
   public SecurityConfig {
     superUsers = Set.copyOf(superUsers);
+  }
+
+  /** Creates a configuration without a JWKS URL. */
+  public SecurityConfig(
+      TlsSettings tls, Set<String> superUsers, @Nullable TokenSettings tokens, Path auditLog) {
+    this(tls, superUsers, tokens, auditLog, null);
+  }
+
+  /** Downloads the token keys, if they have a URL, and returns why they cannot be used. */
+  public Optional<String> probeJwksUrl() {
+    return tokens == null || jwksUrl == null
+        ? Optional.empty()
+        : TokenVerifier.probe(tokens, jwksUrl);
   }
 
   /**
@@ -36,10 +56,7 @@ public record SecurityConfig(
   public NodeSecurity load() {
     try {
       return new NodeSecurity(
-          NodeTls.load(tls),
-          superUsers,
-          tokens == null ? null : TokenVerifier.load(tokens),
-          auditLog);
+          NodeTls.load(tls), superUsers, tokens == null ? null : verifier(tokens), auditLog);
     } catch (TlsFileException e) {
       boolean isSetUp = Files.exists(tls.ca()) || Files.exists(tls.certificate());
       throw new StartException(
@@ -50,5 +67,11 @@ public record SecurityConfig(
                   isSetUp ? "" : "; create the certificates with 'funes security init'"),
           e);
     }
+  }
+
+  private TokenVerifier verifier(TokenSettings settings) {
+    return jwksUrl == null
+        ? TokenVerifier.load(settings)
+        : TokenVerifier.downloading(settings, jwksUrl);
   }
 }

@@ -4,8 +4,10 @@ import static dev.funes.server.config.YamlValue.visible;
 
 import dev.funes.security.PrincipalName;
 import dev.funes.security.TokenSettings;
+import dev.funes.security.tls.ServerCertificate;
 import dev.funes.security.tls.TlsMode;
 import dev.funes.security.tls.TlsSettings;
+import dev.funes.security.token.JwksUrl;
 import dev.funes.security.token.TokenVerifier;
 import dev.funes.server.config.ConfigPaths;
 import dev.funes.server.config.ConfigSection;
@@ -37,17 +39,23 @@ final class SecuritySection {
    * otherwise leave a node open that was meant to be secure.
    *
    * @param paths resolves paths relative to the configuration file
+   * @param hosts the hosts that the node tells clients to connect to
    */
   static @Nullable SecurityConfig read(
-      ConfigSection top, ConfigPaths paths, String cluster, int nodeId, Path data) {
+      ConfigSection top,
+      ConfigPaths paths,
+      String cluster,
+      int nodeId,
+      Path data,
+      List<String> hosts) {
     if (!top.has(KEY)) {
       top.rejectEmpty(KEY, "set ca, certificate, key and super-users under it, or remove it");
       return null;
     }
-    return new SecuritySection(top.section(KEY), paths, nodeId).read(cluster, data);
+    return new SecuritySection(top.section(KEY), paths, nodeId).read(cluster, data, hosts);
   }
 
-  private SecurityConfig read(String cluster, Path data) {
+  private SecurityConfig read(String cluster, Path data, List<String> hosts) {
     Path clientCa = section.has("client-ca") ? file("client-ca") : null;
     String mode =
         section.choice("tls-mode", List.of("required", "preferred", "allowed"), "required");
@@ -60,18 +68,31 @@ final class SecuritySection {
             file("certificate"),
             file("key"),
             TlsMode.valueOf(mode.toUpperCase(Locale.ROOT)),
-            section.choice("tls-min-version", List.of("1.3", "1.2"), "1.3").equals("1.2"));
+            section.choice("tls-min-version", List.of("1.3", "1.2"), "1.3").equals("1.2"),
+            serverCertificate(hosts));
     section.rejectEmpty("tokens", "set jwks and audience under it, or remove it");
+    ConfigSection tokens = section.section("tokens");
+    JwksUrl url = section.has("tokens") ? jwksUrl(tokens) : null;
     SecurityConfig config =
         new SecurityConfig(
             tls,
             superUsers(),
-            section.has("tokens") ? tokens(section.section("tokens")) : null,
+            section.has("tokens") ? tokens(tokens, url, data) : null,
             section.has("audit-log")
                 ? file("audit-log")
-                : data.resolve(SecurityConfig.AUDIT_LOG_DEFAULT));
+                : data.resolve(SecurityConfig.AUDIT_LOG_DEFAULT),
+            url);
     section.rejectUnknownKeys();
     return config;
+  }
+
+  private @Nullable ServerCertificate serverCertificate(List<String> hosts) {
+    if (!section.has("server-certificate")) {
+      section.rejectAny(List.of("server-key", "server-ca"), "requires 'server-certificate'");
+      return null;
+    }
+    Path ca = section.has("server-ca") ? file("server-ca") : null;
+    return new ServerCertificate(file("server-certificate"), file("server-key"), ca, hosts);
   }
 
   private Set<String> superUsers() {
@@ -88,23 +109,32 @@ final class SecuritySection {
     return Set.copyOf(names);
   }
 
-  private TokenSettings tokens(ConfigSection tokens) {
+  private TokenSettings tokens(ConfigSection tokens, @Nullable JwksUrl url, Path data) {
     TokenSettings settings =
         new TokenSettings(
-            keys(tokens),
+            url == null ? paths.file(tokens, "jwks", nodeId) : url.copyIn(data),
             tokens.has("algorithms") ? algorithms(tokens) : ALGORITHMS_DEFAULT,
             tokens.text("audience"),
             tokens.optionalText("issuer"),
             Objects.requireNonNullElse(tokens.optionalText("principal-claim"), "sub"));
     tokens.rejectUnknownKeys();
+    if (url != null && settings.issuer() == null) {
+      throw tokens.problem(
+          "jwks",
+          "is a URL, which requires 'issuer': a provider may sign for all its tenants with the same keys");
+    }
     return settings;
   }
 
-  private Path keys(ConfigSection tokens) {
-    if (tokens.text("jwks").contains("://")) {
-      throw tokens.problem("jwks", "must be a local file, not a URL");
+  private @Nullable JwksUrl jwksUrl(ConfigSection tokens) {
+    if (!tokens.text("jwks").contains("://")) {
+      tokens.rejectAny(List.of("jwks-ca", "jwks-refresh-millis"), "requires a URL in 'jwks'");
+      return null;
     }
-    return paths.file(tokens, "jwks", nodeId);
+    return new JwksUrl(
+        tokens.parsed("jwks", JwksUrl::parse),
+        tokens.has("jwks-ca") ? file(tokens, "jwks-ca") : null,
+        tokens.millis("jwks-refresh-millis", 1_000, 86_400_000, JwksUrl.REFRESH_MILLIS_DEFAULT));
   }
 
   private static Set<String> algorithms(ConfigSection tokens) {
@@ -121,9 +151,13 @@ final class SecuritySection {
   }
 
   private Path file(String key) {
-    if (section.text(key).contains("-----BEGIN")) {
-      throw section.problem(key, "must be the path of a PEM file, not its content");
+    return file(section, key);
+  }
+
+  private Path file(ConfigSection parent, String key) {
+    if (parent.text(key).contains("-----BEGIN")) {
+      throw parent.problem(key, "must be the path of a PEM file, not its content");
     }
-    return paths.file(section, key, nodeId);
+    return paths.file(parent, key, nodeId);
   }
 }

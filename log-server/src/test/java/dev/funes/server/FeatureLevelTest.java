@@ -108,13 +108,13 @@ class FeatureLevelTest {
       assertThat(admin.describeClusterWithDetails().featureLevel())
           .isEqualTo(FeatureLevel.SUPPORTED);
       assertThat(gateError(cluster, 1, FeatureLevel.SUPPORTED)).isNull();
-      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(8, 8));
+      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(9, 9));
 
       NodeEndpoint old = endpoint(2);
       Server oldNode = startOldNode(old);
       try {
         ClusterNode added = new ClusterNode(2, old.host(), old.clientPort(), old.raftPort());
-        String message = "node 2 supports only feature level 0, but the cluster is at level 8";
+        String message = "node 2 supports only feature level 0, but the cluster is at level 9";
         assertThatThrownBy(() -> admin.addNode(added)).hasMessageContaining(message);
         assertThatThrownBy(() -> admin.replaceNode(1, added, false)).hasMessageContaining(message);
         assertThat(admin.describeCluster().members()).hasSize(1);
@@ -130,7 +130,7 @@ class FeatureLevelTest {
         assertThat(join.getForgotten()).isFalse();
         assertThat(join.getWhyNot()).contains("node 2 supports only feature level 0");
         assertThatThrownBy(() -> upgradeTo(channel, 0)).hasMessageContaining("cannot be lowered");
-        assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 8");
+        assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 9");
       } finally {
         channel.shutdownNow();
       }
@@ -225,11 +225,11 @@ class FeatureLevelTest {
 
       cluster.start(3);
       awaitAllNodes(admin);
-      assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 8));
+      assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 9));
       assertThat(admin.describeClusterWithDetails().featureLevel()).isZero();
       assertThat(identityFile(1)).content().contains("\"format\" : 3");
 
-      assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(8);
+      assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(9);
       for (int id = 1; id <= 3; id++) {
         Path file = identityFile(id);
         await().atMost(WAIT_MAX).until(() -> Files.readString(file).contains("\"format\" : 4"));
@@ -295,7 +295,7 @@ class FeatureLevelTest {
           .hasMessageContaining("funes cluster upgrade");
       assertThat(security.listRules(AccessRuleFilter.ALL)).isEmpty();
 
-      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 8));
+      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 9));
 
       assertThat(security.addRules(List.of(rule))).containsExactly(rule);
       assertThat(security.testAccess("ann", "*", Operation.READ, ResourceType.TOPIC, "orders"))
@@ -320,6 +320,27 @@ class FeatureLevelTest {
 
       assertThat(new QueueOnLeader(cluster.nodes(), "jobs").entriesPerDelivery(10))
           .allMatch(entries -> entries >= 2);
+    }
+  }
+
+  @Test
+  void mirrorsWaitForLevel9() throws Exception {
+    try (DevCluster _ = start(1, 1);
+        Admin admin = admin()) {
+      ManagedChannel channel = PeerDialer.PLAINTEXT.channelTo(nodes.getFirst()).build();
+      try {
+        upgradeTo(channel, 8);
+      } finally {
+        channel.shutdownNow();
+      }
+      assertThatThrownBy(() -> admin.mirrors().create("orders", "kafka", "id", List.of(7L)))
+          .hasMessageContaining("requires feature level 9, but the cluster is at level 8");
+      assertThat(admin.listTopics()).isEmpty();
+
+      admin.upgradeCluster(false);
+      admin.mirrors().create("orders", "kafka", "id", List.of(7L));
+
+      assertThat(admin.listTopics()).hasSize(1);
     }
   }
 

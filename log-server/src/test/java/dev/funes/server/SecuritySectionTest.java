@@ -92,7 +92,14 @@ class SecuritySectionTest {
           client-ca: $CA | 'security.client-ca' must not use environment variables
           tokens: | 'security.tokens' has no value
           tokens: {jwks: k} | missing 'security.tokens.audience'
-          tokens: {jwks: 'https://localhost/k', audience: a} | must be a local file, not a URL
+          tokens: {jwks: 'https://localhost/k', audience: a} | is a URL, which requires 'issuer'
+          tokens: {jwks: 'http://login.invalid/k', audience: a} | must be an https URL
+          tokens: {jwks: 'https://a:b@localhost/k', audience: a} | without credentials
+          tokens: {jwks: 'https://localhost:70000/k', audience: a} | must be an https URL
+          tokens: {jwks: 'file:///k', audience: a} | must be an https URL
+          tokens: {jwks: 'https://localhost/k', jwks-refresh-millis: 5} | must be from 1000 to
+          tokens: {jwks: k, audience: a, jwks-ca: c} | 'security.tokens.jwks-ca' requires a URL
+          server-key: k | 'security.server-key' requires 'server-certificate'
           tokens: {jwks: k, audience: a, algorithms: [ES256, HS256]} | only the asymmetric algorithms
           tokens: {jwks: k, audience: a, algorithms: [none]} | only the asymmetric algorithms
           tokens: {jwks: k, audience: a, algorithms: []} | must be a list of at least one
@@ -187,7 +194,7 @@ class SecuritySectionTest {
     SecurityConfig security = config.security();
     return new SecurityStatus(
             config.self(),
-            security == null ? null : security.load().tls(),
+            security == null ? null : security.load(),
             ListenChecks.exposedHost(config))
         .warnings();
   }

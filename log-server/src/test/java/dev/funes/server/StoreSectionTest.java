@@ -49,6 +49,23 @@ class StoreSectionTest {
   }
 
   @Test
+  void readsAWebIdentity() throws IOException {
+    String keys =
+        "role-arn: 'arn:r', web-identity-token-file: t, sts-endpoint: 'http://127.0.0.1:9'";
+
+    var store = (StoreSettings.S3) load("{url: 's3://logs', " + keys + "}").objectStore();
+
+    assertThat(store.webIdentity())
+        .isEqualTo(
+            new StoreSettings.WebIdentity(
+                "arn:r", directory.resolve("t"), URI.create("http://127.0.0.1:9")));
+    assertRejected(
+        "{url: 's3://logs', access-key-id-file: id, " + keys + "}", "cannot be used with");
+    assertRejected(
+        "{url: 's3://logs', role-arn: hunter2}", "'object-store.role-arn' must be an ARN");
+  }
+
+  @Test
   void mistakesAreNamedWithoutRepeatingSecrets() {
     assertRejected("", "has no value");
     assertRejected("{url: 's3://logs', directory: d}", "either 'url' or 'directory'");

@@ -1,5 +1,6 @@
 package dev.funes.store;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -19,7 +20,7 @@ import software.amazon.awssdk.core.exception.SdkClientException;
  * every request, so keys can be rotated without a restart.
  */
 final class S3Credentials implements AwsCredentialsProvider {
-  private static final int FILE_BYTES_MAX = 4_096;
+  private static final int FILE_BYTES_MAX = 64 << 10;
 
   private final StoreSettings.S3 settings;
   private final Function<String, @Nullable String> environment;
@@ -43,7 +44,8 @@ final class S3Credentials implements AwsCredentialsProvider {
   private String read(@Nullable Path file, String variable, String setting) {
     String text = file == null ? environment.apply(variable) : content(file);
     if (text == null) {
-      throw SdkClientException.create("no credentials; set " + variable + " or " + setting);
+      throw SdkClientException.create(
+          "no credentials; set " + variable + " or " + setting + ", or use a web identity");
     }
     String value = text.replace("\uFEFF", "").strip();
     if (!value.matches("[!-~]{1,1024}")) {
@@ -53,9 +55,12 @@ final class S3Credentials implements AwsCredentialsProvider {
     return value;
   }
 
-  private static String content(Path file) {
+  /** Also accepts the UTF-16 that Windows tools write. */
+  static String content(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(FILE_BYTES_MAX), UTF_8);
+      byte[] bytes = in.readNBytes(FILE_BYTES_MAX);
+      boolean utf16 = bytes.length > 0 && (bytes[0] == (byte) 0xFF || bytes[0] == (byte) 0xFE);
+      return new String(bytes, utf16 ? UTF_16 : UTF_8);
     } catch (IOException e) {
       String reason = Files.exists(file) ? "it cannot be read" : "no such file";
       throw SdkClientException.create("no credentials in " + file + ": " + reason);

@@ -2,7 +2,6 @@ package dev.funes.store;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,17 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.http.apache5.Apache5HttpClient;
-import software.amazon.awssdk.profiles.ProfileFile;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
-import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
@@ -32,40 +27,28 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 final class S3Store implements ObjectStore {
   private static final int RANGE_NOT_SATISFIABLE = 416;
 
-  /** More than the threads that call the store, so that none waits for a connection. */
-  private static final int CONNECTIONS_MAX = 64;
-
   private final StoreSettings.S3 settings;
   private final String bucket;
+  private final AwsCredentialsProvider credentials;
   private final S3Client client;
 
   S3Store(StoreSettings.S3 settings, Function<String, @Nullable String> environment) {
     this.settings = settings;
     this.bucket = settings.bucket();
+    this.credentials =
+        WebIdentityCredentials.isSelected(settings, environment)
+            ? new WebIdentityCredentials(settings, environment)
+            : new S3Credentials(settings, environment);
     Duration timeout = Duration.ofMillis(settings.timeoutMillis());
     S3ClientBuilder builder =
         S3Client.builder()
-            .defaultsMode(DefaultsMode.STANDARD)
-            .region(Region.of(settings.region()))
-            .credentialsProvider(new S3Credentials(settings, environment))
             .forcePathStyle(settings.pathStyle())
             // Many S3-compatible stores support neither trailing checksums nor signed chunks.
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-            .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
-            // HttpsURLConnection cannot be aborted while it is blocked in a write.
-            .httpClientBuilder(
-                Apache5HttpClient.builder()
-                    .maxConnections(CONNECTIONS_MAX)
-                    .connectionTimeout(timeout.dividedBy(4))
-                    .socketTimeout(timeout))
-            .overrideConfiguration(
-                all ->
-                    all.apiCallTimeout(timeout)
-                        .apiCallAttemptTimeout(timeout.dividedBy(2))
-                        .defaultProfileFile(ProfileFile.aggregator().build()));
-    URI endpoint = settings.endpoint();
-    this.client = (endpoint == null ? builder : builder.endpointOverride(endpoint)).build();
+            .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false));
+    this.client =
+        AwsClients.build(builder, settings.region(), settings.endpoint(), credentials, timeout);
   }
 
   @FunctionalInterface
@@ -181,13 +164,7 @@ final class S3Store implements ObjectStore {
         "discard the uploads of",
         prefix,
         () -> {
-          for (MultipartUpload upload :
-              client.listMultipartUploadsPaginator(r -> r.bucket(bucket).prefix(full)).uploads()) {
-            if (upload.initiated() != null && upload.initiated().toEpochMilli() < beforeMillis) {
-              client.abortMultipartUpload(
-                  r -> r.bucket(bucket).key(upload.key()).uploadId(upload.uploadId()));
-            }
-          }
+          new UnfinishedUploads(client, settings).abort(full, beforeMillis);
           return prefix;
         });
   }
@@ -195,6 +172,9 @@ final class S3Store implements ObjectStore {
   @Override
   public void close() {
     client.close();
+    if (credentials instanceof WebIdentityCredentials identity) {
+      identity.close();
+    }
   }
 
   private String full(String key) {
@@ -208,20 +188,15 @@ final class S3Store implements ObjectStore {
       String at = settings.endpoint() == null ? "" : " at " + settings.endpoint();
       throw new StoreException(
           StoreException.Kind.UNAVAILABLE,
-          "cannot " + verb + " " + settings.location() + key + at + ": " + reason(e),
+          "cannot "
+              + verb
+              + " "
+              + settings.location()
+              + key
+              + at
+              + ": "
+              + AwsClients.reason("the store", e),
           e);
     }
-  }
-
-  private static String reason(RuntimeException failure) {
-    if (failure instanceof S3Exception rejected) {
-      String code =
-          rejected.awsErrorDetails() == null ? null : rejected.awsErrorDetails().errorCode();
-      return "the store responded with HTTP "
-          + rejected.statusCode()
-          + (code != null && code.matches("\\w{1,60}") ? " " + code : "")
-          + (rejected.statusCode() == 403 ? "; check the credentials and their permissions" : "");
-    }
-    return String.valueOf(failure.getMessage()).replaceFirst(" \\(SDK Attempt Count.*", "");
   }
 }

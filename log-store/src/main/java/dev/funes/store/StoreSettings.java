@@ -38,6 +38,7 @@ public sealed interface StoreSettings {
    * @param accessKeyIdFile null to read {@code AWS_ACCESS_KEY_ID}
    * @param secretAccessKeyFile null to read {@code AWS_SECRET_ACCESS_KEY}
    * @param timeoutMillis the limit for one request with its retries
+   * @param webIdentity used if there is no access key
    */
   record S3(
       String bucket,
@@ -47,13 +48,36 @@ public sealed interface StoreSettings {
       boolean pathStyle,
       @Nullable Path accessKeyIdFile,
       @Nullable Path secretAccessKeyFile,
-      long timeoutMillis)
+      long timeoutMillis,
+      WebIdentity webIdentity)
       implements StoreSettings {
     public static final String REGION_DEFAULT = "us-east-1";
     public static final long TIMEOUT_MILLIS_DEFAULT = 30_000;
 
     private static final Pattern URL =
         Pattern.compile("s3://([a-z0-9][a-z0-9.-]{1,61}[a-z0-9])(?:/(.{0,200}?)/?)?");
+
+    /** Creates settings that leave a web identity to the environment. */
+    public S3(
+        String bucket,
+        String prefix,
+        @Nullable URI endpoint,
+        String region,
+        boolean pathStyle,
+        @Nullable Path accessKeyIdFile,
+        @Nullable Path secretAccessKeyFile,
+        long timeoutMillis) {
+      this(
+          bucket,
+          prefix,
+          endpoint,
+          region,
+          pathStyle,
+          accessKeyIdFile,
+          secretAccessKeyFile,
+          timeoutMillis,
+          new WebIdentity(null, null, null));
+    }
 
     /**
      * Splits {@code s3://BUCKET/PREFIX}.
@@ -113,6 +137,29 @@ public sealed interface StoreSettings {
     @Override
     public String location() {
       return "s3://" + bucket + "/" + prefix;
+    }
+  }
+
+  /**
+   * A role that the node assumes with a token, as a Kubernetes service account does.
+   *
+   * @param roleArn null to read {@code AWS_ROLE_ARN}
+   * @param tokenFile null to read {@code AWS_WEB_IDENTITY_TOKEN_FILE}
+   * @param stsEndpoint null to read {@code AWS_ENDPOINT_URL_STS}, or else to use Amazon's
+   */
+  record WebIdentity(
+      @Nullable String roleArn, @Nullable Path tokenFile, @Nullable URI stsEndpoint) {
+    /**
+     * Checks the name of a role.
+     *
+     * @throws IllegalArgumentException with a message that continues the name of the setting
+     */
+    public static String parseRoleArn(String text) {
+      if (!text.matches("arn:[!-~]{1,2044}")) {
+        throw new IllegalArgumentException(
+            "must be an ARN such as arn:aws:iam::123456789012:role/funes");
+      }
+      return text;
     }
   }
 

@@ -17,9 +17,11 @@ import java.util.stream.Stream;
 
 /** The classes of the distribution and of {@code funes-chaos}, imported once for all tests. */
 final class ShippedClasses {
-  /** The patched Ratis jars have no Funes packages, and the other modules are not shipped. */
+  /**
+   * The patched Ratis jars have no Funes packages, and the distribution lacks the other modules.
+   */
   private static final Pattern NOT_READ_FROM_DISTRIBUTION =
-      Pattern.compile("third-party/.*|benchmarks/.*|system-tests|test-support");
+      Pattern.compile("third-party/.*|benchmarks/.*|system-tests|test-support|testkit");
 
   private static JavaClasses all;
 

@@ -18,7 +18,7 @@ public final class Distribution implements AutoCloseable {
   private final Map<String, String> environment = new HashMap<>();
   private final List<Process> processes = new ArrayList<>();
 
-  Distribution(Path directory) {
+  public Distribution(Path directory) {
     this.directory = directory;
   }
 
@@ -34,12 +34,12 @@ public final class Distribution implements AutoCloseable {
     }
   }
 
-  void setEnvironment(String name, String value) {
+  public void setEnvironment(String name, String value) {
     environment.put(name, value);
   }
 
   /** Starts a command that runs until {@link #close}. Its words are separated by spaces. */
-  Process start(String commandLine) throws IOException {
+  public Process start(String commandLine) throws IOException {
     List<String> command = new ArrayList<>(List.of(commandLine.strip().split(" ")));
     command.addFirst(launcher().toString());
     ProcessBuilder builder =
@@ -55,7 +55,7 @@ public final class Distribution implements AutoCloseable {
   }
 
   /** Runs a command that must succeed, and returns the lines of its standard output. */
-  List<String> run(String commandLine) throws IOException, InterruptedException {
+  public List<String> run(String commandLine) throws IOException, InterruptedException {
     int number = processes.size();
     Process process = start(commandLine);
     boolean succeeded = process.waitFor(3, TimeUnit.MINUTES) && process.exitValue() == 0;

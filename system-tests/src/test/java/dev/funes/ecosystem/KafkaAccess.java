@@ -12,24 +12,34 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Kafka clients of one cluster, with text keys and values. Consumers read committed records. */
+/** Kafka clients of one cluster, with text keys. Consumers read committed records. */
 record KafkaAccess(String servers) {
   Admin admin() {
     return Admin.create(config(Map.of()));
   }
 
   KafkaProducer<String, String> producer(Map<String, Object> settings) {
-    return new KafkaProducer<>(config(settings), new StringSerializer(), new StringSerializer());
+    return producer(settings, new StringSerializer());
+  }
+
+  <V> KafkaProducer<String, V> producer(Map<String, Object> settings, Serializer<V> values) {
+    return new KafkaProducer<>(config(settings), new StringSerializer(), values);
   }
 
   KafkaConsumer<String, String> consumer(Map<String, Object> settings) {
+    return consumer(settings, new StringDeserializer());
+  }
+
+  <V> KafkaConsumer<String, V> consumer(Map<String, Object> settings, Deserializer<V> values) {
     Map<String, Object> config = config(settings);
     config.put("isolation.level", "read_committed");
     config.put("allow.auto.create.topics", false);
-    return new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+    return new KafkaConsumer<>(config, new StringDeserializer(), values);
   }
 
   void create(String topic, int partitions, Map<String, String> configs)

@@ -20,7 +20,6 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.awaitility.core.ConditionFactory;
@@ -46,9 +45,8 @@ final class MirrorMakerTest {
 
   @Test
   void migratesFromKafka() throws Exception {
-    List<Integer> ports = FreePorts.pick(2);
-    try (KafkaProcess _ = kafka(ports.get(0), ports.get(1))) {
-      mirror(new KafkaAccess("127.0.0.1:" + ports.get(0)));
+    try (KafkaBroker kafka = new KafkaBroker(directory)) {
+      mirror(kafka.access());
     }
   }
 
@@ -198,39 +196,6 @@ final class MirrorMakerTest {
         "org.apache.kafka.connect.mirror.MirrorMaker",
         Files.writeString(
             directory.resolve("mirror.properties"), Files.readString(CONFIG) + overrides));
-  }
-
-  private KafkaProcess kafka(int port, int controllerPort) throws Exception {
-    Path config =
-        Files.writeString(
-            directory.resolve("kafka.properties"),
-            """
-        process.roles=broker,controller
-        node.id=1
-        controller.quorum.voters=1@127.0.0.1:%2$d
-        controller.listener.names=CONTROLLER
-        listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d
-        log.dirs=%3$s
-        log.cleaner.dedupe.buffer.size=4194304
-        offsets.topic.replication.factor=1
-        offsets.topic.num.partitions=1
-        transaction.state.log.replication.factor=1
-        transaction.state.log.min.isr=1
-        transaction.state.log.num.partitions=1
-        """
-                .formatted(port, controllerPort, directory.resolve("kafka")));
-    Path log = directory.resolve("kafka.log");
-    try (KafkaProcess format =
-        new KafkaProcess(
-            log,
-            "kafka.tools.StorageTool",
-            "format",
-            "--cluster-id=" + Uuid.randomUuid(),
-            "-c",
-            config)) {
-      format.awaitSuccess();
-    }
-    return new KafkaProcess(log, "kafka.Kafka", config);
   }
 
   private static ConditionFactory patiently(KafkaProcess mirror) {

@@ -14,6 +14,7 @@ import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.compatibility.Distribution;
 import dev.funes.readme.ShellSession;
+import dev.funes.record.Compression;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,6 +49,12 @@ final class KafkaClientsTest {
   private static final String TOPICS = TOOLS + "TopicCommand";
   private static final String GROUPS = TOOLS + "consumer.group.ConsumerGroupCommand";
   private static final String CONFIGS = "kafka.admin.ConfigCommand";
+
+  private static final List<Compression> ALL_CODECS = List.of(Compression.values());
+
+  /** The other codecs need further packages in Python and JavaScript. */
+  private static final List<Compression> BUILT_IN_CODECS =
+      List.of(Compression.NONE, Compression.GZIP);
 
   private static Admin admin;
 
@@ -129,6 +136,38 @@ final class KafkaClientsTest {
   @Test
   void kafkajsCommitsAndAborts() throws Exception {
     transactions(Client.KAFKAJS, "transactions.js", "kafkajs-tx");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"java-2", "java-3", "tools"})
+  void javaGetsPastTheGapsOfAMirror(String profile) throws Exception {
+    follow(Client.jvm(profile), "JavaFollow.java", profile + "-mirror", ALL_CODECS);
+  }
+
+  @Test
+  void librdkafkaGetsPastTheGapsOfAMirror() throws Exception {
+    follow(Client.LIBRDKAFKA, "follow_librdkafka.py", "librdkafka-mirror", ALL_CODECS);
+  }
+
+  @Test
+  void pythonGetsPastTheGapsOfAMirror() throws Exception {
+    follow(Client.PYTHON, "follow.py", "python-mirror", BUILT_IN_CODECS);
+  }
+
+  @Test
+  void kafkajsGetsPastTheGapsOfAMirror() throws Exception {
+    follow(Client.KAFKAJS, "follow.js", "kafkajs-mirror", BUILT_IN_CODECS);
+  }
+
+  @Test
+  void kcatStopsAtTheEndOfAMirrorAndResumesInsideAGap() throws Exception {
+    String kcat = Client.KCAT.require() + " -b $BROKERS -m 60 -C -t kcat-mirror -e -f '%o %k\\n'";
+    var mirror = new MirrorWithGaps(admin, CLUSTER.addresses(), "kcat-mirror", ALL_CODECS);
+    assertThat(shell.run(kcat)).isEqualTo(mirror.lines());
+
+    long insideGap = mirror.end() - 10;
+    mirror.append(Compression.NONE, 2, 0);
+    assertThat(shell.run(kcat + " -o " + insideGap)).containsExactly(mirror.lines().getLast());
   }
 
   @Test
@@ -284,6 +323,30 @@ final class KafkaClientsTest {
     }
     assertThat(output.get()).containsExactlyInAnyOrderElementsOf(expected);
     assertThat(committed(name)).isEqualTo(2);
+  }
+
+  /**
+   * Runs a program that reads the topic {@code name} until it is killed. It prints each record as
+   * "offset key", and its progress as "position offset".
+   */
+  private void follow(Client client, String program, String name, List<Compression> codecs)
+      throws Exception {
+    String command = client.require();
+    var mirror = new MirrorWithGaps(admin, CLUSTER.addresses(), name, codecs);
+    Path output = Files.createFile(scratch.resolve("read"));
+    shell.run("%s %s $BROKERS %s >\"$SCRATCH/read\" &".formatted(command, program, name));
+    ThrowingRunnable isAtEnd =
+        () -> assertThat(Files.readAllLines(output)).contains("position " + mirror.end());
+
+    eventually(isAtEnd);
+    mirror.append(Compression.NONE, 1);
+    eventually(isAtEnd);
+    mirror.append(Compression.NONE, 1, 0);
+    eventually(isAtEnd);
+
+    assertThat(Files.readAllLines(output))
+        .filteredOn(line -> !line.startsWith("position "))
+        .isEqualTo(mirror.lines());
   }
 
   private static TopicWithFillers compacted(String name) {

@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
 
 /**
  * What a step can do, with its weight and the values of its parameters. A repeated value is more
- * likely. {@code QUEUE}, {@code TOPIC} and {@code EXCHANGE} stand for one that the sequence uses.
- * An action must be valid in every state, so that steps can be removed from a failed sequence.
+ * likely. {@code QUEUE}, {@code TOPIC}, {@code MIRROR} and {@code EXCHANGE} stand for one that the
+ * sequence uses. An action must be valid in every state, so that steps can be removed from a failed
+ * sequence.
  */
 enum Action {
   CREATE(0, "queue=QUEUE"),
@@ -22,6 +23,13 @@ enum Action {
   /** Sends messages in the open transaction, and begins one if there is none. */
   TRANSACT(5, "via=native,kafka to=TOPIC,TOPIC,EXCHANGE keys=a,abab"),
   END_TRANSACTION(3, "by=commit,commit,abort"),
+  /** Appends to a mirror. Each dot in {@code keys} is a gap of {@code gap} offsets. */
+  COPY(
+      20,
+      "queue=MIRROR keys=a,abab,.a,a.b.a,.ab.,a-.,. gap=1,1,1000,3000000000 codec=none,lz4,zstd node=up,up,up,up,up,up,up,up,up,up,up,killed"),
+  /** Makes an append that a mirror must reject. */
+  MISCOPY(4, "queue=MIRROR by=repeat,behind,ahead,former-topic"),
+  PROMOTE(3, "queue=MIRROR step=fence,fence,unfence,unfence,unfence,release"),
   RECEIVE(14, "queue=QUEUE via=native,http,amqp,sqs count=1,3,8 then=hold,hold,ack,nack,reject"),
   SETTLE(6, "queue=QUEUE by=ack,nack,reject"),
   REDRIVE(2, "queue=QUEUE"),
@@ -47,6 +55,10 @@ enum Action {
     this.parameters = parameters;
   }
 
+  boolean needsMirror() {
+    return parameters.contains("MIRROR");
+  }
+
   Map<String, List<String>> parameters() {
     Map<String, List<String>> result = new LinkedHashMap<>();
     Pattern.compile("(\\w+)=(\\S+)")
@@ -63,6 +75,9 @@ enum Action {
       case PUBLISH -> run.publishing.publish(step);
       case TRANSACT -> run.publishing.transact(step);
       case END_TRANSACTION -> run.publishing.endTransaction(step.get("by").equals("commit"));
+      case COPY -> run.mirroring.copy(step);
+      case MISCOPY -> run.mirroring.miscopy(step);
+      case PROMOTE -> run.mirroring.promote(step);
       case RECEIVE ->
           run.consuming.receive(
               run.queue(step), step.get("via"), step.number("count"), step.get("then"));

@@ -29,6 +29,9 @@ final class Changes {
   }
 
   String create(QueueKind kind) throws Exception {
+    if (kind.readsMirror()) {
+      run.mirroring.create(kind);
+    }
     kind.create(clients);
     readTopics();
     var policy =
@@ -46,7 +49,11 @@ final class Changes {
     clients
         .admin()
         .listTopicsWithDetails()
-        .forEach(topic -> model.topics.put(topic.info().name(), TopicRules.of(topic)));
+        .forEach(
+            topic ->
+                model.topics.put(
+                    topic.info().name(),
+                    TopicRules.of(topic, run.mirroring.isMirror(topic.info().name()))));
     model.queues.values().forEach(queue -> queue.alter(model.topics.get(queue.kind.topic())));
     run.subscribers.applyRetention();
   }

@@ -40,7 +40,7 @@ import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** The connections to the node. They are opened on first use, also after {@link #close}. */
-final class Clients implements AutoCloseable {
+public final class Clients implements AutoCloseable {
   /** Bounds every wait. Only a failing sequence waits this long. */
   static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("funes.model.timeout", 90));
 
@@ -54,11 +54,11 @@ final class Clients implements AutoCloseable {
   private SqsClient sqs;
   private SnsClient sns;
 
-  Clients(FunesCluster cluster) {
+  public Clients(FunesCluster cluster) {
     this.cluster = cluster;
   }
 
-  static void eventually(ThrowingRunnable assertion) {
+  public static void eventually(ThrowingRunnable assertion) {
     Awaitility.await()
         .pollInSameThread()
         .dontCatchUncaughtExceptions()
@@ -73,10 +73,14 @@ final class Clients implements AutoCloseable {
   }
 
   ClientConfig config() {
-    return ClientConfig.builder().servers(cluster.addresses()).requestTimeout(TIMEOUT).build();
+    return configBuilder().build();
   }
 
-  Admin admin() {
+  ClientConfig.Builder configBuilder() {
+    return ClientConfig.builder().servers(cluster.addresses()).requestTimeout(TIMEOUT);
+  }
+
+  public Admin admin() {
     if (admin == null) {
       admin = Admin.open(config());
     }
@@ -102,7 +106,7 @@ final class Clients implements AutoCloseable {
   }
 
   /** Returns a shared channel with confirms, which is replaced when an error has closed it. */
-  Channel channel() throws Exception {
+  public Channel channel() throws Exception {
     if (channel == null || !channel.isOpen()) {
       channel = newChannel();
       channel.confirmSelect();
@@ -110,7 +114,7 @@ final class Clients implements AutoCloseable {
     return channel;
   }
 
-  KafkaProducer<byte[], byte[]> newKafkaProducer(Map<String, Object> settings) {
+  public KafkaProducer<byte[], byte[]> newKafkaProducer(Map<String, Object> settings) {
     Map<String, Object> all = new HashMap<>(settings);
     all.put("bootstrap.servers", cluster.addresses("kafka"));
     all.put("linger.ms", 0);
@@ -146,10 +150,12 @@ final class Clients implements AutoCloseable {
   /** Returns a queue's drop counts by reason, as the metrics report them. */
   Map<String, Long> droppedMetric(String queue) throws Exception {
     String labels = "queue=\"" + Pattern.quote(queue) + "\".*reason=\"([^\"]+)";
-    return Pattern.compile("funes_queue_dropped_records_total.*" + labels + ".* (\\d+)")
+    return Pattern.compile("funes_queue_dropped_records_total.*" + labels + ".* (\\S+)")
         .matcher(call("/metrics", HttpRequest.newBuilder()))
         .results()
-        .collect(Collectors.toMap(line -> line.group(1), line -> Long.valueOf(line.group(2))));
+        .collect(
+            Collectors.toMap(
+                line -> line.group(1), line -> (long) Double.parseDouble(line.group(2))));
   }
 
   private String call(String path, HttpRequest.Builder request) throws Exception {
@@ -168,14 +174,14 @@ final class Clients implements AutoCloseable {
     return response.body();
   }
 
-  SqsClient sqs() {
+  public SqsClient sqs() {
     if (sqs == null) {
       sqs = aws(SqsClient.builder().httpClientBuilder(awsTransport()));
     }
     return sqs;
   }
 
-  SnsClient sns() {
+  public SnsClient sns() {
     if (sns == null) {
       sns = aws(SnsClient.builder().httpClientBuilder(awsTransport()));
     }

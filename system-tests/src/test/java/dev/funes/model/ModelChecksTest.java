@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Shows without a node that the model's checks can fail, and that sequences can be replayed. */
 class ModelChecksTest {
   private final QueueModel queue =
-      new QueueModel(QueueKind.ORDERED, false, new TopicRules(1, false, false, false, ""));
+      new QueueModel(QueueKind.ORDERED, false, new TopicRules(1, false, false, false, "", false));
 
   private Copy publish(int id, String key) {
     return queue.add(

@@ -31,14 +31,22 @@ class NodeModelTest {
   static Stream<Sequence> sequences() throws IOException {
     String file = System.getProperty("funes.model.replay");
     if (file != null) {
-      return Stream.of(Sequence.parse(file, Files.readString(Path.of(file))));
+      return Stream.of(read(file));
     }
     long first = Long.getLong("funes.seed", 1);
     long end =
         System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.getLong("funes.model.seconds", 60));
-    return Stream.iterate(
-            first, seed -> seed == first || System.nanoTime() - end < 0, seed -> seed + 1)
-        .map(Sequence::random);
+    Stream<Sequence> random =
+        Stream.iterate(
+                first, seed -> seed == first || System.nanoTime() - end < 0, seed -> seed + 1)
+            .map(Sequence::random);
+    return System.getProperty("funes.seed") != null
+        ? random
+        : Stream.concat(Stream.of(read("src/test/resources/dev/funes/model/mirrors.txt")), random);
+  }
+
+  private static Sequence read(String file) throws IOException {
+    return Sequence.parse(file, Files.readString(Path.of(file)));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -53,6 +61,7 @@ class NodeModelTest {
         history.append(step);
         String result = step.action().perform(run, step);
         history.append(result.isEmpty() ? "" : "  # " + result.replace('\n', ' ')).append('\n');
+        run.mirroring.checkEndOffsets();
       }
       System.out.println(
           sequence + ": " + sequence.steps().size() + " steps, " + run.model.totals());

@@ -131,7 +131,7 @@ enum Protocol {
                   request.topicArn(arn).message(message.json()).messageGroupId(message.key()));
       return;
     }
-    String deduplicationId = topic.equals(QueueKind.FIFO.queue) ? "id" + message.id() : null;
+    String deduplicationId = QueueKind.isFifo(topic) ? "id" + message.id() : null;
     clients
         .sqs()
         .sendMessage(

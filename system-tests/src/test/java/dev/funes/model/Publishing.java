@@ -2,6 +2,7 @@ package dev.funes.model;
 
 import static dev.funes.model.Clients.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.funes.client.FunesException;
@@ -138,7 +139,7 @@ final class Publishing implements AutoCloseable {
         model.topics.get(topic).subject().equals(Message.AVRO_SUBJECT)
             && protocol != Protocol.AWS
             && body != Message.Body.INVALID;
-    boolean needsKey = protocol == Protocol.AWS && topic.equals(QueueKind.FIFO.queue);
+    boolean needsKey = protocol == Protocol.AWS && QueueKind.isFifo(topic);
     boolean carriesHuge = protocol != Protocol.AWS && protocol != Protocol.HTTP && !isAvro;
     List<Message> messages = new ArrayList<>();
     for (int i = 0; i < keys.length(); i++) {
@@ -160,6 +161,9 @@ final class Publishing implements AutoCloseable {
   String transact(Step step) throws Exception {
     Protocol protocol = step.get("via", Protocol.class);
     String topic = step.get("to");
+    if (model.topics.get(topic).isMirror()) {
+      return transactOnMirror(protocol, topic);
+    }
     if (changedTopics.contains(topic)) {
       endTransaction(true); // Its producer has cached the former topic.
     }
@@ -180,6 +184,26 @@ final class Publishing implements AutoCloseable {
       }
     }
     return messages.stream().map(Message::id).toList().toString();
+  }
+
+  /** Neither the record nor the marker of the abort may reach the mirror. */
+  private String transactOnMirror(Protocol protocol, String topic) {
+    endTransaction(true);
+    transaction = OpenTransaction.begin(clients, protocol);
+    assertThatThrownBy(() -> transaction.write().send(topic, plainMessage('a')))
+        .hasMessageContaining("is a mirror");
+    endTransaction(false);
+    return "rejected";
+  }
+
+  Message plainMessage(char key) {
+    return new Message(
+        ++lastId,
+        key == '-' ? null : String.valueOf(key),
+        Message.Body.PLAIN,
+        Message.Time.NOW,
+        false,
+        0);
   }
 
   void topicChanged(String topic) {

@@ -34,7 +34,11 @@ enum QueueKind {
   /** Has priorities, and drops records beyond {@link #BYTES_MAX}. */
   CAPPED("capped"),
   /** Rejects messages at {@link #LENGTH_MAX}. */
-  BOUNDED("bounded");
+  BOUNDED("bounded"),
+  /** On a mirror that starts above 2^32. */
+  MIRROR("mirror"),
+  /** On a mirror that starts at 0. SQS messages for it take the path that deduplicates. */
+  MIRROR_FIFO("mirror.fifo");
 
   static final int PRIORITY_MAX = 6;
   static final int BYTES_MAX = 400;
@@ -55,7 +59,15 @@ enum QueueKind {
   }
 
   boolean isOrdered() {
-    return this == ORDERED || this == FIFO;
+    return this == ORDERED || isFifo(queue);
+  }
+
+  static boolean isFifo(String queue) {
+    return queue.endsWith(".fifo");
+  }
+
+  boolean readsMirror() {
+    return this == MIRROR || this == MIRROR_FIFO;
   }
 
   boolean isFiltered() {
@@ -75,7 +87,7 @@ enum QueueKind {
   }
 
   boolean holdsRetention() {
-    return this != ATTACHED && this != AUDIT;
+    return this != ATTACHED && this != AUDIT && this != MIRROR;
   }
 
   void create(Clients clients) throws Exception {
@@ -86,7 +98,7 @@ enum QueueKind {
             .withDeliveriesMax(QueueSettings.UNLIMITED);
     NewQueue named = NewQueue.named(queue).withSettings(settings);
     switch (this) {
-      case PLAIN -> admin.queues().create(named);
+      case PLAIN, MIRROR -> admin.queues().create(named);
       case RANKED ->
           admin
               .queues()
@@ -141,10 +153,10 @@ enum QueueKind {
                   false,
                   Map.of("x-dead-letter-exchange", Model.exchangeOf(Model.DEAD_LETTERS)));
       case AUDIT -> admin.queues().create(named.withTopic(topic()).withStartAtEnd(true));
-      case SQS, FIFO -> {
+      case SQS, FIFO, MIRROR_FIFO -> {
         Map<String, String> attributes = new HashMap<>();
         attributes.put("VisibilityTimeout", Long.toString(Lease.DURATION.toSeconds()));
-        if (this == FIFO) {
+        if (isFifo(queue)) {
           attributes.put("FifoQueue", "true");
         }
         clients

@@ -24,7 +24,11 @@ final class QueueModel {
   private final Map<Integer, Copy> copies = new LinkedHashMap<>();
   private final Set<String> configuredReasons = new TreeSet<>();
   private TopicRules rules;
+  private boolean sawCleanup;
   boolean sawRestart;
+
+  /** The offsets of its mirror that have no record. The queue counts them as compacted. */
+  long gapOffsets;
 
   QueueModel(QueueKind kind, boolean discards, TopicRules rules) {
     this.kind = kind;
@@ -64,6 +68,12 @@ final class QueueModel {
     applyCleanup();
     applyByteLimit();
     return copy;
+  }
+
+  /** Adds a record of a mirror, to which the topic's rules do not apply. */
+  void addMirrored(Message message) {
+    copies.put(message.id(), new Copy(message, Copy.Route.DIRECT));
+    applyCleanup();
   }
 
   /** True if a message must be rejected now. An abandoned lease may not have ended yet. */
@@ -108,7 +118,12 @@ final class QueueModel {
       copies.values().forEach(copy -> copy.mayDie = true); // The filter may be unable to decode it.
     }
     rules = next;
+    sawCleanup |= next.compacts() || next.hasShortRetention();
     applyCleanup();
+  }
+
+  boolean topicMayHaveLostRecords() {
+    return sawCleanup || configuredReasons.contains("removed");
   }
 
   private void applyCleanup() {
@@ -241,6 +256,9 @@ final class QueueModel {
     }
     dropped.forEach(
         (reason, count) -> {
+          if (reason.equals("compacted") && count <= gapOffsets) {
+            return;
+          }
           assertThat(reason).as("drop reason of %s", name).isIn(allowed);
           List<Copy> candidates = copies(copy -> copy.dropReasons.contains(reason));
           if (!configuredReasons.contains(reason)

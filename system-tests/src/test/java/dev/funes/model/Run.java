@@ -15,6 +15,7 @@ final class Run implements AutoCloseable {
   final Publishing publishing;
   final Consuming consuming;
   final Changes changes;
+  final Mirroring mirroring;
   private final FunesCluster cluster;
   private final Clients clients;
 
@@ -25,6 +26,7 @@ final class Run implements AutoCloseable {
     publishing = new Publishing(clients, model, subscribers);
     consuming = new Consuming(clients, model);
     changes = new Changes(this, clients, model);
+    mirroring = new Mirroring(this, clients, model);
   }
 
   void start() throws Exception {
@@ -83,6 +85,7 @@ final class Run implements AutoCloseable {
       consuming.drain(queue);
     }
     subscribers.verify();
+    mirroring.checkRecords();
     return "";
   }
 

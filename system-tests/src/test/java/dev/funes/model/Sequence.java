@@ -38,9 +38,14 @@ record Sequence(String name, List<Step> steps) {
     String exchange = random.nextBoolean() ? Model.FANOUT : Model.AMQ_TOPIC;
     Map<String, List<String>> names =
         Map.of(
-            "QUEUE", chosen.stream().map(kind -> kind.queue).toList(),
-            "TOPIC", chosen.stream().map(QueueKind::topic).toList(),
-            "EXCHANGE", List.of(exchange));
+            "QUEUE",
+            chosen.stream().map(kind -> kind.queue).toList(),
+            "TOPIC",
+            chosen.stream().map(QueueKind::topic).toList(),
+            "MIRROR",
+            chosen.stream().filter(QueueKind::readsMirror).map(kind -> kind.queue).toList(),
+            "EXCHANGE",
+            List.of(exchange));
 
     List<Step> steps = new ArrayList<>();
     for (QueueKind kind : chosen) {
@@ -52,6 +57,9 @@ record Sequence(String name, List<Step> steps) {
     }
     List<Action> actions = new ArrayList<>();
     for (Action action : Action.values()) {
+      if (action.needsMirror() && names.get("MIRROR").isEmpty()) {
+        continue;
+      }
       int factor = action == Action.PUBLISH ? 2 : random.nextInt(4);
       actions.addAll(Collections.nCopies(action.weight * factor, action));
     }

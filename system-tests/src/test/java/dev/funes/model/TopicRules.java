@@ -11,21 +11,26 @@ record TopicRules(
     boolean compacts,
     boolean hasSizeLimit,
     boolean hasShortRetention,
-    String subject) {
+    String subject,
+    boolean isMirror) {
   static final long SHORT_RETENTION_MILLIS = 1000;
 
-  static TopicRules of(TopicDetails topic) {
+  static TopicRules of(TopicDetails topic, boolean isMirror) {
     return new TopicRules(
         topic.info().partitionCount(),
         topic.cleanup().policy().compacts(),
         topic.configs().containsKey("max.message.bytes"),
         Objects.equals(topic.info().settings().retentionMillis(), SHORT_RETENTION_MILLIS),
-        topic.configs().getOrDefault("schema.subject", ""));
+        topic.configs().getOrDefault("schema.subject", ""),
+        isMirror);
   }
 
   /** Returns the drop reasons for which the topic rejects the message. */
   Set<String> objections(Message message) {
     Set<String> reasons = new TreeSet<>();
+    if (isMirror) {
+      reasons.add("denied");
+    }
     if (compacts && message.key() == null) {
       reasons.add("missing-key");
     }

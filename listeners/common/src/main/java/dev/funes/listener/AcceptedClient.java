@@ -78,6 +78,7 @@ public final class AcceptedClient {
       return BrokerErrors.tooManyConnections(connectionsMax);
     }
     pending.release();
+    connection.identity().admittedAs(principal);
     produceThrottle = quota.produceThrottle(principal);
     return null;
   }

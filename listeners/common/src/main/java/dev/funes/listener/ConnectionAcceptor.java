@@ -1,6 +1,7 @@
 package dev.funes.listener;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.PrintableText;
 import dev.funes.broker.quota.PendingLogins;
@@ -63,7 +64,7 @@ public final class ConnectionAcceptor {
   }
 
   private static SslContext serverContext(NodeTls tls) throws SSLException {
-    return SslContextBuilder.forServer(tls.keyManager())
+    return SslContextBuilder.forServer(tls.clientPortKeyManager())
         .sslProvider(SslProvider.JDK)
         .trustManager(tls.clientTrustManager())
         .clientAuth(ClientAuth.OPTIONAL)
@@ -112,14 +113,22 @@ public final class ConnectionAcceptor {
 
     AcceptedClient client(@Nullable SslHandler tls) {
       int connectionsMax = broker.limits().connectionsMax();
-      client =
-          new AcceptedClient(
-              channel, broker.connect(listener, host), tls, login, log, connectionsMax);
+      BrokerConnection connection = broker.connect(listener, host);
+      Runnable remove =
+          broker
+              .sockets()
+              .add(connection, channel.remoteAddress().getPort(), tls != null, this::closeSocket);
+      var _ = channel.closeFuture().addListener(_ -> remove.run());
+      client = new AcceptedClient(channel, connection, tls, login, log, connectionsMax);
       return client;
     }
 
     void close(String reason) {
       log.closed(host, "", reason, null);
+      closeSocket();
+    }
+
+    private void closeSocket() {
       var _ = channel.close();
     }
 

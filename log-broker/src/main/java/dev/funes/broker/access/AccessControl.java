@@ -7,10 +7,12 @@ import dev.funes.broker.Authorizer;
 import dev.funes.broker.BackupApi;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ClusterApi;
+import dev.funes.broker.ConnectionApi;
 import dev.funes.broker.DiagnosticsApi;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.MetricsApi;
+import dev.funes.broker.MirrorApi;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.QueueApi;
@@ -68,6 +70,10 @@ public final class AccessControl {
     return enabled ? new AuthorizedLog(log, guard, streams) : log;
   }
 
+  public MirrorApi protect(MirrorApi mirrors) {
+    return enabled ? new AuthorizedMirrors(mirrors, guard) : mirrors;
+  }
+
   public TopicApi protect(TopicApi topics) {
     return enabled ? new AuthorizedTopics(topics, guard) : topics;
   }
@@ -103,6 +109,10 @@ public final class AccessControl {
 
   public BackupApi protect(BackupApi backups) {
     return enabled ? new AuthorizedBackups(backups, guard) : backups;
+  }
+
+  public ConnectionApi protect(ConnectionApi api) {
+    return enabled ? new AuthorizedConnections(api, guard) : api;
   }
 
   public ClusterApi protect(ClusterApi cluster) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -94,23 +95,32 @@ final class AccessGuard {
       Resource resource,
       AuditedChange change,
       Supplier<CompletableFuture<T>> operation) {
+    return audited(context, resource, change, _ -> change.details(), operation);
+  }
+
+  /** Audits a change whose details, if it succeeds, come from its response. */
+  <T> CompletableFuture<T> audited(
+      RequestContext context,
+      Resource resource,
+      AuditedChange change,
+      Function<T, List<String>> detailsOf,
+      Supplier<CompletableFuture<T>> operation) {
     if (change.dryRun() || context.fromNode()) {
       return operation.get();
     }
     return CompletableFuture.completedFuture(operation)
         .thenCompose(Supplier::get)
         .whenComplete(
-            (_, failure) -> {
+            (response, failure) -> {
               String result =
                   failure == null
                       ? "ok"
                       : BrokerErrors.unwrap(failure) instanceof BrokerException rejection
                           ? rejection.error().code().name()
                           : ErrorCode.INTERNAL.name();
-              change
-                  .details()
-                  .forEach(
-                      detail -> audit.adminCall(context, change.call(), resource, detail, result));
+              List<String> details = failure == null ? detailsOf.apply(response) : change.details();
+              details.forEach(
+                  detail -> audit.adminCall(context, change.call(), resource, detail, result));
             });
   }
 

@@ -34,6 +34,7 @@ final class AuthorizedActivity implements ActivityApi {
         switch (request.getSubjectCase()) {
           case TOPIC -> RequiredPermission.onTopic(Operation.DESCRIBE, request.getTopic());
           case GROUP -> RequiredPermission.onGroup(Operation.DESCRIBE, request.getGroup());
+          case QUEUE -> RequiredPermission.onGroup(Operation.DESCRIBE, request.getQueue());
           case NODE_ID, SUBJECT_NOT_SET -> RequiredPermission.onCluster(Operation.DESCRIBE);
         };
     return guard.call(context, need, () -> api.history(context, request));

@@ -14,9 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Requires WRITE on the topic of each append, and on its transactional id if it has one. A stream
- * can carry several topics, so it ends only when its credential is revoked or its principal can no
- * longer write to any topic.
+ * Requires WRITE on the topic of each append, and on its transactional id if it has one. A copier
+ * also needs ALTER on its mirror. A stream can carry several topics, so it ends only when its
+ * credential is revoked or its principal can no longer write to any topic.
  */
 final class AuthorizedAppender implements Appender {
   private final Appender appender;
@@ -39,18 +39,20 @@ final class AuthorizedAppender implements Appender {
       RequestContext context, AppendRequest request, Runnable queued) {
     RequiredPermission need = RequiredPermission.onTopic(Operation.WRITE, request.topic());
     TransactionClaim claim = request.transaction();
-    RequiredPermission onId =
-        claim == null
-            ? null
-            : RequiredPermission.onTransactionalId(Operation.WRITE, claim.transactionalId());
-    if (guard.allows(context, need) && (onId == null || guard.allows(context, onId))) {
+    RequiredPermission extra =
+        request.isMirrored()
+            ? RequiredPermission.onTopic(Operation.ALTER, request.topic())
+            : claim == null
+                ? null
+                : RequiredPermission.onTransactionalId(Operation.WRITE, claim.transactionalId());
+    if (guard.allows(context, need) && (extra == null || guard.allows(context, extra))) {
       return allowed(context, request, queued);
     }
     // The request stays in memory during the read barrier, so it counts as in flight.
     context.connection().quota().begin(request.sizeBytes());
     return guard
         .authorizer()
-        .require(context, guard.all(context, onId == null ? List.of(need) : List.of(onId, need)))
+        .require(context, guard.all(context, extra == null ? List.of(need) : List.of(extra, need)))
         .handle((_, failure) -> Optional.ofNullable(failure).map(BrokerErrors::from))
         .thenCompose(
             denial -> {

@@ -1,6 +1,7 @@
 package dev.funes.broker.access;
 
 import dev.funes.broker.BackupApi;
+import dev.funes.broker.BackupOverview;
 import dev.funes.broker.RequestContext;
 import dev.funes.proto.v1.DescribeBackupRequest;
 import dev.funes.proto.v1.DescribeBackupResponse;
@@ -26,5 +27,11 @@ record AuthorizedBackups(BackupApi backups, AccessGuard guard) implements Backup
   public CompletableFuture<DescribeBackupResponse> describe(
       RequestContext context, DescribeBackupRequest request) {
     return guard.call(context, ALTER, () -> backups.describe(context, request));
+  }
+
+  @Override
+  public CompletableFuture<BackupOverview> overview(RequestContext context) {
+    return guard.call(
+        context, RequiredPermission.onCluster(Operation.DESCRIBE), () -> backups.overview(context));
   }
 }

@@ -9,6 +9,8 @@ import dev.funes.broker.OffsetCommitter;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.TransactionalProducer;
 import dev.funes.proto.v1.Bookmark;
+import dev.funes.proto.v1.CopyOffsetsRequest;
+import dev.funes.proto.v1.CopyOffsetsResponse;
 import dev.funes.proto.v1.DeleteBookmarkRequest;
 import dev.funes.proto.v1.DeleteBookmarkResponse;
 import dev.funes.proto.v1.DeleteOffsetsRequest;
@@ -66,6 +68,18 @@ final class AuthorizedOffsets implements OffsetApi {
         context,
         needs(Operation.READ, group, commits.stream().map(OffsetCommit::topic)),
         () -> offsets.commit(context, group, commits));
+  }
+
+  @Override
+  public CompletableFuture<CopyOffsetsResponse> copy(
+      RequestContext context, CopyOffsetsRequest request) {
+    return guard.call(
+        context,
+        needs(
+            Operation.READ,
+            request.getGroup(),
+            request.getOffsetsList().stream().map(StoredOffset::getTopic)),
+        () -> offsets.copy(context, request));
   }
 
   @Override

@@ -64,7 +64,7 @@ final class AuthorizedPoll implements FetchPoll {
                 spec.buffers(),
                 spec.fromFiles(),
                 spec.isolation(),
-                spec.marksRemovedEnd(),
+                spec.endMarker(),
                 spec.fromFollower()));
     started.complete(poll);
     Runnable unwatch =

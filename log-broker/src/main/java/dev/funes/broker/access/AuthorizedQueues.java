@@ -12,7 +12,6 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.broker.queue.NodeQueues;
 import dev.funes.broker.queue.QueueAccess;
-import dev.funes.cluster.TopicName;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.AlterQueueResponse;
 import dev.funes.proto.v1.Author;
@@ -28,6 +27,8 @@ import dev.funes.proto.v1.ListDeadLettersResponse;
 import dev.funes.proto.v1.ListQueuesRequest;
 import dev.funes.proto.v1.ListQueuesResponse;
 import dev.funes.proto.v1.OpenConsumer;
+import dev.funes.proto.v1.PeekQueueRequest;
+import dev.funes.proto.v1.PeekQueueResponse;
 import dev.funes.proto.v1.PurgeQueueRequest;
 import dev.funes.proto.v1.PurgeQueueResponse;
 import dev.funes.proto.v1.Queue;
@@ -166,6 +167,12 @@ final class AuthorizedQueues implements QueueApi {
   }
 
   @Override
+  public CompletableFuture<PeekQueueResponse> peek(
+      RequestContext context, PeekQueueRequest request) {
+    return call(context, Operation.READ, request.getQueue(), api -> api.peek(context, request));
+  }
+
+  @Override
   public CompletableFuture<ListDeadLettersResponse> deadLetters(
       RequestContext context, ListDeadLettersRequest request) {
     return call(
@@ -257,17 +264,10 @@ final class AuthorizedQueues implements QueueApi {
                       Operation.WRITE, Objects.requireNonNullElse(queues.topicOf(target), target))
                   .shownAs("the topic of the dead-letter queue"));
       case TO_EXCHANGE ->
-          List.of(RequiredPermission.onTopic(Operation.WRITE, exchangeTopic(target)));
+          List.of(
+              RequiredPermission.onTopic(Operation.WRITE, ResourceNames.deadLetterTopic(target)));
       default -> List.of();
     };
-  }
-
-  /** A target that is not part of a topic's name is an exchange of the default virtual host. */
-  private static String exchangeTopic(String target) {
-    String topic = ResourceNames.EXCHANGE_PREFIX + target;
-    return !target.isEmpty() && TopicName.problem(topic) == null
-        ? topic
-        : ResourceNames.exchangeTopic(ResourceNames.DEFAULT_VIRTUAL_HOST, target);
   }
 
   private QueueApi api(RequestContext context, Operation operation) {

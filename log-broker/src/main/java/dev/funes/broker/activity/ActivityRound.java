@@ -35,6 +35,7 @@ record ActivityRound(
     double produceP99Millis,
     boolean partial,
     PartitionTable partitions,
+    QueueTable queues,
     List<GroupSample> groups,
     List<RaftGroupId> uncoordinated) {
   static ActivityRound of(
@@ -57,6 +58,7 @@ record ActivityRound(
             nodes.stream().flatMap(node -> node.latencies().stream()).toList()),
         nodes.stream().anyMatch(NodeRates::missing),
         reports.partitions(placement),
+        reports.queues(),
         reports.groups(),
         reports.uncoordinated(placement));
   }
@@ -90,7 +92,10 @@ record ActivityRound(
             .setRates(topics.getOrDefault(topic.topicId(), Rates.getDefaultInstance()));
     PartitionTable.Size size = partitions.size(topic);
     if (size != null) {
-      activity.setSizeBytes(size.bytes()).setRecordCount(size.records());
+      activity
+          .setSizeBytes(size.bytes())
+          .setRemoteBytes(size.remoteBytes())
+          .setRecordCount(size.records());
     }
     return activity.build();
   }

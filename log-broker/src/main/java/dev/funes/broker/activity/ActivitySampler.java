@@ -2,6 +2,7 @@ package dev.funes.broker.activity;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.metrics.MonitoredNode;
+import dev.funes.broker.queue.engine.QueueEngine;
 import dev.funes.broker.traffic.Traffic;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
@@ -42,17 +43,19 @@ final class ActivitySampler {
   private final Traffic traffic;
   private final OwnSamples own;
   private final GroupLags lags;
+  private final LedQueues queues;
   private final ActivityGauges gauges;
   private final RaftGroupReports reports = new RaftGroupReports();
   private final Map<NodeId, Source> sources = new HashMap<>();
   private int leaderlessRounds;
 
-  ActivitySampler(MonitoredNode node, Traffic traffic, OwnSamples own) {
+  ActivitySampler(MonitoredNode node, Traffic traffic, OwnSamples own, QueueEngine engine) {
     this.node = node;
     this.replica = node.routing().replica();
     this.traffic = traffic;
     this.own = own;
     this.lags = new GroupLags(node.routing(), node.peers(), node.registry());
+    this.queues = new LedQueues(replica, engine, node.clock());
     this.gauges = new ActivityGauges(node.registry());
   }
 
@@ -60,6 +63,7 @@ final class ActivitySampler {
     long timeMillis = node.clock().millis();
     traffic.removeDeletedTopics();
     reports.nextRound();
+    own.publishQueues(queues.sample());
     List<NodeRates> rates = askNodes();
     ClusterView view = replica.view();
     List<GroupsSample> coordinated = lags.sample(view, reports.partitions(view.placement()));
@@ -127,6 +131,7 @@ final class ActivitySampler {
     }
     response.getPartitionsList().forEach(reports::offer);
     response.getGroupsList().forEach(reports::offer);
+    response.getQueuesList().forEach(reports::offer);
     return source.totals.responded(response);
   }
 }

@@ -3,6 +3,7 @@ package dev.funes.broker.activity;
 import dev.funes.broker.Authorizer;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.Queue;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.function.Predicate;
@@ -15,6 +16,10 @@ record ActivityVisibility(boolean cluster, Predicate<String> topics, Predicate<S
         authorizer.allows(context, Operation.DESCRIBE, Resource.CLUSTER),
         topic -> authorizer.allows(context, Operation.DESCRIBE, Resource.topic(topic)),
         group -> authorizer.allows(context, Operation.DESCRIBE, Resource.group(group)));
+  }
+
+  boolean includesQueue(Queue queue) {
+    return groups.test(queue.getName()) && topics.test(queue.getTopic());
   }
 
   /** False for null, which stands for a deleted topic. */

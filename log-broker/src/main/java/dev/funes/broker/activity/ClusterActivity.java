@@ -4,9 +4,12 @@ import dev.funes.broker.ActivityApi;
 import dev.funes.broker.Authorizer;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
 import dev.funes.broker.GroupName;
+import dev.funes.broker.QueueLookup;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.metrics.MonitoredNode;
+import dev.funes.broker.queue.engine.QueueEngine;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.traffic.Traffic;
 import dev.funes.cluster.ClusterView;
@@ -15,6 +18,7 @@ import dev.funes.proto.v1.GetActivityHistoryRequest;
 import dev.funes.proto.v1.GetActivityHistoryResponse;
 import dev.funes.proto.v1.GetActivityRequest;
 import dev.funes.proto.v1.GetActivityResponse;
+import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.SampleNodeRequest;
 import dev.funes.proto.v1.SampleNodeResponse;
 import java.util.List;
@@ -23,14 +27,15 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Implements {@link ActivityApi} from memory. Its responses omit the topics and groups that the
- * principal may not describe. Thread-safe.
+ * Implements {@link ActivityApi} from memory. Its responses omit the topics, groups and queues that
+ * the principal may not describe. Thread-safe.
  */
 public final class ClusterActivity implements ActivityApi, AutoCloseable {
 
   private final Routing routing;
   private final Executor executor;
   private final Authorizer authorizer;
+  private final QueueLookup queues;
   private final OwnSamples own;
   private final ActivitySampler sampler;
   private final RoundHistory history = new RoundHistory();
@@ -38,12 +43,18 @@ public final class ClusterActivity implements ActivityApi, AutoCloseable {
   private volatile boolean closed;
   private volatile ActivityRound latest;
 
-  public ClusterActivity(MonitoredNode node, Traffic traffic, Authorizer authorizer) {
+  public ClusterActivity(
+      MonitoredNode node,
+      Traffic traffic,
+      Authorizer authorizer,
+      QueueLookup queues,
+      QueueEngine engine) {
     this.routing = node.routing();
     this.executor = node.executor();
     this.authorizer = authorizer;
+    this.queues = queues;
     this.own = new OwnSamples(routing.replica(), traffic, node.load());
-    this.sampler = new ActivitySampler(node, traffic, own);
+    this.sampler = new ActivitySampler(node, traffic, own, engine);
     this.latest = ActivityRound.of(0, view().placement(), List.of(), new RaftGroupReports());
   }
 
@@ -63,7 +74,7 @@ public final class ClusterActivity implements ActivityApi, AutoCloseable {
   public CompletableFuture<GetActivityResponse> latest(
       RequestContext context, GetActivityRequest request) {
     return CompletableFuture.supplyAsync(
-        () -> latest.response(view(), ActivityVisibility.of(authorizer, context)), executor);
+        () -> response(request, ActivityVisibility.of(authorizer, context)), executor);
   }
 
   @Override
@@ -85,6 +96,10 @@ public final class ClusterActivity implements ActivityApi, AutoCloseable {
               .find(request.getTopic())
               .thenApplyAsync(
                   topic -> history.ofTopic(topic.topicId(), view(), visible, after), executor);
+      case QUEUE ->
+          queues
+              .find(request.getQueue(), 0)
+              .thenApplyAsync(queue -> queueHistory(queue, visible, after), executor);
       case GROUP -> {
         GroupName.require(request.getGroup());
         yield CompletableFuture.supplyAsync(
@@ -97,6 +112,32 @@ public final class ClusterActivity implements ActivityApi, AutoCloseable {
   public CompletableFuture<SampleNodeResponse> sampleNode(
       RequestContext context, SampleNodeRequest request) {
     return CompletableFuture.supplyAsync(() -> own.sample(request), executor);
+  }
+
+  private GetActivityResponse response(GetActivityRequest request, ActivityVisibility visible) {
+    ActivityRound round = latest;
+    GetActivityResponse response = round.response(view(), visible);
+    return request.getWithQueueRates()
+        ? response.toBuilder()
+            .putAllQueueRates(round.queues().rates(clientQueues(), view(), visible))
+            .build()
+        : response;
+  }
+
+  private GetActivityHistoryResponse queueHistory(
+      Queue queue, ActivityVisibility visible, long afterMillis) {
+    if (queue.getInternal()) {
+      throw new BrokerException(BrokerErrors.unknownQueue(queue.getName()));
+    }
+    if (!visible.includesQueue(queue)) {
+      String message = "the activity of queue " + queue.getName() + " needs DESCRIBE on its topic";
+      throw new BrokerException(BrokerErrors.of(ErrorCode.PERMISSION_DENIED, message));
+    }
+    return history.ofQueue(queue.getQueueId(), Math.max(afterMillis, queue.getCreatedMillis()));
+  }
+
+  private List<Queue> clientQueues() {
+    return queues.all().values().stream().filter(queue -> !queue.getInternal()).toList();
   }
 
   private void requireNode(int nodeId) {
@@ -118,7 +159,7 @@ public final class ClusterActivity implements ActivityApi, AutoCloseable {
     long startNanos = System.nanoTime();
     try {
       ActivityRound round = sampler.sample();
-      history.add(round, view());
+      history.add(round, view(), clientQueues());
       latest = round;
     } finally {
       long roundMillis = ActivitySampler.ROUND_MILLIS;

@@ -51,7 +51,13 @@ final class NodeTotals {
     if (restarted) {
       topics.clear();
     }
-    last = sample.toBuilder().clearTopicTraffic().clearPartitions().clearGroups().build();
+    last =
+        sample.toBuilder()
+            .clearTopicTraffic()
+            .clearPartitions()
+            .clearGroups()
+            .clearQueues()
+            .build();
     long nanos = sample.getUptimeNanos() - before.getUptimeNanos();
     if (nanos <= 0 || (restarted && nanos > YOUNG_NANOS)) {
       topics.putAll(sample.getTopicTrafficMap());

@@ -10,6 +10,7 @@ import dev.funes.cluster.Topic;
 import dev.funes.log.PartitionLog;
 import dev.funes.proto.v1.GroupsSample;
 import dev.funes.proto.v1.PartitionsSample;
+import dev.funes.proto.v1.QueuesSample;
 import dev.funes.proto.v1.SampleNodeRequest;
 import dev.funes.proto.v1.SampleNodeResponse;
 import dev.funes.proto.v1.SparsePartition;
@@ -37,6 +38,7 @@ final class OwnSamples {
   private final long runId = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
   private final long startNanos = System.nanoTime();
   private volatile List<GroupsSample> groups = List.of();
+  private volatile List<QueuesSample> queues = List.of();
 
   // Guarded by this.
   private final Map<Long, Changed> topicTraffic = new HashMap<>();
@@ -53,6 +55,11 @@ final class OwnSamples {
   /** Sets the consumer groups that the next responses report. */
   void publish(List<GroupsSample> coordinated) {
     groups = coordinated;
+  }
+
+  /** Sets the queues that the next responses report. */
+  void publishQueues(List<QueuesSample> led) {
+    queues = led;
   }
 
   synchronized SampleNodeResponse sample(SampleNodeRequest request) {
@@ -112,6 +119,7 @@ final class OwnSamples {
     } else {
       response.addPartitions(sample);
     }
+    queues.stream().filter(each -> each.getRaftGroup() == id).forEach(response::addQueues);
     for (GroupsSample each : groups) {
       if (each.getRaftGroup() == id) {
         response.addGroups(
@@ -163,6 +171,7 @@ final class OwnSamples {
           topics.computeIfAbsent(id.topicId(), _ -> TopicSample.newBuilder());
       topic.addPartitions(id.partition()).addStartOffsets(start).addEndOffsets(end);
       topic.setSizeBytes(topic.getSizeBytes() + log.sizeBytes());
+      topic.setRemoteBytes(topic.getRemoteBytes() + log.remoteBytes());
       long records = RecordCounts.stored(log, start, end);
       if (records < end - start || group.hasMarkers(id)) {
         topic.putSparse(

@@ -27,8 +27,8 @@ record PartitionTable(Placement placement, Map<Integer, PartitionsSample> sample
     static final Bounds EMPTY = new Bounds(0, 0, 0, true);
   }
 
-  /** The size of one replica of a topic. */
-  record Size(long bytes, long records) {}
+  /** The size of one replica of a topic, and of what is only in the object store. */
+  record Size(long bytes, long remoteBytes, long records) {}
 
   /** Returns null if unknown. */
   @Nullable Bounds bounds(PartitionId id) {
@@ -59,15 +59,17 @@ record PartitionTable(Placement placement, Map<Integer, PartitionsSample> sample
       return null;
     }
     long bytes = 0;
+    long remoteBytes = 0;
     long records = 0;
     for (PartitionsSample sample : samples.values()) {
       TopicSample part =
           sample.getTopicsOrDefault(topic.topicId(), TopicSample.getDefaultInstance());
       bytes += part.getSizeBytes();
+      remoteBytes += part.getRemoteBytes();
       for (int i = 0; i < part.getPartitionsCount(); i++) {
         records += bounds(part, i).records;
       }
     }
-    return new Size(bytes, records);
+    return new Size(bytes, remoteBytes, records);
   }
 }

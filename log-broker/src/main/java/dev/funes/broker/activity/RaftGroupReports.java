@@ -5,6 +5,7 @@ import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.GroupSample;
 import dev.funes.proto.v1.GroupsSample;
 import dev.funes.proto.v1.PartitionsSample;
+import dev.funes.proto.v1.QueuesSample;
 import dev.funes.proto.v1.SampleNodeRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ final class RaftGroupReports {
 
   private final Map<Integer, Held<PartitionsSample>> partitions = new HashMap<>();
   private final Map<Integer, Held<GroupsSample>> groups = new HashMap<>();
+  private final Map<Integer, Held<QueuesSample>> queues = new HashMap<>();
   private int round;
 
   void nextRound() {
@@ -51,6 +53,13 @@ final class RaftGroupReports {
     }
   }
 
+  void offer(QueuesSample sample) {
+    Held<QueuesSample> held = queues.get(sample.getRaftGroup());
+    if (held == null || !isValid(held) || held.sample.getTerm() <= sample.getTerm()) {
+      queues.put(sample.getRaftGroup(), new Held<>(sample, round));
+    }
+  }
+
   /** A request that names the samples which need not be sent again. */
   SampleNodeRequest request() {
     SampleNodeRequest.Builder request = SampleNodeRequest.newBuilder();
@@ -68,6 +77,10 @@ final class RaftGroupReports {
           }
         });
     return new PartitionTable(placement, valid);
+  }
+
+  QueueTable queues() {
+    return QueueTable.of(queues.values().stream().filter(this::isValid).map(Held::sample).toList());
   }
 
   /** All groups. Those without a recent report keep their names and topics, but have no lag. */

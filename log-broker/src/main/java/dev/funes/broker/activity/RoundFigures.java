@@ -7,12 +7,26 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.proto.v1.GroupSample;
 import dev.funes.proto.v1.LagSample;
 import dev.funes.proto.v1.NodeActivity;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueueSample;
 import dev.funes.proto.v1.Rates;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 
 /** Lists the figures of a round that are not 0. */
 final class RoundFigures {
+  static final Map<Measure, ToDoubleFunction<QueueSample>> OF_QUEUE =
+      Map.of(
+          Measure.READY_RECORDS, sample -> (double) sample.getReady(),
+          Measure.LEASED_RECORDS, sample -> (double) sample.getLeased(),
+          Measure.DELAYED_RECORDS, sample -> (double) sample.getDelayed(),
+          Measure.OLDEST_QUEUED, sample -> (double) sample.getOldestMillis(),
+          Measure.INCOMING_RECORDS, sample -> sample.getRates().getIncomingRecords(),
+          Measure.DELIVERED_RECORDS, sample -> sample.getRates().getDeliveredRecords(),
+          Measure.ACKED_RECORDS, sample -> sample.getRates().getAckedRecords());
+
   private final Map<SeriesKey, Double> values = new HashMap<>();
 
   private RoundFigures() {}
@@ -21,6 +35,22 @@ final class RoundFigures {
     RoundFigures figures = new RoundFigures();
     figures.addTraffic(round, view);
     figures.addLag(round, view);
+    return figures.values;
+  }
+
+  static Map<SeriesKey, Double> ofQueues(
+      QueueTable table, ClusterView view, Collection<Queue> queues) {
+    RoundFigures figures = new RoundFigures();
+    for (Queue queue : queues) {
+      long id = queue.getQueueId();
+      QueueSample sample = table.find(queue, view);
+      figures.addGap(Scope.QUEUE, id, sample == null);
+      if (sample != null) {
+        OF_QUEUE.forEach(
+            (measure, value) ->
+                figures.add(SeriesKey.of(Scope.QUEUE, id, measure), value.applyAsDouble(sample)));
+      }
+    }
     return figures.values;
   }
 

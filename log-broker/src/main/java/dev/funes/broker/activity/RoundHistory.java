@@ -7,9 +7,11 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.GetActivityHistoryResponse;
 import dev.funes.proto.v1.GroupSample;
+import dev.funes.proto.v1.Queue;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,7 @@ import java.util.stream.Collectors;
 final class RoundHistory {
   static final int ROUNDS_MAX = 15 * 60_000 / ActivitySampler.ROUND_MILLIS;
 
-  // A series takes about 200 bytes and a change 12, so the history takes at most about 20 MB.
+  // A series takes about 200 bytes and a change 12, so a store takes at most about 20 MB.
   private static final int SERIES_MAX = 40_000;
   private static final int CHANGES_MAX = 1_000_000;
 
@@ -42,10 +44,12 @@ final class RoundHistory {
 
   private final SeriesStore<SeriesKey> details =
       new SeriesStore<>(ROUNDS_MAX, SERIES_MAX, CHANGES_MAX);
+  private final SeriesStore<SeriesKey> queues =
+      new SeriesStore<>(ROUNDS_MAX, SERIES_MAX, CHANGES_MAX);
   private final Deque<Long> times = new ArrayDeque<>();
   private Set<String> groups = Set.of();
 
-  synchronized void add(ActivityRound round, ClusterView view) {
+  synchronized void add(ActivityRound round, ClusterView view, List<Queue> currentQueues) {
     times.add(round.timeMillis());
     if (times.size() > ROUNDS_MAX) {
       times.remove();
@@ -58,6 +62,9 @@ final class RoundHistory {
         .forEach((figure, value) -> (isDetail(figure) ? detailed : general).put(figure, value));
     details.append(detailed);
     overview.append(general);
+    Set<Long> queueIds = currentQueues.stream().map(Queue::getQueueId).collect(Collectors.toSet());
+    queues.keys().removeIf(figure -> !queueIds.contains(figure.id()));
+    queues.append(RoundFigures.ofQueues(round.queues(), view, currentQueues));
   }
 
   synchronized GetActivityHistoryResponse ofCluster(long afterMillis) {
@@ -125,6 +132,23 @@ final class RoundHistory {
     return reading.response.build();
   }
 
+  synchronized GetActivityHistoryResponse ofQueue(long queueId, long afterMillis) {
+    Reading reading = new Reading(afterMillis);
+    double[] gaps = reading.gaps(Scope.QUEUE, queueId);
+    for (Measure measure : EnumSet.copyOf(RoundFigures.OF_QUEUE.keySet())) {
+      double[] values = reading.read(SeriesKey.of(Scope.QUEUE, queueId, measure));
+      reading.add(measure, combine(values, gaps, Double::sum));
+    }
+    return reading.response.build();
+  }
+
+  private SeriesStore<SeriesKey> storeOf(SeriesKey figure) {
+    if (figure.scope() == Scope.QUEUE) {
+      return queues;
+    }
+    return isDetail(figure) ? details : overview;
+  }
+
   private boolean isDeleted(SeriesKey figure, ClusterView view) {
     return TopicResolver.isDeleted(view, figure.id())
         || (figure.scope() == Scope.LAG && !groups.contains(figure.group()));
@@ -149,9 +173,8 @@ final class RoundHistory {
 
     /** A figure without a series reads as 0, or as NaN for the rounds in which series were lost. */
     double[] read(SeriesKey figure) {
-      double[] values =
-          (isDetail(figure) ? details : overview).read(figure, response.getTimeMillisCount());
-      if (figure.measure() == Measure.OLDEST_UNREAD) {
+      double[] values = storeOf(figure).read(figure, response.getTimeMillisCount());
+      if (figure.measure() == Measure.OLDEST_UNREAD || figure.measure() == Measure.OLDEST_QUEUED) {
         Arrays.setAll(values, i -> LagValues.ageMillis(values[i], response.getTimeMillis(i)));
       }
       return values;

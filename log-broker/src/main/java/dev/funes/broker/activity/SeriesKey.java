@@ -3,7 +3,7 @@ package dev.funes.broker.activity;
 /**
  * Identifies one series of the history.
  *
- * @param id of the node, the topic or the Raft group; 0 for the cluster
+ * @param id of the node, the topic, the queue or the Raft group; 0 for the cluster
  * @param group the consumer group if the scope is {@link Scope#LAG}, otherwise empty
  */
 record SeriesKey(Scope scope, long id, String group, Measure measure) {
@@ -14,6 +14,7 @@ record SeriesKey(Scope scope, long id, String group, Measure measure) {
     TOPIC,
     /** One consumer group in one topic. */
     LAG,
+    QUEUE,
     RAFT_GROUP
   }
 
@@ -30,6 +31,14 @@ record SeriesKey(Scope scope, long id, String group, Measure measure) {
     /** Stored as a timestamp, which does not change while a group is stopped. */
     OLDEST_UNREAD("lagMillis"),
     COMMITTED_RECORDS("committedRecords"),
+    READY_RECORDS("readyRecords"),
+    LEASED_RECORDS("leasedRecords"),
+    DELAYED_RECORDS("delayedRecords"),
+    /** Stored as a timestamp too. */
+    OLDEST_QUEUED("oldestAgeMillis"),
+    INCOMING_RECORDS("incomingRecords"),
+    DELIVERED_RECORDS("deliveredRecords"),
+    ACKED_RECORDS("ackedRecords"),
     /** NaN while the figures that depend on the scope are unknown, otherwise 0. */
     GAP("");
 

@@ -8,7 +8,6 @@ import dev.funes.broker.routing.Routing;
 import dev.funes.concurrent.Scheduler;
 import dev.funes.security.Principal;
 import dev.funes.security.ScramMechanism;
-import dev.funes.security.token.InvalidTokenException;
 import dev.funes.security.token.TokenVerifier;
 import java.security.cert.CertificateException;
 import java.time.InstantSource;
@@ -19,7 +18,7 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link Authenticator} of a node. It starts no thread before the first login. */
+/** The {@link Authenticator} of a node. It starts no login thread before the first login. */
 public final class NodeAuthenticator implements Authenticator, AutoCloseable {
   private static final int KEY_CHECK_SECONDS = 1;
 
@@ -47,10 +46,10 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
     this.signatures = new AccessKeyVerifier(store);
   }
 
-  /** Starts to watch the JWKS file. */
+  /** Starts to watch the JWKS file or URL. */
   public void start(Scheduler timer) {
     if (tokens != null) {
-      timer.every(
+      timer.nowAndEvery(
           "reload token keys",
           TimeUnit.SECONDS.toMillis(KEY_CHECK_SECONDS),
           tokens::reloadIfChanged);
@@ -80,13 +79,9 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
   public CompletableFuture<Principal> token(
       BrokerConnection connection, String mechanism, String user, String token) {
     LoginAttempt attempt = new LoginAttempt(audit, connection, mechanism);
-    return threads
-        .submit(connection.host(), () -> verifyToken(user, token))
-        .thenCompose(
-            verdict ->
-                verdict.principal == null
-                    ? attempt.reject(user, verdict.problem)
-                    : CompletableFuture.completedFuture(attempt.accept(verdict.principal)));
+    return tokens == null
+        ? attempt.reject(user, "this node accepts no tokens: security.tokens is not configured")
+        : new TokenLogin(tokens, threads, clock, attempt, user, token).start();
   }
 
   @Override
@@ -112,21 +107,8 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
   @Override
   public void close() {
     threads.close();
-  }
-
-  private Verdict verifyToken(String user, String token) {
-    if (tokens == null) {
-      return new Verdict(null, "this node accepts no tokens: security.tokens is not configured");
-    }
-    try {
-      Principal principal = tokens.verify(token, clock.instant());
-      return user.isEmpty() || user.equals(principal.name())
-          ? new Verdict(principal, "")
-          : new Verdict(null, "the token belongs to another user");
-    } catch (InvalidTokenException e) {
-      return new Verdict(null, String.valueOf(e.getMessage()));
+    if (tokens != null) {
+      tokens.stop();
     }
   }
-
-  private record Verdict(@Nullable Principal principal, String problem) {}
 }

@@ -47,7 +47,13 @@ final class BackupRun implements Runnable {
       LocalParts local,
       NodeStore store,
       BackupMeters meters,
-      InstantSource clock) {}
+      InstantSource clock) {
+    /** True for a backup of this cluster, and not of another one that shares the store. */
+    boolean isOwn(BackupManifest backup) {
+      return backup.cluster().equals(routing.replica().placement().clusterId())
+          && backup.clusterUuid().equals(routing.replica().view().members().uuid());
+    }
+  }
 
   private final Context context;
   private final StartBackupRequest options;
@@ -104,9 +110,8 @@ final class BackupRun implements Runnable {
 
   private BackupManifest create(BackupStore backups) throws IOException, InterruptedException {
     RunBackupStepRequest.Builder request = RunBackupStepRequest.newBuilder().setOptions(options);
-    String uuid = context.routing().replica().view().members().uuid();
     backups.list().backups().stream()
-        .filter(backup -> backup.cluster().equals(cluster()) && backup.clusterUuid().equals(uuid))
+        .filter(context::isOwn)
         .forEach(backup -> request.setPreviousId(backup.id()));
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     int pauses = 0;

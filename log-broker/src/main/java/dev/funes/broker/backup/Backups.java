@@ -3,6 +3,7 @@ package dev.funes.broker.backup;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.BackupApi;
+import dev.funes.broker.BackupOverview;
 import dev.funes.broker.BackupPeerApi;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
@@ -10,6 +11,7 @@ import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.concurrent.Pacer;
 import dev.funes.concurrent.Scheduler;
@@ -40,6 +42,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +56,7 @@ public final class Backups implements BackupApi, BackupPeerApi, AutoCloseable {
   private static final long RATE_MIN = 1_024;
 
   private final BackupRun.Context context;
+  private final LastBackup last;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(
           Thread.ofPlatform().daemon().name("funes-backup-", 0).factory());
@@ -82,6 +86,7 @@ public final class Backups implements BackupApi, BackupPeerApi, AutoCloseable {
             meters);
     LocalParts local = new LocalParts(routing.replica(), shared);
     this.context = new BackupRun.Context(routing, peers, local, store, meters, clock);
+    this.last = new LastBackup(context, threads);
   }
 
   /** Call it before the node accepts requests. */
@@ -134,6 +139,23 @@ public final class Backups implements BackupApi, BackupPeerApi, AutoCloseable {
                 DescribeBackupResponse.newBuilder()
                     .setBackup(found.orElseThrow(() -> unknown(id)))
                     .build());
+  }
+
+  @Override
+  public CompletableFuture<BackupOverview> overview(RequestContext caller) {
+    if (!context.store().isConfigured()) {
+      return completedFuture(new BackupOverview(false, null, null, null));
+    }
+    var known = completedFuture(report().getBackupsList().stream());
+    for (NodeEndpoint node : context.routing().replica().placement().nodes()) {
+      if (!context.routing().leaders().isSelf(node.id())) {
+        known =
+            known.thenCombine(
+                ask(node.id()).exceptionally(_ -> List.of()).thenApply(List::stream),
+                Stream::concat);
+      }
+    }
+    return known.thenCompose(all -> last.overview(all.toList()));
   }
 
   @Override
@@ -190,7 +212,7 @@ public final class Backups implements BackupApi, BackupPeerApi, AutoCloseable {
         .thenApply(ReportBackupsResponse::getBackupsList);
   }
 
-  private static boolean isRunning(BackupStatus backup) {
+  static boolean isRunning(BackupStatus backup) {
     return backup.getState() == BackupState.BACKUP_STATE_RUNNING;
   }
 

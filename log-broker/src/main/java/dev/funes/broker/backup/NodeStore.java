@@ -18,6 +18,10 @@ final class NodeStore implements AutoCloseable {
     this.settings = settings;
   }
 
+  boolean isConfigured() {
+    return settings != null;
+  }
+
   /** Throws {@link BrokerException} if the node has no object store. */
   StoreSettings settings() {
     if (settings == null) {

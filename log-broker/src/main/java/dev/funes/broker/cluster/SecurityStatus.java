@@ -1,5 +1,6 @@
 package dev.funes.broker.cluster;
 
+import dev.funes.broker.NodeSecurity;
 import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.Node;
 import dev.funes.security.tls.NodeTls;
@@ -8,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reports a node's TLS state and security warnings, which do not affect the cluster's health. */
@@ -16,25 +18,26 @@ public final class SecurityStatus {
   public static final Duration EXPIRY_NOTICE = Duration.ofDays(30);
 
   private final NodeId node;
-  private final @Nullable NodeTls tls;
+  private final @Nullable NodeSecurity security;
   private final @Nullable String exposedHost;
 
   /**
    * Creates the status of a node.
    *
-   * @param tls null if the node has no security
+   * @param security null if the node has no security
    * @param exposedHost an address beyond loopback on which the node listens; null if there is none
    */
-  public SecurityStatus(NodeId node, @Nullable NodeTls tls, @Nullable String exposedHost) {
+  public SecurityStatus(
+      NodeId node, @Nullable NodeSecurity security, @Nullable String exposedHost) {
     this.node = node;
-    this.tls = tls;
+    this.security = security;
     this.exposedHost = exposedHost;
   }
 
   /** Returns what an operator should act on, one line each. */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
-    if (tls == null) {
+    if (security == null) {
       if (exposedHost != null) {
         warnings.add(
             "node %s listens on %s without security, so anyone who reaches it can read and delete all data; see 'funes security init --help'"
@@ -42,25 +45,41 @@ public final class SecurityStatus {
       }
       return warnings;
     }
+    NodeTls tls = security.tls();
     if (tls.mode().acceptsPlaintext()) {
       warnings.add(
           "node %s has tls-mode %s, so plaintext clients have full access; finish the migration to 'required'"
               .formatted(node, mode(tls)));
     }
-    Instant expiry = tls.expiresAt();
-    Duration left = Duration.between(Instant.now(), expiry);
-    if (left.compareTo(EXPIRY_NOTICE) < 0) {
-      warnings.add(
-          "the certificate of node %s %s at %s; renew it"
-              .formatted(node, left.isNegative() ? "expired" : "expires", expiry));
-    }
+    expiryWarning("certificate", tls.expiresAt()).ifPresent(warnings::add);
+    tls.serverExpiresAt()
+        .flatMap(expiry -> expiryWarning("server certificate", expiry))
+        .ifPresent(warnings::add);
+    security
+        .tokenKeyProblem()
+        .map(problem -> "node %s cannot refresh its token keys: %s".formatted(node, problem))
+        .ifPresent(warnings::add);
     return warnings;
   }
 
+  private Optional<String> expiryWarning(String certificate, Instant expiry) {
+    Duration left = Duration.between(Instant.now(), expiry);
+    if (left.compareTo(EXPIRY_NOTICE) >= 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "the %s of node %s %s at %s; renew it"
+            .formatted(certificate, node, left.isNegative() ? "expired" : "expires", expiry));
+  }
+
   void describe(Node.Builder described) {
-    described.setTlsMode(tls == null ? "off" : mode(tls)).addAllWarnings(warnings());
-    if (tls != null) {
-      described.setCertificateExpiryMillis(tls.expiresAt().toEpochMilli());
+    described
+        .setTlsMode(security == null ? "off" : mode(security.tls()))
+        .addAllWarnings(warnings());
+    if (security != null) {
+      Instant own = security.tls().expiresAt();
+      Instant first = security.tls().serverExpiresAt().filter(own::isAfter).orElse(own);
+      described.setCertificateExpiryMillis(first.toEpochMilli());
     }
   }
 

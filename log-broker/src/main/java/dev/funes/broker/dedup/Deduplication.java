@@ -7,6 +7,7 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.SchemaCheck;
+import dev.funes.broker.mirror.MirrorMarks;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.FeatureLevel;
@@ -99,6 +100,7 @@ public final class Deduplication implements DeduplicationApi {
 
   private CompletableFuture<AppendOnceResponse> validateAndAppend(
       Topic topic, PartitionId id, AppendOnceRequest request) {
+    MirrorMarks.requireWritable(routing.replica().metadata().catalog(), topic);
     RecordBatch batch = valid(request);
     return topic.schemaSubject() == null
         ? append(topic, id, batch)

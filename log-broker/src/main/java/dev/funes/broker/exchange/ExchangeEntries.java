@@ -7,6 +7,7 @@ import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.proto.v1.Binding;
+import dev.funes.proto.v1.BindingRequest;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.proto.v1.StoredTap;
@@ -45,6 +46,23 @@ public final class ExchangeEntries {
                 stored.hasSubscriber() ? List.of(binding.getDestination()) : identity(binding))));
   }
 
+  /** Returns the key of the binding that a request names. */
+  public static CatalogKey key(String virtualHost, BindingRequest request) {
+    Binding binding = request.getBinding();
+    return key(
+        StoredBinding.newBuilder()
+            .setSourceTopic(ResourceNames.exchangeTopic(virtualHost, request.getExchange()))
+            .setBinding(binding.toBuilder().setResource(resource(virtualHost, binding)))
+            .build());
+  }
+
+  /** Returns the name of the destination queue, or the topic of the destination exchange. */
+  public static String resource(String virtualHost, Binding binding) {
+    return binding.getDestinationType() == Binding.DestinationType.EXCHANGE
+        ? ResourceNames.exchangeTopic(virtualHost, binding.getDestination())
+        : ResourceNames.queue(virtualHost, binding.getDestination());
+  }
+
   /** Independent of the order of the arguments. */
   private static List<String> identity(Binding binding) {
     List<String> identity = new ArrayList<>();
@@ -70,6 +88,14 @@ public final class ExchangeEntries {
   /** Returns the bindings whose source is the exchange with this topic. */
   public static List<CatalogEntry> bindingsFrom(Catalog catalog, String topic) {
     return catalog.scan(CatalogKind.BINDING, topic + "/");
+  }
+
+  /** Returns the bindings and SNS subscriptions that name a queue as their destination. */
+  public static List<CatalogEntry> bindingsToQueue(Catalog catalog, String queue) {
+    String destination = "/" + Binding.DestinationType.QUEUE_VALUE + "/" + queue + "/";
+    return catalog.scan(CatalogKind.BINDING, "").stream()
+        .filter(entry -> entry.name().contains(destination))
+        .toList();
   }
 
   public static Exchange exchange(CatalogEntry entry) {

@@ -50,6 +50,17 @@ public final class ResourceNames {
     return EXCHANGE_PREFIX + (plain ? known : hashed(virtualHost, known));
   }
 
+  /**
+   * Returns the topic of a dead-letter exchange. A target that is not part of a topic's name is an
+   * exchange of the default virtual host.
+   */
+  public static String deadLetterTopic(String target) {
+    String topic = EXCHANGE_PREFIX + target;
+    return !target.isEmpty() && TopicName.problem(topic) == null
+        ? topic
+        : exchangeTopic(DEFAULT_VIRTUAL_HOST, target);
+  }
+
   /** True for the topics of exchanges, and for the topics and queues that Funes itself uses. */
   public static boolean isReserved(String resource) {
     return resource.startsWith(EXCHANGE_PREFIX) || resource.startsWith(INTERNAL_PREFIX);

@@ -25,7 +25,7 @@ public final class ShownBindings {
   }
 
   /** The settings of a subscriber become arguments. Its token is left out. */
-  static Binding of(StoredBinding stored) {
+  public static Binding of(StoredBinding stored) {
     if (!stored.hasSubscriber()) {
       return stored.getBinding();
     }

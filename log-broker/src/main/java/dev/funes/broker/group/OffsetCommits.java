@@ -9,6 +9,7 @@ import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.mirror.MirrorMarks;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.OffsetLookup;
 import dev.funes.broker.routing.OutcomeMapping;
@@ -16,6 +17,10 @@ import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.PartitionLog;
+import dev.funes.proto.v1.CopyOffsetsRequest;
+import dev.funes.proto.v1.CopyOffsetsResponse;
+import dev.funes.replication.command.GroupCommand.CopyOffsets;
+import dev.funes.replication.command.Outcome.ClassicRejection;
 import dev.funes.replication.node.Replica;
 import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
@@ -58,6 +63,57 @@ final class OffsetCommits {
                     context.forwarded(),
                     () -> store(group, "", 0, offsets),
                     leader -> context.peers().commitOffsets(leader, group, requested)));
+  }
+
+  CompletableFuture<CopyOffsetsResponse> copy(RequestContext context, CopyOffsetsRequest request) {
+    names.requireCreatable(request.getGroup());
+    List<OffsetCommit> requested =
+        OffsetCommit.allOf(
+            request.getOffsetsList().stream()
+                .map(each -> each.toBuilder().setLeaderEpoch(CopyOffsets.EPOCH).build())
+                .toList());
+    return check(requested, !context.forwarded(), ErrorCode.UNKNOWN_TOPIC, context.peers())
+        .thenCompose(
+            offsets ->
+                routing.route(
+                    request.getGroup(),
+                    context.forwarded(),
+                    () -> storeCopied(request, offsets),
+                    leader ->
+                        context
+                            .peers()
+                            .write(
+                                leader,
+                                request.toBuilder().setForwarded(true).build(),
+                                CopyOffsetsResponse.class)));
+  }
+
+  /** The existence of a mirror implies the feature level of the command. */
+  private CompletableFuture<CopyOffsetsResponse> storeCopied(
+      CopyOffsetsRequest request, List<GroupOffset> offsets) {
+    Set<String> checked = new HashSet<>();
+    for (int i = 0; i < offsets.size(); i++) {
+      String topic = request.getOffsets(i).getTopic();
+      if (checked.add(topic)) {
+        MirrorMarks.requireMirror(
+            replica.metadata().catalog(), topic, offsets.get(i).topicId(), request.getPromoting());
+      }
+    }
+    String group = request.getGroup();
+    return replica
+        .consumerGroups()
+        .copyOffsets(group, offsets)
+        .thenApply(
+            outcome -> {
+              if (outcome == ClassicRejection.HAS_MEMBERS) {
+                throw new BrokerException(
+                    BrokerErrors.of(
+                        ErrorCode.GROUP_NOT_EMPTY,
+                        "group " + group + " has members or offsets of its own in this cluster"));
+              }
+              OutcomeMapping.requireDone(replica.placement(), group, outcome);
+              return CopyOffsetsResponse.getDefaultInstance();
+            });
   }
 
   /** Validates a member's offsets. Fails with a {@link BrokerException}. */

@@ -12,6 +12,8 @@ import dev.funes.broker.group.classic.ClassicOperations;
 import dev.funes.broker.group.coordinator.GroupCoordinator;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.Routing;
+import dev.funes.proto.v1.CopyOffsetsRequest;
+import dev.funes.proto.v1.CopyOffsetsResponse;
 import dev.funes.proto.v1.DeleteBookmarkRequest;
 import dev.funes.proto.v1.DeleteBookmarkResponse;
 import dev.funes.proto.v1.DeleteOffsetsRequest;
@@ -71,6 +73,12 @@ public final class OffsetOperations implements OffsetApi {
   public CompletableFuture<Void> commit(
       RequestContext context, String group, List<OffsetCommit> requested) {
     return commits.commit(context, group, requested);
+  }
+
+  @Override
+  public CompletableFuture<CopyOffsetsResponse> copy(
+      RequestContext context, CopyOffsetsRequest request) {
+    return commits.copy(context, request);
   }
 
   @Override

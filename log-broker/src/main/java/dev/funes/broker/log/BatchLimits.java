@@ -5,6 +5,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.routing.FeatureGate;
+import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.record.BatchValidator;
@@ -12,6 +13,7 @@ import dev.funes.record.BatchValidator.Reason;
 import dev.funes.record.BatchValidator.Rules;
 import dev.funes.record.BatchValidator.Validation;
 import dev.funes.record.Compression;
+import dev.funes.record.Filler;
 import dev.funes.record.Recompression;
 import dev.funes.record.RecordBatch;
 import java.nio.ByteBuffer;
@@ -96,6 +98,24 @@ final class BatchLimits {
         "%s until the cluster is at feature level %d; upgrade every node, then run 'funes cluster upgrade'"
             .formatted(message, FeatureLevel.LARGE_BATCHES);
     return new Validation.Invalid(reason, field, advice, limit);
+  }
+
+  /**
+   * The topic's rules for keys, timestamps and values do not apply, because the source has accepted
+   * the records.
+   */
+  ByteBuffer validMirrored(Topic topic, ByteBuffer bytes) {
+    return switch (current.validateMirrored(bytes)) {
+      case Validation.Valid(RecordBatch batch) -> {
+        Compression codec = topic.compression();
+        ByteBuffer converted =
+            codec == null || codec == batch.compression() || Filler.is(batch)
+                ? null
+                : Recompression.convert(batch, codec, batchBytesMax);
+        yield converted == null ? bytes : converted;
+      }
+      case Validation.Invalid invalid -> throw new BrokerException(OutcomeMapping.error(invalid));
+    };
   }
 
   private boolean allowsLargeBatches() {

@@ -28,8 +28,8 @@ final class FillerRemoval {
   /** Returns a copy of the other batches, or null if there is no filler. */
   static @Nullable ByteBuffer copyWithoutFillers(
       PartitionLog.Fetch.Batches found, IntFunction<ByteBuffer> buffers) {
-    if (found.location().isLocal() && found.location().generation() == 0) {
-      return null; // The segment was never compacted.
+    if (!found.location().mayBeSparse()) {
+      return null;
     }
     List<RecordBatch> all = RecordBatch.split(found.bytes());
     List<RecordBatch> kept = all.stream().filter(batch -> !Filler.is(batch)).toList();

@@ -10,6 +10,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.TransactionClaim;
 import dev.funes.broker.TransactionalProducer;
+import dev.funes.broker.mirror.MirrorMarks;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
@@ -48,6 +49,10 @@ final class LeaderAppender {
 
   /** When this returns, no later batch of the connection can overtake this one in its partition. */
   CompletableFuture<AppendResult> append(AppendRequest request, Topic topic, ByteBuffer valid) {
+    if (request.isMirrored()) {
+      return appendMirrored(request, topic, valid);
+    }
+    MirrorMarks.requireWritable(log.replica().metadata().catalog(), topic);
     requireWithinTopicLimit(topic, valid);
     long expected = expectedOffset(request);
     OptionalLong appendTime =
@@ -61,6 +66,34 @@ final class LeaderAppender {
         topic.schemaSubject() == null
             ? propose(request, topic, batch, READY, () -> expected)
             : proposeIfValid(request, topic, batch, expected);
+    return result(request, topic, batch, appendTime, proposed);
+  }
+
+  private CompletableFuture<AppendResult> appendMirrored(
+      AppendRequest request, Topic topic, ByteBuffer batch) {
+    MirrorMarks.requireMirror(
+        log.replica().metadata().catalog(), topic.name(), request.mirrorTopicId(), false);
+    if (request.expectedOffset().isEmpty() || request.transaction() != null) {
+      throw new BrokerException(
+          BrokerErrors.invalid(
+              "mirror_topic_id",
+              "mirror_topic_id requires expected_offset, and no transactional_id"));
+    }
+    return result(
+        request,
+        topic,
+        batch,
+        OptionalLong.empty(),
+        propose(request, topic, batch, READY, () -> expectedOffset(request)));
+  }
+
+  private CompletableFuture<AppendResult> result(
+      AppendRequest request,
+      Topic topic,
+      ByteBuffer batch,
+      OptionalLong appendTime,
+      CompletableFuture<Outcome> proposed) {
+    long expected = expectedOffset(request);
     return proposed.thenApply(
         outcome ->
             switch (outcome) {

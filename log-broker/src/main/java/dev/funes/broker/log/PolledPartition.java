@@ -109,7 +109,7 @@ final class PolledPartition {
               full = batches.nextOffset() < open.readableEnd();
               return null;
             });
-    if (problem == null && needsEndMarker(open)) {
+    if (problem == null && poll.endMarker() == PollSpec.EndMarker.IN_GAP && endsInGap(open)) {
       availableBytes = Marker.BYTES;
     }
     return availableBytes - before;
@@ -144,8 +144,8 @@ final class PolledPartition {
                   ? null
                   : open.result(content(batches, hidden), hidden.aborted());
             });
-    if (result == null && needsEndMarker(open) && (atLeastOne || limit >= Marker.BYTES)) {
-      return open.result(new FetchResult.Batches(Marker.placeholder(open.offset() - 1)));
+    if (result == null && endsInGap(open) && (atLeastOne || limit >= Marker.BYTES)) {
+      return open.result(endMarker(open.offset()));
     }
     return result == null ? withoutBatches() : result;
   }
@@ -173,10 +173,19 @@ final class PolledPartition {
     }
   }
 
-  private boolean needsEndMarker(PartitionReader open) {
-    return poll.marksRemovedEnd()
-        && open.offset() > range.offset()
-        && open.offset() >= open.readableEnd();
+  private boolean endsInGap(PartitionReader open) {
+    return open.offset() > range.offset() && open.offset() >= open.readableEnd();
+  }
+
+  private FetchResult.Batches endMarker(long end) {
+    return switch (poll.endMarker()) {
+      case NONE -> NO_BATCHES;
+      case IN_GAP -> new FetchResult.Batches(Marker.placeholder(end - 1));
+      case BEFORE_GAP ->
+          range.offset() == 0
+              ? NO_BATCHES
+              : new FetchResult.Batches(Marker.placeholder(range.offset() - 1, end));
+    };
   }
 
   private FetchResult.Content content(PartitionLog.Fetch.Batches batches, HiddenBatches hidden) {
@@ -191,7 +200,7 @@ final class PolledPartition {
     }
     BatchLocation location = batches.location();
     long records =
-        hidden.mayExist() || location.generation() != 0
+        hidden.mayExist() || location.mayBeSparse()
             ? new FetchResult.Batches(batches.bytes()).recordCount()
             : batches.nextOffset() - batches.firstOffset();
     return new FetchResult.FileBatches(location.open(), location.position(), size, (int) records);

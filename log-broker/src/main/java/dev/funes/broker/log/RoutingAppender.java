@@ -101,8 +101,12 @@ final class RoutingAppender implements Appender {
 
   private CompletableFuture<Topic> topic(AppendRequest request) {
     try {
-      CompletableFuture<Topic> topic = log.topics().find(request.topic(), 0, request.partition());
-      // Checked before forwarding, because an older leader would ignore the transactional id.
+      CompletableFuture<Topic> topic =
+          log.topics().find(request.topic(), request.mirrorTopicId(), request.partition());
+      // Checked before forwarding, because an older leader would ignore these fields.
+      if (request.isMirrored()) {
+        return log.features().require(FeatureLevel.MIRRORS, "a mirror").thenCompose(_ -> topic);
+      }
       return request.transaction() == null
           ? topic
           : log.features()
@@ -141,6 +145,9 @@ final class RoutingAppender implements Appender {
 
   private ByteBuffer validBatch(AppendRequest request, Topic topic) {
     ByteBuffer batch = request.batch().get();
+    if (request.isMirrored()) {
+      return log.limits().validMirrored(topic, batch);
+    }
     boolean requiresKeys =
         topic.isCompacted() && log.replica().view().featureLevel() >= FeatureLevel.COMPACTION;
     Rules rules =

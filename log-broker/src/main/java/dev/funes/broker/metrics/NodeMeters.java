@@ -9,7 +9,6 @@ import dev.funes.replication.node.Replica;
 import dev.funes.replication.remote.TierStatus;
 import dev.funes.replication.remote.TieredStorage;
 import dev.funes.replication.scrub.ScrubStatus;
-import dev.funes.security.tls.NodeTls;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -47,13 +46,6 @@ public final class NodeMeters {
     this.copies =
         new MeterRows<Long>(registry)
             .counter("checkpoint.copies", "Checkpoints copied from other nodes", row -> row);
-  }
-
-  /** Registers the expiry of the node's certificate. The value follows a reload. */
-  public static void registerCertificate(MeterRegistry registry, NodeTls tls) {
-    Gauge.builder("certificate.expiry.timestamp.seconds", () -> tls.expiresAt().getEpochSecond())
-        .description("When the node's certificate expires, in seconds since the epoch")
-        .register(registry);
   }
 
   void update(boolean isReady) {

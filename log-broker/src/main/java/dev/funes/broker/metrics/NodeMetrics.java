@@ -33,6 +33,7 @@ public final class NodeMetrics implements MetricsApi, AutoCloseable {
   private final InstantSource clock;
   private final Runnable beforeScrape;
   private final StageTimers stages;
+  private final MirrorMeters mirrors;
   private final ReplicaSampler sampler = new ReplicaSampler();
   private final ScrapeQueue scrapes = new ScrapeQueue();
   private @Nullable Meters meters; // Guarded by this, like closed.
@@ -46,6 +47,7 @@ public final class NodeMetrics implements MetricsApi, AutoCloseable {
     this.registry = node.registry();
     this.replica = node.routing().replica();
     this.clock = node.clock();
+    this.mirrors = new MirrorMeters(registry, clock);
     this.stages = new StageTimers(registry);
     replica.monitor().stageTimes().reportTo(stages::record);
   }
@@ -88,6 +90,7 @@ public final class NodeMetrics implements MetricsApi, AutoCloseable {
     }
     meters.node().update(checkReadiness().isReady());
     meters.replicas().update(sampler.latest().values());
+    mirrors.update(replica.metadata().catalog());
     beforeScrape.run();
   }
 

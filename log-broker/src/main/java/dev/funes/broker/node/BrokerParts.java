@@ -1,6 +1,7 @@
 package dev.funes.broker.node;
 
 import dev.funes.broker.AuditLog;
+import dev.funes.broker.ConnectionApi;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.LogApi;
@@ -19,6 +20,8 @@ import dev.funes.broker.backup.Backups;
 import dev.funes.broker.catalog.CatalogOperations;
 import dev.funes.broker.cluster.ClusterAdmin;
 import dev.funes.broker.cluster.SecurityStatus;
+import dev.funes.broker.connection.ClusterConnections;
+import dev.funes.broker.connection.NodeSockets;
 import dev.funes.broker.dedup.Deduplication;
 import dev.funes.broker.dependants.ChangeGuard;
 import dev.funes.broker.group.GroupOperations;
@@ -45,6 +48,8 @@ import dev.funes.broker.schema.TopicValues;
 import dev.funes.broker.security.SecurityOperations;
 import dev.funes.broker.topic.TopicAdmin;
 import dev.funes.broker.topology.NodeReports;
+import dev.funes.broker.trace.TraceOperations;
+import dev.funes.broker.trace.TraceSources;
 import dev.funes.broker.traffic.Traffic;
 import dev.funes.broker.transaction.TransactionCoordinator;
 import dev.funes.raft.FatalHandler;
@@ -89,7 +94,10 @@ public final class BrokerParts {
   final GroupApi groups;
   final ClassicOperations classicGroups;
   final OffsetApi offsets;
+  final TraceOperations traces;
   final ClusterAdmin cluster;
+  final NodeSockets sockets;
+  final ConnectionApi connections;
   final Backups backups;
   final NodeReports reports;
   final SecurityApi securityAdmin;
@@ -164,18 +172,18 @@ public final class BrokerParts {
     this.transactions =
         new TransactionCoordinator(routing, peers, limits, registry, clock, threads.requests());
 
-    this.log =
-        traffic.measure(
-            access.protect(
-                new LogOperations(
-                    routing,
-                    transactions.enlister(),
-                    values,
-                    limits,
-                    new FetchContext(threads.fetches(), threads.filters(), values, load.fetches()),
-                    audit(),
-                    clock,
-                    threads.requests())));
+    LogApi unmeasuredLog =
+        access.protect(
+            new LogOperations(
+                routing,
+                transactions.enlister(),
+                values,
+                limits,
+                new FetchContext(threads.fetches(), threads.filters(), values, load.fetches()),
+                audit(),
+                clock,
+                threads.requests()));
+    this.log = traffic.measure(unmeasuredLog);
     this.deduplication =
         new Deduplication(routing, peers, values, registry, clock, threads.fetches());
     this.schemas =
@@ -203,10 +211,24 @@ public final class BrokerParts {
     this.offsets =
         access.protect(
             new OffsetOperations(routing, coordinator, classicGroups, transactions.enlister()));
+    this.traces =
+        new TraceOperations(
+            new TraceSources(
+                routing,
+                access.authorizer(),
+                unmeasuredLog,
+                groups,
+                offsets,
+                catalog,
+                queueDefinitions.lookup(),
+                queues),
+            registry);
     this.securityAdmin =
         access.protect(
             new SecurityOperations(
                 routing, peers, access.authorizer(), security, clock, threads.requests()));
+    this.sockets = new NodeSockets(replica.self(), registry, clock);
+    this.connections = access.protect(new ClusterConnections(replica, sockets, peers));
     this.backups = new Backups(routing, peers, objectStore, registry, clock);
     this.reports = new NodeReports(routing, peers, addresses, threads.requests());
     this.cluster = new ClusterAdmin(routing, peers, version(), addresses, securityStatus);
@@ -225,7 +247,9 @@ public final class BrokerParts {
     QueueMeters queueMeters = new QueueMeters(registry, clock);
     this.metrics =
         new NodeMetrics(monitored, () -> queueMeters.update(queueEngine.figures(), replica.view()));
-    this.activity = new ClusterActivity(monitored, traffic, access.authorizer());
+    this.activity =
+        new ClusterActivity(
+            monitored, traffic, access.authorizer(), queueDefinitions.lookup(), queueEngine);
   }
 
   AuditLog audit() {

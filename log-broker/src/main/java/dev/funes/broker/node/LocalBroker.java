@@ -11,7 +11,9 @@ import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.CatalogApi;
 import dev.funes.broker.CatalogPeerApi;
 import dev.funes.broker.ClassicGroupApi;
+import dev.funes.broker.ClientSockets;
 import dev.funes.broker.ClusterApi;
+import dev.funes.broker.ConnectionApi;
 import dev.funes.broker.DeduplicationApi;
 import dev.funes.broker.DiagnosticsApi;
 import dev.funes.broker.ExchangeApi;
@@ -22,6 +24,7 @@ import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.MetricsApi;
+import dev.funes.broker.MirrorApi;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.NodeService;
 import dev.funes.broker.OffsetApi;
@@ -37,10 +40,12 @@ import dev.funes.broker.SecurityApi;
 import dev.funes.broker.SessionApi;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
+import dev.funes.broker.TraceApi;
 import dev.funes.broker.TransactionApi;
 import dev.funes.broker.TransactionPeerApi;
 import dev.funes.broker.diagnostics.Diagnostics;
 import dev.funes.broker.exchange.ExchangeOperations;
+import dev.funes.broker.mirror.MirrorOperations;
 import dev.funes.broker.queue.QueueAccess;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.ConnectionQuota;
@@ -123,6 +128,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   }
 
   @Override
+  public MirrorApi mirrors() {
+    return parts.access.protect(new MirrorOperations(parts.catalog, authorizer(), parts.clock));
+  }
+
+  @Override
   public TopicApi topics() {
     return parts.topics;
   }
@@ -183,6 +193,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   }
 
   @Override
+  public TraceApi traces() {
+    return parts.traces;
+  }
+
+  @Override
   public QueueApi queues() {
     return parts.access.protect(parts.queues);
   }
@@ -216,6 +231,16 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public ClusterApi cluster() {
     return parts.access.protect(parts.cluster);
+  }
+
+  @Override
+  public ClientSockets sockets() {
+    return parts.sockets;
+  }
+
+  @Override
+  public ConnectionApi connections() {
+    return parts.connections;
   }
 
   @Override
@@ -291,6 +316,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   /** True while a new cluster has not reached its initial feature level on this node. */
   public boolean isRaisingFeatureLevel() {
     return parts.features.isRaising();
+  }
+
+  /** Returns the running service of this type, if the node has one. */
+  public <T> Optional<T> service(Class<T> type) {
+    return services.stream().filter(type::isInstance).map(type::cast).findFirst();
   }
 
   /** Ends the requests in flight within a few seconds. */

@@ -1,6 +1,7 @@
 package dev.funes.broker.queue;
 
 import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.Capacity;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.QueueApi;
@@ -12,7 +13,10 @@ import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
 import dev.funes.concurrent.Scheduler;
 import dev.funes.proto.v1.DescribeQueueResponse;
+import dev.funes.proto.v1.InspectRecordRequest;
 import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueuePosition;
+import dev.funes.proto.v1.QueueRecordState;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.List;
@@ -90,6 +94,21 @@ public final class NodeQueues implements AutoCloseable {
             .map(queue -> QueueLayout.of(queue, view))
             .filter(Objects::nonNull)
             .toList());
+  }
+
+  /** Asks the partition's leader for the state of a record. It checks no permissions. */
+  public CompletableFuture<QueueRecordState> inspect(Queue queue, QueuePosition position) {
+    QueueLayout layout = QueueLayout.of(queue, routing.replica().view());
+    if (layout == null) {
+      return CompletableFuture.failedFuture(
+          new BrokerException(BrokerErrors.unknownQueue(queue.getName())));
+    }
+    InspectRecordRequest request =
+        InspectRecordRequest.newBuilder()
+            .setParts(layout.partsOf(position.getPartition()))
+            .setPosition(position)
+            .build();
+    return retry.idempotent(() -> leaders.inspect(request));
   }
 
   /** The topic that a queue reads, as far as this node knows; null if there is no such queue. */

@@ -8,12 +8,16 @@ import dev.funes.broker.routing.LeaderRouter;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.DescribePartsRequest;
 import dev.funes.proto.v1.DescribePartsResponse;
+import dev.funes.proto.v1.InspectRecordRequest;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.LeaseRecordsResponse;
 import dev.funes.proto.v1.ListDeadLettersResponse;
+import dev.funes.proto.v1.PeekPartitionRequest;
+import dev.funes.proto.v1.PeekQueueResponse;
 import dev.funes.proto.v1.PurgePartsRequest;
 import dev.funes.proto.v1.PurgeQueueResponse;
 import dev.funes.proto.v1.QueueParts;
+import dev.funes.proto.v1.QueueRecordState;
 import dev.funes.proto.v1.ReadDeadLettersRequest;
 import dev.funes.proto.v1.RedrivePartsRequest;
 import dev.funes.proto.v1.RedriveResponse;
@@ -79,6 +83,17 @@ final class QueueLeaders implements QueuePeerApi {
   @Override
   public CompletableFuture<DescribePartsResponse> describe(DescribePartsRequest request) {
     return read(request.getRaftGroup(), request, engine::describe, DescribePartsResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<PeekQueueResponse> peek(PeekPartitionRequest request) {
+    return read(request.getParts().getRaftGroup(), request, engine::peek, PeekQueueResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<QueueRecordState> inspect(InspectRecordRequest request) {
+    return read(
+        request.getParts().getRaftGroup(), request, engine::inspect, QueueRecordState.class);
   }
 
   @Override

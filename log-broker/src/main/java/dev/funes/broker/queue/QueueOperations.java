@@ -1,5 +1,6 @@
 package dev.funes.broker.queue;
 
+import com.google.protobuf.MessageLite;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.QueueApi;
@@ -24,6 +25,8 @@ import dev.funes.proto.v1.ListDeadLettersResponse;
 import dev.funes.proto.v1.ListQueuesRequest;
 import dev.funes.proto.v1.ListQueuesResponse;
 import dev.funes.proto.v1.OpenConsumer;
+import dev.funes.proto.v1.PeekQueueRequest;
+import dev.funes.proto.v1.PeekQueueResponse;
 import dev.funes.proto.v1.PurgeQueueRequest;
 import dev.funes.proto.v1.PurgeQueueResponse;
 import dev.funes.proto.v1.Queue;
@@ -42,6 +45,7 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 
@@ -239,18 +243,40 @@ final class QueueOperations implements QueueApi {
   public CompletableFuture<ListDeadLettersResponse> deadLetters(
       RequestContext context, ListDeadLettersRequest request) {
     QueueRequests.check(request);
+    return readPage(
+        context,
+        request.getQueue(),
+        request.getFrom(),
+        (layout, bytesMax) ->
+            new DeadLetterPageReader(
+                    node.leaders, node.retry, layout, request.getRecordsMax(), bytesMax)
+                .read(request.getFrom()));
+  }
+
+  @Override
+  public CompletableFuture<PeekQueueResponse> peek(
+      RequestContext context, PeekQueueRequest request) {
+    QueueRequests.check(request);
+    return readPage(
+        context,
+        request.getQueue(),
+        request.getFrom(),
+        (layout, bytesMax) ->
+            new PeekPageReader(node, layout, request.getRecordsMax(), bytesMax)
+                .read(request.getFrom()));
+  }
+
+  /** Reads within the fetch quota. The reader gets the size limit of the page. */
+  private <P extends MessageLite> CompletableFuture<P> readPage(
+      RequestContext context,
+      String queue,
+      QueuePosition from,
+      BiFunction<QueueLayout, Integer, CompletableFuture<P>> reader) {
     FetchBudget budget = budget(context);
-    return layout(request.getQueue(), 0, IntStream.of(request.getFrom().getPartition()))
+    return layout(queue, 0, IntStream.of(from.getPartition()))
         .thenCombine(budget.whenAllowed(), (layout, _) -> layout)
         .thenCompose(
-            layout ->
-                new DeadLetterPageReader(
-                        node.leaders,
-                        node.retry,
-                        layout,
-                        request.getRecordsMax(),
-                        budget.bytesMax(QueueRequests.RESPONSE_BYTES_MAX))
-                    .read(request.getFrom()))
+            layout -> reader.apply(layout, budget.bytesMax(QueueRequests.RESPONSE_BYTES_MAX)))
         .thenApply(
             page -> {
               budget.throttle().charge(page.getSerializedSize());

@@ -14,6 +14,7 @@ import dev.funes.proto.v1.DiscardReason;
 import dev.funes.proto.v1.ListDeadLettersRequest;
 import dev.funes.proto.v1.ListQueuesRequest;
 import dev.funes.proto.v1.OpenConsumer;
+import dev.funes.proto.v1.PeekQueueRequest;
 import dev.funes.proto.v1.ReceiveRequest;
 import dev.funes.proto.v1.RedriveRequest;
 import dev.funes.proto.v1.RewindQueueRequest;
@@ -116,6 +117,11 @@ final class QueueRequests {
   }
 
   static void check(ListDeadLettersRequest request) {
+    range("records_max", request.getRecordsMax(), 0, RECORDS_MAX);
+    offset(request.getFrom().getOffset());
+  }
+
+  static void check(PeekQueueRequest request) {
     range("records_max", request.getRecordsMax(), 0, RECORDS_MAX);
     offset(request.getFrom().getOffset());
   }

@@ -158,7 +158,7 @@ record SchemaRegistrations(RegistrySnapshot registry, ParsedSchemas schemas, Reg
   }
 
   /** The versions that are not deleted and have the number, or all of them for 0. */
-  private static List<SubjectVersion> live(SubjectHistory subject, int number) {
+  static List<SubjectVersion> live(SubjectHistory subject, int number) {
     return subject.list(false).stream()
         .filter(each -> number == 0 || each.getVersion() == number)
         .toList();

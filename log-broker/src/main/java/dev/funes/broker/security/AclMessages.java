@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Converts access rules and filters. Throws {@code BrokerException} for an invalid one. */
-final class AclMessages {
+public final class AclMessages {
   private static final int FILTER_BYTES_MAX = GroupName.BYTES_MAX;
   private static final String NAME = "resource_name";
 
@@ -48,7 +48,7 @@ final class AclMessages {
 
   private AclMessages() {}
 
-  static Acl toAcl(AclRule rule) {
+  public static Acl toAcl(AclRule rule) {
     ResourceType type = known("resource_type", TYPES, rule.getResourceType());
     Acl.Pattern pattern = known("pattern", PATTERNS, rule.getPattern());
     requireApplies(type, operation(rule.getOperation()));
@@ -119,7 +119,7 @@ final class AclMessages {
     return address.getHostAddress();
   }
 
-  static AclRule toProto(Acl acl) {
+  public static AclRule toProto(Acl acl) {
     return AclRule.newBuilder()
         .setPrincipal(acl.principal())
         .setHost(acl.host())

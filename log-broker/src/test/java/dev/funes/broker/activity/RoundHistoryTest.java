@@ -133,7 +133,7 @@ final class RoundHistoryTest {
   private ActivityRound round(NodeRates... nodes) {
     timeMillis += 2_000;
     ActivityRound round = ActivityRound.of(timeMillis, PLACEMENT, List.of(nodes), reports);
-    history.add(round, view);
+    history.add(round, view, List.of());
     reports.nextRound();
     return round;
   }
@@ -147,7 +147,7 @@ final class RoundHistoryTest {
         false);
   }
 
-  private static List<Double> series(GetActivityHistoryResponse history, String name) {
+  static List<Double> series(GetActivityHistoryResponse history, String name) {
     return history.getSeriesList().stream()
         .filter(each -> each.getName().equals(name))
         .findFirst()

@@ -13,12 +13,16 @@ import dev.funes.cluster.Placement;
 import dev.funes.proto.v1.DescribePartsRequest;
 import dev.funes.proto.v1.DescribePartsResponse;
 import dev.funes.proto.v1.HolderRenewal;
+import dev.funes.proto.v1.InspectRecordRequest;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.LeaseRecordsResponse;
 import dev.funes.proto.v1.ListDeadLettersResponse;
+import dev.funes.proto.v1.PeekPartitionRequest;
+import dev.funes.proto.v1.PeekQueueResponse;
 import dev.funes.proto.v1.PurgePartsRequest;
 import dev.funes.proto.v1.PurgeQueueResponse;
 import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueueRecordState;
 import dev.funes.proto.v1.ReadDeadLettersRequest;
 import dev.funes.proto.v1.Receipt;
 import dev.funes.proto.v1.RedrivePartsRequest;
@@ -133,6 +137,16 @@ final class ScriptedLeaders implements QueuePeerApi {
 
   @Override
   public CompletableFuture<DescribePartsResponse> describe(DescribePartsRequest request) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public CompletableFuture<PeekQueueResponse> peek(PeekPartitionRequest request) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public CompletableFuture<QueueRecordState> inspect(InspectRecordRequest request) {
     throw new UnsupportedOperationException();
   }
 

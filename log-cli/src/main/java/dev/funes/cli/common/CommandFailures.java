@@ -2,6 +2,7 @@ package dev.funes.cli.common;
 
 import dev.funes.client.FunesException;
 import dev.funes.client.OffsetOutOfRangeException;
+import dev.funes.mirror.MirrorException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,6 +25,16 @@ public final class CommandFailures {
     return switch (cause) {
       case CommandFailure failure -> failure;
       case FunesException failure -> explain(failure);
+      case MirrorException failure ->
+          new CommandFailure(
+              switch (failure.kind()) {
+                case UNREACHABLE -> ExitCode.UNREACHABLE;
+                case DENIED -> ExitCode.DENIED;
+                case OTHER -> ExitCode.FAILED;
+              },
+              Terminal.printable(oneLine(failure)),
+              null,
+              failure);
       case FileNotFoundException e -> new CommandFailure(ExitCode.NOT_FOUND, oneLine(e), null, e);
       case NoSuchFileException e ->
           new CommandFailure(ExitCode.NOT_FOUND, "no such file: " + e.getFile(), null, e);

@@ -6,6 +6,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Asks the user to type a name before an irreversible change. */
@@ -21,13 +22,19 @@ public final class ConfirmationPrompt {
    */
   public static boolean ask(CommandSpec spec, String action, String name, String consequence)
       throws IOException {
+    return name.equals(read(spec, action, consequence + " Type the name to confirm: "));
+  }
+
+  /** Like {@link #ask}, but returns the line that the user typed; null at the end of the input. */
+  public static @Nullable String read(CommandSpec spec, String action, String prompt)
+      throws IOException {
     if (!Terminal.onStandardInput()) {
       throw new CommandFailure(
           ExitCode.USAGE, action + " requires --yes when standard input is not a terminal");
     }
     PrintWriter err = spec.commandLine().getErr();
-    err.print(consequence + " Type the name to confirm: ");
+    err.print(prompt);
     err.flush();
-    return name.equals(new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine());
+    return new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
   }
 }

@@ -27,7 +27,8 @@ public final class HeaderOptions {
     return headers.stream().map(text -> parse(commandLine, text)).toList();
   }
 
-  private static Header parse(CommandLine commandLine, String text) {
+  /** Parses one {@code NAME=VALUE}. */
+  public static Header parse(CommandLine commandLine, String text) {
     int equals = text.indexOf('=');
     if (equals < 1) {
       throw new ParameterException(commandLine, "-H: '" + text + "' is not NAME=VALUE");

@@ -41,10 +41,17 @@ public final class ProgressLine {
     return true;
   }
 
-  public synchronized void show(long records, long bytes) {
-    shown = true;
-    err.print(ERASE_LINE + describe(records, bytes));
-    err.flush();
+  public void show(long records, long bytes) {
+    show(describe(records, bytes));
+  }
+
+  /** Replaces the line, if it is visible. */
+  public synchronized void show(String text) {
+    if (visible) {
+      shown = true;
+      err.print(ERASE_LINE + text);
+      err.flush();
+    }
   }
 
   /** Erases the line so that later output starts on an empty one. */

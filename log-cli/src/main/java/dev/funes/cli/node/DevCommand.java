@@ -7,6 +7,7 @@ import dev.funes.cli.common.Invocation;
 import dev.funes.cli.common.WaitMessages;
 import dev.funes.cli.common.WaitReason;
 import dev.funes.security.tls.TlsMode;
+import dev.funes.server.EmbeddedNodes;
 import dev.funes.server.StartException;
 import dev.funes.server.dev.DevCluster;
 import dev.funes.server.dev.DevSecurity;
@@ -14,8 +15,11 @@ import dev.funes.store.StoreSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
@@ -41,6 +45,7 @@ import picocli.CommandLine.Spec;
       "  funes dev --kafka-port 19092 --http-port 8080",
       "  funes dev --data ~/funes-data",
       "  funes dev --secure",
+      "  funes dev --apply funes.yaml",
       "  funes dev --bind 0.0.0.0 --advertised-port 17070    (in a container)"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -68,6 +73,12 @@ public final class DevCommand implements Callable<Integer> {
       description = "A directory to use as the object store, for topics with --local-retention.")
   private @Nullable Path objectStore;
 
+  @Option(
+      names = "--apply",
+      paramLabel = "FILE",
+      description = "A definitions file to apply at startup, as 'funes apply' does. Repeatable.")
+  private List<Path> definitions = new ArrayList<>();
+
   private @Nullable DevSecurity security;
 
   @Override
@@ -77,6 +88,11 @@ public final class DevCommand implements Callable<Integer> {
     if (objectStore != null && !Files.isDirectory(objectStore)) {
       throw new ParameterException(
           spec.commandLine(), "--object-store must be an existing directory, was " + objectStore);
+    }
+    for (Path file : definitions) {
+      if (!Files.exists(file)) {
+        throw new NoSuchFileException(file.toString());
+      }
     }
     CountDownLatch ended = new CountDownLatch(1);
     // The handler spans startup and cleanup, so that Ctrl-C leaves no temporary directory.
@@ -101,12 +117,24 @@ public final class DevCommand implements Callable<Integer> {
         throw new CommandFailure(
             ExitCode.UNHEALTHY, "the cluster did not elect leaders within one minute");
       }
+      if (!interruption.isRequested()) {
+        applyDefinitions(cluster);
+      }
       out.print(
           new DevWelcome(cluster, network.listeners(), security, Invocation.of(spec).environment())
               .text(directory, data == null));
       out.flush();
       ended.await();
     }
+  }
+
+  private void applyDefinitions(DevCluster cluster) throws IOException {
+    PrintWriter err = spec.commandLine().getErr();
+    for (Path file : definitions) {
+      EmbeddedNodes.applyDefinitions(cluster.nodes().getFirst(), file)
+          .forEach(note -> err.println("note: " + note));
+    }
+    err.flush();
   }
 
   private boolean awaitLeaders(DevCluster cluster) throws InterruptedException {

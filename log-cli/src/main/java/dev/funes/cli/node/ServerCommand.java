@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -122,6 +123,7 @@ public final class ServerCommand implements Callable<Integer> {
             .forEach(SecurityConfig::load);
         print(nodes);
         printOverrides(variables, id != null);
+        warnOfJwksUrl(nodes.getFirst().security());
       } else {
         if (!variables.isEmpty()) {
           LoggerFactory.getLogger(ServerCommand.class)
@@ -189,6 +191,14 @@ public final class ServerCommand implements Callable<Integer> {
           each.data());
     }
     table.print(spec.commandLine().getOut());
+  }
+
+  /** This is no error, because a node starts while its identity provider is down. */
+  private void warnOfJwksUrl(@Nullable SecurityConfig security) {
+    Optional.ofNullable(security)
+        .flatMap(SecurityConfig::probeJwksUrl)
+        .ifPresent(
+            problem -> spec.commandLine().getErr().println("warning: no token keys: " + problem));
   }
 
   private void printOverrides(List<String> variables, boolean forOneNode) {

@@ -15,10 +15,17 @@ import picocli.CommandLine.Command;
 /** {@code funes exchange}. */
 @Command(
     name = "exchange",
-    description = "List and describe the exchanges and bindings of AMQP clients.",
-    subcommands = {ExchangeListCommand.class, ExchangeDescribeCommand.class},
+    description = "Create, bind, describe and delete exchanges.",
+    subcommands = {
+      ExchangeListCommand.class,
+      ExchangeDescribeCommand.class,
+      ExchangeCreateCommand.class,
+      BindCommand.class,
+      UnbindCommand.class,
+      ExchangeDeleteCommand.class
+    },
     footer = {
-      "%nAMQP clients declare and delete exchanges. See docs/protocols/amqp.md.",
+      "%nAMQP and SNS clients use the same exchanges. See docs/protocols/amqp.md.",
       "%nExamples:",
       "  funes exchange list",
       "  funes exchange describe logs"

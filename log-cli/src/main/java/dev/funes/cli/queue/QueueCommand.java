@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
       QueueAlterCommand.class,
       QueueListCommand.class,
       QueueDescribeCommand.class,
+      PeekCommand.class,
       DeadLettersCommand.class,
       RedriveCommand.class,
       PurgeCommand.class,

@@ -102,7 +102,7 @@ final class RedriveCommand implements Callable<Integer> {
     return chosen.isEmpty() ? queues.redrive(name) : queues.redrive(name, chosen);
   }
 
-  private static QueuePosition position(String text) {
+  static QueuePosition position(String text) {
     if (!text.matches("[0-9]{1,9}:[0-9]{1,18}")) {
       throw new IllegalArgumentException("'" + text + "' is not PARTITION:OFFSET, such as 0:17");
     }

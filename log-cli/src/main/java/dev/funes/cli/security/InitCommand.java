@@ -6,6 +6,7 @@ import dev.funes.cli.common.Invocation;
 import dev.funes.cli.common.ProfileFile;
 import dev.funes.cli.common.Profiles;
 import dev.funes.security.pki.CertificateAuthority;
+import dev.funes.security.tls.TlsFileException;
 import dev.funes.security.tls.TlsMode;
 import dev.funes.server.ConfigAddition;
 import dev.funes.server.NodeConfig;
@@ -72,7 +73,7 @@ final class InitCommand implements Callable<Integer> {
               ? ConfigAddition.of(options.config, section())
               : null;
       create(NodeFiles.of(options.config, addition == null ? current : addition.nodes()), addition);
-    } catch (StartException e) {
+    } catch (StartException | TlsFileException e) {
       throw new CommandFailure(ExitCode.FAILED, String.valueOf(e.getMessage()), null, e);
     }
     return ExitCode.OK;
@@ -101,7 +102,7 @@ final class InitCommand implements Callable<Integer> {
     Path caKey = options.adminDirectory().resolve(CA_KEY);
     Set<String> superUsers = first.security().superUsers();
     String user = superUsers.contains(ADMIN) ? ADMIN : Collections.min(superUsers);
-    UserFiles admin = UserFiles.in(options.adminDirectory(), user, first.ca());
+    UserFiles admin = UserFiles.in(options.adminDirectory(), user, first.caForClients());
     String kafka = NodeFiles.kafkaServers(nodes);
     String profile =
         Objects.requireNonNullElse(profileName, first.config().placement().clusterId());

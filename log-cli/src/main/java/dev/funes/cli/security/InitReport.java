@@ -18,7 +18,7 @@ record InitReport(PrintWriter out, Path config, List<NodeFiles> nodes) {
 
   void files(Path caKey, String user, UserFiles admin) {
     out.printf("%nCopy these files to the nodes, and keep their relative paths:%n");
-    out.printf("  every node: %s%n", SecurityFormat.paths(config, admin.ca()));
+    out.printf("  every node: %s%n", SecurityFormat.paths(config, nodes.getFirst().ca()));
     for (NodeFiles node : nodes) {
       out.printf(
           "  node %d only: %s%n", node.id(), SecurityFormat.paths(node.certificate(), node.key()));

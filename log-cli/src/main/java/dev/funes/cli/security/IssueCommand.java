@@ -6,6 +6,7 @@ import dev.funes.cli.common.Hints;
 import dev.funes.cli.common.PrivateFiles;
 import dev.funes.security.pki.CertificateAuthority;
 import dev.funes.security.pki.CertifiedKey;
+import dev.funes.security.tls.Pem;
 import dev.funes.security.tls.TlsFileException;
 import dev.funes.server.StartException;
 import java.io.IOException;
@@ -125,18 +126,21 @@ final class IssueCommand implements Callable<Integer> {
     }
     CertificateAuthority authority = authority(nodes.getFirst());
     Instant expiry = expiry(authority);
-    UserFiles files = UserFiles.in(options.adminDirectory(), user, nodes.getFirst().ca());
+    UserFiles files = UserFiles.in(options.adminDirectory(), user, nodes.getFirst().caForClients());
+    if (files.ca() != null) {
+      var _ = Pem.certificates(files.ca()); // Fail before a key is replaced.
+    }
     authority.issueUser(user, expiry).write(files.certificate(), files.key());
     PrintWriter out = spec.commandLine().getOut();
     out.printf(
         """
         Issued a certificate for user %s that expires on %s. To connect with it:
-          funes profile set NAME --server %s --tls-ca %s --tls-cert %s --tls-key %s
+          funes profile set NAME --server %s %s --tls-cert %s --tls-key %s
         """,
         user,
         SecurityFormat.date(expiry),
         Hints.quoted(NodeFiles.servers(nodes)),
-        SecurityFormat.path(files.ca()),
+        files.ca() == null ? "--tls" : "--tls-ca " + SecurityFormat.path(files.ca()),
         SecurityFormat.path(files.certificate()),
         SecurityFormat.path(files.key()));
     String kafka = NodeFiles.kafkaServers(nodes);

@@ -8,6 +8,7 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.security.pki.CertificateAuthority;
 import dev.funes.security.pki.CertifiedKey;
 import dev.funes.security.tls.Pem;
+import dev.funes.security.tls.ServerCertificate;
 import dev.funes.security.tls.TlsFileException;
 import dev.funes.server.NodeConfig;
 import dev.funes.server.SecurityConfig;
@@ -22,6 +23,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The TLS files of one node, and the addresses that its certificate must cover. */
 record NodeFiles(NodeConfig config, SecurityConfig security) {
@@ -60,6 +62,12 @@ record NodeFiles(NodeConfig config, SecurityConfig security) {
 
   Path ca() {
     return security.tls().ca();
+  }
+
+  /** The authorities that clients must trust; null for those of their system. */
+  @Nullable Path caForClients() {
+    ServerCertificate server = security.tls().server();
+    return server == null ? ca() : server.ca();
   }
 
   Path certificate() {

@@ -9,11 +9,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** The files with which a user connects by certificate. */
-public record UserFiles(Path ca, Path certificate, Path key) {
+/**
+ * The files with which a user connects by certificate. Without a CA file, it trusts the system's
+ * authorities.
+ */
+public record UserFiles(@Nullable Path ca, Path certificate, Path key) {
 
-  static UserFiles in(Path directory, String user, Path ca) {
+  static UserFiles in(Path directory, String user, @Nullable Path ca) {
     String name = "user-" + URLEncoder.encode(user, StandardCharsets.UTF_8);
     return new UserFiles(ca, directory.resolve(name + ".pem"), directory.resolve(name + ".key"));
   }
@@ -24,10 +28,14 @@ public record UserFiles(Path ca, Path certificate, Path key) {
 
   public Map<ConnectionSetting, String> profile(String servers) {
     return Map.of(
-        ConnectionSetting.SERVER, servers,
-        ConnectionSetting.TLS_CA, absolute(ca),
-        ConnectionSetting.TLS_CERT, absolute(certificate),
-        ConnectionSetting.TLS_KEY, absolute(key));
+        ConnectionSetting.SERVER,
+        servers,
+        ca == null ? ConnectionSetting.TLS : ConnectionSetting.TLS_CA,
+        ca == null ? "true" : absolute(ca),
+        ConnectionSetting.TLS_CERT,
+        absolute(certificate),
+        ConnectionSetting.TLS_KEY,
+        absolute(key));
   }
 
   /** Writes settings for Kafka's Java client and tools. They include the key and need no file. */
@@ -38,17 +46,19 @@ public record UserFiles(Path ca, Path certificate, Path key) {
         # Settings for a Kafka client. This file contains a private key.
         bootstrap.servers=%s
         security.protocol=SSL
-        ssl.truststore.type=PEM
-        ssl.truststore.certificates=%s
-        ssl.keystore.type=PEM
+        %sssl.keystore.type=PEM
         ssl.keystore.certificate.chain=%s
         ssl.keystore.key=%s
         """
             .formatted(
                 bootstrapServers,
-                certificates(ca),
+                ca == null ? "" : truststore(ca),
                 certificates(certificate),
                 continued(Pem.encode(Pem.privateKey(key)))));
+  }
+
+  private static String truststore(Path file) {
+    return "ssl.truststore.type=PEM\nssl.truststore.certificates=" + certificates(file) + "\n";
   }
 
   private static String certificates(Path file) {

@@ -1,18 +1,20 @@
 package dev.funes.cli.topic;
 
 import dev.funes.cli.common.CommandGroup;
+import dev.funes.cli.mirror.ForkCommand;
 import picocli.CommandLine.Command;
 
 /** {@code funes topic}. */
 @Command(
     name = "topic",
-    description = "Create, list, describe, alter, trim and delete topics.",
+    description = "Create, list, describe, alter, trim, fork and delete topics.",
     subcommands = {
       TopicCreateCommand.class,
       TopicListCommand.class,
       TopicDescribeCommand.class,
       TopicAlterCommand.class,
       TrimCommand.class,
+      ForkCommand.class,
       TopicDeleteCommand.class
     },
     footer = {

@@ -81,12 +81,7 @@ public final class ClientBindings {
   private CompletableFuture<Destination> authorize(BindingSpec spec) {
     validate(spec);
     String name = spec.destination();
-    CompletableFuture<Void> mayRead =
-        caller.requireOnKey(
-            Operation.READ,
-            spec.exchange(),
-            RoutingKeyAccess.filterOf(spec.routingKey()),
-            Scope.SOME);
+    CompletableFuture<Void> mayRead = requireRead(caller, spec);
     if (spec.toExchange()) {
       return mayRead
           .thenCompose(_ -> caller.requireOnExchange(Operation.WRITE, name))
@@ -177,18 +172,11 @@ public final class ClientBindings {
     return StoredBinding.newBuilder()
         .setAuthor(caller.author())
         .setSourceTopic(caller.exchangeTopic(spec.exchange()))
-        .setBinding(
-            Binding.newBuilder()
-                .setDestinationType(destination.type())
-                .setDestination(spec.destination())
-                .setResource(destination.resource())
-                .setRoutingKey(spec.routingKey())
-                .putAllArguments(spec.arguments())
-                .addAllPresentHeaders(new TreeSet<>(spec.presentHeaders())))
+        .setBinding(binding(spec, destination.type()).setResource(destination.resource()))
         .build();
   }
 
-  private static void validate(BindingSpec spec) {
+  static void validate(BindingSpec spec) {
     ClientExchanges.requireNotDefault(spec.exchange());
     if (spec.toExchange()) {
       ClientExchanges.requireNotDefault(spec.destination());
@@ -201,5 +189,19 @@ public final class ClientBindings {
             .sum();
     GatewayLimits.require(
         "the bytes of a binding's arguments", bytes, GatewayLimits.BINDING_ARGUMENTS_BYTES_MAX);
+  }
+
+  static CompletableFuture<Void> requireRead(GatewayCaller caller, BindingSpec spec) {
+    return caller.requireOnKey(
+        Operation.READ, spec.exchange(), RoutingKeyAccess.filterOf(spec.routingKey()), Scope.SOME);
+  }
+
+  static Binding.Builder binding(BindingSpec spec, DestinationType type) {
+    return Binding.newBuilder()
+        .setDestinationType(type)
+        .setDestination(spec.destination())
+        .setRoutingKey(spec.routingKey())
+        .putAllArguments(spec.arguments())
+        .addAllPresentHeaders(new TreeSet<>(spec.presentHeaders()));
   }
 }

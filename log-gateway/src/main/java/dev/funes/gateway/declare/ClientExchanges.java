@@ -3,6 +3,7 @@ package dev.funes.gateway.declare;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
@@ -170,6 +171,13 @@ public final class ClientExchanges {
   }
 
   Exchange exchange(ExchangeSpec spec) {
+    Exchange exchange = exchange(caller.virtualHost(), spec);
+    return exchange.hasAlternateExchange()
+        ? exchange.toBuilder().setAlternateAuthor(caller.author()).build()
+        : exchange;
+  }
+
+  static Exchange exchange(String virtualHost, ExchangeSpec spec) {
     GatewayLimits.requireName("an exchange name", spec.name());
     if (spec.type() == ExchangeType.EXCHANGE_TYPE_UNSPECIFIED
         || spec.type() == ExchangeType.UNRECOGNIZED) {
@@ -177,10 +185,10 @@ public final class ClientExchanges {
     }
     Exchange.Builder exchange =
         Exchange.newBuilder()
-            .setVirtualHost(caller.virtualHost())
+            .setVirtualHost(virtualHost)
             .setName(spec.name())
             .setType(spec.type())
-            .setTopic(caller.exchangeTopic(spec.name()))
+            .setTopic(ResourceNames.exchangeTopic(virtualHost, spec.name()))
             .setDurable(spec.durable())
             .setAutoDelete(spec.autoDelete())
             .setInternal(spec.internal())
@@ -191,7 +199,7 @@ public final class ClientExchanges {
         .ifPresent(
             name -> {
               GatewayLimits.requireName("the name of the alternate exchange", name);
-              exchange.setAlternateExchange(name).setAlternateAuthor(caller.author());
+              exchange.setAlternateExchange(name);
             });
     return exchange.build();
   }

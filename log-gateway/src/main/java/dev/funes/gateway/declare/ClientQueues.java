@@ -175,7 +175,9 @@ public final class ClientQueues {
           .createTransientQueue(spec)
           .thenCompose(created -> created ? completedFuture(empty) : definitions.conflict());
     }
-    CreateQueueRequest request = request(spec);
+    CreateQueueRequest request =
+        request(
+            caller.virtualHost(), spec, exclusive.owner(), caller.broker().view().featureLevel());
     if (spec.exclusive()) {
       exclusive.addStored(request.getName());
     }
@@ -190,16 +192,15 @@ public final class ClientQueues {
   }
 
   /** The broker rejects the other arguments that need a higher feature level. */
-  private CreateQueueRequest request(QueueSpec spec) {
-    int level = caller.broker().view().featureLevel();
+  static CreateQueueRequest request(
+      String virtualHost, QueueSpec spec, DeclaredQueue.Owner owner, int level) {
     if (spec.arguments().ttlMillis().orElse(1) == 0 && level < FeatureLevel.QUEUE_POLICIES) {
       // An older leader would expire every message, even if a consumer is waiting.
       throw new GatewayException(
           Kind.INVALID,
           "an x-message-ttl of 0 requires feature level " + FeatureLevel.QUEUE_POLICIES);
     }
-    var request =
-        DeclaredQueue.request(caller.virtualHost(), spec, exclusive.owner(), level).toBuilder();
+    var request = DeclaredQueue.request(virtualHost, spec, owner, level).toBuilder();
     long lease = request.getSettings().getLeaseMillis();
     request
         .getSettingsBuilder()
@@ -235,7 +236,7 @@ public final class ClientQueues {
   }
 
   /** The broker checks the upper limits of the settings that it knows. */
-  private static void validate(QueueSpec spec) {
+  static void validate(QueueSpec spec) {
     QueueArguments arguments = spec.arguments();
     GatewayLimits.requireName("a queue name", spec.name());
     arguments

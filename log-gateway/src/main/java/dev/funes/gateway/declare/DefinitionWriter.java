@@ -96,19 +96,17 @@ public final class DefinitionWriter {
     Topic topic = broker.view().topic(exchange.getTopic());
     CatalogChange change = CatalogChange.NONE.require(key, CatalogChange.ABSENT);
     if (topic == null) {
-      change =
-          change.createTopic(
-              exchange.getTopic(),
-              1,
-              exchange.getTopic().equals(MqttTopicAccess.LOG.name())
-                  ? SESSION_TOPIC_SETTINGS
-                  : TOPIC_SETTINGS);
+      change = change.createTopic(exchange.getTopic(), 1, topicSettings(exchange.getTopic()));
     } else {
       TopicSuitability.requireForExchange(topic, exchange);
     }
     long topicId = topic == null ? CatalogChange.CREATED_TOPIC : topic.topicId();
     return change(change.put(key, CatalogChange.ABSENT, exchange.toByteArray(), topicId, List.of()))
         .thenApply(_ -> exchange);
+  }
+
+  static LogSettings topicSettings(String topic) {
+    return topic.equals(MqttTopicAccess.LOG.name()) ? SESSION_TOPIC_SETTINGS : TOPIC_SETTINGS;
   }
 
   void requireRoomForBinding(String sourceTopic) {

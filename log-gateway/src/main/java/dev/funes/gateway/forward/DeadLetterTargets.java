@@ -170,7 +170,7 @@ final class DeadLetterTargets implements OverflowTarget {
                 explained(
                     failure,
                     () ->
-                        "queue %s rejects them because of the size limit, compaction or schema of its topic"
+                        "queue %s rejects them because of the size limit, compaction or schema of its topic, or because that is a mirror"
                             .formatted(target.getName())))
         .thenApply(_ -> DeadLetterResult.FORWARDED);
   }

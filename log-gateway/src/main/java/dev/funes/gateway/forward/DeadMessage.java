@@ -2,9 +2,9 @@ package dev.funes.gateway.forward;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.broker.DeathHistory;
+import dev.funes.broker.DeathHistory.Death;
 import dev.funes.broker.exchange.ResourceNames;
-import dev.funes.gateway.DeathHistory;
-import dev.funes.gateway.DeathHistory.Death;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.RoutingKeys;
@@ -51,7 +51,7 @@ record DeadMessage(Message message, boolean isRouted, Set<String> cycles) {
     var death =
         new Death(
             source.name(),
-            reason(letter),
+            DeathHistory.nameOf(letter.getReason()),
             1,
             letter.getDeadMillis(),
             original.exchange(),
@@ -109,16 +109,6 @@ record DeadMessage(Message message, boolean isRouted, Set<String> cycles) {
   /** The key of a record stands in for its routing key, and can be as large as the record. */
   private static String shortened(String routingKey) {
     return routingKey.substring(0, Math.min(routingKey.length(), ROUTING_KEY_LENGTH_MAX));
-  }
-
-  private static String reason(DeadLetter letter) {
-    return switch (letter.getReason()) {
-      case DEAD_LETTER_REASON_EXPIRED -> "expired";
-      case DEAD_LETTER_REASON_LENGTH_LIMIT -> "maxlen";
-      case DEAD_LETTER_REASON_DELIVERY_LIMIT -> "delivery_limit";
-      case DEAD_LETTER_REASON_REJECTED, DEAD_LETTER_REASON_UNSPECIFIED, UNRECOGNIZED ->
-          DeathHistory.REJECTED;
-    };
   }
 
   private static @Nullable String text(byte @Nullable [] value) {

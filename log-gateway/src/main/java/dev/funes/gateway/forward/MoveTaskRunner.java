@@ -1,7 +1,7 @@
 package dev.funes.gateway.forward;
 
+import dev.funes.broker.DeathHistory;
 import dev.funes.concurrent.Futures;
-import dev.funes.gateway.DeathHistory;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;

@@ -2,6 +2,7 @@ package dev.funes.gateway.forward;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.broker.DerivedMessageIds;
 import dev.funes.gateway.Message;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Exchange;
@@ -10,7 +11,6 @@ import dev.funes.record.MessageHeaders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 
 /** Reads the records of an exchange's topic as its messages. */
 public final class StoredMessages {
@@ -24,10 +24,12 @@ public final class StoredMessages {
     Message read = Message.of(delivery.getRecord(), "");
     List<Header> headers = new ArrayList<>(read.headers());
     if (headers.stream().noneMatch(header -> header.name().equals(MessageHeaders.MESSAGE_ID))) {
+      var receipt = delivery.getReceipt();
       headers.add(
           text(
               MessageHeaders.MESSAGE_ID,
-              UUID.nameUUIDFromBytes(position(delivery).getBytes(UTF_8)).toString()));
+              DerivedMessageIds.inQueue(
+                  receipt.getQueueId(), receipt.getPartition(), receipt.getOffset())));
     }
     return in(exchange, read, headers);
   }

@@ -1,9 +1,12 @@
 package dev.funes.gateway.publish;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.RequestContext;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
@@ -109,7 +112,12 @@ final class CopyAppender implements AutoCloseable {
   private <T> CompletableFuture<T> checked(
       GatewayPublisher publisher, PublishSource sender, MessageCopies copies, Supplier<T> append) {
 
+    Catalog catalog = node.broker().catalog().current();
     for (MessageCopy copy : copies.remaining()) {
+      if (catalog.get(CatalogKind.MIRROR, copy.topic().name()) != null) {
+        copies.reject(copy, RoutingDropReason.READ_ONLY, readOnly());
+        continue;
+      }
       try {
         publisher.check(copy.topic(), copy.record(), copy.bytes());
       } catch (BrokerException e) {
@@ -123,6 +131,14 @@ final class CopyAppender implements AutoCloseable {
     return gate.holds(sender, copies)
         ? gate.hold(sender, copies, append)
         : CompletableFuture.completedFuture(append.get());
+  }
+
+  /** Does not name the topic, which the publisher may not be allowed to know. */
+  private static BrokerException readOnly() {
+    return new BrokerException(
+        BrokerErrors.invalid(
+            "mirror",
+            "the message is routed to a mirror, which is read-only until 'funes mirror promote'"));
   }
 
   private Dispatched appendChecked(

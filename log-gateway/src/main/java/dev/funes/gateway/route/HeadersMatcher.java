@@ -2,9 +2,9 @@ package dev.funes.gateway.route;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.broker.DeathHistory;
 import dev.funes.gateway.AmqpHeader;
 import dev.funes.gateway.BindingRules;
-import dev.funes.gateway.DeathHistory;
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.record.Header;

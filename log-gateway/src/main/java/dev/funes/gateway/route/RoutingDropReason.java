@@ -10,6 +10,10 @@ public enum RoutingDropReason {
   SCHEMA_MISMATCH,
   /** The author of the route lacks a permission. */
   DENIED,
+  /**
+   * The target's topic is a mirror. It counts as {@link #DENIED}, but fails a publisher's message.
+   */
+  READ_ONLY,
   FILTERED,
   /** A filter policy took too much work. */
   FILTER_ERROR,
@@ -21,6 +25,6 @@ public enum RoutingDropReason {
 
   /** The name among a queue's counts of dropped records. */
   public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return (this == READ_ONLY ? DENIED : this).name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

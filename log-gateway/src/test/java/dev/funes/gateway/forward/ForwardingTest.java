@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.DeathHistory;
+import dev.funes.broker.DeathHistory.Death;
 import dev.funes.broker.QueueSink;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
@@ -20,8 +22,6 @@ import dev.funes.client.RequestHeaders;
 import dev.funes.client.Requester;
 import dev.funes.client.TopicSettings;
 import dev.funes.concurrent.Futures;
-import dev.funes.gateway.DeathHistory;
-import dev.funes.gateway.DeathHistory.Death;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.QueueArguments;

@@ -4,6 +4,7 @@ import static dev.funes.gateway.forward.TestClient.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.DeathHistory;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.DeadLetterPolicy;
@@ -12,7 +13,6 @@ import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.QueueSettings;
 import dev.funes.concurrent.Futures;
-import dev.funes.gateway.DeathHistory;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.proto.v1.ReceiveRequest;

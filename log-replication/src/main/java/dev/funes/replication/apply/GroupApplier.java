@@ -8,6 +8,7 @@ import dev.funes.group.StoredGroup;
 import dev.funes.replication.command.GroupCommand;
 import dev.funes.replication.command.GroupCommand.CloseGroupSlot;
 import dev.funes.replication.command.GroupCommand.CommitOffsets;
+import dev.funes.replication.command.GroupCommand.CopyOffsets;
 import dev.funes.replication.command.GroupCommand.DeleteBookmark;
 import dev.funes.replication.command.GroupCommand.DeleteGroup;
 import dev.funes.replication.command.GroupCommand.DeleteOffsets;
@@ -72,6 +73,7 @@ final class GroupApplier {
     this.timeMillis = timeMillis;
     return switch (command) {
       case CommitOffsets commit -> commit(commit);
+      case CopyOffsets(String group, List<GroupOffset> offsets) -> copy(group, offsets);
       case StageOffsets stage -> stage(stage);
       case CloseGroupSlot(String group, TransactionEnd end) -> close(group, end);
       case ExpireGroupSlots(String group, long beforeMillis) -> {
@@ -111,6 +113,24 @@ final class GroupApplier {
     }
     commit.offsets().forEach(each -> slots.supersede(commit.group(), partition(each)));
     store(commit.group(), commit.memberId(), commit.offsets());
+    return new Done();
+  }
+
+  private Applied copy(String group, List<GroupOffset> offsets) throws IOException {
+    changes.flush();
+    StoredGroup record = groups.get(group).record();
+    boolean hasOwnOffset =
+        offsets.stream()
+            .anyMatch(
+                each -> {
+                  CommittedOffset stored =
+                      changes.now().offset(group, each.topicId(), each.partition());
+                  return stored != null && stored.leaderEpoch() != CopyOffsets.EPOCH;
+                });
+    if (hasOwnOffset || (record != null && record.memberCount() > 0) || slots.hasOpenSlot(group)) {
+      return ClassicRejection.HAS_MEMBERS;
+    }
+    store(group, NO_MEMBER, offsets);
     return new Done();
   }
 

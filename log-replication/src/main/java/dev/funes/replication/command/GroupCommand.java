@@ -154,6 +154,20 @@ public sealed interface GroupCommand extends Command {
   }
 
   /**
+   * Stores offsets from the source of mirrors. The outcome is {@code HAS_MEMBERS} if the group has
+   * members or an open transaction, or if it would replace an offset that was not copied. Requires
+   * feature level 9.
+   */
+  record CopyOffsets(String group, List<GroupOffset> offsets) implements GroupCommand {
+    /** The leader epoch that marks an offset as copied. Readers treat it as unknown. */
+    public static final int EPOCH = Integer.MIN_VALUE;
+
+    public CopyOffsets {
+      offsets = List.copyOf(offsets);
+    }
+  }
+
+  /**
    * Deletes offsets without validation or a history entry. Old Raft logs contain it, and it removes
    * the offsets of deleted topics from classic groups.
    */

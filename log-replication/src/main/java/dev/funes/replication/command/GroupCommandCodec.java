@@ -8,6 +8,7 @@ import dev.funes.group.StoredGroup;
 import dev.funes.group.UnknownLayoutException;
 import dev.funes.replication.command.GroupCommand.CloseGroupSlot;
 import dev.funes.replication.command.GroupCommand.CommitOffsets;
+import dev.funes.replication.command.GroupCommand.CopyOffsets;
 import dev.funes.replication.command.GroupCommand.DeleteBookmark;
 import dev.funes.replication.command.GroupCommand.DeleteGroup;
 import dev.funes.replication.command.GroupCommand.DeleteOffsets;
@@ -50,6 +51,7 @@ final class GroupCommandCodec {
   private static final byte EXPIRE_GROUP_SLOTS = 28;
   private static final byte COMMIT_ANY_PARTITION = 73;
   private static final byte DELETE_UNREAD_OFFSETS = 74;
+  private static final byte COPY_OFFSETS = 75;
 
   /** A producer id, an epoch, a transaction's number and a flag. */
   private static final int SLOT_BYTES = 2 * Long.BYTES + Short.BYTES + 1;
@@ -89,6 +91,7 @@ final class GroupCommandCodec {
           case PutBookmark put -> WireFormat.stringBytes(put.name()) + 1 + Integer.BYTES;
           case DeleteBookmark(_, String name) -> WireFormat.stringBytes(name);
           case StoreOffsets(_, List<GroupOffset> offsets) -> offsetsBytes(offsets);
+          case CopyOffsets(_, List<GroupOffset> offsets) -> offsetsBytes(offsets);
           case LegacyDeleteOffsets(_, List<PartitionId> partitions) -> partitionsBytes(partitions);
         };
   }
@@ -188,6 +191,10 @@ final class GroupCommandCodec {
         putOffsets(out, offsets);
         yield STORE_OFFSETS;
       }
+      case CopyOffsets(_, List<GroupOffset> offsets) -> {
+        putOffsets(out, offsets);
+        yield COPY_OFFSETS;
+      }
       case LegacyDeleteOffsets(_, List<PartitionId> partitions) -> {
         putPartitions(out, partitions);
         yield LEGACY_DELETE_OFFSETS;
@@ -278,6 +285,7 @@ final class GroupCommandCodec {
               WireFormat.readInt(in));
       case DELETE_BOOKMARK ->
           new DeleteBookmark(WireFormat.readString(in), WireFormat.readString(in));
+      case COPY_OFFSETS -> new CopyOffsets(WireFormat.readString(in), readOffsets(in));
       case STORE_OFFSETS -> new StoreOffsets(WireFormat.readString(in), readOffsets(in));
       case LEGACY_DELETE_OFFSETS ->
           new LegacyDeleteOffsets(WireFormat.readString(in), readPartitions(in));

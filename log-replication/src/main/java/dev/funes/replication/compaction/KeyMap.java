@@ -26,6 +26,7 @@ final class KeyMap {
   private final long fromOffset;
   private final int[] table;
   private final int keysMax;
+  private final int bits;
   private final BitSet latest;
   private final MessageDigest sha256 = sha256();
   private final ByteBuffer hash = ByteBuffer.allocate(sha256.getDigestLength());
@@ -35,17 +36,19 @@ final class KeyMap {
   /**
    * Creates a map that is only as large as its range can need.
    *
-   * @param bytesMax an eighth is for the bits, which limits the range to as many offsets
+   * @param bytesMax an eighth is for the bits, which cover as many offsets. A longer range, such as
+   *     a sparse log has, relies on the table beyond them
    */
   KeyMap(long fromOffset, long toOffset, int bytesMax) {
-    int offsets = Math.clamp(toOffset - fromOffset, 0, bytesMax);
+    int offsets = Math.clamp(toOffset - fromOffset, 0, Integer.MAX_VALUE);
     int slotsMax = (bytesMax - bytesMax / Byte.SIZE) / (SLOT_INTS * Integer.BYTES);
     int slots = (int) Math.min(slotsMax, offsets / LOAD_MAX + 2);
     this.fromOffset = fromOffset;
     this.toOffset = fromOffset + offsets;
     this.table = new int[slots * SLOT_INTS];
     this.keysMax = (int) (slots * LOAD_MAX);
-    this.latest = new BitSet(offsets);
+    this.bits = Math.min(offsets, bytesMax);
+    this.latest = new BitSet(bits);
   }
 
   long fromOffset() {
@@ -87,7 +90,9 @@ final class KeyMap {
       }
       table[slot + HASH_INTS] = relative + 1;
     }
-    latest.set(relative);
+    if (relative < bits) {
+      latest.set(relative);
+    }
     return true;
   }
 
@@ -96,8 +101,16 @@ final class KeyMap {
   }
 
   /** The offset must be in the range. */
-  boolean isLatest(long offset) {
-    return latest.get((int) (offset - fromOffset));
+  boolean isLatest(long offset, byte @Nullable [] key) {
+    int relative = (int) (offset - fromOffset);
+    return relative < bits
+        ? latest.get(relative)
+        : key == null || table[find(key) + HASH_INTS] == relative + 1;
+  }
+
+  /** The end of the part of the range in which {@link #latestBetween} can count. */
+  long countableOffset() {
+    return Math.min(toOffset, fromOffset + bits);
   }
 
   /** Counts the latest records in a part of the range. */

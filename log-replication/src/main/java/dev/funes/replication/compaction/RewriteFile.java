@@ -63,9 +63,10 @@ final class RewriteFile implements AutoCloseable {
   }
 
   private void fillGap() throws IOException {
-    if (coveredOffset > nextOffset) {
-      write(Filler.of(nextOffset, coveredOffset, gapEpoch));
-      nextOffset = coveredOffset;
+    while (coveredOffset > nextOffset) {
+      long end = Math.min(coveredOffset, nextOffset + Integer.MAX_VALUE);
+      write(Filler.of(nextOffset, end, gapEpoch));
+      nextOffset = end;
     }
   }
 

@@ -102,7 +102,7 @@ final class SurvivorFilter {
     if (batch.baseOffset() >= keys.toOffset()) {
       return Kept.ALL;
     }
-    if (batch.baseOffset() < keys.fromOffset() || batch.nextOffset() > keys.toOffset()) {
+    if (batch.baseOffset() < keys.fromOffset() || batch.nextOffset() > keys.countableOffset()) {
       return Kept.UNKNOWN;
     }
     int latest = keys.latestBetween(batch.baseOffset(), batch.nextOffset());
@@ -114,7 +114,7 @@ final class SurvivorFilter {
 
   private boolean keeps(long offset, byte @Nullable [] key, boolean isTombstone) {
     if (offset >= keys.fromOffset()) {
-      return offset >= keys.toOffset() || keys.isLatest(offset);
+      return offset >= keys.toOffset() || keys.isLatest(offset, key);
     }
     if (offset < plan.logStartOffset()) {
       return false;

@@ -92,6 +92,10 @@ final class LeaderExpiry {
   private void trim() {
     for (LocalPartitions.Partition partition : group.groupState().partitions().all()) {
       PartitionLog log = partition.log();
+      // A mirror follows its source's log start, because its sizes and append times differ.
+      if (catalogs.get().get(CatalogKind.MIRROR, partition.topicName()) != null) {
+        continue;
+      }
       long start = log.retentionStart(clock.millis());
       if (start > log.logStartOffset()) {
         start = Math.min(start, neededFrom(partition.id()));

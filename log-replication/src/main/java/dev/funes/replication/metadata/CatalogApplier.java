@@ -136,8 +136,10 @@ final class CatalogApplier {
       }
       parents.add(parent.id());
     }
-    boolean owns = put.topicId() == CatalogChange.CREATED_TOPIC;
-    long topicId = owns ? createdTopicId : put.topicId();
+    boolean created = put.topicId() == CatalogChange.CREATED_TOPIC;
+    // An owned topic is treated as the storage of a queue, whereas a mirror is an ordinary log.
+    boolean owns = created && put.key().kind() != CatalogKind.MIRROR;
+    long topicId = created ? createdTopicId : put.topicId();
     if (put.topicId() != 0 && view.topic(topicId) == null) {
       return new Failed(new TopicOutcome.UnknownTopic("with id " + topicId));
     }

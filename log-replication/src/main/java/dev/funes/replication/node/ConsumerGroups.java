@@ -77,6 +77,11 @@ public final class ConsumerGroups {
             level >= FeatureLevel.KAFKA_RANGES));
   }
 
+  /** See {@link GroupCommand.CopyOffsets}. */
+  public CompletableFuture<Outcome> copyOffsets(String group, List<GroupOffset> offsets) {
+    return propose(new GroupCommand.CopyOffsets(group, offsets));
+  }
+
   /** Stages offsets in a transaction. The caller must have checked the feature level. */
   public CompletableFuture<Outcome> stageOffsets(StageOffsets command) {
     return propose(command);

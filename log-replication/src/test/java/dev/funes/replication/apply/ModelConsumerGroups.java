@@ -112,7 +112,8 @@ final class ModelConsumerGroups {
         offsets.forEach(each -> put(group, each));
         yield new Done();
       }
-      case GroupCommand.DeleteUnreadOffsets _ -> throw new AssertionError("not generated");
+      case GroupCommand.DeleteUnreadOffsets _, GroupCommand.CopyOffsets _ ->
+          throw new AssertionError("not generated");
       case GroupCommand.LegacyDeleteOffsets(_, List<PartitionId> partitions) -> {
         partitions.forEach(group.offsets::remove);
         yield new Done();

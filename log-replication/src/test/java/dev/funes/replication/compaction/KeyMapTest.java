@@ -24,17 +24,25 @@ class KeyMapTest {
     assertThat(map.toOffset()).isEqualTo(FROM + 40);
     assertThat(map.contains(key(34))).isTrue();
     assertThat(map.contains(key(35))).isFalse();
-    assertThat(map.isLatest(FROM)).isFalse();
+    assertThat(map.isLatest(FROM, key(0))).isFalse();
     assertThat(map.latestBetween(FROM, FROM + 40)).isEqualTo(35);
   }
 
   @Test
-  void theRangeIsLimitedEvenWithOneKey() {
+  void theRangeExtendsBeyondTheBits() {
     KeyMap map = new KeyMap(FROM, Long.MAX_VALUE, 1_024);
 
     assertThat(map.add(FROM + 1_023, key(0))).isTrue();
-    assertThat(map.add(FROM + 1_024, key(0))).isFalse();
-    assertThat(map.isLatest(FROM + 1_023)).isTrue();
+    assertThat(map.add(FROM + 1_024, key(0))).isTrue();
+    assertThat(map.add(FROM + 1_025, null)).isTrue();
+    assertThat(map.add(FROM + Integer.MAX_VALUE - 1, key(0))).isTrue();
+    assertThat(map.add(FROM + Integer.MAX_VALUE, key(0))).isFalse();
+
+    assertThat(map.countableOffset()).isEqualTo(FROM + 1_024);
+    assertThat(map.isLatest(FROM + 1_023, key(0))).isFalse();
+    assertThat(map.isLatest(FROM + 1_024, key(0))).isFalse();
+    assertThat(map.isLatest(FROM + 1_025, null)).isTrue();
+    assertThat(map.isLatest(FROM + Integer.MAX_VALUE - 1, key(0))).isTrue();
   }
 
   @Test

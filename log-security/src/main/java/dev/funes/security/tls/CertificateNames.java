@@ -1,6 +1,7 @@
 package dev.funes.security.tls;
 
 import dev.funes.security.PrincipalName;
+import java.net.InetAddress;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateParsingException;
@@ -14,6 +15,7 @@ import org.bouncycastle.asn1.x500.RDN;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.util.IPAddress;
 
 /**
  * How a certificate names its holder. A node has the subject alternative name {@code
@@ -57,11 +59,27 @@ public final class CertificateNames {
     return Optional.empty();
   }
 
+  /** Compares as a TLS client does: a wildcard stands for one label, and never for an address. */
+  static boolean coversHost(X509Certificate certificate, String host) {
+    if (IPAddress.isValid(host)) {
+      return alternativeNames(certificate, GeneralName.iPAddress)
+          .contains(InetAddress.ofLiteral(host).getHostAddress());
+    }
+    String name = host.replaceFirst("\\.$", "");
+    String wildcard = name.replaceFirst("^[^.]+\\.", "*.");
+    return alternativeNames(certificate, GeneralName.dNSName).stream()
+        .anyMatch(each -> each.equalsIgnoreCase(name) || each.equalsIgnoreCase(wildcard));
+  }
+
   private static String nodePrefix(String cluster) {
     return URN + URLEncoder.encode(cluster, StandardCharsets.UTF_8) + ":node:";
   }
 
   private static List<String> uris(X509Certificate certificate) {
+    return alternativeNames(certificate, GeneralName.uniformResourceIdentifier);
+  }
+
+  private static List<String> alternativeNames(X509Certificate certificate, int type) {
     Collection<List<?>> names;
     try {
       names = certificate.getSubjectAlternativeNames();
@@ -71,7 +89,7 @@ public final class CertificateNames {
     return names == null
         ? List.of()
         : names.stream()
-            .filter(name -> name.getFirst().equals(GeneralName.uniformResourceIdentifier))
+            .filter(name -> name.getFirst().equals(type))
             .map(name -> String.valueOf(name.get(1)))
             .toList();
   }

@@ -1,24 +1,19 @@
 package dev.funes.security.tls;
 
 import dev.funes.security.Principal;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,17 +49,34 @@ public final class NodeTls {
           "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
           "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384");
 
+  /**
+   * The name of HTTP/2 in ALPN with which a node asks another for its own certificate, on the port
+   * that it shares with clients. It grants nothing.
+   */
+  public static final String NODE_PROTOCOL = "funes-node-h2";
+
   private final TlsSettings settings;
+  private final WatchedFiles<KeyMaterial> material;
+  private final @Nullable WatchedFiles<Identity> server;
   private final ReloadingKeyManager keys;
-  private volatile KeyMaterial material;
-  private List<String> fileStamps;
-  private String lastProblem = "";
+  private final ReloadingKeyManager clientPortKeys;
 
   private NodeTls(TlsSettings settings) {
     this.settings = settings;
-    this.fileStamps = stamps(settings);
-    this.material = KeyMaterial.read(settings);
-    this.keys = new ReloadingKeyManager(material);
+    this.material =
+        new WatchedFiles<>(
+            () -> KeyMaterial.read(settings),
+            settings.ca(),
+            settings.clientCa(),
+            settings.certificate(),
+            settings.key());
+    ServerCertificate files = settings.server();
+    this.server =
+        files == null
+            ? null
+            : new WatchedFiles<>(files::read, files.certificate(), files.key(), files.ca());
+    this.keys = new ReloadingKeyManager(own(), own());
+    this.clientPortKeys = new ReloadingKeyManager(own(), forClients());
   }
 
   /** Reads and validates the files. Throws {@link TlsFileException} if one cannot be used. */
@@ -77,23 +89,17 @@ public final class NodeTls {
    * renewal, the node keeps what it has. Open connections are not affected.
    */
   public synchronized void reloadIfChanged() {
-    List<String> stamps = stamps(settings);
-    if (stamps.equals(fileStamps) && lastProblem.isEmpty()) {
-      return;
+    boolean ownChanged = material.reloadIfChanged();
+    boolean serverChanged = server != null && server.reloadIfChanged();
+    if (ownChanged || serverChanged) {
+      keys.use(own(), own());
+      clientPortKeys.use(own(), forClients());
     }
-    fileStamps = stamps;
-    try {
-      KeyMaterial read = KeyMaterial.read(settings);
-      material = read;
-      keys.use(read);
-      lastProblem = "";
+    if (ownChanged) {
       LOG.info("reloaded the TLS files; {} expires at {}", settings.certificate(), expiresAt());
-    } catch (TlsFileException e) {
-      String problem = String.valueOf(e.getMessage());
-      if (!problem.equals(lastProblem)) {
-        LOG.warn("keeping the previous TLS certificates: {}", problem);
-      }
-      lastProblem = problem;
+    }
+    if (serverChanged) {
+      LOG.info("reloaded the server certificate, which expires at {}", forClients().expiresAt());
     }
   }
 
@@ -101,9 +107,14 @@ public final class NodeTls {
     return settings.mode();
   }
 
-  /** When the certificate in use expires. */
+  /** When the node's own certificate expires. */
   public Instant expiresAt() {
-    return material.certificate().getNotAfter().toInstant();
+    return own().expiresAt();
+  }
+
+  /** When the server certificate expires; empty if the node has none. */
+  public Optional<Instant> serverExpiresAt() {
+    return Optional.ofNullable(server).map(files -> files.content().expiresAt());
   }
 
   /** The protocols of the ports that clients connect to. */
@@ -116,17 +127,22 @@ public final class NodeTls {
     return keys;
   }
 
+  /** Presents the server certificate, if there is one, to all but other nodes. */
+  public KeyManager clientPortKeyManager() {
+    return clientPortKeys;
+  }
+
   /** Trusts only the nodes of this cluster, as servers or as clients. */
   public TrustManager nodeTrustManager() {
     return new ChainTrustManager(
         chain -> {
-          var _ = material.verifyNode(chain);
+          var _ = material.content().verifyNode(chain);
         });
   }
 
   /** Trusts every certificate that the node's authorities have issued. For client ports. */
   public TrustManager clientTrustManager() {
-    return new ChainTrustManager(chain -> material.verifyClient(chain));
+    return new ChainTrustManager(chain -> material.content().verifyClient(chain));
   }
 
   /** Returns a new JDK context for connections between nodes. */
@@ -156,7 +172,7 @@ public final class NodeTls {
     } catch (SSLPeerUnverifiedException e) {
       return Optional.empty();
     }
-    KeyMaterial current = material;
+    KeyMaterial current = material.content();
     if (CertificateNames.nodeId(chain[0], settings.cluster()).isPresent()) {
       // Connections between nodes outlive the certificate that opened them.
       String name = "node-" + current.verifyNode(chain);
@@ -173,20 +189,11 @@ public final class NodeTls {
     return Optional.of(new Principal(user, Principal.Kind.CERTIFICATE, expiry, 0));
   }
 
-  private static List<String> stamps(TlsSettings settings) {
-    return Stream.of(settings.ca(), settings.clientCa(), settings.certificate(), settings.key())
-        .filter(Objects::nonNull)
-        .map(NodeTls::stamp)
-        .toList();
+  private Identity own() {
+    return material.content().identity();
   }
 
-  /** Follows symbolic links, which is how container platforms replace a secret. */
-  private static String stamp(Path file) {
-    try {
-      BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-      return attributes.fileKey() + " " + attributes.lastModifiedTime() + " " + attributes.size();
-    } catch (IOException e) {
-      return "";
-    }
+  private Identity forClients() {
+    return server == null ? own() : server.content();
   }
 }

@@ -12,62 +12,69 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Presents the newest certificate of the node. Each reload has its own alias, and the previous one
- * stays available, so a handshake in flight never pairs a certificate with the wrong key.
+ * Presents the newest certificates of the node. Each reload has its own aliases, and the previous
+ * ones stay available, so a handshake in flight never pairs a certificate with the wrong key.
  */
 final class ReloadingKeyManager extends X509ExtendedKeyManager {
-  private final Map<String, KeyMaterial> byAlias = new ConcurrentHashMap<>();
+  private static final String NODE = "node-";
+  private static final String SERVER = "server-";
+
+  private final Map<String, Identity> byAlias = new ConcurrentHashMap<>();
   private volatile int generation;
 
-  ReloadingKeyManager(KeyMaterial first) {
-    byAlias.put(Integer.toString(generation), first);
+  ReloadingKeyManager(Identity node, Identity server) {
+    use(node, server);
   }
 
-  synchronized void use(KeyMaterial material) {
+  /** A server presents {@code server} unless its peer asks for the node's certificate. */
+  synchronized void use(Identity node, Identity server) {
     int next = generation + 1;
-    byAlias.put(Integer.toString(next), material);
+    byAlias.put(NODE + next, node);
+    byAlias.put(SERVER + next, server);
     generation = next;
-    byAlias.remove(Integer.toString(next - 2));
+    byAlias.remove(NODE + (next - 2));
+    byAlias.remove(SERVER + (next - 2));
   }
 
-  private @Nullable String alias(String... keyTypes) {
-    String alias = Integer.toString(generation);
+  private @Nullable String alias(String role, String... keyTypes) {
+    String alias = role + generation;
     PrivateKey key = getPrivateKey(alias);
     return key != null && Arrays.asList(keyTypes).contains(key.getAlgorithm()) ? alias : null;
   }
 
   @Override
   public @Nullable PrivateKey getPrivateKey(String alias) {
-    KeyMaterial material = byAlias.get(alias);
-    return material == null ? null : material.key();
+    Identity identity = byAlias.get(alias);
+    return identity == null ? null : identity.key();
   }
 
   @Override
   public X509Certificate @Nullable [] getCertificateChain(String alias) {
-    KeyMaterial material = byAlias.get(alias);
-    return material == null ? null : material.chain().toArray(X509Certificate[]::new);
+    Identity identity = byAlias.get(alias);
+    return identity == null ? null : identity.chainArray();
   }
 
   @Override
   public @Nullable String chooseClientAlias(String[] keyTypes, Principal[] issuers, Socket socket) {
-    return alias(keyTypes);
+    return alias(NODE, keyTypes);
   }
 
   @Override
   public @Nullable String chooseEngineClientAlias(
       String[] keyTypes, Principal[] issuers, SSLEngine engine) {
-    return alias(keyTypes);
+    return alias(NODE, keyTypes);
   }
 
   @Override
   public @Nullable String chooseServerAlias(String keyType, Principal[] issuers, Socket socket) {
-    return alias(keyType);
+    return alias(SERVER, keyType);
   }
 
   @Override
   public @Nullable String chooseEngineServerAlias(
       String keyType, Principal[] issuers, SSLEngine engine) {
-    return alias(keyType);
+    boolean asksForNode = NodeTls.NODE_PROTOCOL.equals(engine.getHandshakeApplicationProtocol());
+    return alias(asksForNode ? NODE : SERVER, keyType);
   }
 
   @Override
@@ -77,7 +84,7 @@ final class ReloadingKeyManager extends X509ExtendedKeyManager {
 
   @Override
   public String @Nullable [] getServerAliases(String keyType, Principal[] issuers) {
-    String alias = alias(keyType);
+    String alias = alias(NODE, keyType);
     return alias == null ? null : new String[] {alias};
   }
 }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param clientCa further authorities, which are trusted for clients only
  * @param certificate the node's certificate, followed by any intermediate ones
  * @param allowTls12 whether clients may use TLS 1.2. Nodes always use TLS 1.3.
+ * @param server null if clients get the node's own certificate
  */
 public record TlsSettings(
     String cluster,
@@ -20,4 +21,19 @@ public record TlsSettings(
     Path certificate,
     Path key,
     TlsMode mode,
-    boolean allowTls12) {}
+    boolean allowTls12,
+    @Nullable ServerCertificate server) {
+
+  /** Creates settings without a server certificate. */
+  public TlsSettings(
+      String cluster,
+      int nodeId,
+      Path ca,
+      @Nullable Path clientCa,
+      Path certificate,
+      Path key,
+      TlsMode mode,
+      boolean allowTls12) {
+    this(cluster, nodeId, ca, clientCa, certificate, key, mode, allowTls12, null);
+  }
+}

@@ -1,96 +1,69 @@
 package dev.funes.security.token;
 
-import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jose.jwk.JWK;
-import com.nimbusds.jose.jwk.JWKSet;
-import com.nimbusds.jose.util.JSONObjectUtils;
 import dev.funes.security.TokenSettings;
 import dev.funes.security.tls.TlsFileException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.text.ParseException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeSet;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads a JWKS file (RFC 7517). Every method throws {@link TlsFileException} if it is unusable. */
-final class KeyFile {
+/** The keys of a local JWKS file. */
+final class KeyFile implements KeySource {
   private static final Logger LOG = LoggerFactory.getLogger(KeyFile.class);
 
-  private static final int BYTES_MAX = 1 << 20;
+  private final TokenSettings settings;
+  private volatile List<SigningKey> keys;
+  private volatile @Nullable String problem;
+  private String text;
 
-  private KeyFile() {}
-
-  /** Also accepts the byte order marks and the UTF-16 that Windows tools write. */
-  static String read(Path file) {
-    byte[] bytes;
-    try (InputStream in = Files.newInputStream(file)) {
-      bytes = in.readNBytes(BYTES_MAX + 1);
-    } catch (NoSuchFileException e) {
-      throw new TlsFileException(file, "does not exist");
-    } catch (AccessDeniedException e) {
-      throw new TlsFileException(file, "cannot be read: permission denied");
-    } catch (IOException e) {
-      throw new TlsFileException(file, "cannot be read: " + e.getMessage());
-    }
-    if (bytes.length > BYTES_MAX) {
-      throw new TlsFileException(file, "has more than " + BYTES_MAX + " bytes");
-    }
-    boolean utf16 = bytes.length > 0 && (bytes[0] == (byte) 0xFF || bytes[0] == (byte) 0xFE);
-    String text = new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-    return text.startsWith("\uFEFF") ? text.substring(1) : text;
-  }
-
-  /** Returns the usable keys. The result is empty only if the file lists no key at all. */
-  static List<SigningKey> parse(String text, TokenSettings settings) {
-    Path file = settings.keys();
-    List<SigningKey> usable = new ArrayList<>();
-    int listed;
+  /** Throws {@link TlsFileException} unless the file has a usable key. */
+  KeyFile(TokenSettings settings) {
+    this.settings = settings;
     try {
-      Map<String, Object> json = JSONObjectUtils.parse(text);
-      for (JWK key : JWKSet.parse(json).getKeys()) { // Without the keys of unknown types.
-        if (key.isPrivate()) {
-          throw new TlsFileException(file, "must hold only public keys, but has a secret one");
-        }
-        SigningKey.of(key, settings.algorithms()).ifPresent(usable::add);
+      this.text = KeySets.read(settings.keys());
+      this.keys = KeySets.parse(text, settings.keys().toString(), settings);
+      if (keys.isEmpty()) {
+        throw KeySets.noUsableKey(settings);
       }
-      listed = JSONObjectUtils.getJSONArray(json, "keys").size();
-    } catch (TlsFileException e) {
-      throw e;
-    } catch (ParseException | JOSEException | RuntimeException e) {
-      throw new TlsFileException(
-          file, "is not a JSON Web Key Set of the form {\"keys\": [...]}: " + e.getMessage());
+    } catch (KeySetException e) {
+      throw new TlsFileException(settings.keys(), String.valueOf(e.getMessage()));
     }
-    if (usable.size() < listed) {
-      if (usable.isEmpty()) {
-        throw noUsableKey(settings);
-      }
-      LOG.warn(
-          "ignoring {} of the {} keys in {}: each must be {}",
-          listed - usable.size(),
-          listed,
-          file,
-          requirement(settings));
-    }
-    return List.copyOf(usable);
   }
 
-  static TlsFileException noUsableKey(TokenSettings settings) {
-    return new TlsFileException(
-        settings.keys(), "has no usable key: one must be " + requirement(settings));
+  @Override
+  public List<SigningKey> keys() {
+    return keys;
   }
 
-  private static String requirement(TokenSettings settings) {
-    return "a signature key for %s, with kty \"EC\", or kty \"RSA\" and at least %d bits"
-        .formatted(
-            String.join(" or ", new TreeSet<>(settings.algorithms())), SigningKey.RSA_BITS_MIN);
+  @Override
+  public Optional<String> problem() {
+    return Optional.ofNullable(problem);
+  }
+
+  @Override
+  public synchronized void poll() {
+    try {
+      String read = KeySets.read(settings.keys());
+      if (!read.equals(text)) {
+        keys = KeySets.parse(read, settings.keys().toString(), settings);
+        text = read;
+        LOG.info("reloaded {}; usable token keys: {}", settings.keys(), keys.size());
+      }
+      problem = null;
+    } catch (KeySetException e) {
+      String found = settings.keys() + " " + e.getMessage();
+      if (!found.equals(problem)) {
+        LOG.warn("keeping the previous token keys: {}", found);
+      }
+      problem = found;
+    }
+  }
+
+  @Override
+  public CompletableFuture<Boolean> refresh() {
+    poll();
+    return CompletableFuture.completedFuture(true);
   }
 }

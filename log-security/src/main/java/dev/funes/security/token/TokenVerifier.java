@@ -6,18 +6,17 @@ import com.nimbusds.jwt.SignedJWT;
 import dev.funes.security.Principal;
 import dev.funes.security.PrincipalName;
 import dev.funes.security.TokenSettings;
+import dev.funes.security.tls.Pem;
 import dev.funes.security.tls.TlsFileException;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.concurrent.CompletableFuture;
 
-/** Verifies tokens with the newest valid content of the JWKS file. Thread-safe. */
+/** Verifies tokens with the newest valid keys of a JWKS file or URL. Thread-safe. */
 public final class TokenVerifier {
-  private static final Logger LOG = LoggerFactory.getLogger(TokenVerifier.class);
 
   /** The algorithms that a configuration may name. All are asymmetric. */
   public static final List<String> ALGORITHMS =
@@ -28,46 +27,71 @@ public final class TokenVerifier {
   /** How far the issuer's clock may be ahead. An expiry gets no such allowance. */
   private static final Duration CLOCK_SKEW = Duration.ofSeconds(30);
 
-  private final TokenSettings settings;
-  private volatile List<SigningKey> keys;
-  private String keysText;
-  private String lastProblem = "";
+  private static final Duration DOWNLOAD_TIMEOUT = Duration.ofSeconds(5);
 
-  private TokenVerifier(TokenSettings settings) {
+  private final TokenSettings settings;
+  private final KeySource source;
+
+  private TokenVerifier(TokenSettings settings, KeySource source) {
     this.settings = settings;
-    this.keysText = KeyFile.read(settings.keys());
-    this.keys = KeyFile.parse(keysText, settings);
+    this.source = source;
   }
 
   /** Reads the JWKS file. Throws {@link TlsFileException} unless it has a usable key. */
   public static TokenVerifier load(TokenSettings settings) {
-    TokenVerifier verifier = new TokenVerifier(settings);
-    if (verifier.keys.isEmpty()) {
-      throw KeyFile.noUsableKey(settings);
-    }
-    return verifier;
+    return new TokenVerifier(settings, new KeyFile(settings));
   }
 
-  /** Reads the file again. While it is invalid, the previous keys stay in use. */
-  public synchronized void reloadIfChanged() {
+  /**
+   * Takes the keys from a URL, starting with the first {@link #reloadIfChanged}, and keeps a copy
+   * in the file of the settings. Throws {@link TlsFileException} if the CA file cannot be used.
+   */
+  public static TokenVerifier downloading(TokenSettings settings, JwksUrl url) {
+    if (url.ca() != null) {
+      var _ = Pem.certificates(url.ca());
+    }
+    JwksClient client = new JwksClient(url, DOWNLOAD_TIMEOUT);
+    return new TokenVerifier(settings, new DownloadedKeys(settings, client, System::nanoTime));
+  }
+
+  /** Downloads the keys once and saves nothing. Returns the problem unless a key is usable. */
+  public static Optional<String> probe(TokenSettings settings, JwksUrl url) {
     try {
-      String text = KeyFile.read(settings.keys());
-      if (!text.equals(keysText)) {
-        keys = KeyFile.parse(text, settings);
-        keysText = text;
-        LOG.info("reloaded {}; usable token keys: {}", settings.keys(), keys.size());
+      String text = new JwksClient(url, DOWNLOAD_TIMEOUT).download();
+      if (KeySets.parse(text, url.toString(), settings).isEmpty()) {
+        throw KeySets.noUsableKey(settings);
       }
-      lastProblem = "";
-    } catch (TlsFileException e) {
-      String problem = String.valueOf(e.getMessage());
-      if (!problem.equals(lastProblem)) {
-        LOG.warn("keeping the previous token keys: {}", problem);
-      }
-      lastProblem = problem;
+      return Optional.empty();
+    } catch (KeySetException e) {
+      return Optional.of(url + " " + e.getMessage());
     }
   }
 
-  /** Returns the token's holder. This may read the JWKS file, and takes about a millisecond. */
+  /** Reads the file again, or starts a download if one is due. Call it about once a second. */
+  public void reloadIfChanged() {
+    source.poll();
+  }
+
+  /** Looks for new keys. The result is false if the provider cannot be asked now. */
+  public CompletableFuture<Boolean> refreshKeys() {
+    return source.refresh();
+  }
+
+  public int keyCount() {
+    return source.keys().size();
+  }
+
+  /** Why the keys may be out of date; empty if the last attempt to read them succeeded. */
+  public Optional<String> keyProblem() {
+    return source.problem();
+  }
+
+  /** Starts no further download. */
+  public void stop() {
+    source.close();
+  }
+
+  /** Returns the token's holder. This takes about a millisecond. */
   public Principal verify(String token, Instant now) throws InvalidTokenException {
     SignedJWT jwt = parse(token);
     if (!settings.algorithms().contains(jwt.getHeader().getAlgorithm().getName())) {
@@ -86,9 +110,9 @@ public final class TokenVerifier {
         name(claims), Principal.Kind.TOKEN, expiry.toEpochMilli(), key.fingerprint());
   }
 
-  /** False if the key that signed this principal's token has been removed from the file. */
+  /** False if the key that signed this principal's token has been removed from the set. */
   public boolean hasKeyOf(Principal principal) {
-    for (SigningKey key : keys) {
+    for (SigningKey key : source.keys()) {
       if (key.fingerprint() == principal.credentialVersion()) {
         return true;
       }
@@ -108,17 +132,10 @@ public final class TokenVerifier {
   }
 
   private SigningKey signer(SignedJWT jwt) throws InvalidTokenException {
-    List<SigningKey> known = keys;
-    Optional<SigningKey> signer = signer(jwt, known);
-    if (signer.isEmpty()) {
-      reloadIfChanged(); // The key may have been added a moment ago.
-      signer = keys.equals(known) ? signer : signer(jwt, keys);
-    }
-    return signer.orElseThrow(() -> new InvalidTokenException("is not signed by a known key"));
-  }
-
-  private static Optional<SigningKey> signer(SignedJWT jwt, List<SigningKey> keys) {
-    return keys.stream().filter(key -> key.fits(jwt.getHeader()) && signed(key, jwt)).findFirst();
+    return source.keys().stream()
+        .filter(key -> key.fits(jwt.getHeader()) && signed(key, jwt))
+        .findFirst()
+        .orElseThrow(InvalidTokenException::unknownKey);
   }
 
   private static boolean signed(SigningKey key, SignedJWT jwt) {

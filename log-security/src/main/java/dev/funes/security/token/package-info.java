@@ -1,4 +1,4 @@
-/** Verifies signed tokens (JWT) against the keys of a local JWKS file. */
+/** Verifies signed tokens (JWT) against the keys of a JWKS file or URL. */
 @NullMarked
 package dev.funes.security.token;
 

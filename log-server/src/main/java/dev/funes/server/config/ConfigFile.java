@@ -62,7 +62,7 @@ public final class ConfigFile {
   }
 
   /** Returns the text without byte order marks, and with a line feed for every line break. */
-  private static String decode(Path file, byte[] bytes) {
+  static String decode(Path file, byte[] bytes) {
     Charset charset = charset(bytes);
     CharBuffer decoded = CharBuffer.allocate(bytes.length);
     boolean malformed =

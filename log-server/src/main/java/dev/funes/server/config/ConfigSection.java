@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +77,25 @@ public final class ConfigSection {
       throw problem(key, "must not be blank");
     }
     return scalar.text();
+  }
+
+  /** The parser throws {@link IllegalArgumentException} with text that continues the key's name. */
+  public <T> T parsed(String key, Function<String, T> parser) {
+    String text = text(key);
+    try {
+      return parser.apply(text);
+    } catch (IllegalArgumentException e) {
+      throw problem(key, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Rejects the first of these keys that has a value. */
+  public void rejectAny(List<String> keys, String problem) {
+    for (String key : keys) {
+      if (has(key)) {
+        throw problem(key, problem);
+      }
+    }
   }
 
   /** The texts of the list under a key; at least one. */
@@ -150,7 +170,7 @@ public final class ConfigSection {
     return number(key, ConfigNumbers.MILLIS, min, max, absent);
   }
 
-  private long number(String key, ConfigNumbers kind, long min, long max, long absent) {
+  public long number(String key, ConfigNumbers kind, long min, long max, long absent) {
     YamlValue value = value(key);
     if (value == null) {
       return absent;
@@ -182,7 +202,7 @@ public final class ConfigSection {
   }
 
   /** The mappings of the list under a key; at least one. */
-  List<ConfigSection> sections(String key) {
+  public List<ConfigSection> sections(String key) {
     YamlValue value = value(key);
     if (value == null) {
       throw missing(key);
@@ -279,7 +299,13 @@ public final class ConfigSection {
         .toList();
   }
 
-  private @Nullable YamlValue value(String key) {
+  /** The mapping as it was written. */
+  public Mapping mapping() {
+    return mapping;
+  }
+
+  /** Returns null if the key is absent or has no value. */
+  public @Nullable YamlValue value(String key) {
     known.add(key);
     sectionOfKey.putIfAbsent(key, path);
     Entry entry = mapping.entries().get(key);

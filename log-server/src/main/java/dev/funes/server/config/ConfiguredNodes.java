@@ -23,7 +23,7 @@ public final class ConfiguredNodes {
   private static final int FURTHER_LISTENERS_MAX = 8;
 
   /** The optional listeners. Each has the keys NAME-port and NAME-advertised-host and -port. */
-  private static final List<String> LISTENERS =
+  public static final List<String> LISTENERS =
       List.of("kafka", "http", "amqp", "aws", "mqtt", "stomp");
 
   /** The listeners that browsers can reach. Each has the key NAME-allowed-hosts. */
@@ -69,6 +69,20 @@ public final class ConfiguredNodes {
 
   public @Nullable Node find(int id) {
     return nodes.stream().filter(node -> node.endpoint.id().value() == id).findAny().orElse(null);
+  }
+
+  /** The hosts at which gRPC and Kafka clients must reach a node; none for an unknown id. */
+  public List<String> advertisedHosts(int id) {
+    Node node = find(id);
+    if (node == null) {
+      return List.of();
+    }
+    String grpc = node.advertised == null ? node.endpoint.host() : node.advertised.host();
+    Stream<String> kafka =
+        node.listeners.stream()
+            .filter(listener -> listener.protocol().equals("kafka"))
+            .map(listener -> listener.advertised().host());
+    return Stream.concat(Stream.of(grpc), kafka).distinct().toList();
   }
 
   public Map<NodeId, HostPort> advertised() {

@@ -2,9 +2,10 @@ package dev.funes.server.config;
 
 import dev.funes.store.StoreSettings;
 import dev.funes.store.StoreSettings.S3;
+import dev.funes.store.StoreSettings.WebIdentity;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.function.Function;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the {@code object-store} section of the configuration file. It opens no other file. */
@@ -44,10 +45,10 @@ public final class StoreSection {
   }
 
   private static StoreSettings s3(ConfigSection section, ConfigPaths paths, int nodeId) {
-    StoreSettings.Location location = parse(section, "url", S3::parseUrl);
-    URI endpoint = section.has("endpoint") ? parse(section, "endpoint", S3::parseEndpoint) : null;
+    StoreSettings.Location location = section.parsed("url", S3::parseUrl);
+    URI endpoint = section.has("endpoint") ? section.parsed("endpoint", S3::parseEndpoint) : null;
     String region =
-        section.has("region") ? parse(section, "region", S3::parseRegion) : S3.REGION_DEFAULT;
+        section.has("region") ? section.parsed("region", S3::parseRegion) : S3.REGION_DEFAULT;
     return new S3(
         location.bucket(),
         location.prefix(),
@@ -56,7 +57,8 @@ public final class StoreSection {
         section.flag("path-style", endpoint != null),
         file(section, "access-key-id-file", paths, nodeId),
         file(section, "secret-access-key-file", paths, nodeId),
-        section.millis("timeout-millis", 100, 3_600_000, S3.TIMEOUT_MILLIS_DEFAULT));
+        section.millis("timeout-millis", 100, 3_600_000, S3.TIMEOUT_MILLIS_DEFAULT),
+        webIdentity(section, paths, nodeId));
   }
 
   private static @Nullable Path file(
@@ -64,11 +66,15 @@ public final class StoreSection {
     return section.has(key) ? paths.file(section, key, nodeId) : null;
   }
 
-  private static <T> T parse(ConfigSection section, String key, Function<String, T> parser) {
-    try {
-      return parser.apply(section.text(key));
-    } catch (IllegalArgumentException e) {
-      throw section.problem(key, String.valueOf(e.getMessage()));
+  private static WebIdentity webIdentity(ConfigSection section, ConfigPaths paths, int nodeId) {
+    if (section.has("access-key-id-file") || section.has("secret-access-key-file")) {
+      section.rejectAny(
+          List.of("role-arn", "web-identity-token-file", "sts-endpoint"),
+          "cannot be used with the files of an access key");
     }
+    return new WebIdentity(
+        section.has("role-arn") ? section.parsed("role-arn", WebIdentity::parseRoleArn) : null,
+        file(section, "web-identity-token-file", paths, nodeId),
+        section.has("sts-endpoint") ? section.parsed("sts-endpoint", S3::parseEndpoint) : null);
   }
 }

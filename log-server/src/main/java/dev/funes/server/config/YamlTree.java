@@ -30,7 +30,7 @@ final class YamlTree {
   /** Keys and values in a file, where an alias counts as everything it stands for. */
   private static final int VALUES_MAX = 10_000;
 
-  private static final int DEPTH_MAX = 20;
+  static final int DEPTH_MAX = 20;
   private static final String MERGE_KEY = "<<";
   private static final String STANDARD_TAGS =
       "!|tag:yaml\\.org,2002:(str|int|float|bool|null|map|seq|merge)";
@@ -40,17 +40,25 @@ final class YamlTree {
   private final Path file;
   private final Parser parser;
   private final Map<String, Anchored> anchors = new HashMap<>();
+  private final int valuesMax;
   private int values;
 
-  private YamlTree(Path file, String text) {
+  private YamlTree(Path file, String text, int valuesMax) {
+    LoaderOptions options = new LoaderOptions();
+    options.setCodePointLimit(Integer.MAX_VALUE); // The caller has limited the size.
+    this.valuesMax = valuesMax;
     this.file = file;
-    this.parser = new ParserImpl(new StreamReader(text), new LoaderOptions());
+    this.parser = new ParserImpl(new StreamReader(text), options);
   }
 
   /** Returns the only document of the text, or null if it is empty. */
   static @Nullable YamlValue parse(Path file, String text) {
+    return parse(file, text, VALUES_MAX);
+  }
+
+  static @Nullable YamlValue parse(Path file, String text, int valuesMax) {
     try {
-      return new YamlTree(file, text).document();
+      return new YamlTree(file, text, valuesMax).document();
     } catch (MarkedYAMLException e) {
       throw YamlSyntaxErrors.explain(file, text, e);
     } catch (YAMLException | IllegalArgumentException e) {
@@ -150,7 +158,7 @@ final class YamlTree {
               + value.shown()
               + "; is a {{placeholder}} left in the file?");
     }
-    String mistake = YamlSyntaxErrors.inKey(key.text());
+    String mistake = key.plain() ? YamlSyntaxErrors.inKey(key.text()) : null;
     if (mistake != null) {
       throw problem(key.line(), mistake);
     }
@@ -183,10 +191,10 @@ final class YamlTree {
 
   private void count(int line, int more) {
     values += more;
-    if (values > VALUES_MAX) {
+    if (values > valuesMax) {
       throw problem(
           line,
-          "the file has more than " + VALUES_MAX + " keys and values once aliases are expanded");
+          "the file has more than " + valuesMax + " keys and values once aliases are expanded");
     }
   }
 

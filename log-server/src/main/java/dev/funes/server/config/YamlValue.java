@@ -23,7 +23,7 @@ public sealed interface YamlValue {
   record Scalar(int line, String text, boolean plain) implements YamlValue {
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
 
-    boolean isNull() {
+    public boolean isNull() {
       return plain && NULLS.contains(text);
     }
   }

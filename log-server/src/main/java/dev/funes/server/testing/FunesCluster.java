@@ -7,6 +7,7 @@ import dev.funes.raft.RaftSettings;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.security.TokenSettings;
 import dev.funes.security.tls.TlsMode;
+import dev.funes.server.EmbeddedNodes;
 import dev.funes.server.FunesNode;
 import dev.funes.server.NodeConfig;
 import dev.funes.server.dev.DevAddresses;
@@ -69,6 +70,7 @@ public final class FunesCluster
   private @Nullable TlsMode tlsMode;
   private @Nullable TokenSettings tokens;
   private @Nullable StoreSettings objectStore;
+  private List<Path> definitions = List.of();
   private @Nullable DevSecurity security;
   private @Nullable Path data;
   private @Nullable DevCluster cluster;
@@ -90,6 +92,7 @@ public final class FunesCluster
     copy.tlsMode = tlsMode;
     copy.tokens = tokens;
     copy.objectStore = objectStore;
+    copy.definitions = definitions;
     change.accept(copy);
     return copy;
   }
@@ -117,6 +120,19 @@ public final class FunesCluster
   /** Returns a copy whose nodes use an object store, for tiered storage and backups. */
   public FunesCluster withObjectStore(StoreSettings settings) {
     return copy(copy -> copy.objectStore = settings);
+  }
+
+  /**
+   * Returns a copy that applies a definitions file before the first test, as {@code funes apply}
+   * does. Several files are applied in order. An invalid file fails the start with an {@link
+   * IllegalArgumentException} that names the line.
+   *
+   * @param file YAML, or RabbitMQ's exported definitions; exchanges need {@code listener-gateway}
+   *     on the class path
+   */
+  public FunesCluster withDefinitions(Path file) {
+    return copy(
+        copy -> copy.definitions = Stream.concat(definitions.stream(), Stream.of(file)).toList());
   }
 
   /** Returns a copy that stores each partition on the given number of nodes. */
@@ -350,7 +366,8 @@ public final class FunesCluster
     close();
   }
 
-  private void start() {
+  void start() {
+    DefaultLogLevels.applyUnlessConfigured(LoggerFactory.getILoggerFactory());
     try {
       Path directory = Files.createTempDirectory("funes-cluster");
       data = directory;
@@ -383,9 +400,18 @@ public final class FunesCluster
     }
     // A transfer during a test would leave the outcome of a request in flight unknown.
     awaitPreferredLeaders();
+    definitions.forEach(this::apply);
   }
 
-  private void close() {
+  private void apply(Path file) {
+    try {
+      EmbeddedNodes.applyDefinitions(node(1), file).forEach(note -> LOG.warn("{}: {}", file, note));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  void close() {
     if (cluster != null) {
       cluster.close();
       cluster = null;

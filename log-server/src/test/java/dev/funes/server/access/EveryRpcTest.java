@@ -46,11 +46,25 @@ final class EveryRpcTest {
   private static final String READ_GROUP = "READ group $group";
   private static final String READ_TOPIC = "READ topic $topic";
 
+  /**
+   * These need the gateway, or have a permission for each resource. DefinitionsAccessTest covers
+   * them.
+   */
+  private static final Set<String> DEFINITIONS =
+      Set.of(
+          "ExportDefinitions",
+          "ApplyDefinitions",
+          "CreateExchange",
+          "DeleteExchange",
+          "CreateBinding",
+          "DeleteBinding");
+
   /** The RPCs that need no permission. They return only what the principal may describe. */
   private static final Set<String> FILTERED =
       Set.of(
           "ListTopics",
           "ListGroups",
+          "ListMirrors",
           "ListTransactions",
           "GetActivity",
           "ListQueues",
@@ -68,6 +82,10 @@ final class EveryRpcTest {
                   "DESCRIBE topic $topic"),
               rpc("AllocateProducerId", "", "IDEMPOTENT_WRITE cluster *"),
               rpc("CreateTopic", NAME + " dry_run: true", "CREATE topic $topic"),
+              rpc("CreateMirror", "topic: '$topic'", "CREATE topic $topic", "ALTER topic $topic"),
+              rpc("ChangeMirror", "topic: '$topic'", "ALTER topic $topic"),
+              rpc("ReportMirrors", "reports {topic: '$topic'}", "ALTER topic $topic"),
+              rpc("CopyOffsets", GROUP + " offsets {topic: '$topic'}", READ_GROUP, READ_TOPIC),
               rpc("DescribeTopic", NAME, "DESCRIBE topic $topic"),
               rpc("AlterTopic", NAME, "ALTER_CONFIGS topic $topic"),
               rpc("AlterTopicConfigs", NAME, "ALTER_CONFIGS topic $topic"),
@@ -121,6 +139,8 @@ final class EveryRpcTest {
               rpc("Consume", "open {" + QUEUE + " holder: 'a'}", READ_GROUP),
               rpc("Receive", QUEUE, READ_GROUP),
               rpc("Settle", QUEUE, READ_GROUP),
+              rpc("PeekQueue", QUEUE, READ_GROUP),
+              rpc("TraceMessages", "topic: '$topic' key: 'k'", READ_TOPIC),
               rpc("ListDeadLetters", QUEUE, READ_GROUP),
               rpc("Redrive", QUEUE, READ_GROUP),
               rpc("PurgeQueue", QUEUE, READ_GROUP),
@@ -158,6 +178,8 @@ final class EveryRpcTest {
               rpc("TransferLeader", "node_id: 9", "ALTER cluster *"),
               rpc("UpgradeCluster", "dry_run: true", "ALTER cluster *"),
               rpc("StartScrub", "node_id: 9", "ALTER cluster *"),
+              rpc("ListConnections", "", "DESCRIBE cluster *"),
+              rpc("CloseConnection", "id: '1-0'", "ALTER cluster *"),
               rpc("StartBackup", "", "ALTER cluster *"),
               rpc("DescribeBackup", "", "ALTER cluster *"),
               rpc("AlterUser", "", "ALTER cluster *"),
@@ -183,6 +205,8 @@ final class EveryRpcTest {
   static void createResources() {
     clients = new SecureClients(CLUSTER);
     clients.createTopics("payments");
+    clients.admin().mirrors().create("old-payments", "test", "test", List.of(0L));
+    clients.grant("reader", "DESCRIBE topic old-payments");
     clients
         .admin()
         .commitOffsets(
@@ -225,7 +249,7 @@ final class EveryRpcTest {
     assertThat(rpcs(RpcAccess.ANYONE)).isEmpty();
     assertThat(rpcs(RpcAccess.CLIENTS).map(MethodDescriptor::getBareMethodName))
         .containsExactlyInAnyOrderElementsOf(
-            Stream.concat(FILTERED.stream(), PERMISSIONS.keySet().stream()).toList());
+            Stream.of(FILTERED, DEFINITIONS, PERMISSIONS.keySet()).flatMap(Set::stream).toList());
   }
 
   @Test
@@ -327,6 +351,7 @@ final class EveryRpcTest {
   static Stream<Named<MethodDescriptor<?, ?>>> guarded() {
     return rpcs(RpcAccess.CLIENTS)
         .filter(method -> !FILTERED.contains(method.getBareMethodName()))
+        .filter(method -> !DEFINITIONS.contains(method.getBareMethodName()))
         .map(method -> Named.of(method.getFullMethodName(), method));
   }
 

@@ -69,6 +69,11 @@ public record BackupManifest(
             ThreadLocalRandom.current().nextInt(1 << 16));
   }
 
+  /** True if the first id is from an earlier second. Ids of the same second have no order. */
+  public static boolean startedBefore(String id, String other) {
+    return id.compareTo(other.substring(0, other.lastIndexOf('-'))) < 0;
+  }
+
   public static boolean isId(String text) {
     return text.matches("[0-9]{8}-[0-9]{6}-[0-9a-f]{4}");
   }

@@ -10,9 +10,11 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /** The backups in an object store, which may be those of several clusters. Calls block. */
 public record BackupStore(ObjectStore store) {
@@ -46,6 +48,33 @@ public record BackupStore(ObjectStore store) {
     }
     backups.sort(Comparator.comparingLong(BackupManifest::timeMillis));
     return new Listing(backups, damaged);
+  }
+
+  /**
+   * Returns the newest matching backup whose manifest is intact, without reading the older ones.
+   */
+  public Optional<BackupManifest> newest(Predicate<BackupManifest> wanted) throws StoreException {
+    BackupManifest newest = null;
+    for (ObjectInfo object : store.list(MANIFESTS).reversed()) {
+      String id = object.key().substring(MANIFESTS.length());
+      if (!BackupManifest.isId(id)) {
+        continue;
+      }
+      if (newest != null && BackupManifest.startedBefore(id, newest.id())) {
+        break;
+      }
+      try {
+        BackupManifest backup = manifest(id);
+        if (wanted.test(backup) && (newest == null || backup.timeMillis() > newest.timeMillis())) {
+          newest = backup;
+        }
+      } catch (StoreException e) {
+        if (!e.isDamage()) {
+          throw e;
+        }
+      }
+    }
+    return Optional.ofNullable(newest);
   }
 
   public BackupManifest manifest(String id) throws StoreException {

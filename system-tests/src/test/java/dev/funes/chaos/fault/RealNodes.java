@@ -27,7 +27,7 @@ public final class RealNodes implements AutoCloseable {
   private final Path directory;
   private final Path config;
   private final List<Integer> ports = new ArrayList<>();
-  private final List<Integer> kafkaPorts;
+  private final Map<String, List<Integer>> listenerPorts = new TreeMap<>();
   private final Map<Integer, Process> processes = new HashMap<>();
 
   /**
@@ -38,9 +38,11 @@ public final class RealNodes implements AutoCloseable {
     this(directory, data, settings, List.of());
   }
 
-  private RealNodes(Path directory, List<Path> data, String settings, List<Integer> kafkaPorts)
+  private RealNodes(Path directory, List<Path> data, String settings, List<String> listeners)
       throws IOException {
-    this.kafkaPorts = kafkaPorts;
+    for (String listener : listeners) {
+      listenerPorts.put(listener, FreePorts.pick(data.size()));
+    }
     this.directory = directory;
     // All nodes share one configuration, so links select their data directories.
     for (int i = 0; i < data.size(); i++) {
@@ -56,12 +58,12 @@ public final class RealNodes implements AutoCloseable {
     for (int i = 0; i < data.size(); i++) {
       ports.add(free.get(2 * i));
       yaml.append(
-          "  - {id: %d, host: 127.0.0.1, port: %d, raft-port: %d%s}%n"
-              .formatted(
-                  i + 1,
-                  free.get(2 * i),
-                  free.get(2 * i + 1),
-                  kafkaPorts.isEmpty() ? "" : ", kafka-port: " + kafkaPorts.get(i)));
+          "  - {id: %d, host: 127.0.0.1, port: %d, raft-port: %d"
+              .formatted(i + 1, free.get(2 * i), free.get(2 * i + 1)));
+      for (String listener : listeners) {
+        yaml.append(", %s-port: %d".formatted(listener, listenerPorts.get(listener).get(i)));
+      }
+      yaml.append("}\n");
     }
     this.config = Files.writeString(directory.resolve("cluster.yaml"), yaml);
   }
@@ -73,7 +75,12 @@ public final class RealNodes implements AutoCloseable {
 
   /** Like {@link #of}, with a Kafka listener on each node. */
   public static RealNodes withKafka(int count, Path directory) throws IOException {
-    return new RealNodes(directory, directories(count, directory), "", FreePorts.pick(count));
+    return withListeners(count, directory, "kafka");
+  }
+
+  public static RealNodes withListeners(int count, Path directory, String... names)
+      throws IOException {
+    return new RealNodes(directory, directories(count, directory), "", List.of(names));
   }
 
   private static List<Path> directories(int count, Path directory) throws IOException {
@@ -166,12 +173,16 @@ public final class RealNodes implements AutoCloseable {
     return directory.resolve("node-" + node + ".log");
   }
 
-  String servers() {
+  public String servers() {
     return String.join(",", ports.stream().map(port -> "127.0.0.1:" + port).toList());
   }
 
   public String kafkaServers() {
-    return String.join(",", kafkaPorts.stream().map(port -> "127.0.0.1:" + port).toList());
+    return String.join(",", addresses("kafka"));
+  }
+
+  public List<String> addresses(String listener) {
+    return listenerPorts.get(listener).stream().map(port -> "127.0.0.1:" + port).toList();
   }
 
   ClientConfig.Builder clients() {

@@ -1,7 +1,7 @@
 package dev.funes.amqp.message;
 
 import dev.funes.amqp.wire.FieldValue;
-import dev.funes.gateway.DeathHistory;
+import dev.funes.broker.DeathHistory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -14,6 +14,7 @@ import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.ClientIdentity;
 import dev.funes.broker.RequestContext;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
@@ -129,7 +130,11 @@ final class AmqpHandshake {
   }
 
   private CompletableFuture<Void> logIn(WireReader in) {
-    traits = ClientTraits.of(in.table());
+    Map<String, FieldValue> properties = in.table();
+    traits = ClientTraits.of(properties);
+    ClientIdentity identity = client.connection().identity();
+    identity.named(text(properties, "connection_name"));
+    identity.runs(text(properties, "product") + " " + text(properties, "version"));
     String mechanism = in.string();
     byte[] response = in.longBytes();
     return completedFuture(mechanism)
@@ -147,6 +152,11 @@ final class AmqpHandshake {
                       .uint16(HEARTBEAT_SECONDS));
             },
             loop);
+  }
+
+  private static String text(Map<String, FieldValue> properties, String name) {
+    FieldValue value = properties.getOrDefault(name, FieldValue.VOID);
+    return value.isString() ? value.asString() : "";
   }
 
   private static AmqpSaslMechanisms.Login rejectLogin(String mechanism, Throwable failure) {

@@ -11,7 +11,8 @@ import dev.funes.aws.message.AwsHeaders;
 import dev.funes.aws.message.FifoIds;
 import dev.funes.aws.message.MessageAttribute;
 import dev.funes.aws.message.MessageAttributes;
-import dev.funes.gateway.DeathHistory;
+import dev.funes.broker.DeathHistory;
+import dev.funes.broker.DerivedMessageIds;
 import dev.funes.gateway.Message;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Receipt;
@@ -26,7 +27,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 
 /** Shows records of any protocol as SQS messages, with only the attributes that a request names. */
 final class MessageView {
@@ -81,14 +81,8 @@ final class MessageView {
         .filter(id -> !id.isEmpty() && id.length() <= ID_LENGTH_MAX)
         .orElseGet(
             () ->
-                UUID.nameUUIDFromBytes(
-                        (queue.definition().getTopicId()
-                                + "/"
-                                + receipt.getPartition()
-                                + "/"
-                                + receipt.getOffset())
-                            .getBytes(UTF_8))
-                    .toString());
+                DerivedMessageIds.inTopic(
+                    queue.definition().getTopicId(), receipt.getPartition(), receipt.getOffset()));
   }
 
   private Map<String, String> system(

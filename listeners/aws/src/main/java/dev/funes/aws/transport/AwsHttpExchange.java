@@ -99,6 +99,7 @@ final class AwsHttpExchange {
             : transport.services().ofQuery(params);
     service = operation.service();
     operation.requests().increment();
+    client.connection().identity().runs(request.headers().get("User-Agent"));
     boolean isLink =
         service.allowsUnsigned(operation.name()) && !request.headers().contains("Authorization");
     boolean publishes =

@@ -1,6 +1,7 @@
 package dev.funes.http.admin;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.DeclarationApi;
 import dev.funes.broker.ListenerContext;
 import dev.funes.http.openapi.OpenApiRoutes;
 import dev.funes.http.web.HttpRoute;
@@ -26,6 +27,7 @@ public final class AdminRoutes {
     return Stream.of(
             new TopicRoutes(broker).routes(),
             new TopicChangeRoutes(broker).routes(),
+            new MirrorRoutes(broker).routes(),
             new GroupRoutes(broker).routes(),
             new OffsetRoutes(broker).routes(),
             new BookmarkRoutes(broker).routes(),
@@ -34,7 +36,13 @@ public final class AdminRoutes {
             new TransactionRoutes(broker).routes(),
             new QueueRoutes(broker).routes(),
             new ExchangeRoutes(broker).routes(),
+            new ExchangeChangeRoutes(node.component(DeclarationApi.class)).routes(),
             new SubjectAdminRoutes(broker).routes(),
+            new SubjectChangeRoutes(broker).routes(),
+            new UserRoutes(broker).routes(),
+            new RuleRoutes(broker).routes(),
+            new ConnectionRoutes(broker).routes(),
+            new BackupRoutes(broker).routes(),
             new ClusterRoutes(broker).routes(),
             new ExplanationRoutes(broker).routes(),
             OpenApiRoutes.of())

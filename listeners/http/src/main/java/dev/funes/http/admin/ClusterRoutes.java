@@ -48,11 +48,12 @@ record ClusterRoutes(Broker broker) {
   }
 
   private WebResponse activity(WebRequest request) {
-    request.allowQuery("topic", "group", "node", "after");
-    InputChecks.requireAtMostOne(request, "topic", "group", "node");
+    request.allowQuery("topic", "group", "queue", "node", "after");
+    InputChecks.requireAtMostOne(request, "topic", "group", "queue", "node");
     GetActivityHistoryRequest.Builder get = GetActivityHistoryRequest.newBuilder();
     request.query("topic").ifPresent(get::setTopic);
     request.query("group").ifPresent(get::setGroup);
+    request.query("queue").ifPresent(get::setQueue);
     request.query("node").map(InputChecks::nodeId).ifPresent(get::setNodeId);
     InputChecks.natural(request, "after").ifPresent(get::setAfterMillis);
     GetActivityHistoryResponse history =

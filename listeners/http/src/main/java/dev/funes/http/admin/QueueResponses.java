@@ -12,6 +12,7 @@ import dev.funes.proto.v1.QueueFigures;
 import dev.funes.proto.v1.QueuePartition;
 import dev.funes.proto.v1.QueueSettings;
 import dev.funes.proto.v1.QueueSummary;
+import dev.funes.proto.v1.QueueThroughput;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,21 @@ import org.jspecify.annotations.Nullable;
 final class QueueResponses {
   private QueueResponses() {}
 
-  record Page(int total, List<Summary> queues) {}
+  record Page(int total, List<Row> queues) {}
+
+  record Row(@JsonUnwrapped Summary summary, @Nullable Rates rates) {
+    static Row of(Summary summary, Map<String, QueueThroughput> ratesByName) {
+      QueueThroughput known = ratesByName.get(summary.queue().name());
+      return new Row(summary, known == null ? null : Rates.of(known));
+    }
+  }
+
+  record Rates(double incomingRecords, double deliveredRecords, double ackedRecords) {
+    static Rates of(QueueThroughput rates) {
+      return new Rates(
+          rates.getIncomingRecords(), rates.getDeliveredRecords(), rates.getAckedRecords());
+    }
+  }
 
   record Definition(
       String name,

@@ -2,6 +2,7 @@ package dev.funes.http.admin;
 
 import dev.funes.broker.Broker;
 import dev.funes.http.admin.QueueResponses.Definition;
+import dev.funes.http.admin.QueueResponses.Row;
 import dev.funes.http.admin.QueueResponses.Summary;
 import dev.funes.http.web.ErrorFieldNames;
 import dev.funes.http.web.HttpRoute;
@@ -18,6 +19,7 @@ import dev.funes.proto.v1.ListQueuesResponse;
 import dev.funes.proto.v1.PurgeQueueRequest;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSummary;
+import dev.funes.proto.v1.QueueThroughput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,9 @@ record QueueRoutes(Broker broker) {
         HttpRoute.get(AdminRoutes.QUEUE, ErrorFieldNames.renamed(PATH_FIELDS, this::get)),
         HttpRoute.patch(AdminRoutes.QUEUE, ErrorFieldNames.renamed(PATH_FIELDS, this::alter)),
         HttpRoute.delete(AdminRoutes.QUEUE, ErrorFieldNames.renamed(PATH_FIELDS, this::delete)),
+        HttpRoute.get(
+            AdminRoutes.QUEUE + "/bindings",
+            ErrorFieldNames.renamed(PATH_FIELDS, new QueueBindingsRoute(broker))),
         HttpRoute.post(
             AdminRoutes.QUEUE + "/purge", ErrorFieldNames.renamed(PATH_FIELDS, this::purge)));
   }
@@ -67,7 +72,10 @@ record QueueRoutes(Broker broker) {
         list.setAfter(queue.name());
       }
     } while (page.getMore());
-    return WebResponse.json(new QueueResponses.Page(found.size(), listing.sortedPage(found, KEYS)));
+    Map<String, QueueThroughput> rates = VisibleActivity.queueRates(broker, request);
+    List<Row> rows =
+        listing.sortedPage(found, KEYS).stream().map(each -> Row.of(each, rates)).toList();
+    return WebResponse.json(new QueueResponses.Page(found.size(), rows));
   }
 
   private WebResponse create(WebRequest request) {

@@ -11,7 +11,6 @@ import dev.funes.proto.v1.GetSubjectVersionResponse;
 import dev.funes.proto.v1.Subject;
 import dev.funes.proto.v1.SubjectVersion;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** The routes that show subjects, with what Confluent's API lacks, such as their topics. */
@@ -37,12 +36,7 @@ record SubjectAdminRoutes(Broker broker) {
       return new Summary(
           subject.getName(),
           ApiValues.name(subject.getType()),
-          subject
-              .getCompatibility()
-              .name()
-              .replace("COMPATIBILITY_", "")
-              .replace('_', '-')
-              .toLowerCase(Locale.ROOT),
+          EnumWords.word(subject.getCompatibility()),
           subject.getVersionCount(),
           Version.of(subject.getVersionsList().getLast()),
           subject.getTopicsList());

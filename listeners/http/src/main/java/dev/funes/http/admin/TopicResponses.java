@@ -27,6 +27,7 @@ final class TopicResponses {
       int partitionCount,
       @Nullable String cleanupPolicy,
       @Nullable Long sizeBytes,
+      @Nullable Long remoteBytes,
       @Nullable Long recordCount,
       @Nullable RatesJson rates,
       List<Group> groups) {
@@ -44,6 +45,7 @@ final class TopicResponses {
           partitionCount,
           cleanupPolicy,
           ApiValues.when(sampled.hasSizeBytes(), sampled.getSizeBytes()),
+          ApiValues.when(sampled.hasRemoteBytes(), sampled.getRemoteBytes()),
           ApiValues.when(sampled.hasRecordCount(), sampled.getRecordCount()),
           RatesJson.when(sampled.hasRates(), sampled.getRates()),
           groups);
@@ -56,6 +58,7 @@ final class TopicResponses {
       int partitionCount,
       @Nullable String cleanupPolicy,
       @Nullable Long sizeBytes,
+      @Nullable Long remoteBytes,
       @Nullable Long recordCount,
       @Nullable RatesJson rates,
       List<Group> groups,
@@ -76,6 +79,7 @@ final class TopicResponses {
           topic.partitionCount(),
           topic.cleanupPolicy(),
           isComplete ? ApiValues.sum(partitions, PartitionRow::sizeBytes) : topic.sizeBytes(),
+          isComplete ? ApiValues.sum(partitions, PartitionRow::remoteBytes) : topic.remoteBytes(),
           isComplete ? ApiValues.sum(partitions, PartitionRow::recordCount) : topic.recordCount(),
           topic.rates(),
           topic.groups(),

@@ -6,6 +6,7 @@ import dev.funes.proto.v1.GetActivityRequest;
 import dev.funes.proto.v1.GetActivityResponse;
 import dev.funes.proto.v1.GroupActivity;
 import dev.funes.proto.v1.GroupSummary;
+import dev.funes.proto.v1.QueueThroughput;
 import dev.funes.proto.v1.TopicActivity;
 import dev.funes.proto.v1.TopicLag;
 import java.util.HashMap;
@@ -27,7 +28,16 @@ final class VisibleActivity {
 
   /** Returns an empty sample if none is available. */
   static VisibleActivity latest(Broker broker, WebRequest request) {
-    GetActivityRequest get = GetActivityRequest.getDefaultInstance();
+    return read(broker, request, GetActivityRequest.getDefaultInstance());
+  }
+
+  /** Returns the known rates by queue name. */
+  static Map<String, QueueThroughput> queueRates(Broker broker, WebRequest request) {
+    GetActivityRequest get = GetActivityRequest.newBuilder().setWithQueueRates(true).build();
+    return read(broker, request, get).activity.getQueueRatesMap();
+  }
+
+  private static VisibleActivity read(Broker broker, WebRequest request, GetActivityRequest get) {
     return new VisibleActivity(
         BestEffort.read(request, () -> broker.activity().latest(request.context(), get))
             .orElse(GetActivityResponse.getDefaultInstance()));

@@ -3,18 +3,14 @@ package dev.funes.http.management;
 import static dev.funes.http.management.ManagementRoutes.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.gateway.BindingSpec;
+import dev.funes.gateway.RabbitJson;
 import dev.funes.http.management.VisibleDefinitions.HostBinding;
 import dev.funes.http.web.WebResponse;
 import java.net.URLEncoder;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -45,24 +41,6 @@ record BindingResource(boolean toExchange) {
     }
   }
 
-  /** Arguments become the text that they have when an AMQP client sends them. */
-  BindingSpec read(String source, String destination, JsonFields fields) {
-    Map<String, String> values = new HashMap<>();
-    Set<String> present = new HashSet<>();
-    for (Map.Entry<String, JsonNode> field : fields.child("arguments").json().properties()) {
-      JsonNode value = field.getValue();
-      if (value.isNull()) {
-        present.add(field.getKey());
-      } else if (value.isFloatingPointNumber()) {
-        values.put(field.getKey(), Double.toString(value.doubleValue()));
-      } else {
-        values.put(field.getKey(), value.isTextual() ? value.asText() : value.toString());
-      }
-    }
-    return new BindingSpec(
-        source, destination, toExchange, fields.text("routing_key", ""), values, present);
-  }
-
   static ObjectNode definition(HostBinding binding) {
     BindingSpec spec = binding.spec();
     return object()
@@ -76,7 +54,8 @@ record BindingResource(boolean toExchange) {
 
   private WebResponse bind(ManagementCall call) {
     BindingSpec spec =
-        read(call.exchange("exchange"), call.request().path("destination"), call.body());
+        RabbitJson.binding(
+            call.exchange("exchange"), call.request().path("destination"), toExchange, call.body());
     call.run(client -> client.bind(spec));
     return ManagementRoutes.declared(true)
         .withHeader("Location", segment(spec.destination()) + "/" + segment(key(spec)));

@@ -5,7 +5,9 @@ import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.ExchangeSpec;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.JsonFields;
 import dev.funes.gateway.QueueSpec;
+import dev.funes.gateway.RabbitJson;
 import dev.funes.http.web.HttpProblem;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.ExchangeType;
@@ -35,7 +37,9 @@ final class DefinitionsImport {
       try {
         action.run();
       } catch (GatewayException e) {
-        throw new GatewayException(e.kind(), entry.path() + ": " + e.getMessage());
+        throw e.getMessage().startsWith(entry.path())
+            ? e
+            : new GatewayException(e.kind(), entry.path() + ": " + e.getMessage());
       }
     }
   }
@@ -62,8 +66,8 @@ final class DefinitionsImport {
       throw HttpProblem.invalid(
           "body", "the body must have one of " + String.join(", ", SUPPORTED));
     }
-    requirePlainHost(file);
-    file.children("vhosts").forEach(DefinitionsImport::requirePlainHost);
+    RabbitJson.requirePlainHost(file);
+    file.children("vhosts").forEach(RabbitJson::requirePlainHost);
     read(file, "exchanges", this::readExchange);
     read(file, "queues", this::readQueue);
     read(file, "bindings", this::readBinding);
@@ -75,29 +79,13 @@ final class DefinitionsImport {
     return name.isEmpty() || name.startsWith("amq.");
   }
 
-  /** Virtual hosts are not stored, so this rejects the settings that would have to be. */
-  static void requirePlainHost(JsonFields host) {
-    if (!host.isEmpty("limits")) {
-      throw host.invalid("limits", "are not supported");
-    }
-    if (host.flag("tracing")) {
-      throw host.invalid("tracing", "is not supported");
-    }
-    for (JsonFields each : List.of(host, host.child("metadata"))) {
-      if (!each.text("default_queue_type", "").matches("|classic|undefined")) {
-        throw each.invalid(
-            "default_queue_type", "must be classic; give queues the argument x-queue-type instead");
-      }
-    }
-  }
-
   private static void read(JsonFields file, String section, Consumer<JsonFields> reader) {
     file.children(section).forEach(entry -> new Step(entry, () -> reader.accept(entry)).run());
   }
 
   private void readExchange(JsonFields entry) {
     Name name = name(entry, "name");
-    ExchangeSpec spec = ExchangeResource.read(name.host, name.name, entry);
+    ExchangeSpec spec = RabbitJson.exchange(name.host, name.name, entry);
     boolean isNew = call.visible().isNewExchange(name.host, name.name);
     add(
         entry,
@@ -110,7 +98,7 @@ final class DefinitionsImport {
 
   private void readQueue(JsonFields entry) {
     Name name = name(entry, "name");
-    QueueSpec spec = QueueJson.read(name.host, name.name, entry);
+    QueueSpec spec = RabbitJson.queue(name.host, name.name, entry);
     boolean isNew = !call.visible().hasQueue(name.host, name.name);
     add(
         entry,
@@ -139,9 +127,8 @@ final class DefinitionsImport {
 
   private void readBinding(JsonFields entry) {
     Name to = name(entry, "destination");
-    boolean toExchange = entry.choice("destination_type", "queue", "exchange").equals("exchange");
-    BindingSpec spec = new BindingResource(toExchange).read(entry.text("source"), to.name, entry);
-    if (toExchange) {
+    BindingSpec spec = RabbitJson.binding(entry);
+    if (spec.toExchange()) {
       var _ = exchangeType(entry, "destination");
     } else if (!queues.containsKey(to) && !call.visible().hasQueue(to.host, to.name)) {
       throw entry.invalid("destination", "is not a known queue: '" + to.name + "'");

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.gateway.DeclaredQueue;
+import dev.funes.gateway.RabbitJson;
 import dev.funes.http.management.VisibleDefinitions.HostBinding;
 import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.Exchange;
@@ -61,7 +62,7 @@ final class DefinitionsResource {
           .addAll(visible.hosts().stream().map(host -> object().put("name", host)).toList());
     }
     DefinitionsImport.UNSUPPORTED.forEach(json::putArray);
-    json.set("queues", section(call, queues.stream().map(QueueJson::definition)));
+    json.set("queues", section(call, queues.stream().map(RabbitJson::definition)));
     json.set(
         "exchanges",
         section(

@@ -6,10 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.funes.gateway.DeclarationArguments;
 import dev.funes.gateway.ExchangeSpec;
 import dev.funes.gateway.ExchangeTypes;
-import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.RabbitJson;
 import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.Exchange;
-import dev.funes.proto.v1.ExchangeType;
 
 /** Lists, declares and deletes exchanges. */
 final class ExchangeResource {
@@ -31,29 +30,6 @@ final class ExchangeResource {
     return call.visible()
         .exchange(call.host(), call.exchange("exchange"))
         .orElseThrow(ManagementErrors::notFound);
-  }
-
-  static ExchangeSpec read(String host, String name, JsonFields fields) {
-    String type = fields.text("type", "direct");
-    ExchangeType routing =
-        type.equals(ExchangeTypes.DELAYED)
-            ? null
-            : ExchangeTypes.parse(type)
-                .orElseThrow(
-                    () ->
-                        fields.invalid(
-                            "type",
-                            "is not a supported exchange type: '"
-                                + GatewayException.shown(type)
-                                + "'"));
-    return new DeclarationArguments(
-            fields.child("arguments").values(), GatewayException.subject("exchange", host, name))
-        .ofExchange(
-            name,
-            routing,
-            fields.flag("durable"),
-            fields.flag("auto_delete"),
-            fields.flag("internal"));
   }
 
   static ObjectNode json(Exchange exchange) {
@@ -82,7 +58,8 @@ final class ExchangeResource {
   }
 
   private static WebResponse declare(ManagementCall call) {
-    ExchangeSpec exchange = read(call.host(), call.exchange("exchange"), call.body());
+    ExchangeSpec exchange =
+        RabbitJson.exchange(call.host(), call.exchange("exchange"), call.body());
     boolean isNew = call.visible().isNewExchange(call.host(), exchange.name());
     call.run(client -> client.declareExchange(exchange));
     return ManagementRoutes.declared(isNew);

@@ -9,6 +9,7 @@ import dev.funes.concurrent.Futures;
 import dev.funes.gateway.Gateway;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.JsonFields;
 import dev.funes.http.web.WebRequest;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;

@@ -9,10 +9,12 @@ import dev.funes.gateway.AmqpMapping;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GetResult;
+import dev.funes.gateway.JsonFields;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageTimes;
 import dev.funes.gateway.ReceivedMessage;
 import dev.funes.http.web.ApiJson;
+import dev.funes.http.web.WebRequest;
 import dev.funes.http.web.WebResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -86,8 +88,8 @@ final class MessageResource {
   /** After a failure, closing the call requeues the messages. */
   private static WebResponse get(ManagementCall call) {
     JsonFields body = call.body();
-    int count = Math.min(COUNT_MAX, body.count("count", Integer.MAX_VALUE, 1));
-    int truncate = body.count("truncate", Integer.MAX_VALUE, Integer.MAX_VALUE);
+    int count = Math.min(COUNT_MAX, count(body, "count", Integer.MAX_VALUE, 1));
+    int truncate = count(body, "truncate", Integer.MAX_VALUE, Integer.MAX_VALUE);
     boolean allowsText = body.choice("encoding", "auto", "base64").equals("auto");
     Disposition disposition =
         switch (body.choice(
@@ -145,5 +147,11 @@ final class MessageResource {
     } catch (CharacterCodingException e) {
       return null;
     }
+  }
+
+  private static int count(JsonFields fields, String name, int max, int absent) {
+    return fields.json().hasNonNull(name)
+        ? (int) WebRequest.number(fields.pathOf(name), fields.json().path(name).asText(), 0, max)
+        : absent;
   }
 }

@@ -5,6 +5,7 @@ import static dev.funes.http.management.ManagementRoutes.object;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.RabbitJson;
 import dev.funes.http.management.QueueRates.Measured;
 import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.Node;
@@ -42,7 +43,7 @@ record OverviewResource(QueueRates rates) {
         "vhosts/{vhost}",
         call -> {
           GatewayLimits.requireName("a virtual host", call.host());
-          DefinitionsImport.requirePlainHost(call.body());
+          RabbitJson.requirePlainHost(call.body());
           return WebResponse.noContent();
         });
     // Funes has none, and rejects their creation.

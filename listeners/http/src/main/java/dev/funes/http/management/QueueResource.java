@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.gateway.QueueSpec;
+import dev.funes.gateway.RabbitJson;
 import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.WebRequest;
 import dev.funes.http.web.WebResponse;
@@ -67,7 +68,7 @@ record QueueResource(QueueRates rates) {
   }
 
   private static WebResponse declare(ManagementCall call) {
-    QueueSpec queue = QueueJson.read(call.host(), call.request().path("queue"), call.body());
+    QueueSpec queue = RabbitJson.queue(call.host(), call.request().path("queue"), call.body());
     boolean isNew = !call.visible().hasQueue(call.host(), queue.name());
     call.run(client -> client.declareQueue(queue));
     return ManagementRoutes.declared(isNew);

@@ -23,14 +23,19 @@ public final class OpenApiRoutes {
           "session.yaml",
           "topics.yaml",
           "records.yaml",
+          "mirrors.yaml",
           "groups.yaml",
           "transactions.yaml",
           "queues.yaml",
           "queue-records.yaml",
+          "trace.yaml",
           "exchanges.yaml",
           "subjects.yaml",
           "registry.yaml",
           "cluster.yaml",
+          "access.yaml",
+          "connections.yaml",
+          "backups.yaml",
           "monitoring.yaml");
 
   private OpenApiRoutes() {}

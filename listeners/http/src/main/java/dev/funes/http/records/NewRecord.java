@@ -32,7 +32,7 @@ record NewRecord(
 
   /** Reads what the query says about the records of a request. The result has no value. */
   static NewRecord ofQuery(WebRequest request, long nowMillis) {
-    request.allowQuery("key", "partition", "header", "timestamp");
+    request.allowQuery("key", "partition", "header", "timestamp", "encode", "message");
     return new NewRecord(
         request
             .query("partition")

@@ -24,7 +24,7 @@ import java.util.TreeMap;
  */
 record PartitionBatches(List<Integer> partitions, SortedMap<Integer, ByteBuffer> batches) {
   /** Twice the size of a body, because the query's key and headers are added to every record. */
-  private static final int TOTAL_BYTES_MAX = 8 << 20;
+  static final int TOTAL_BYTES_MAX = 8 << 20;
 
   /**
    * Applies the size limits that the leaders will apply, so that no part of a request is written if
@@ -86,7 +86,7 @@ record PartitionBatches(List<Integer> partitions, SortedMap<Integer, ByteBuffer>
     return record.key() == null ? keyless : Murmur2.partition(record.key(), topic.partitionCount());
   }
 
-  private static HttpProblem tooLarge(String message, int limit) {
+  static HttpProblem tooLarge(String message, int limit) {
     return HttpProblem.of(
         BrokerErrors.overLimit(ErrorCode.BATCH_TOO_LARGE, "body", message, limit));
   }

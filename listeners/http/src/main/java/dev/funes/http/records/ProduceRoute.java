@@ -47,7 +47,8 @@ final class ProduceRoute implements HttpRoute.Handler {
   public WebResponse handle(WebRequest request) {
     NewRecord defaults = NewRecord.ofQuery(request, node.clock().millis());
     TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.WRITE);
-    List<NewRecord> records = RecordBodies.records(request, defaults);
+    List<NewRecord> records =
+        new RecordValueEncoder(topic, defaults).apply(RecordBodies.records(request, defaults));
     topic =
         topic.withPartition(
             records.stream()

@@ -63,21 +63,23 @@ record RecordJson(long offset, long timestampMillis, int sizeBytes, Map<String, 
       dev.funes.proto.v1.Record record,
       int truncateBytes,
       Record queue) {
-    LogRecord plain =
-        new LogRecord(
-            record.getOffset(),
-            record.getTimestampMillis(),
-            record.hasKey() ? record.getKey().toByteArray() : null,
-            record.hasValue() ? record.getValue().toByteArray() : null,
-            record.getHeadersList().stream()
-                .map(
-                    each ->
-                        new Header(
-                            each.getName(), each.hasValue() ? each.getValue().toByteArray() : null))
-                .toList());
-    Map<String, Object> fields = of(topic, partition, plain, truncateBytes).fields();
+    Map<String, Object> fields = of(topic, partition, plain(record), truncateBytes).fields();
     fields.put("queue", queue);
     return fields;
+  }
+
+  static LogRecord plain(dev.funes.proto.v1.Record record) {
+    return new LogRecord(
+        record.getOffset(),
+        record.getTimestampMillis(),
+        record.hasKey() ? record.getKey().toByteArray() : null,
+        record.hasValue() ? record.getValue().toByteArray() : null,
+        record.getHeadersList().stream()
+            .map(
+                each ->
+                    new Header(
+                        each.getName(), each.hasValue() ? each.getValue().toByteArray() : null))
+            .toList());
   }
 
   /** Adds the decoded value, or the reason that there is none. It changes the fields. */

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,24 +24,32 @@ record RecordQueryOptions(String filter, int truncateBytes, @Nullable RecordValu
     return new RecordQueryOptions(
         BlockingFetch.filter(topic),
         (int) topic.request().queryLong("truncate", 0, Integer.MAX_VALUE, RecordJson.WHOLE),
-        topic.request().queryFlag("decode") ? new RecordValueDecoder(topic, decodingMax) : null);
+        RecordValueDecoder.of(topic, decodingMax));
   }
 
   /** Converts the records as they are taken, because the caller may not need all of them. */
   Iterator<RecordJson> json(TopicAccess topic, int partition, List<LogRecord> records) {
+    return json(topic, _ -> partition, records);
+  }
+
+  /** For records of several partitions, which the function returns by the index of a record. */
+  Iterator<RecordJson> json(
+      TopicAccess topic, IntUnaryOperator partitions, List<LogRecord> records) {
     Deque<DecodedValue> ahead = new ArrayDeque<>();
     return IntStream.range(0, records.size())
         .mapToObj(
             i -> {
               LogRecord record = records.get(i);
-              RecordJson json = RecordJson.of(topic.name(), partition, record, truncateBytes);
-              if (decoder == null || record.value() == null) {
+              RecordJson json =
+                  RecordJson.of(topic.name(), partitions.applyAsInt(i), record, truncateBytes);
+              if (decoder == null || !decoder.accepts(record)) {
                 return json;
               }
               if (ahead.isEmpty()) {
                 ahead.addAll(decoder.decodeFirst(records.subList(i, records.size())));
               }
-              return json.with(ahead.removeFirst(), truncateBytes);
+              DecodedValue result = ahead.removeFirst();
+              return decoder.reports(result) ? json.with(result, truncateBytes) : json;
             })
         .iterator();
   }

@@ -22,6 +22,9 @@ public final class RecordRoutes {
     return List.of(
         HttpRoute.post(QUEUE + "/receive", ErrorFieldNames.renamed(leases::receive)),
         HttpRoute.post(QUEUE + "/settle", ErrorFieldNames.renamed(leases::settle)),
+        HttpRoute.get(QUEUE + "/peek", new PeekRoute(node.broker())),
+        HttpRoute.post(
+            "/api/v1/topics/{topic}/trace", ErrorFieldNames.renamed(new TraceRoute(node))),
         HttpRoute.get(QUEUE + "/dead-letters", redelivery::deadLetters),
         HttpRoute.post(QUEUE + "/redrive", redelivery::redrive),
         HttpRoute.post(QUEUE + "/rewind", redelivery::rewind),

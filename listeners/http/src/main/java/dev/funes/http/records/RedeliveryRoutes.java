@@ -14,9 +14,9 @@ import dev.funes.proto.v1.RedriveRequest;
 import dev.funes.proto.v1.RedriveResponse;
 import dev.funes.proto.v1.RewindQueueRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
+import dev.funes.security.Operation;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,8 +46,7 @@ record RedeliveryRoutes(ListenerContext node) {
   private record NextOffset(int partition, long nextOffset) {}
 
   WebResponse deadLetters(WebRequest request) {
-    request.allowQuery("from", "limit", "truncate");
-    int truncate = (int) request.queryLong("truncate", 0, Integer.MAX_VALUE, RecordJson.WHOLE);
+    request.allowQuery("from", "limit", "truncate", "decode");
     ListDeadLettersRequest list =
         ListDeadLettersRequest.newBuilder()
             .setQueue(request.path("queue"))
@@ -60,25 +59,21 @@ record RedeliveryRoutes(ListenerContext node) {
     QuotaDelay.await(request, request.context().fetchThrottle());
     ListDeadLettersResponse page =
         request.call(() -> node.broker().queues().deadLetters(request.context(), list));
+    TopicAccess topic =
+        TopicAccess.require(node.broker(), request, Operation.READ, queue.getTopic());
     return WebResponse.json(
         new DeadLetterPage(
-            page.getDeadLettersList().stream().map(each -> json(queue, each, truncate)).toList(),
+            QueuedRecord.json(
+                topic,
+                page.getDeadLettersList().stream().map(each -> queued(queue, each)).toList()),
             page.hasNext()
                 ? page.getNext().getPartition() + ":" + page.getNext().getOffset()
                 : null));
   }
 
-  private static Map<String, Object> json(Queue queue, DeadLetter letter, int truncate) {
+  private static QueuedRecord queued(Queue queue, DeadLetter letter) {
     QueuePosition position = letter.getPosition();
-    String reason =
-        letter
-            .getReason()
-            .name()
-            .replace("DEAD_LETTER_REASON_", "")
-            .replace('_', '-')
-            .toLowerCase(Locale.ROOT);
-    return RecordJson.ofQueue(
-        queue.getTopic(),
+    return new QueuedRecord(
         position.getPartition(),
         letter.hasRecord()
             ? letter.getRecord()
@@ -86,11 +81,10 @@ record RedeliveryRoutes(ListenerContext node) {
                 .setOffset(position.getOffset())
                 .setTimestampMillis(-1)
                 .build(),
-        truncate,
         new Death(
             queue.getName(),
             letter.getDeliveryCount(),
-            reason,
+            QueueStateJson.word(letter.getReason()),
             letter.getDetail(),
             letter.getDeadMillis(),
             !letter.hasRecord()));
@@ -148,7 +142,7 @@ record RedeliveryRoutes(ListenerContext node) {
                 .toList()));
   }
 
-  private static QueuePosition position(String field, String text) {
+  static QueuePosition position(String field, String text) {
     Matcher parts = POSITION.matcher(text);
     if (!parts.matches()) {
       throw HttpProblem.invalid(

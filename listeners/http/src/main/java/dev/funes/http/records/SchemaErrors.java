@@ -31,14 +31,9 @@ final class SchemaErrors {
       return;
     }
     WebRequest request = topic.request();
-    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(CHECK_SECONDS_MAX);
+    long startNanos = System.nanoTime();
     for (int i = 0; i < records.size(); i++) {
-      if (System.nanoTime() - deadlineNanos > 0) {
-        String message =
-            "validating the records took more than %d s; send fewer".formatted(CHECK_SECONDS_MAX);
-        throw new BrokerException(
-            BrokerErrors.overLimit(ErrorCode.LIMIT_EXCEEDED, "body", message, CHECK_SECONDS_MAX));
-      }
+      requireTimeLeft(startNanos, "validating");
       byte[] value = records.get(i).value();
       try {
         request.call(() -> topic.broker().schemaCheck().message(topic.topic(), value));
@@ -74,6 +69,21 @@ final class SchemaErrors {
           }
         });
     return located;
+  }
+
+  static void requireTimeLeft(long startNanos, String work) {
+    if (System.nanoTime() - startNanos > TimeUnit.SECONDS.toNanos(CHECK_SECONDS_MAX)) {
+      String message =
+          "%s the records took more than %d s; send fewer".formatted(work, CHECK_SECONDS_MAX);
+      throw new BrokerException(
+          BrokerErrors.overLimit(ErrorCode.LIMIT_EXCEEDED, "body", message, CHECK_SECONDS_MAX));
+    }
+  }
+
+  static BrokerException mismatch(WebRequest request, int index, String subject, String problem) {
+    String message = MISMATCH + "subject " + subject + ": " + problem;
+    return new BrokerException(
+        at(request, index, BrokerErrors.of(ErrorCode.INVALID_RECORD, message)));
   }
 
   private static BrokerError at(WebRequest request, int index, BrokerError error) {

@@ -25,7 +25,10 @@ import java.util.stream.Collectors;
 record TopicAccess(Broker broker, WebRequest request, Topic topic) {
   /** Checks the permission first, so that a denial does not reveal whether the topic exists. */
   static TopicAccess require(Broker broker, WebRequest request, Operation operation) {
-    String name = request.path("topic");
+    return require(broker, request, operation, request.path("topic"));
+  }
+
+  static TopicAccess require(Broker broker, WebRequest request, Operation operation, String name) {
     request.call(
         () -> broker.authorizer().require(request.context(), operation, Resource.topic(name)));
     Topic known = broker.view().topic(name);
@@ -59,6 +62,15 @@ record TopicAccess(Broker broker, WebRequest request, Topic topic) {
           throw HttpProblem.invalid(
               "isolation", "isolation must be committed or uncommitted, was '" + text + "'");
     };
+  }
+
+  /** True if the topic has a schema whose subject the principal may not describe. */
+  boolean hidesSchema() {
+    String subject = topic.schemaSubject();
+    return subject != null
+        && !broker
+            .authorizer()
+            .allows(request.context(), Operation.DESCRIBE, Resource.subject(subject));
   }
 
   String name() {

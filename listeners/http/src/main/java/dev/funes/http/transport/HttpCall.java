@@ -126,6 +126,7 @@ final class HttpCall {
     }
     HttpCaller caller = credentials.require(head.headers());
     Principal principal = caller.context().principal();
+    client.connection().identity().runs(head.headers().get("User-Agent"));
     BrokerError limit = client.admit(principal);
     if (limit != null) {
       isOverLimit = true;

@@ -17,10 +17,11 @@ paths:
       tags: [cluster]
       summary: Returns the rates and the lag of the last 15 minutes
       description: >-
-        Give at most one of topic, group and node. Without them, the series are those of the cluster.
+        Give at most one of topic, group, queue and node. Without them, the series are those of the cluster.
       parameters:
         - {name: topic, in: query, schema: {type: string}, description: Selects a topic.}
         - {name: group, in: query, schema: {type: string}, description: Selects a consumer group.}
+        - {name: queue, in: query, schema: {type: string}, description: Selects a queue.}
         - {name: node, in: query, schema: {type: integer}, description: Selects a node.}
         - {name: after, in: query, schema: {type: integer, format: int64}, description: Selects the samples after this time.}
       responses:
@@ -146,7 +147,7 @@ components:
       required: [timeMillis, series]
       properties:
         timeMillis: {type: array, items: {type: integer, format: int64}, description: "The time of each sample, oldest first."}
-        series: {type: object, additionalProperties: {type: array, items: {type: [number, "null"]}}, description: "One value per sample. The cluster, a node and a topic have producedRecords, producedBytes, fetchedRecords, fetchedBytes and errors, each per second. The cluster and a node have produceP99Millis. The cluster, a topic and a group have lagRecords. A group has lagMillis, and committedRecords per second."}
+        series: {type: object, additionalProperties: {type: array, items: {type: [number, "null"]}}, description: "One value per sample. The cluster, a node and a topic have producedRecords, producedBytes, fetchedRecords, fetchedBytes and errors, each per second. The cluster and a node have produceP99Millis. The cluster, a topic and a group have lagRecords. A group has lagMillis, and committedRecords per second. A queue has readyRecords, leasedRecords, delayedRecords, oldestAgeMillis and the fields of QueueRates."}
     Severity:
       type: string
       enum: [ok, warning, problem]

@@ -17,6 +17,23 @@ paths:
           description: One page of exchanges.
           content: {application/json: {schema: {$ref: "#/components/schemas/ExchangeList"}}}
         default: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: createExchange
+      tags: [exchanges]
+      summary: Creates an exchange, unless an equivalent one exists
+      parameters:
+        - {name: vhost, in: query, schema: {type: string, default: /}, description: "The virtual host."}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/NewExchange"}
+            example: {name: logs, type: topic}
+      responses:
+        "200":
+          description: Whether the request changed anything.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ExchangeChange"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /api/v1/exchanges/{exchange}:
     parameters:
       - {name: exchange, in: path, required: true, schema: {type: string}, description: "The name of an exchange, percent-encoded like the name of a group."}
@@ -30,6 +47,55 @@ paths:
         "200":
           description: The exchange with its bindings.
           content: {application/json: {schema: {$ref: "#/components/schemas/Exchange"}}}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: deleteExchange
+      tags: [exchanges]
+      summary: Deletes an exchange with its bindings, and its own topic unless a queue reads that
+      parameters:
+        - {name: vhost, in: query, schema: {type: string, default: /}, description: "The virtual host."}
+      responses:
+        "204": {description: The exchange was deleted.}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/exchanges/{exchange}/bind:
+    parameters:
+      - {name: exchange, in: path, required: true, schema: {type: string}, description: "The source exchange."}
+    post:
+      operationId: createBinding
+      tags: [exchanges]
+      summary: Creates a binding, unless it exists
+      parameters:
+        - {name: vhost, in: query, schema: {type: string, default: /}, description: "The virtual host."}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/NewBinding"}
+            example: {destination: errors, routingKey: "*.error"}
+      responses:
+        "200":
+          description: Whether the request changed anything.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ExchangeChange"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/exchanges/{exchange}/unbind:
+    parameters:
+      - {name: exchange, in: path, required: true, schema: {type: string}, description: "The source exchange."}
+    post:
+      operationId: deleteBinding
+      tags: [exchanges]
+      summary: Deletes the binding that equals the body, if it exists
+      parameters:
+        - {name: vhost, in: query, schema: {type: string, default: /}, description: "The virtual host."}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/NewBinding"}
+            example: {destination: errors, routingKey: "*.error"}
+      responses:
+        "200":
+          description: Whether the request changed anything.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ExchangeChange"}}}
         default: {$ref: "#/components/responses/Problem"}
 
 components:
@@ -80,3 +146,28 @@ components:
         routingKey: {type: string}
         arguments: {type: object, additionalProperties: {type: string}, description: "For a headers exchange: the headers to match, and x-match."}
         presentHeaders: {type: array, items: {type: string}, description: "For a headers exchange: the headers that match with any value."}
+    NewExchange:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string}
+        type: {type: string, enum: [direct, fanout, topic, headers, consistent-hash], default: direct}
+        durable: {type: boolean, default: true, description: "What AMQP clients must declare. Every exchange survives restarts."}
+        autoDelete: {type: boolean, default: false}
+        internal: {$ref: "#/components/schemas/ExchangeSummary/properties/internal"}
+        delayed: {type: boolean, default: false, description: "AMQP clients declare it as x-delayed-message."}
+        alternateExchange: {$ref: "#/components/schemas/ExchangeSummary/properties/alternateExchange"}
+    NewBinding:
+      type: object
+      required: [destination]
+      properties:
+        destinationType: {type: string, enum: [queue, exchange], default: queue}
+        destination: {type: string}
+        routingKey: {type: string, default: ""}
+        arguments: {$ref: "#/components/schemas/Binding/properties/arguments"}
+        presentHeaders: {$ref: "#/components/schemas/Binding/properties/presentHeaders"}
+    ExchangeChange:
+      type: object
+      required: [changed]
+      properties:
+        changed: {type: boolean}

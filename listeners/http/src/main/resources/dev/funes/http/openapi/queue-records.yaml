@@ -49,6 +49,7 @@ paths:
         - {name: from, in: query, schema: {type: string, pattern: "^[0-9]+:[0-9]+$"}, description: "The first position, as PARTITION:OFFSET."}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: "The maximum number of dead letters."}
         - {$ref: "#/components/parameters/RecordsTruncate"}
+        - {$ref: "#/components/parameters/RecordsDecode"}
       responses:
         "200":
           description: One page, which also ends at about 2 MiB.
@@ -165,6 +166,10 @@ components:
         keyBytes: {type: integer}
         valueBytes: {type: integer}
         truncated: {type: boolean}
+        decoded: {type: string}
+        decodedBytes: {type: integer}
+        schemaId: {type: integer}
+        decodeProblem: {type: string}
         queue: {$ref: "#/components/schemas/DeadLetterState"}
     DeadLetterState:
       type: object

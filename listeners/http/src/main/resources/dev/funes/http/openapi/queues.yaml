@@ -75,6 +75,23 @@ paths:
           description: The queue is deleted.
           content: {application/json: {schema: {$ref: "#/components/schemas/QueueDeleted"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /api/v1/queues/{queue}/bindings:
+    parameters:
+      - {$ref: "#/components/parameters/Queue"}
+    get:
+      operationId: listQueueBindings
+      tags: [queues]
+      summary: Lists the bindings that lead to a queue
+      description: >-
+        Omits the default exchange, and exchanges whose topics the principal may not describe.
+      parameters:
+        - {$ref: "#/components/parameters/PageOffset"}
+        - {$ref: "#/components/parameters/PageLimit"}
+      responses:
+        "200":
+          description: One page, ordered by exchange and routing key.
+          content: {application/json: {schema: {$ref: "#/components/schemas/QueueBindingList"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /api/v1/queues/{queue}/purge:
     parameters:
       - {$ref: "#/components/parameters/Queue"}
@@ -176,7 +193,7 @@ components:
         queues: {type: array, items: {$ref: "#/components/schemas/QueueSummary"}}
     QueueSummary:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete, rates]
       properties:
         name: {type: string}
         id: {$ref: "#/components/schemas/QueueDefinition/properties/id"}
@@ -215,6 +232,30 @@ components:
         retainedBytes: {type: integer, format: int64, description: "The size of the log from the oldest unsettled or dead record on."}
         consumerCount: {type: integer, description: "Subscribed consumers. Callers of receive do not count."}
         incomplete: {type: boolean, description: "True if the figures lack a partition that did not respond."}
+        rates: {oneOf: [{$ref: "#/components/schemas/QueueRates"}, {type: "null"}]}
+    QueueRates:
+      type: object
+      description: Records per second, over the last 10 seconds.
+      required: [incomingRecords, deliveredRecords, ackedRecords]
+      properties:
+        incomingRecords: {type: number, description: "Appended to the topic, even if they are aborted or do not match the queue's filter."}
+        deliveredRecords: {type: number}
+        ackedRecords: {type: number}
+    QueueBindingList:
+      type: object
+      required: [total, bindings]
+      properties:
+        total: {type: integer, description: "The number of bindings before paging."}
+        bindings: {type: array, items: {$ref: "#/components/schemas/QueueBinding"}}
+    QueueBinding:
+      type: object
+      required: [vhost, exchange, routingKey, arguments, presentHeaders]
+      properties:
+        vhost: {type: string}
+        exchange: {type: string}
+        routingKey: {type: string}
+        arguments: {$ref: "#/components/schemas/Binding/properties/arguments"}
+        presentHeaders: {$ref: "#/components/schemas/Binding/properties/presentHeaders"}
     Queue:
       type: object
       required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete, partitionList, consumers]

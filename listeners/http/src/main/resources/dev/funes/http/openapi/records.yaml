@@ -33,6 +33,14 @@ paths:
           in: query
           description: Milliseconds since the epoch, or an ISO 8601 time. The default is the node's time.
           schema: {type: string}
+        - name: encode
+          in: query
+          description: Encodes each value from JSON, or from XML for an XSD subject, with the latest version of the topic's schema. Needs DESCRIBE on the subject, except for plain JSON and XML.
+          schema: {type: boolean, default: false}
+        - name: message
+          in: query
+          description: With `encode`, the full name of a Protobuf message. The default is the first in the subject's first version.
+          schema: {type: string}
       requestBody:
         content:
           application/json:
@@ -187,8 +195,8 @@ components:
     RecordsDecode:
       name: decode
       in: query
-      description: Adds `decoded` and `schemaId`, or `decodeProblem`, to each record that has a value. Needs DESCRIBE on the topic's subject.
-      schema: {type: boolean, default: false}
+      description: Adds `decoded` and `schemaId`, or `decodeProblem`, to each record that has a value. Needs DESCRIBE on the topic's subject. With `auto`, nothing is added without that permission, and in a topic without a schema only values that start with a known schema id are decoded.
+      schema: {anyOf: [{type: boolean}, {type: string, enum: [auto]}], default: false}
     RecordsIsolation:
       name: isolation
       in: query

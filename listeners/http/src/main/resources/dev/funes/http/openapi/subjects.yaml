@@ -28,6 +28,73 @@ paths:
           description: The subject with its versions.
           content: {application/json: {schema: {$ref: "#/components/schemas/Subject"}}}
         default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: softDeleteSubject
+      tags: [subjects]
+      summary: Soft-deletes every version of a subject
+      description: Needs DELETE on the subject. Existing records can still be decoded.
+      responses:
+        "204":
+          description: The subject is deleted.
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/subjects/{subject}/compatibility:
+    parameters:
+      - {$ref: "#/components/parameters/Subject"}
+    put:
+      operationId: putSubjectCompatibility
+      tags: [subjects]
+      summary: Sets what a new version must satisfy
+      description: Needs ALTER_CONFIGS on the subject.
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/SubjectCompatibility"}}}
+      responses:
+        "200":
+          description: The mode that now applies.
+          content: {application/json: {schema: {$ref: "#/components/schemas/SubjectCompatibility"}}}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: resetSubjectCompatibility
+      tags: [subjects]
+      summary: Returns a subject to the registry's default compatibility
+      description: Needs ALTER_CONFIGS on the subject.
+      responses:
+        "200":
+          description: The mode that now applies.
+          content: {application/json: {schema: {$ref: "#/components/schemas/SubjectCompatibility"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/subjects/{subject}/check:
+    parameters:
+      - {$ref: "#/components/parameters/Subject"}
+    post:
+      operationId: checkSubjectSchema
+      tags: [subjects]
+      summary: Checks a schema without registering it
+      description: Needs DESCRIBE on the subject.
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/NewSubjectSchema"}}}
+      responses:
+        "200":
+          description: The schema is valid, and compatible if it has no problems.
+          content: {application/json: {schema: {$ref: "#/components/schemas/SubjectCheck"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/subjects/{subject}/versions:
+    parameters:
+      - {$ref: "#/components/parameters/Subject"}
+    post:
+      operationId: addSubjectVersion
+      tags: [subjects]
+      summary: Registers a schema
+      description: Needs WRITE on the subject, which is created if necessary.
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/NewSubjectSchema"}}}
+      responses:
+        "200":
+          description: The version that has the schema.
+          content: {application/json: {schema: {$ref: "#/components/schemas/SubjectRegistration"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /api/v1/subjects/{subject}/versions/{version}:
     parameters:
       - {$ref: "#/components/parameters/Subject"}
@@ -40,6 +107,15 @@ paths:
         "200":
           description: The schema.
           content: {application/json: {schema: {$ref: "#/components/schemas/SubjectSchema"}}}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: softDeleteSubjectVersion
+      tags: [subjects]
+      summary: Soft-deletes a version
+      description: Needs DELETE on the subject. The version must be a number.
+      responses:
+        "204":
+          description: The version is deleted.
         default: {$ref: "#/components/responses/Problem"}
 
 components:
@@ -90,6 +166,31 @@ components:
         type: {$ref: "#/components/schemas/SchemaType"}
         schema: {type: string}
         references: {type: array, items: {$ref: "#/components/schemas/SchemaReference"}}
+    NewSubjectSchema:
+      type: object
+      required: [type, schema]
+      properties:
+        type: {$ref: "#/components/schemas/SchemaType"}
+        schema: {type: string}
+        references: {type: array, items: {$ref: "#/components/schemas/SchemaReference"}, description: "Version 0 means the latest."}
+    SubjectRegistration:
+      type: object
+      required: [version, id, created]
+      properties:
+        version: {type: integer}
+        id: {type: integer}
+        created: {type: boolean, description: "False if the subject already had the schema."}
+    SubjectCheck:
+      type: object
+      required: [compatibility, problems]
+      properties:
+        compatibility: {$ref: "#/components/schemas/SubjectSummary/properties/compatibility"}
+        problems: {type: array, items: {type: string}, description: "The first 100 breaking changes."}
+    SubjectCompatibility:
+      type: object
+      required: [compatibility]
+      properties:
+        compatibility: {$ref: "#/components/schemas/SubjectSummary/properties/compatibility"}
     SchemaReference:
       type: object
       required: [name, subject, version]

@@ -103,25 +103,27 @@ components:
         topics: {type: array, items: {$ref: "#/components/schemas/TopicSummary"}}
     TopicSummary:
       type: object
-      required: [name, id, partitionCount, cleanupPolicy, sizeBytes, recordCount, rates, groups]
+      required: [name, id, partitionCount, cleanupPolicy, sizeBytes, remoteBytes, recordCount, rates, groups]
       properties:
         name: {type: string}
         id: {type: integer, format: int64, description: A re-created topic has another id.}
         partitionCount: {type: integer}
         cleanupPolicy: {type: [string, "null"], description: "The config cleanup.policy: a comma-separated list of compact and delete. Null without DESCRIBE_CONFIGS on the topic."}
         sizeBytes: {type: [integer, "null"], format: int64, description: The size of one replica.}
+        remoteBytes: {type: [integer, "null"], format: int64, description: "The size of the segments that are only in the object store, which sizeBytes does not include."}
         recordCount: {type: [integer, "null"], format: int64, description: The stored records. Compacted records and transaction markers do not count.}
         rates: {oneOf: [{$ref: "#/components/schemas/Rates"}, {type: "null"}]}
         groups: {type: array, items: {$ref: "#/components/schemas/TopicGroup"}, description: "The groups that read the topic, the largest lag first."}
     Topic:
       type: object
-      required: [name, id, partitionCount, cleanupPolicy, sizeBytes, recordCount, rates, groups, leaderlessPartitionCount, configs, schema]
+      required: [name, id, partitionCount, cleanupPolicy, sizeBytes, remoteBytes, recordCount, rates, groups, leaderlessPartitionCount, configs, schema]
       properties:
         name: {type: string}
         id: {type: integer, format: int64, description: A re-created topic has another id.}
         partitionCount: {type: integer}
         cleanupPolicy: {type: [string, "null"], description: "The config cleanup.policy: a comma-separated list of compact and delete. Null without DESCRIBE_CONFIGS on the topic."}
         sizeBytes: {type: [integer, "null"], format: int64, description: The size of one replica.}
+        remoteBytes: {type: [integer, "null"], format: int64, description: "The size of the segments that are only in the object store, which sizeBytes does not include."}
         recordCount: {type: [integer, "null"], format: int64, description: The stored records. Compacted records and transaction markers do not count.}
         rates: {oneOf: [{$ref: "#/components/schemas/Rates"}, {type: "null"}]}
         groups: {type: array, items: {$ref: "#/components/schemas/TopicGroup"}, description: "The groups that read the topic, the largest lag first."}

@@ -99,6 +99,8 @@ class AdminAccessTest {
         GET /activity?node=1
         GET /activity?topic=secret
         GET /activity?group=secret-group
+        GET /activity?queue=secret
+        GET /queues/secret/bindings
         GET /topics/secret
         GET /topics/absent
         GET /topics/secret/partitions

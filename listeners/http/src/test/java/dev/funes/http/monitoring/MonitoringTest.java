@@ -76,6 +76,9 @@ class MonitoringTest {
           admin.commitOffsets(group, List.of(CommittedOffset.of(new TopicPartition(topic, 0), 1)));
         }
       }
+      var mirror = admin.mirrors().create("mirrored-secrets", "old", "id", List.of(0L));
+      admin.mirrors().append(mirror, 0, 0, List.of(), 1);
+      admin.mirrors().report(List.of(mirror.withProgress(7, List.of("truncated"))));
       var _ = admin.queues().purge("spies-orders");
       List<ProducerRecord> conflicting = List.of(ProducerRecord.of("orders", null, new byte[1]));
       assertThatThrownBy(producer.appendAt(new TopicPartition("orders", 0), 99, conflicting)::join)
@@ -179,7 +182,11 @@ class MonitoringTest {
               .isEqualTo(CLUSTER.node(1).replica().placement().raftGroups().size());
           assertThat(scrape.sum("funes_checkpoint_seconds_sum")).isPositive();
           assertThat(scrape.sum("funes_ready")).isEqualTo(3);
-          assertThat(scrape.sum("funes_partitions")).isEqualTo(9);
+          assertThat(scrape.sum("funes_partitions")).isEqualTo(12);
+          assertThat(scrape.sum("funes_mirror_lag_offsets")).isEqualTo(3 * 7);
+          assertThat(scrape.sum("funes_mirror_stopped_partitions")).isEqualTo(3);
+          assertThat(scrape.sum("funes_mirror_report_age_seconds"))
+              .isStrictlyBetween(0.0, 3 * 3600.0);
           assertThat(scrape.sum("funes_group_lag_records")).isEqualTo(4);
           assertThat(scrape.sum("funes_disk_free_bytes"))
               .isBetween(1.0, scrape.sum("funes_disk_size_bytes"));

@@ -38,6 +38,12 @@ final class FetchHandler {
   /** kafka-go and kafka-python use earlier versions, and would deliver a marker as a record. */
   private static final int SKIPS_MARKERS_VERSION = 11;
 
+  /**
+   * kafka-python 2.0 fails on an empty batch, but drops records before its position and continues
+   * after their batch.
+   */
+  private static final int KAFKA_PYTHON_VERSION = 4;
+
   private final Broker broker;
   private final TopicUuids uuids;
   private final NearbyReplicas nearby;
@@ -106,7 +112,7 @@ final class FetchHandler {
                     buffers::allocate,
                     request.canSendFiles(),
                     isolation,
-                    request.version() >= SKIPS_MARKERS_VERSION,
+                    endMarker(request.version()),
                     /* fromFollower= */ !data.rackId().isEmpty()));
     LatestPoll latest = request.state(LatestPoll.class, LatestPoll::new);
     latest.poll = poll;
@@ -139,6 +145,15 @@ final class FetchHandler {
               }
               return response;
             });
+  }
+
+  private static PollSpec.EndMarker endMarker(int version) {
+    if (version >= SKIPS_MARKERS_VERSION) {
+      return PollSpec.EndMarker.IN_GAP;
+    }
+    return version == KAFKA_PYTHON_VERSION
+        ? PollSpec.EndMarker.BEFORE_GAP
+        : PollSpec.EndMarker.NONE;
   }
 
   private static void add(

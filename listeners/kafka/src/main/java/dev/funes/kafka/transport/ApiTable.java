@@ -30,6 +30,11 @@ final class ApiTable {
   private static final String SHARE_FEATURE = "share.version";
   private static final short SHARE_VERSION = 1;
 
+  private static final String METADATA_FEATURE = "metadata.version";
+
+  /** 4.0-IV3, the release of the transaction protocol above. Tools show it as Kafka's version. */
+  private static final short METADATA_VERSION = 25;
+
   private final IntSupplier featureLevel;
   private final Map<Short, KafkaApi> byKey = new TreeMap<>();
 
@@ -87,6 +92,7 @@ final class ApiTable {
       // Clients keep the features with the greatest epoch, and the level never falls.
       response.setFinalizedFeaturesEpoch(level);
       addFeature(response, TRANSACTION_FEATURE, TRANSACTION_VERSION);
+      addFeature(response, METADATA_FEATURE, METADATA_VERSION);
     }
     if (level >= FeatureLevel.QUEUES) {
       addFeature(response, SHARE_FEATURE, SHARE_VERSION);

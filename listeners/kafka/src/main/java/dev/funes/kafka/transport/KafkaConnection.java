@@ -19,6 +19,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -284,6 +285,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
       String id = new RequestHeaderData(reader, api.key().requestHeaderVersion(version)).clientId();
       if (!clientId.equals(id)) {
         clientId = PrintableText.of(Objects.requireNonNullElse(id, ""), CLIENT_ID_LENGTH_MAX);
+        login.connection().identity().named(clientId);
       }
       // Trailing bytes are ignored, as in Kafka, because some clients send them.
       request = reader.readRequest(api.key(), version);
@@ -293,6 +295,12 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     } catch (RuntimeException e) {
       var _ = reject("its %s request is malformed".formatted(api.key().name));
       return ENDED;
+    }
+    if (request.data() instanceof ApiVersionsRequestData hello) {
+      login
+          .connection()
+          .identity()
+          .runs(hello.clientSoftwareName() + " " + hello.clientSoftwareVersion());
     }
     return handle(api, begin(correlationId, version, reader.heapBytes() - reservedBytes), request);
   }

@@ -260,6 +260,7 @@ final class MqttConnection extends ProtocolConnection {
     if (state != State.OPENING) {
       throw ReasonCode.SERVER_UNAVAILABLE.error("the connection has ended");
     }
+    client.connection().identity().named(clientId);
     BrokerError limit = client.admit(verified);
     if (limit != null) {
       throw ReasonCode.QUOTA_EXCEEDED.error(limit.message());

@@ -2,7 +2,7 @@ package dev.funes.stomp.message;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.funes.gateway.DeathHistory;
+import dev.funes.broker.DeathHistory;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageTimes;
 import dev.funes.gateway.ReplyAddress;

@@ -23,6 +23,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.stomp.StompCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -145,6 +146,7 @@ final class StompConnection extends ProtocolConnection {
   }
 
   private CompletableFuture<Void> connect(ClientFrame frame, NegotiatedTerms agreed) {
+    client.connection().identity().named(Objects.requireNonNullElse(frame.header("client-id"), ""));
     return logins
         .passwordOrCertificate(frame.header("login"), frame.header("passcode"))
         .thenComposeAsync(user -> admit(user, agreed), this);

@@ -52,7 +52,7 @@ public final class QueueDefinitions {
   public static final int QUEUES_PER_TOPIC_MAX = 1_000;
 
   /** Segments are small, because retention frees only whole ones. */
-  static final LogSettings TOPIC_SETTINGS =
+  public static final LogSettings TOPIC_SETTINGS =
       new LogSettings(
           16 << 20,
           Duration.ofHours(1).toMillis(),

@@ -35,7 +35,7 @@ public final class QueueRules {
   public static final long DELAY_MILLIS_MAX = QueueTimeLimits.DELAY_MILLIS_MAX;
 
   /** These attributes decide when the gateway deletes a queue, so only its creator sets them. */
-  private static final String DECLARED_PREFIX = "gateway.";
+  public static final String DECLARED_PREFIX = "gateway.";
 
   static final int PRIORITY_MAX = 255;
   static final int TARGET_BYTES_MAX = 1_024;
@@ -68,7 +68,7 @@ public final class QueueRules {
   private QueueRules() {}
 
   /** Checks everything but the settings. */
-  static void requireValid(CreateQueueRequest request) {
+  public static void requireValid(CreateQueueRequest request) {
     requireName("name", request.getName());
     String problem = request.getTopic().isEmpty() ? null : TopicName.problem(request.getTopic());
     if (problem != null) {
@@ -137,7 +137,7 @@ public final class QueueRules {
   }
 
   /** Returns the settings with those that are present in a request, which it checks. */
-  static QueueSettings override(QueueSettings settings, QueueSettings given) {
+  public static QueueSettings override(QueueSettings settings, QueueSettings given) {
     QueueSettings.Builder merged = settings.toBuilder().mergeFrom(given);
     if (given.hasDeadLetters()) {
       merged.setDeadLetters(checked(given.getDeadLetters()));
@@ -170,7 +170,11 @@ public final class QueueRules {
         "be at most %d (100 years), was %d".formatted(TTL_MILLIS_MAX, merged.getTtlMillis()));
     if (!given.getFilter().isEmpty()) {
       try {
-        var _ = Filter.compile(given.getFilter());
+        // A stored filter must also compile on the nodes of earlier releases.
+        require(
+            !Filter.compile(given.getFilter()).readsSearchText(),
+            "filter",
+            "not use search_text; a queue can use key, value and json");
       } catch (InvalidFilterException e) {
         throw invalid("filter", "filter " + e.getMessage());
       }
@@ -180,7 +184,7 @@ public final class QueueRules {
   }
 
   /** The stored state of a queue depends on the order in which it delivers. */
-  static void requireSameOrder(QueueSettings before, QueueSettings after) {
+  public static void requireSameOrder(QueueSettings before, QueueSettings after) {
     requireUnchanged("ordered_by_key", before.getOrderedByKey() == after.getOrderedByKey());
     requireUnchanged("priority_max", before.getPriorityMax() == after.getPriorityMax());
     requireUnchanged("fair_priorities", before.getFairPriorities() == after.getFairPriorities());

@@ -15,14 +15,18 @@ import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.DescribePartsRequest;
 import dev.funes.proto.v1.DescribePartsResponse;
 import dev.funes.proto.v1.HolderRenewal;
+import dev.funes.proto.v1.InspectRecordRequest;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.LeaseRecordsResponse;
 import dev.funes.proto.v1.ListDeadLettersResponse;
+import dev.funes.proto.v1.PeekPartitionRequest;
+import dev.funes.proto.v1.PeekQueueResponse;
 import dev.funes.proto.v1.PurgePartsRequest;
 import dev.funes.proto.v1.PurgeQueueResponse;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueuePartition;
 import dev.funes.proto.v1.QueueParts;
+import dev.funes.proto.v1.QueueRecordState;
 import dev.funes.proto.v1.ReadDeadLettersRequest;
 import dev.funes.proto.v1.RedrivePartsRequest;
 import dev.funes.proto.v1.RedriveResponse;
@@ -129,6 +133,16 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
   @Override
   public CompletableFuture<SettleResponse> settle(SettlePartsRequest request) {
     return submit(request.getParts(), new SettleCall(request.getSettlementsList()));
+  }
+
+  @Override
+  public CompletableFuture<PeekQueueResponse> peek(PeekPartitionRequest request) {
+    return submit(request.getParts(), new PeekCall(request));
+  }
+
+  @Override
+  public CompletableFuture<QueueRecordState> inspect(InspectRecordRequest request) {
+    return submit(request.getParts(), new InspectCall(request.getPosition()));
   }
 
   @Override

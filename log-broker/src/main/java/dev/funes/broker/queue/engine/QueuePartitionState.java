@@ -194,6 +194,11 @@ final class QueuePartitionState {
     return scanned + records;
   }
 
+  /** True if no record has been dropped, and every dead letter is still here. */
+  boolean hasOnlyAcked() {
+    return dropped.isEmpty() && deadTotal == dead.count();
+  }
+
   /** Returns the number of ready records before the next offset. */
   long readyBehind() {
     return window.ready() + waiting.due() + blocked.count() + priorities.count();

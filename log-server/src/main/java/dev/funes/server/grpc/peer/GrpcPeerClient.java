@@ -21,6 +21,7 @@ import dev.funes.proto.v1.CatalogPeerServiceGrpc;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.CommitOffsetsRequest;
 import dev.funes.proto.v1.CommitOffsetsResponse;
+import dev.funes.proto.v1.ConnectionServiceGrpc;
 import dev.funes.proto.v1.DeduplicationPeerServiceGrpc;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
@@ -79,6 +80,7 @@ public final class GrpcPeerClient implements PeerClient {
               ActivityServiceGrpc.getServiceDescriptor(),
               DiagnosticsServiceGrpc.getServiceDescriptor(),
               DeduplicationPeerServiceGrpc.getServiceDescriptor(),
+              ConnectionServiceGrpc.getServiceDescriptor(),
               BackupPeerServiceGrpc.getServiceDescriptor(),
               DiskServiceGrpc.getServiceDescriptor(),
               CatalogPeerServiceGrpc.getServiceDescriptor(),

@@ -1,21 +1,30 @@
 package dev.funes.server.grpc.service;
 
+import dev.funes.broker.DeclarationApi;
 import dev.funes.broker.ExchangeApi;
+import dev.funes.broker.ListenerContext;
+import dev.funes.proto.v1.BindingRequest;
+import dev.funes.proto.v1.CreateExchangeRequest;
+import dev.funes.proto.v1.DeleteExchangeRequest;
 import dev.funes.proto.v1.DescribeExchangeRequest;
 import dev.funes.proto.v1.DescribeExchangeResponse;
+import dev.funes.proto.v1.ExchangeChangeResponse;
 import dev.funes.proto.v1.ExchangeServiceGrpc;
 import dev.funes.proto.v1.ListExchangesRequest;
 import dev.funes.proto.v1.ListExchangesResponse;
 import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
+import java.util.Optional;
 
-/** Adapts the gRPC service to {@link ExchangeApi}. */
+/** Adapts the gRPC service to {@link ExchangeApi} and {@link DeclarationApi}. */
 final class ExchangeService extends ExchangeServiceGrpc.ExchangeServiceImplBase {
   private final ExchangeApi api;
+  private final Optional<DeclarationApi> declarations;
   private final UnaryResponder unary;
 
-  ExchangeService(ExchangeApi api, UnaryResponder unary) {
-    this.api = api;
+  ExchangeService(ListenerContext node, UnaryResponder unary) {
+    this.api = node.broker().exchanges();
+    this.declarations = node.find(DeclarationApi.class);
     this.unary = unary;
   }
 
@@ -29,5 +38,38 @@ final class ExchangeService extends ExchangeServiceGrpc.ExchangeServiceImplBase 
   public void describeExchange(
       DescribeExchangeRequest request, StreamObserver<DescribeExchangeResponse> responses) {
     unary.call(responses, false, context -> api.describe(context, request));
+  }
+
+  @Override
+  public void createExchange(
+      CreateExchangeRequest request, StreamObserver<ExchangeChangeResponse> responses) {
+    unary.call(
+        responses, false, context -> declarations().createExchange(context, request.getExchange()));
+  }
+
+  @Override
+  public void deleteExchange(
+      DeleteExchangeRequest request, StreamObserver<ExchangeChangeResponse> responses) {
+    unary.call(
+        responses,
+        false,
+        context ->
+            declarations().deleteExchange(context, request.getVirtualHost(), request.getName()));
+  }
+
+  @Override
+  public void createBinding(
+      BindingRequest request, StreamObserver<ExchangeChangeResponse> responses) {
+    unary.call(responses, false, context -> declarations().bind(context, request));
+  }
+
+  @Override
+  public void deleteBinding(
+      BindingRequest request, StreamObserver<ExchangeChangeResponse> responses) {
+    unary.call(responses, false, context -> declarations().unbind(context, request));
+  }
+
+  private DeclarationApi declarations() {
+    return declarations.orElseThrow(DeclarationApi::missing);
   }
 }

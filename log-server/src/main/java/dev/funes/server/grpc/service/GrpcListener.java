@@ -15,6 +15,7 @@ import dev.funes.server.grpc.peer.GrpcPeerClient;
 import dev.funes.server.grpc.peer.NodeReportService;
 import dev.funes.server.grpc.peer.RaftGroupService;
 import dev.funes.server.grpc.peer.ScrubService;
+import dev.funes.server.grpc.tls.TransportSockets;
 import dev.funes.server.grpc.transport.CallGate;
 import dev.funes.server.grpc.transport.ClientConnection;
 import dev.funes.server.grpc.transport.MalformedRequests;
@@ -97,6 +98,7 @@ public final class GrpcListener implements Listener {
             new LogService(
                 broker.log(), new RecordMessages(broker.limits(), context.clock()), unary),
             new DeduplicationPeerService(broker.deduplication(), unary),
+            new MirrorService(broker.mirrors(), unary),
             new TopicService(broker.topics(), unary),
             new SecurityService(broker.security(), unary),
             new OffsetService(broker.offsets(), unary),
@@ -105,12 +107,15 @@ public final class GrpcListener implements Listener {
             new TransactionPeerService(broker.transactionPeers(), unary),
             new RowPeerService(broker.rowPeers(), broker.holders(), unary),
             new CatalogPeerService(broker.catalogPeers(), unary),
+            new TraceService(broker.traces(), unary),
             new QueueService(broker.queues(), unary),
             new QueuePeerService(broker.queuePeers(), unary),
-            new ExchangeService(broker.exchanges(), unary),
+            new ExchangeService(context, unary),
+            new DefinitionsService(context, unary),
             new SessionService(broker.sessions(), unary),
             new SchemaService(broker.schemas(), unary),
             new ClusterService(broker.cluster(), unary),
+            new ConnectionService(broker.connections(), unary),
             new BackupService(broker.backups(), unary),
             new BackupPeerService(broker.backupPeers(), unary),
             new ActivityService(broker.activity(), unary),
@@ -147,7 +152,7 @@ public final class GrpcListener implements Listener {
     InetSocketAddress first = new InetSocketAddress(hosts.getFirst(), port);
     NettyServerBuilder builder =
         security == null
-            ? NettyServerBuilder.forAddress(first)
+            ? NettyServerBuilder.forAddress(first, TransportSockets.plaintext())
             : SecurePort.builder(first, security.tls(), limits);
     hosts.stream()
         .skip(1)

@@ -48,6 +48,11 @@ final class MemberRouter implements StreamObserver<MemberRequest> {
   public void onNext(MemberRequest request) {
     if (!routed) {
       routed = true;
+      GrpcCaller.current()
+          .context(false)
+          .connection()
+          .identity()
+          .named(request.getJoin().getClientId());
       route(request.getJoin());
     }
     handler.onNext(request);

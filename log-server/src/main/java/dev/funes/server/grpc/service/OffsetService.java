@@ -4,6 +4,8 @@ import dev.funes.broker.OffsetApi;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.proto.v1.CommitOffsetsRequest;
 import dev.funes.proto.v1.CommitOffsetsResponse;
+import dev.funes.proto.v1.CopyOffsetsRequest;
+import dev.funes.proto.v1.CopyOffsetsResponse;
 import dev.funes.proto.v1.DeleteBookmarkRequest;
 import dev.funes.proto.v1.DeleteBookmarkResponse;
 import dev.funes.proto.v1.DeleteOffsetsRequest;
@@ -46,6 +48,12 @@ final class OffsetService extends OffsetServiceGrpc.OffsetServiceImplBase {
             offsets
                 .commit(context, request.getGroup(), commits)
                 .thenApply(_ -> CommitOffsetsResponse.getDefaultInstance()));
+  }
+
+  @Override
+  public void copyOffsets(
+      CopyOffsetsRequest request, StreamObserver<CopyOffsetsResponse> responses) {
+    unary.call(responses, request.getForwarded(), context -> offsets.copy(context, request));
   }
 
   @Override

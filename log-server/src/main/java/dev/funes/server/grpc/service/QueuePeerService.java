@@ -3,12 +3,16 @@ package dev.funes.server.grpc.service;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.proto.v1.DescribePartsRequest;
 import dev.funes.proto.v1.DescribePartsResponse;
+import dev.funes.proto.v1.InspectRecordRequest;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.LeaseRecordsResponse;
 import dev.funes.proto.v1.ListDeadLettersResponse;
+import dev.funes.proto.v1.PeekPartitionRequest;
+import dev.funes.proto.v1.PeekQueueResponse;
 import dev.funes.proto.v1.PurgePartsRequest;
 import dev.funes.proto.v1.PurgeQueueResponse;
 import dev.funes.proto.v1.QueuePeerServiceGrpc;
+import dev.funes.proto.v1.QueueRecordState;
 import dev.funes.proto.v1.ReadDeadLettersRequest;
 import dev.funes.proto.v1.RedrivePartsRequest;
 import dev.funes.proto.v1.RedriveResponse;
@@ -54,6 +58,18 @@ final class QueuePeerService extends QueuePeerServiceGrpc.QueuePeerServiceImplBa
   public void describeParts(
       DescribePartsRequest request, StreamObserver<DescribePartsResponse> responses) {
     unary.respond(responses, () -> api.describe(request));
+  }
+
+  @Override
+  public void peekPartition(
+      PeekPartitionRequest request, StreamObserver<PeekQueueResponse> responses) {
+    unary.respond(responses, () -> api.peek(request));
+  }
+
+  @Override
+  public void inspectRecord(
+      InspectRecordRequest request, StreamObserver<QueueRecordState> responses) {
+    unary.respond(responses, () -> api.inspect(request));
   }
 
   @Override

@@ -17,6 +17,8 @@ import dev.funes.proto.v1.ListDeadLettersRequest;
 import dev.funes.proto.v1.ListDeadLettersResponse;
 import dev.funes.proto.v1.ListQueuesRequest;
 import dev.funes.proto.v1.ListQueuesResponse;
+import dev.funes.proto.v1.PeekQueueRequest;
+import dev.funes.proto.v1.PeekQueueResponse;
 import dev.funes.proto.v1.PurgeQueueRequest;
 import dev.funes.proto.v1.PurgeQueueResponse;
 import dev.funes.proto.v1.QueueServiceGrpc;
@@ -93,6 +95,11 @@ final class QueueService extends QueueServiceGrpc.QueueServiceImplBase {
   @Override
   public void settle(SettleRequest request, StreamObserver<SettleResponse> responses) {
     unary.call(responses, false, context -> api.settle(context, request));
+  }
+
+  @Override
+  public void peekQueue(PeekQueueRequest request, StreamObserver<PeekQueueResponse> responses) {
+    unary.call(responses, false, context -> api.peek(context, request));
   }
 
   @Override

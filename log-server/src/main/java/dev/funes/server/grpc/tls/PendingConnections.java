@@ -3,7 +3,6 @@ package dev.funes.server.grpc.tls;
 import dev.funes.broker.quota.PendingLogins;
 import io.grpc.Attributes;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
 
 /** Applies {@link PendingLogins} to gRPC, where the first authenticated call is the login. */
 public final class PendingConnections {
@@ -22,16 +21,9 @@ public final class PendingConnections {
 
   /** Registers a new connection, and returns its transport attributes. */
   static Attributes add(PendingLogins pending, Channel channel, Attributes transport) {
-    PendingLogins.Login login = pending.add(channel.eventLoop(), _ -> abort(channel));
+    PendingLogins.Login login =
+        pending.add(channel.eventLoop(), _ -> TransportSockets.abort(channel));
     var _ = channel.closeFuture().addListener(_ -> login.release());
     return transport.toBuilder().set(ATTRIBUTE, login).build();
-  }
-
-  /** Closes the socket, bypassing gRPC's handler, which would wait for open streams to end. */
-  private static void abort(Channel channel) {
-    ChannelHandlerContext first = channel.pipeline().firstContext();
-    if (first != null) {
-      var _ = first.close();
-    }
   }
 }

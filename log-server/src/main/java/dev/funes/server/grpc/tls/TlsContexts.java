@@ -2,6 +2,8 @@ package dev.funes.server.grpc.tls;
 
 import dev.funes.security.tls.NodeTls;
 import io.grpc.netty.GrpcSslContexts;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -11,6 +13,15 @@ import javax.net.ssl.SSLException;
 
 /** Creates the TLS contexts of a node's gRPC traffic. They follow a reload of the TLS files. */
 public final class TlsContexts {
+  /** In order of preference. Clients and the nodes of older releases know only the last. */
+  private static final ApplicationProtocolConfig ALPN =
+      new ApplicationProtocolConfig(
+          ApplicationProtocolConfig.Protocol.ALPN,
+          ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+          ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+          NodeTls.NODE_PROTOCOL,
+          ApplicationProtocolNames.HTTP_2);
+
   private TlsContexts() {}
 
   /** For channels to other nodes. */
@@ -25,7 +36,7 @@ public final class TlsContexts {
   /** For the gRPC port. A client without a certificate authenticates in its calls. */
   static SslContext server(NodeTls tls) {
     return build(
-        SslContextBuilder.forServer(tls.keyManager())
+        SslContextBuilder.forServer(tls.clientPortKeyManager())
             .trustManager(tls.clientTrustManager())
             .clientAuth(ClientAuth.OPTIONAL),
         tls.clientProtocols());
@@ -34,6 +45,7 @@ public final class TlsContexts {
   private static SslContext build(SslContextBuilder builder, List<String> protocols) {
     try {
       return GrpcSslContexts.configure(builder, SslProvider.JDK)
+          .applicationProtocolConfig(ALPN)
           .protocols(protocols)
           .ciphers(NodeTls.CIPHER_SUITES)
           .sessionTimeout(NodeTls.SESSION_SECONDS)

@@ -35,7 +35,7 @@ public final class TlsPort implements ProtocolNegotiator {
 
   /** The server must reject calls without a TLS session if the node's mode requires TLS. */
   public static ServerCredentials credentials(NodeTls node, PendingLogins pending) {
-    return InternalNettyServerCredentials.create(new TlsPort(node, pending));
+    return InternalNettyServerCredentials.create(new TransportSockets(new TlsPort(node, pending)));
   }
 
   @Override

@@ -28,6 +28,8 @@ import javax.net.ssl.SSLSession;
 public final class CallGate implements ServerInterceptor {
   private static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+  private static final Metadata.Key<String> USER_AGENT =
+      Metadata.Key.of("user-agent", Metadata.ASCII_STRING_MARSHALLER);
 
   private final Broker broker;
   private final Executor executor;
@@ -126,6 +128,8 @@ public final class CallGate implements ServerInterceptor {
     if (!quota.admit(claimsNode)) {
       throw new BrokerException(BrokerErrors.tooManyConnections(broker.limits().connectionsMax()));
     }
+    client.connection().identity().runs(headers.get(USER_AGENT));
+    client.connection().identity().admittedAs(sender);
     return caller;
   }
 

@@ -3,6 +3,7 @@ package dev.funes.server.grpc.transport;
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.ConnectionLogins;
+import dev.funes.server.grpc.tls.TransportSockets;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ServerCall;
@@ -17,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  * The state of one gRPC transport.
  *
  * @param relays carries the streams that are relayed to other nodes without decoding
+ * @param unlist removes the connection from the list of connections
  */
 public record ClientConnection(
-    BrokerConnection connection, PeerChannels relays, ConnectionLogins logins) {
+    BrokerConnection connection, PeerChannels relays, ConnectionLogins logins, Runnable unlist) {
   private static final Attributes.Key<ClientConnection> ATTRIBUTE =
       Attributes.Key.create("funes-connection");
 
@@ -38,11 +40,15 @@ public record ClientConnection(
                 ? address.getAddress().getHostAddress()
                 : "";
         BrokerConnection connection = broker.connect("grpc", host);
+        int port = remote instanceof InetSocketAddress address ? address.getPort() : 0;
+        boolean tls = attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION) != null;
+        Runnable unlist =
+            broker.sockets().add(connection, port, tls, () -> TransportSockets.abort(attributes));
         return attributes.toBuilder()
             .set(
                 ATTRIBUTE,
                 new ClientConnection(
-                    connection, relays.get(), new ConnectionLogins(broker, connection)))
+                    connection, relays.get(), new ConnectionLogins(broker, connection), unlist))
             .build();
       }
 
@@ -50,6 +56,7 @@ public record ClientConnection(
       public void transportTerminated(@Nullable Attributes attributes) {
         ClientConnection client = attributes == null ? null : attributes.get(ATTRIBUTE);
         if (client != null) {
+          client.unlist.run();
           client.relays.close();
           client.connection.close();
         }

@@ -32,7 +32,8 @@ public final class ProduceMessages {
         /* correctMaxTimestamp= */ false,
         request.getTransactionalId().isEmpty()
             ? null
-            : new TransactionClaim(request.getTransactionalId(), /* adds= */ true));
+            : new TransactionClaim(request.getTransactionalId(), /* adds= */ true),
+        request.getMirrorTopicId());
   }
 
   public static AppendResult decode(ProduceResponse response) {
@@ -56,6 +57,7 @@ public final class ProduceMessages {
             .setPartition(request.partition())
             .setBatch(UnsafeByteOperations.unsafeWrap(request.batch().get()))
             .setOneFollows(request.anotherFollows())
+            .setMirrorTopicId(request.mirrorTopicId())
             .setForwarded(true);
     request.expectedOffset().ifPresent(message::setExpectedOffset);
     TransactionClaim claim = request.transaction();

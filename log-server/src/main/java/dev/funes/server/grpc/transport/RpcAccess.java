@@ -6,12 +6,15 @@ import dev.funes.proto.v1.BackupPeerServiceGrpc;
 import dev.funes.proto.v1.BackupServiceGrpc;
 import dev.funes.proto.v1.CatalogPeerServiceGrpc;
 import dev.funes.proto.v1.ClusterServiceGrpc;
+import dev.funes.proto.v1.ConnectionServiceGrpc;
 import dev.funes.proto.v1.DeduplicationPeerServiceGrpc;
+import dev.funes.proto.v1.DefinitionsServiceGrpc;
 import dev.funes.proto.v1.DiagnosticsServiceGrpc;
 import dev.funes.proto.v1.DiskServiceGrpc;
 import dev.funes.proto.v1.ExchangeServiceGrpc;
 import dev.funes.proto.v1.GroupServiceGrpc;
 import dev.funes.proto.v1.LogServiceGrpc;
+import dev.funes.proto.v1.MirrorServiceGrpc;
 import dev.funes.proto.v1.NodeReportServiceGrpc;
 import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.QueuePeerServiceGrpc;
@@ -23,6 +26,7 @@ import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.proto.v1.SecurityServiceGrpc;
 import dev.funes.proto.v1.SessionServiceGrpc;
 import dev.funes.proto.v1.TopicServiceGrpc;
+import dev.funes.proto.v1.TraceServiceGrpc;
 import dev.funes.proto.v1.TransactionPeerServiceGrpc;
 import dev.funes.proto.v1.TransactionServiceGrpc;
 import io.grpc.MethodDescriptor;
@@ -67,6 +71,7 @@ public enum RpcAccess {
               CLIENTS.to(
                   OffsetServiceGrpc.SERVICE_NAME,
                   "CommitOffsets",
+                  "CopyOffsets",
                   "StageOffsets",
                   "FetchOffsets",
                   "DeleteOffsets",
@@ -130,6 +135,7 @@ public enum RpcAccess {
                   "Consume",
                   "Receive",
                   "Settle",
+                  "PeekQueue",
                   "ListDeadLetters",
                   "Redrive",
                   "PurgeQueue",
@@ -141,10 +147,13 @@ public enum RpcAccess {
                   "SettleParts",
                   "DescribeParts",
                   "ReadDeadLetters",
+                  "PeekPartition",
+                  "InspectRecord",
                   "RedriveParts",
                   "PurgeParts",
                   "ReportForwarding",
                   "RewindParts"),
+              CLIENTS.to(TraceServiceGrpc.SERVICE_NAME, "TraceMessages"),
               CLIENTS.to(
                   SchemaServiceGrpc.SERVICE_NAME,
                   "RegisterSchema",
@@ -162,14 +171,30 @@ public enum RpcAccess {
                   "SetRegistryMode",
                   "DecodeValues",
                   "EncodeValues"),
-              CLIENTS.to(ExchangeServiceGrpc.SERVICE_NAME, "ListExchanges", "DescribeExchange"),
+              CLIENTS.to(
+                  ExchangeServiceGrpc.SERVICE_NAME,
+                  "ListExchanges",
+                  "DescribeExchange",
+                  "CreateExchange",
+                  "DeleteExchange",
+                  "CreateBinding",
+                  "DeleteBinding"),
+              CLIENTS.to(
+                  DefinitionsServiceGrpc.SERVICE_NAME, "ExportDefinitions", "ApplyDefinitions"),
               CLIENTS.to(SessionServiceGrpc.SERVICE_NAME, "ListSessions", "DeleteSession"),
               CLIENTS.to(ActivityServiceGrpc.SERVICE_NAME, "GetActivity", "GetActivityHistory"),
               CLIENTS.to(DiagnosticsServiceGrpc.SERVICE_NAME, "Explain", "CheckNodes"),
               NODES.to(DiagnosticsServiceGrpc.SERVICE_NAME, "ReportPartitions"),
               NODES.to(ActivityServiceGrpc.SERVICE_NAME, "SampleNode"),
+              CLIENTS.to(ConnectionServiceGrpc.SERVICE_NAME, "ListConnections", "CloseConnection"),
               CLIENTS.to(BackupServiceGrpc.SERVICE_NAME, "StartBackup", "DescribeBackup"),
               NODES.to(BackupPeerServiceGrpc.SERVICE_NAME, "RunBackupStep", "ReportBackups"),
+              CLIENTS.to(
+                  MirrorServiceGrpc.SERVICE_NAME,
+                  "CreateMirror",
+                  "ListMirrors",
+                  "ReportMirrors",
+                  "ChangeMirror"),
               CLIENTS.to(ScrubServiceGrpc.SERVICE_NAME, "StartScrub"),
               NODES.to(ScrubServiceGrpc.SERVICE_NAME, "ReadStoredBatches"),
               NODES.to(ClusterServiceGrpc.SERVICE_NAME, "RegisterNode"),

@@ -1,7 +1,8 @@
-package dev.funes.gateway;
+package dev.funes.broker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.proto.v1.DeadLetterReason;
 import dev.funes.record.Header;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -28,6 +29,13 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first) {
 
   /** The least recent entries are dropped beyond this number. */
   static final int DEATHS_MAX = 100;
+
+  private static final Map<DeadLetterReason, String> REASONS =
+      Map.of(
+          DeadLetterReason.DEAD_LETTER_REASON_REJECTED, REJECTED,
+          DeadLetterReason.DEAD_LETTER_REASON_EXPIRED, "expired",
+          DeadLetterReason.DEAD_LETTER_REASON_LENGTH_LIMIT, "maxlen",
+          DeadLetterReason.DEAD_LETTER_REASON_DELIVERY_LIMIT, "delivery_limit");
 
   /**
    * The deaths of a message in one queue for one reason. All but the count describe the first.
@@ -58,6 +66,19 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first) {
       }
     }
     return new DeathHistory(deaths, first);
+  }
+
+  /** Returns a reason as {@link Death} has it. */
+  public static String nameOf(DeadLetterReason reason) {
+    return REASONS.getOrDefault(reason, REJECTED);
+  }
+
+  /** The inverse of {@link #nameOf}. */
+  public static DeadLetterReason reasonOf(String name) {
+    return REASONS.keySet().stream()
+        .filter(reason -> nameOf(reason).equals(name))
+        .findAny()
+        .orElse(DeadLetterReason.DEAD_LETTER_REASON_UNSPECIFIED);
   }
 
   public static boolean isHeader(String name) {

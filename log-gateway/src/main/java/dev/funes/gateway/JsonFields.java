@@ -1,8 +1,6 @@
-package dev.funes.http.management;
+package dev.funes.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.funes.http.web.HttpProblem;
-import dev.funes.http.web.WebRequest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,34 +9,36 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads an object of a request body. As in RabbitMQ, booleans and numbers may be strings, and an
- * empty object may be an empty array.
+ * Reads an object of RabbitMQ's JSON, and throws INVALID. As in RabbitMQ, booleans and numbers may
+ * be strings, and an empty object may be an empty array.
  *
  * @param path names the object in errors; empty for the body
  */
-record JsonFields(JsonNode json, String path) {
-  JsonFields {
+public record JsonFields(JsonNode json, String path) {
+  public JsonFields {
     if (!json.isObject() && !isBlank(json)) {
-      throw HttpProblem.invalid(path, (path.isEmpty() ? "the body" : path) + " must be an object");
+      throw new GatewayException(
+          GatewayException.Kind.INVALID,
+          (path.isEmpty() ? "the body" : path) + " must be an object");
     }
   }
 
-  boolean isEmpty(String name) {
+  public boolean isEmpty(String name) {
     return isBlank(json.path(name));
   }
 
-  String text(String name) {
+  public String text(String name) {
     if (!json.path(name).isTextual()) {
       throw invalid(name, json.has(name) ? "must be a string" : "is missing");
     }
     return json.path(name).asText();
   }
 
-  String text(String name, String absent) {
+  public String text(String name, String absent) {
     return json.hasNonNull(name) ? text(name) : absent;
   }
 
-  String choice(String name, String... values) {
+  public String choice(String name, String... values) {
     if (!List.of(values).contains(text(name))) {
       throw invalid(name, "must be one of " + String.join(", ", values));
     }
@@ -46,7 +46,7 @@ record JsonFields(JsonNode json, String path) {
   }
 
   /** False if absent. */
-  boolean flag(String name) {
+  public boolean flag(String name) {
     return json.hasNonNull(name)
         && switch (json.path(name).asText()) {
           case "true" -> true;
@@ -55,17 +55,11 @@ record JsonFields(JsonNode json, String path) {
         };
   }
 
-  int count(String name, int max, int absent) {
-    return json.hasNonNull(name)
-        ? (int) WebRequest.number(pathOf(name), json.path(name).asText(), 0, max)
-        : absent;
-  }
-
-  JsonFields child(String name) {
+  public JsonFields child(String name) {
     return new JsonFields(json.path(name), pathOf(name));
   }
 
-  List<JsonFields> children(String name) {
+  public List<JsonFields> children(String name) {
     JsonNode array = json.path(name);
     if (!array.isArray() && !isBlank(array)) {
       throw invalid(name, "must be an array");
@@ -76,7 +70,7 @@ record JsonFields(JsonNode json, String path) {
   }
 
   /** Returns the fields that are not null. Integers are of type Long. */
-  Map<String, Object> values() {
+  public Map<String, Object> values() {
     Map<String, Object> values = new LinkedHashMap<>();
     for (Map.Entry<String, JsonNode> field : json.properties()) {
       Object value = plain(field.getValue());
@@ -87,11 +81,11 @@ record JsonFields(JsonNode json, String path) {
     return values;
   }
 
-  HttpProblem invalid(String name, String problem) {
-    return HttpProblem.invalid(pathOf(name), pathOf(name) + " " + problem);
+  public GatewayException invalid(String name, String problem) {
+    return new GatewayException(GatewayException.Kind.INVALID, pathOf(name) + " " + problem);
   }
 
-  private String pathOf(String name) {
+  public String pathOf(String name) {
     return path.isEmpty() ? name : path + "." + name;
   }
 

@@ -1,10 +1,10 @@
-package dev.funes.gateway;
+package dev.funes.broker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.funes.gateway.DeathHistory.Death;
+import dev.funes.broker.DeathHistory.Death;
 import dev.funes.record.Header;
 import java.util.List;
 import org.junit.jupiter.api.Test;

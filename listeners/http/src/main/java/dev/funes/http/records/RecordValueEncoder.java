@@ -1,0 +1,89 @@
+package dev.funes.http.records;
+
+import com.google.protobuf.UnsafeByteOperations;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.WebRequest;
+import dev.funes.proto.v1.EncodeValuesRequest;
+import dev.funes.proto.v1.EncodeValuesResponse;
+import dev.funes.proto.v1.EncodedValue;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/**
+ * Converts the values of a request from JSON to the topic's schema, if the request asks for that.
+ *
+ * @param defaults the record that the query describes
+ */
+record RecordValueEncoder(TopicAccess topic, NewRecord defaults) {
+  private static final int VALUES_PER_CALL = 1_000;
+
+  List<NewRecord> apply(List<NewRecord> records) {
+    boolean hasMessage = topic.request().query("message").isPresent();
+    if (!topic.request().queryFlag("encode")) {
+      if (hasMessage) {
+        throw HttpProblem.invalid("message", "message requires encode");
+      }
+      return records;
+    }
+    // Plain JSON or XML needs no conversion, so the permission to write is enough.
+    boolean isUnchanged = topic.hidesSchema() && !topic.topic().hasFramedValues() && !hasMessage;
+    return isUnchanged ? records : encode(records);
+  }
+
+  private List<NewRecord> encode(List<NewRecord> records) {
+    List<NewRecord> encoded = new ArrayList<>(records);
+    List<Integer> valued =
+        IntStream.range(0, records.size())
+            .filter(i -> records.get(i).value() != null)
+            .boxed()
+            .toList();
+    long startNanos = System.nanoTime();
+    long bytes = 0;
+    int done = 0;
+    while (done < valued.size()) {
+      SchemaErrors.requireTimeLeft(startNanos, "encoding");
+      EncodeValuesResponse response =
+          call(valued.stream().skip(done).limit(VALUES_PER_CALL).map(records::get).toList());
+      for (EncodedValue result : response.getValuesList()) {
+        int index = valued.get(done++);
+        if (result.hasProblem()) {
+          throw SchemaErrors.mismatch(
+              topic.request(), index, response.getVersion().getSubject(), result.getProblem());
+        }
+        bytes += result.getValue().size();
+        encoded.set(index, withValue(records.get(index), result.getValue().toByteArray()));
+      }
+      requireSize(bytes);
+    }
+    return encoded;
+  }
+
+  /** The defaults of a schema can make a value much larger than its JSON. */
+  private static void requireSize(long bytes) {
+    int bytesMax = PartitionBatches.TOTAL_BYTES_MAX;
+    if (bytes > bytesMax) {
+      throw PartitionBatches.tooLarge("the encoded values exceed " + bytesMax + " bytes", bytesMax);
+    }
+  }
+
+  /** A changed value loses the content-type header that was taken from the request. */
+  private NewRecord withValue(NewRecord record, byte[] value) {
+    boolean isBatch = topic.request().mediaType().equals(RecordBodies.BATCH);
+    return (isBatch || Arrays.equals(value, record.value()) ? record : defaults).withValue(value);
+  }
+
+  private EncodeValuesResponse call(List<NewRecord> records) {
+    WebRequest request = topic.request();
+    var encode =
+        EncodeValuesRequest.newBuilder()
+            .setTopic(topic.name())
+            .setMessage(request.query("message").orElse(""));
+    for (NewRecord record : records) {
+      encode.addValues(UnsafeByteOperations.unsafeWrap(Objects.requireNonNull(record.value())));
+    }
+    return request.call(() -> topic.broker().schemas().encode(request.context(), encode.build()));
+  }
+}

@@ -1,0 +1,178 @@
+paths:
+  /api/v1/users:
+    get:
+      operationId: listUsers
+      tags: [access]
+      summary: Lists the users that have a password
+      description: Needs DESCRIBE on the cluster.
+      parameters:
+        - {$ref: "#/components/parameters/Search"}
+        - {$ref: "#/components/parameters/PageOffset"}
+        - {$ref: "#/components/parameters/PageLimit"}
+      responses:
+        "200":
+          description: One page, by name.
+          content: {application/json: {schema: {$ref: "#/components/schemas/UserList"}}}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: createUser
+      tags: [access]
+      summary: Creates a user
+      description: Needs TLS, and ALTER on the cluster.
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/NewUser"}}}
+      responses:
+        "201":
+          description: The user.
+          content: {application/json: {schema: {$ref: "#/components/schemas/User"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/users/{user}:
+    parameters:
+      - {name: user, in: path, required: true, schema: {type: string}, description: "The name of a user, percent-encoded."}
+    delete:
+      operationId: deleteUser
+      tags: [access]
+      summary: Deletes a user's password and access keys
+      description: Needs ALTER on the cluster. Its access rules and quota remain.
+      responses:
+        "204":
+          description: The user is deleted.
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/users/{user}/password:
+    parameters:
+      - {name: user, in: path, required: true, schema: {type: string}, description: "The name of a user, percent-encoded."}
+    put:
+      operationId: setPassword
+      tags: [access]
+      summary: Replaces a user's password
+      description: Needs TLS, and ALTER on the cluster. Logins with the old password end.
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/NewPassword"}}}
+      responses:
+        "200":
+          description: The user.
+          content: {application/json: {schema: {$ref: "#/components/schemas/User"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/access-rules:
+    get:
+      operationId: listAccessRules
+      tags: [access]
+      summary: Lists access rules
+      description: Needs DESCRIBE on the cluster. The search covers principals and resource names.
+      parameters:
+        - {name: principal, in: query, schema: {type: string}, description: "Selects the rules that name exactly this principal."}
+        - {$ref: "#/components/parameters/Search"}
+        - {$ref: "#/components/parameters/PageOffset"}
+        - {$ref: "#/components/parameters/PageLimit"}
+      responses:
+        "200":
+          description: One page, by principal and resource.
+          content: {application/json: {schema: {$ref: "#/components/schemas/AccessRuleList"}}}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: addAccessRules
+      tags: [access]
+      summary: Adds access rules
+      description: Needs ALTER on the cluster. If one rule is invalid, none is added.
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/AccessRules"}}}
+      responses:
+        "200":
+          description: The rules that did not exist yet.
+          content: {application/json: {schema: {$ref: "#/components/schemas/AccessRules"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/access-rules/remove:
+    post:
+      operationId: removeAccessRules
+      tags: [access]
+      summary: Removes access rules
+      description: Needs ALTER on the cluster. Each entry removes only the rule that equals it.
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/AccessRules"}}}
+      responses:
+        "200":
+          description: The rules that existed.
+          content: {application/json: {schema: {$ref: "#/components/schemas/AccessRules"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/access-rules/test:
+    get:
+      operationId: testAccess
+      tags: [access]
+      summary: Reports whether the rules allow an operation
+      description: Needs DESCRIBE on the cluster.
+      parameters:
+        - {name: principal, in: query, required: true, schema: {type: string}, description: "The name of a user."}
+        - {name: operation, in: query, required: true, schema: {$ref: "#/components/schemas/AccessOperation"}, description: "Any operation except all."}
+        - {name: resourceType, in: query, required: true, schema: {$ref: "#/components/schemas/AccessResourceType"}, description: "The type of the resource."}
+        - {name: resourceName, in: query, schema: {type: string}, description: "Required, except for the cluster."}
+        - {name: host, in: query, schema: {type: string}, description: "The client's IP address. Without it, only the rules for any host apply."}
+        - {name: clientId, in: query, schema: {type: string}, description: "The value of %c in rules for MQTT topics."}
+      responses:
+        "200":
+          description: The decision.
+          content: {application/json: {schema: {$ref: "#/components/schemas/AccessDecision"}}}
+        default: {$ref: "#/components/responses/Problem"}
+
+components:
+  schemas:
+    UserList:
+      type: object
+      required: [total, users, superUsers]
+      properties:
+        total: {type: integer, description: "The number of matches before paging."}
+        users: {type: array, items: {$ref: "#/components/schemas/User"}}
+        superUsers: {type: array, items: {type: string}, description: "From the node's configuration. They need not have a password."}
+    User:
+      type: object
+      required: [name, mechanisms, ruleCount]
+      properties:
+        name: {type: string}
+        mechanisms: {type: array, items: {type: string, enum: [scram-sha-256, scram-sha-512]}}
+        ruleCount: {type: integer, description: "The number of access rules that name the user."}
+    NewUser:
+      type: object
+      required: [name, password]
+      properties:
+        name: {type: string, maxLength: 255}
+        password: {type: string, format: password, minLength: 8, maxLength: 1024}
+    NewPassword:
+      type: object
+      required: [password]
+      properties:
+        password: {type: string, format: password, minLength: 8, maxLength: 1024}
+    AccessOperation: {type: string, enum: [all, read, write, create, delete, alter, describe, describe-configs, alter-configs, cluster-action, idempotent-write]}
+    AccessResourceType: {type: string, enum: [cluster, topic, group, transactional-id, subject, mqtt-topic]}
+    AccessRule:
+      type: object
+      required: [principal, effect, operation, resourceType]
+      properties:
+        principal: {type: string, description: "A name, or * for every authenticated principal."}
+        effect: {type: string, enum: [allow, deny]}
+        operation: {$ref: "#/components/schemas/AccessOperation"}
+        resourceType: {$ref: "#/components/schemas/AccessResourceType"}
+        resourceName: {type: string, description: "A name, a prefix, an MQTT filter, or * for every name. Required, except for the cluster."}
+        pattern: {type: string, enum: [literal, prefix], default: literal}
+        host: {type: string, default: "*", description: "One IP address, or * for any."}
+    AccessRules:
+      type: object
+      required: [rules]
+      properties:
+        rules: {type: array, items: {$ref: "#/components/schemas/AccessRule"}, description: "1 to 1,000 in a request."}
+    AccessRuleList:
+      type: object
+      required: [total, rules]
+      properties:
+        total: {type: integer, description: "The number of matches before paging."}
+        rules: {type: array, items: {$ref: "#/components/schemas/AccessRule"}}
+    AccessDecision:
+      type: object
+      required: [allowed, rule, superUser, enforced]
+      properties:
+        allowed: {type: boolean}
+        rule: {oneOf: [{$ref: "#/components/schemas/AccessRule"}, {type: "null"}], description: The rule that decides.}
+        superUser: {type: boolean}
+        enforced: {type: boolean, description: "False if the node also serves plaintext clients, to which no rule applies."}

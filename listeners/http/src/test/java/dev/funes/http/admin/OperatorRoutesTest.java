@@ -1,0 +1,170 @@
+package dev.funes.http.admin;
+
+import static dev.funes.http.admin.Api.eventually;
+import static dev.funes.http.admin.Api.row;
+import static dev.funes.http.admin.Api.rows;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.funes.client.Admin;
+import dev.funes.http.TestHttp;
+import dev.funes.server.testing.FunesCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The routes for users, access rules, connections and changes of subjects, with security on. */
+class OperatorRoutesTest {
+  @RegisterExtension
+  static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("http").withSecurity();
+
+  private static final String READ = "'effect':'allow','operation':'read','resourceType':'topic'";
+
+  private final Api admin = as("admin");
+
+  @Test
+  void aUserLogsInWithItsCurrentPasswordUntilItIsDeleted() {
+    JsonNode created = admin.post("/users", "{'name':'a/b','password':'first secret'}");
+    assertThat(row(created, "name", "mechanisms")).isEqualTo("a/b [scram-sha-256,scram-sha-512]");
+    assertThat(row(admin.get("/users?search=A/"), "total", "superUsers")).isEqualTo("1 [admin]");
+    assertThat(admin.problem("POST", "/users", "{'name':'a/b','password':'other secret'}"))
+        .startsWith("409 USER_EXISTS");
+    assertThat(logIn("first secret")).isEqualTo(200);
+
+    admin.send("PUT", "/users/a%2Fb/password", "{'password':'second secret'}").ok();
+    assertThat(List.of(logIn("second secret"), logIn("first secret"))).containsExactly(200, 401);
+
+    admin.delete("/users/a%2Fb");
+    assertThat(logIn("second secret")).isEqualTo(401);
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThat(audit()).contains("AlterUser", "DeleteUser").doesNotContain(" secret"));
+  }
+
+  @Test
+  void removingARuleLeavesTheSimilarOnes() {
+    String rule = "{'principal':'bob'," + READ + ",'resourceName':'orders'";
+    String three =
+        "{'rules':[%s},%s,'pattern':'prefix'},%s,'host':'127.0.0.2'}]}".formatted(rule, rule, rule);
+    assertThat(admin.post("/access-rules", three).get("rules")).hasSize(3);
+    assertThat(admin.post("/access-rules", three).get("rules")).isEmpty();
+
+    admin.post("/access-rules/remove", "{'rules':[" + rule + "}]}");
+
+    assertThat(rows(admin.get("/access-rules?principal=bob").get("rules"), "pattern", "host"))
+        .containsExactly("literal 127.0.0.2", "prefix *");
+    String test = "/access-rules/test?principal=bob&resourceType=topic&resourceName=orders.eu";
+    assertThat(row(admin.get(test + "&operation=read").get("rule"), "pattern")).isEqualTo("prefix");
+    assertThat(row(admin.get(test + "&operation=alter-configs"), "allowed", "rule"))
+        .isEqualTo("false null");
+  }
+
+  @Test
+  void badInputNamesItsFieldAndChangesNothing() {
+    admin.assertProblems(
+        """
+        POST /users {'name':'eve'} | 400 INVALID_ARGUMENT password
+        POST /users {'name':'eve','password':'short'} | 400 INVALID_ARGUMENT password
+        POST /users {'name':'User:eve','password':'long enough'} | 400 INVALID_ARGUMENT name
+        PUT /users/eve/password {'password':'long enough'} | 404 UNKNOWN_USER name
+        POST /access-rules {'rules':[]} | 400 INVALID_ARGUMENT rules
+        POST /access-rules {'rules':[null]} | 400 INVALID_ARGUMENT rules[0]
+        POST /access-rules {'rules':[{RULE:'a'},{RULE:'a*'}]} | 400 INVALID_ARGUMENT resourceName
+        POST /access-rules {'rules':[{RULE:'a','host':'db'}]} | 400 INVALID_ARGUMENT host
+        POST /access-rules/remove {'rules':[{}]} | 400 INVALID_ARGUMENT principal
+        POST /access-rules/remove {'rules':[{RULE:'a','pattern':'match'}]} | 400 INVALID_ARGUMENT pattern
+        GET /access-rules/test?resourceType=unspecified | 400 INVALID_ARGUMENT resourceType
+        GET /connections?node=9 | 400 INVALID_ARGUMENT node
+        GET /connections?after=x | 400 INVALID_ARGUMENT after
+        GET /connections?limit=1001 | 400 INVALID_ARGUMENT limit
+        DELETE /connections/9-1 | 404 NOT_FOUND id
+        POST /subjects/eve/versions {'schema':'{}'} | 400 INVALID_ARGUMENT type
+        POST /subjects/eve/versions {'type':'json','schema':'{}','references':[{}]} | 400 INVALID_ARGUMENT references[0].name
+        PUT /subjects/eve/compatibility {} | 400 INVALID_ARGUMENT compatibility
+        DELETE /subjects/eve/versions/latest | 400 INVALID_ARGUMENT version
+        """
+            .replace("RULE", "'principal':'eve'," + READ + ",'resourceName'"));
+    for (String list : List.of("/users", "/access-rules", "/subjects")) {
+      assertThat(row(admin.get(list + "?search=eve"), "total")).isEqualTo("0");
+    }
+  }
+
+  @Test
+  void describeOnTheClusterAllowsReadingOnly() {
+    String rules =
+        "{'rules':[{'principal':'viewer','effect':'allow','operation':'describe','resourceType':'cluster'}]}";
+    admin.post("/access-rules", rules);
+    Api viewer = as("viewer");
+    Api stranger = as("stranger");
+
+    for (String path : List.of("/users", "/access-rules", "/connections", "/backups/last")) {
+      assertThat(viewer.get(path)).isNotEmpty();
+      assertThat(stranger.problem("GET", path, "")).startsWith("403");
+    }
+    assertThat(
+            List.of(
+                viewer.problem("POST", "/access-rules", rules),
+                viewer.problem("POST", "/access-rules/remove", rules),
+                viewer.problem("PUT", "/users/admin/password", "{'password':'long enough'}"),
+                viewer.problem("DELETE", "/connections/1-1", ""),
+                viewer.problem("DELETE", "/subjects/any", "")))
+        .allMatch(problem -> problem.startsWith("403"));
+  }
+
+  @Test
+  void closingAConnectionIsAuditedAndCounted() {
+    try (Admin client = TestHttp.admin(CLUSTER)) {
+      client.clientConnections().list();
+      JsonNode listed = admin.get("/connections?protocol=grpc").at("/connections/0");
+      assertThat(row(listed, "user", "tls", "name")).isEqualTo("admin true null");
+
+      admin.delete("/connections/" + row(listed, "id"));
+
+      eventually()
+          .untilAsserted(
+              () -> {
+                assertThat(client.clientConnections().list("", "grpc", 0).connections()).hasSize(1);
+                assertThat(audit()).containsPattern("CloseConnection.*" + row(listed, "address"));
+                assertThat(admin.http().get("/metrics").text())
+                    .containsPattern("funes_connections_closed_by_operator_total\\S* 1");
+              });
+    }
+  }
+
+  @Test
+  void aBreakingVersionNeedsAWeakerCompatibility() {
+    String breaking = "{'type':'avro','schema':'\\'int\\''}";
+    admin.post("/subjects/note/versions", breaking.replace("int", "string"));
+    assertThat(admin.post("/subjects/note/check", breaking).get("problems")).isNotEmpty();
+    assertThat(admin.problem("POST", "/subjects/note/versions", breaking)).startsWith("409");
+
+    admin.send("PUT", "/subjects/note/compatibility", "{'compatibility':'none'}").ok();
+
+    assertThat(row(admin.post("/subjects/note/versions", breaking), "version", "created"))
+        .isEqualTo("2 true");
+    assertThat(row(admin.send("DELETE", "/subjects/note/compatibility", "").ok(), "compatibility"))
+        .isEqualTo("backward");
+    admin.delete("/subjects/note/versions/1");
+    assertThat(rows(admin.get("/subjects/note").get("versions"), "version")).containsExactly("2");
+    admin.delete("/subjects/note");
+    assertThat(admin.problem("GET", "/subjects/note", "")).startsWith("404");
+  }
+
+  private static int logIn(String password) {
+    return TestHttp.overTls(CLUSTER, 1)
+        .withHeader("Authorization", TestHttp.basic("a/b", password))
+        .get("/api/v1/topics")
+        .status();
+  }
+
+  private static String audit() throws IOException {
+    return Files.readString(CLUSTER.node(1).replica().dataDirectory().resolve("audit/audit.log"));
+  }
+
+  private static Api as(String user) {
+    return new Api(TestHttp.as(CLUSTER, 1, user));
+  }
+}

@@ -1,0 +1,44 @@
+package dev.funes.broker;
+
+import dev.funes.proto.v1.BindingRequest;
+import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.Subscriber;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Validates and converts declarations, and changes nothing. A map is an object of RabbitMQ's JSON.
+ * The methods throw {@link BrokerException}. Thread-safe.
+ */
+public interface DeclarationRules {
+  void validate(Exchange exchange);
+
+  void validate(Subscriber subscriber);
+
+  /** Rejects the settings of a virtual host that Funes does not have. */
+  void validateHost(Map<String, ?> host);
+
+  Optional<Exchange> builtIn(String virtualHost, String name);
+
+  /** The configs with which this topic is created for its exchange. */
+  Map<String, String> topicConfigs(String topic);
+
+  Exchange exchange(String virtualHost, Map<String, ?> declaration);
+
+  BindingRequest binding(String virtualHost, Map<String, ?> declaration);
+
+  /** Returns the request that an AMQP client's declaration would cause. */
+  CreateQueueRequest queue(String virtualHost, Map<String, ?> declaration);
+
+  /** The arguments of a queue that have no effect. */
+  Set<String> ignoredArguments(Map<String, ?> declaration);
+
+  /** The inverse of {@link #queue}. Empty if no messaging client declared the queue. */
+  Optional<Map<String, Object>> declaration(Queue queue);
+
+  /** True if the queue belongs to a connection or to an MQTT or STOMP subscription. */
+  boolean isClientState(Queue queue);
+}

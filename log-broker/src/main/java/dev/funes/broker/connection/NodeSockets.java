@@ -1,0 +1,116 @@
+package dev.funes.broker.connection;
+
+import dev.funes.broker.BrokerConnection;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ClientIdentity;
+import dev.funes.broker.ClientSockets;
+import dev.funes.broker.RequestContext;
+import dev.funes.cluster.HostPort;
+import dev.funes.cluster.NodeId;
+import dev.funes.proto.v1.CloseConnectionResponse;
+import dev.funes.proto.v1.ConnectionSummary;
+import dev.funes.proto.v1.ListConnectionsResponse;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.InstantSource;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Lists and closes the client connections of this node. Thread-safe. */
+public final class NodeSockets implements ClientSockets {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeSockets.class);
+
+  private final NodeId self;
+  private final InstantSource clock;
+  private final Counter closes;
+  private final AtomicLong lastNumber = new AtomicLong();
+  private final NavigableMap<ConnectionId, OpenSocket> open = new ConcurrentSkipListMap<>();
+
+  public NodeSockets(NodeId self, MeterRegistry registry, InstantSource clock) {
+    this.self = self;
+    this.clock = clock;
+    this.closes =
+        Counter.builder("connections.closed.by.operator")
+            .description("Client connections that an operator has closed")
+            .register(registry);
+  }
+
+  @Override
+  public Runnable add(BrokerConnection connection, int port, boolean tls, Runnable close) {
+    long now = clock.millis();
+    // Numbers follow the clock, so that an id from before a restart does not name another client.
+    ConnectionId id =
+        new ConnectionId(
+            self.value(), lastNumber.updateAndGet(last -> Math.max(last + 1, now * 1_000)));
+    open.put(id, new OpenSocket(id, connection, port, tls, now, close));
+    return () -> open.remove(id);
+  }
+
+  ListConnectionsResponse list(ConnectionQuery query) {
+    ListConnectionsResponse.Builder page = ListConnectionsResponse.newBuilder();
+    for (OpenSocket socket : open.tailMap(query.after(), false).values()) {
+      ConnectionSummary summary = socket.summary();
+      if (socket.isClient() && query.matches(summary)) {
+        page.setTotal(page.getTotal() + 1);
+        if (page.getConnectionsCount() < query.limit()) {
+          page.addConnections(summary);
+        }
+      }
+    }
+    return page.build();
+  }
+
+  CloseConnectionResponse close(RequestContext caller, ConnectionId id) {
+    OpenSocket socket = open.get(id);
+    if (socket != null && socket.connection().equals(caller.connection())) {
+      throw new BrokerException(
+          BrokerErrors.invalid(
+              "id", "connection " + id + " carries this request, so it cannot be closed"));
+    }
+    if (socket == null || !socket.isClient() || !open.remove(id, socket)) {
+      return CloseConnectionResponse.getDefaultInstance();
+    }
+    ConnectionSummary closed = socket.summary();
+    socket.close().run();
+    closes.increment();
+    LOG.info(
+        "{} closed the {} connection {} of {} from {}",
+        caller.principal().name(),
+        closed.getProtocol(),
+        id,
+        closed.getUser(),
+        closed.getAddress());
+    return CloseConnectionResponse.newBuilder().setClosed(closed).build();
+  }
+
+  private record OpenSocket(
+      ConnectionId id,
+      BrokerConnection connection,
+      int port,
+      boolean tls,
+      long connectedMillis,
+      Runnable close) {
+    boolean isClient() {
+      return !connection.identity().user().isEmpty() && !connection.quota().isFromNode();
+    }
+
+    ConnectionSummary summary() {
+      ClientIdentity identity = connection.identity();
+      return ConnectionSummary.newBuilder()
+          .setId(id.toString())
+          .setNodeId(id.node())
+          .setProtocol(connection.listener())
+          .setAddress(new HostPort(connection.host(), port).toString())
+          .setUser(identity.user())
+          .setName(identity.name())
+          .setSoftware(identity.software())
+          .setTls(tls)
+          .setConnectedMillis(connectedMillis)
+          .build();
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.proto.v1.QueuePosition;
+import dev.funes.proto.v1.QueueRecordState;
+
+/** Returns the state of one record. */
+final class InspectCall extends PartitionReadCall<QueueRecordState> {
+  private final long offset;
+
+  InspectCall(QueuePosition position) {
+    super(position.getPartition());
+    this.offset = position.getOffset();
+  }
+
+  @Override
+  QueueRecordState read(QueueStep step, QueuePartitionState state) {
+    return new RecordInspector(step, state).at(offset);
+  }
+}

@@ -1,0 +1,96 @@
+package dev.funes.broker.trace;
+
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.DerivedMessageIds;
+import dev.funes.broker.TraceApi;
+import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.TraceMessagesRequest;
+import dev.funes.record.Header;
+import dev.funes.record.LogRecord;
+import dev.funes.record.MessageHeaders;
+import java.util.Arrays;
+import java.util.function.Predicate;
+
+/** Validates a trace request, and decides which records it selects. */
+final class TraceSelectors {
+  private static final int SELECTOR_BYTES_MAX = 64 << 10;
+
+  private TraceSelectors() {}
+
+  /** Throws a {@link BrokerException} that names the field. */
+  static void check(TraceMessagesRequest request) {
+    switch (request.getSelectorCase()) {
+      case KEY -> requireSize("key", request.getKey().size());
+      case MESSAGE_ID -> {
+        require(!request.getMessageId().isEmpty(), "message_id", "must not be empty");
+        requireSize("message_id", request.getMessageIdBytes().size());
+      }
+      case HEADER -> {
+        require(!request.getHeader().getName().isEmpty(), "header", "must have a name");
+        requireSize("header", request.getHeader().getSerializedSize());
+      }
+      case OFFSET -> {
+        require(
+            request.getOffset() >= 0, "offset", "must be 0 or more, was " + request.getOffset());
+        require(!request.hasSinceMillis(), "since_millis", "cannot be combined with an offset");
+      }
+      case SELECTOR_NOT_SET ->
+          throw invalid("selector", "must be a key, a message id, a header or an offset");
+    }
+    require(request.getSinceMillis() >= 0, "since_millis", "must not be before 1970");
+    int matches = request.getMatchesMax();
+    require(
+        matches >= 0 && matches <= TraceApi.MATCHES_MAX,
+        "matches_max",
+        "must be 1 to %d, was %d".formatted(TraceApi.MATCHES_MAX, matches));
+  }
+
+  static Predicate<LogRecord> of(TraceMessagesRequest request, Topic topic, int partition) {
+    Predicate<LogRecord> selected =
+        switch (request.getSelectorCase()) {
+          case KEY -> {
+            byte[] key = request.getKey().toByteArray();
+            yield record -> Arrays.equals(record.key(), key);
+          }
+          case MESSAGE_ID -> byId(request.getMessageId(), topic, partition);
+          case HEADER -> {
+            var given = request.getHeader();
+            Header header =
+                new Header(
+                    given.getName(), given.hasValue() ? given.getValue().toByteArray() : null);
+            yield record -> record.headers().contains(header);
+          }
+          case OFFSET, SELECTOR_NOT_SET -> record -> record.offset() == request.getOffset();
+        };
+    return request.hasSinceMillis()
+        ? selected.and(record -> record.timestampMillis() >= request.getSinceMillis())
+        : selected;
+  }
+
+  private static Predicate<LogRecord> byId(String id, Topic topic, int partition) {
+    Predicate<LogRecord> stored = record -> MessageHeaders.messageId(record.headers()).equals(id);
+    return DerivedMessageIds.mayBeDerived(id)
+        ? stored.or(
+            record ->
+                DerivedMessageIds.inTopic(topic.topicId(), partition, record.offset()).equals(id))
+        : stored;
+  }
+
+  private static void requireSize(String field, int bytes) {
+    require(
+        bytes <= SELECTOR_BYTES_MAX,
+        field,
+        "must have at most %d bytes, has %d".formatted(SELECTOR_BYTES_MAX, bytes));
+  }
+
+  static void require(boolean holds, String field, String rule) {
+    if (!holds) {
+      throw invalid(field, rule);
+    }
+  }
+
+  static BrokerException invalid(String field, String rule) {
+    return new BrokerException(BrokerErrors.invalid(field, field + " " + rule));
+  }
+}

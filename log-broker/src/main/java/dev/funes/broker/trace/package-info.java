@@ -1,0 +1,5 @@
+/** Finds messages and their copies, and derives their state in groups and queues. */
+@NullMarked
+package dev.funes.broker.trace;
+
+import org.jspecify.annotations.NullMarked;

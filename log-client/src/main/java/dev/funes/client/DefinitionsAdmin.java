@@ -1,0 +1,75 @@
+package dev.funes.client;
+
+import com.google.protobuf.ByteString;
+import dev.funes.proto.v1.ApplyDefinitionsRequest;
+import dev.funes.proto.v1.DefinitionsServiceGrpc;
+import dev.funes.proto.v1.ExportDefinitionsRequest;
+import java.util.List;
+
+/** Exports and applies definitions files. Obtain it from {@link Admin#definitions}. Thread-safe. */
+public final class DefinitionsAdmin {
+  /** The maximum size of a file. */
+  public static final int FILE_BYTES_MAX = 8 << 20;
+
+  private final UnaryCalls calls;
+
+  DefinitionsAdmin(UnaryCalls calls) {
+    this.calls = calls;
+  }
+
+  /** Returns the definitions that the principal may describe. They contain no credentials. */
+  public ExportedDefinitions export() {
+    var response =
+        value(
+            calls.execute(
+                DefinitionsServiceGrpc.getExportDefinitionsMethod(),
+                ExportDefinitionsRequest.getDefaultInstance(),
+                true));
+    return new ExportedDefinitions(response.getYaml(), List.copyOf(response.getNotesList()));
+  }
+
+  /**
+   * Validates a file and compares it with the cluster. Nothing changes.
+   *
+   * @param fileName shown in error messages
+   * @param file YAML, or RabbitMQ's exported definitions
+   * @param prune whether to delete what the file does not list, in the sections that it has
+   * @throws FunesException with a message that names the line
+   */
+  public DefinitionsPlan plan(String fileName, byte[] file, boolean prune) {
+    if (file.length > FILE_BYTES_MAX) {
+      throw new FunesException(
+          ErrorCode.INVALID_ARGUMENT,
+          "%s: is larger than %d bytes; split it".formatted(fileName, FILE_BYTES_MAX));
+    }
+    var request =
+        ApplyDefinitionsRequest.newBuilder()
+            .setFileName(fileName)
+            .setFile(ByteString.copyFrom(file))
+            .setPrune(prune);
+    var response =
+        value(
+            calls.execute(
+                DefinitionsServiceGrpc.getApplyDefinitionsMethod(),
+                request.clone().setDryRun(true).build(),
+                true));
+    return new DefinitionsPlan(request.setExpectedDigest(response.getDigest()).build(), response);
+  }
+
+  /**
+   * Makes the changes of a plan, within the client's timeout. After a failure some may have been
+   * made; a new plan has the rest.
+   *
+   * @throws FunesException INVALID_ARGUMENT if the file now calls for other changes
+   */
+  public void apply(DefinitionsPlan plan) {
+    value(calls.executeOnce(DefinitionsServiceGrpc.getApplyDefinitionsMethod(), plan.request()));
+  }
+
+  private static <A> A value(UnaryCalls.Result<A> result) {
+    if (result.value() == null) {
+      throw UnaryCalls.explainUnimplemented(result.exception(), "definitions files");
+    }
+    return result.value();
+  }
+}

@@ -1,0 +1,152 @@
+package dev.funes.client;
+
+import dev.funes.proto.v1.ChangeMirrorRequest;
+import dev.funes.proto.v1.CopyOffsetsRequest;
+import dev.funes.proto.v1.CreateMirrorRequest;
+import dev.funes.proto.v1.ListMirrorsRequest;
+import dev.funes.proto.v1.ListMirrorsResponse;
+import dev.funes.proto.v1.MirrorOrigin;
+import dev.funes.proto.v1.MirrorServiceGrpc;
+import dev.funes.proto.v1.OffsetServiceGrpc;
+import dev.funes.proto.v1.ReportMirrorsRequest;
+import dev.funes.record.LogRecord;
+import io.grpc.MethodDescriptor;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Creates, fills and promotes mirrors: topics that hold a copy of another topic at the same
+ * offsets, and reject ordinary producers. Obtain it from {@link Admin#mirrors}. Thread-safe.
+ */
+public final class MirrorAdmin {
+  /**
+   * The highest end offset that can be copied: 2^44. Each 2^30 offsets of a gap take one append.
+   */
+  public static final long OFFSET_MAX = 1L << 44;
+
+  private static final int REPORTS_MAX = 100;
+
+  private final UnaryCalls calls;
+  private final MirrorAppends appends;
+
+  MirrorAdmin(UnaryCalls calls, MirrorAppends appends) {
+    this.calls = calls;
+    this.appends = appends;
+  }
+
+  /**
+   * Creates an empty topic as a mirror, or returns the existing mirror with this source id.
+   *
+   * @param source describes the source for people
+   * @param sourceId identifies the source topic, and must differ for a re-created one
+   * @param startOffsets the log start offset of each source partition
+   * @throws FunesException TOPIC_EXISTS if any other topic has the name
+   */
+  public MirrorInfo create(String topic, String source, String sourceId, List<Long> startOffsets) {
+    var origin =
+        MirrorOrigin.newBuilder()
+            .setSource(source)
+            .setSourceId(sourceId)
+            .addAllStartOffsets(startOffsets);
+    return new MirrorInfo(
+        call(
+                MirrorServiceGrpc.getCreateMirrorMethod(),
+                CreateMirrorRequest.newBuilder().setTopic(topic).setOrigin(origin).build())
+            .getMirror());
+  }
+
+  /** Returns the mirrors that the caller may describe, sorted by topic. */
+  public List<MirrorInfo> list() {
+    List<MirrorInfo> all = new ArrayList<>();
+    ListMirrorsResponse page;
+    do {
+      page =
+          call(
+              MirrorServiceGrpc.getListMirrorsMethod(),
+              ListMirrorsRequest.newBuilder()
+                  .setAfterTopic(all.isEmpty() ? "" : all.getLast().topic())
+                  .build());
+      page.getMirrorsList().forEach(each -> all.add(new MirrorInfo(each)));
+    } while (page.getMore());
+    return all;
+  }
+
+  /**
+   * Advances a partition's end offset from {@code from} to {@code to}, and stores each record at
+   * its own offset in between. After a failure, a prefix of the range may have been written.
+   *
+   * @throws FunesException OFFSET_CONFLICT if the partition ends elsewhere; INVALID_ARGUMENT with
+   *     the field {@code mirror} if the topic is fenced or promoted
+   */
+  public void append(
+      MirrorInfo mirror, int partition, long from, List<LogRecord> records, long to) {
+    appends.append(mirror, partition, from, records, to);
+  }
+
+  /**
+   * Stores a group's offsets in mirrors, all or none. No offset may exceed its partition's end
+   * offset.
+   *
+   * @param promoting true for the last copy of a promotion, which fenced mirrors accept too
+   * @throws FunesException GROUP_NOT_EMPTY if the group has members, or has an offset that was not
+   *     copied in one of these partitions
+   */
+  public void copyOffsets(String group, Collection<CommittedOffset> offsets, boolean promoting) {
+    call(
+        OffsetServiceGrpc.getCopyOffsetsMethod(),
+        CopyOffsetsRequest.newBuilder()
+            .setGroup(group)
+            .setPromoting(promoting)
+            .addAllOffsets(offsets.stream().map(ToProto::stored).toList())
+            .build());
+  }
+
+  /** Stores the results of {@link MirrorInfo#withProgress}, for status and metrics. */
+  public void report(List<MirrorInfo> mirrors) {
+    for (int i = 0; i < mirrors.size(); i += REPORTS_MAX) {
+      call(
+          MirrorServiceGrpc.getReportMirrorsMethod(),
+          ReportMirrorsRequest.newBuilder()
+              .addAllReports(
+                  mirrors.stream().skip(i).limit(REPORTS_MAX).map(MirrorInfo::report).toList())
+              .build());
+    }
+  }
+
+  /** Makes a mirror reject its copiers too. */
+  public void fence(MirrorInfo mirror) {
+    change(mirror, ChangeMirrorRequest.Step.FENCE);
+  }
+
+  /** Undoes {@link #fence}. */
+  public void unfence(MirrorInfo mirror) {
+    change(mirror, ChangeMirrorRequest.Step.UNFENCE);
+  }
+
+  /**
+   * Turns a mirror into an ordinary topic, without checking that it is complete. This cannot be
+   * undone.
+   */
+  public void release(MirrorInfo mirror) {
+    change(mirror, ChangeMirrorRequest.Step.RELEASE);
+  }
+
+  private void change(MirrorInfo mirror, ChangeMirrorRequest.Step step) {
+    call(
+        MirrorServiceGrpc.getChangeMirrorMethod(),
+        ChangeMirrorRequest.newBuilder()
+            .setTopic(mirror.topic())
+            .setTopicId(mirror.topicId())
+            .setStep(step)
+            .build());
+  }
+
+  private <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
+    try {
+      return calls.callSlow(method, request);
+    } catch (FunesException e) {
+      throw UnaryCalls.explainUnimplemented(e, "mirrors");
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package dev.funes.gateway;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.gateway.GatewayException.Setting;
+import dev.funes.proto.v1.ExchangeType;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Converts declarations from and to RabbitMQ's JSON, for its management API and its definitions
+ * files.
+ */
+public final class RabbitJson {
+  private static final Map<Setting, String> ARGUMENTS =
+      new EnumMap<>(
+          Map.of(
+              Setting.MESSAGE_TTL, DeclarationArguments.MESSAGE_TTL,
+              Setting.LENGTH_MAX, DeclarationArguments.MAX_LENGTH,
+              Setting.LENGTH_BYTES_MAX, DeclarationArguments.MAX_LENGTH_BYTES,
+              Setting.OVERFLOW, DeclarationArguments.OVERFLOW,
+              Setting.PRIORITY_MAX, DeclarationArguments.MAX_PRIORITY,
+              Setting.EXPIRES, DeclarationArguments.EXPIRES,
+              Setting.DELIVERIES_MAX, DeclarationArguments.DELIVERY_LIMIT,
+              Setting.DEAD_LETTER_EXCHANGE, DeclarationArguments.DEAD_LETTER_EXCHANGE,
+              Setting.DEAD_LETTER_ROUTING_KEY, DeclarationArguments.DEAD_LETTER_ROUTING_KEY,
+              Setting.SINGLE_ACTIVE_CONSUMER, DeclarationArguments.SINGLE_ACTIVE_CONSUMER));
+
+  private RabbitJson() {}
+
+  public static QueueSpec queue(String host, String name, JsonFields fields) {
+    if (fields.flag("exclusive")) {
+      throw fields.invalid(
+          "exclusive", "must be false, because such a queue would end with the request");
+    }
+    var arguments =
+        new DeclarationArguments(
+            fields.child("arguments").values(), GatewayException.subject("queue", host, name));
+    return new QueueSpec(
+        name, fields.flag("durable"), false, fields.flag("auto_delete"), arguments.ofQueue());
+  }
+
+  public static ExchangeSpec exchange(String host, String name, JsonFields fields) {
+    String type = fields.text("type", "direct");
+    ExchangeType routing =
+        type.equals(ExchangeTypes.DELAYED)
+            ? null
+            : ExchangeTypes.parse(type)
+                .orElseThrow(
+                    () ->
+                        fields.invalid(
+                            "type",
+                            "is not a supported exchange type: '"
+                                + GatewayException.shown(type)
+                                + "'"));
+    return new DeclarationArguments(
+            fields.child("arguments").values(), GatewayException.subject("exchange", host, name))
+        .ofExchange(
+            name,
+            routing,
+            fields.flag("durable"),
+            fields.flag("auto_delete"),
+            fields.flag("internal"));
+  }
+
+  /** Arguments become the text that they have when an AMQP client sends them. */
+  public static BindingSpec binding(
+      String source, String destination, boolean toExchange, JsonFields fields) {
+    Map<String, String> values = new HashMap<>();
+    Set<String> present = new HashSet<>();
+    for (Map.Entry<String, JsonNode> field : fields.child("arguments").json().properties()) {
+      JsonNode value = field.getValue();
+      if (value.isNull()) {
+        present.add(field.getKey());
+      } else if (value.isFloatingPointNumber()) {
+        values.put(field.getKey(), Double.toString(value.doubleValue()));
+      } else {
+        values.put(field.getKey(), value.isTextual() ? value.asText() : value.toString());
+      }
+    }
+    return new BindingSpec(
+        source, destination, toExchange, fields.text("routing_key", ""), values, present);
+  }
+
+  /** Reads a binding of a definitions file, which names its own ends. */
+  public static BindingSpec binding(JsonFields entry) {
+    boolean toExchange = entry.choice("destination_type", "queue", "exchange").equals("exchange");
+    return binding(entry.text("source"), entry.text("destination"), toExchange, entry);
+  }
+
+  /** Virtual hosts are not stored, so this rejects the settings that would have to be. */
+  public static void requirePlainHost(JsonFields host) {
+    if (!host.isEmpty("limits")) {
+      throw host.invalid("limits", "are not supported");
+    }
+    if (host.flag("tracing")) {
+      throw host.invalid("tracing", "is not supported");
+    }
+    for (JsonFields each : List.of(host, host.child("metadata"))) {
+      if (!each.text("default_queue_type", "").matches("|classic|undefined")) {
+        throw each.invalid(
+            "default_queue_type", "must be classic; give queues the argument x-queue-type instead");
+      }
+    }
+  }
+
+  /** The arguments are those that a repeated declaration must have. */
+  public static ObjectNode definition(DeclaredQueue queue) {
+    Map<Setting, String> declared = queue.expectedOf(Map.of());
+    ObjectNode arguments =
+        JsonNodeFactory.instance.objectNode().put(DeclarationArguments.QUEUE_TYPE, type(queue));
+    ARGUMENTS.forEach(
+        (setting, name) ->
+            Optional.ofNullable(declared.get(setting))
+                .ifPresent(text -> arguments.set(name, argument(setting, text))));
+    long timeout = queue.consumerTimeoutMillis(-1);
+    if (!queue.isNative() && timeout >= 0) {
+      arguments.put(DeclarationArguments.CONSUMER_TIMEOUT, timeout);
+    }
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("name", queue.name())
+        .put("vhost", queue.virtualHost())
+        .put("durable", queue.isNative() || Boolean.parseBoolean(declared.get(Setting.DURABLE)))
+        .put("auto_delete", queue.isAutoDelete())
+        .set("arguments", arguments);
+  }
+
+  public static String type(DeclaredQueue queue) {
+    return queue.queue().getSettings().getFairPriorities() ? "quorum" : "classic";
+  }
+
+  private static JsonNode argument(Setting setting, String text) {
+    JsonNodeFactory nodes = JsonNodeFactory.instance;
+    try {
+      return switch (setting) {
+        case OVERFLOW, DEAD_LETTER_EXCHANGE, DEAD_LETTER_ROUTING_KEY -> nodes.textNode(text);
+        case SINGLE_ACTIVE_CONSUMER -> nodes.booleanNode(Boolean.parseBoolean(text));
+        case DELIVERIES_MAX -> nodes.numberNode(Long.parseLong(text) - 1);
+        default -> nodes.numberNode(Long.parseLong(text));
+      };
+    } catch (NumberFormatException e) {
+      return nodes.textNode(text); // The creator of a queue can set any attributes.
+    }
+  }
+}

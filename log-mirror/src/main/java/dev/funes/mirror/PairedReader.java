@@ -1,0 +1,160 @@
+package dev.funes.mirror;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.funes.client.ConsumedRecord;
+import dev.funes.client.Consumer;
+import dev.funes.client.Cut;
+import dev.funes.client.TopicPartition;
+import dev.funes.record.LogRecord;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads ranges of one partition at a time from both sides. Not thread-safe. */
+final class PairedReader implements AutoCloseable {
+  private static final Duration POLL = Duration.ofMillis(100);
+
+  /** The next partition has to wait for a fetch at the end of the previous one. */
+  private static final int FETCH_WAIT_MILLIS = 5;
+
+  private final KafkaSource source;
+  private final MirrorTarget target;
+  private final KafkaConsumer<byte[], byte[]> originals;
+  private final Consumer copies;
+
+  /** Gets the records at one offset, of which one may be missing. */
+  interface Check {
+    /** Returns the difference, or null to continue. */
+    @Nullable String test(long offset, @Nullable LogRecord original, @Nullable LogRecord copy);
+  }
+
+  PairedReader(KafkaSource source, MirrorTarget target) {
+    this.source = source;
+    this.target = target;
+    this.originals = source.newConsumer(FETCH_WAIT_MILLIS);
+    this.copies = Consumer.open(target.config(), null);
+  }
+
+  /**
+   * Compares the end of the copy with the source, to find a truncation after which the source has
+   * grown again. Returns null if they agree.
+   */
+  @Nullable String divergence(PartitionState state) {
+    long start = Math.max(state.start(), requireNonNull(state.source()).start());
+    if (start >= state.end()) {
+      return null;
+    }
+    TopicPartition partition = state.partition();
+    long last =
+        target.admin().cutBefore(Cut.of(Map.of(partition, state.end())), 1).offset(partition);
+    return compare(
+        partition,
+        Math.max(start, last),
+        state.end(),
+        (offset, original, copy) ->
+            Objects.equals(original, copy)
+                    || (state.compacted() && (original == null || copy == null))
+                ? null
+                : "the source was truncated or replaced: it differs from the copy at offset "
+                    + offset);
+  }
+
+  /** Returns the first difference in a range, or null. */
+  @Nullable String compare(TopicPartition partition, long from, long to, Check check) {
+    if (from >= to) {
+      return null;
+    }
+    Cursor left = readSource(partition, from, to);
+    copies.assign(List.of(partition));
+    copies.seek(partition, from);
+    Cursor right =
+        new Cursor(
+            partition,
+            to,
+            () -> copies.position(partition),
+            () -> copies.poll(POLL).stream().map(ConsumedRecord::record).toList());
+    for (long offset = Math.min(left.offset(), right.offset());
+        offset < to;
+        offset = Math.min(left.offset(), right.offset())) {
+      String difference = check.test(offset, left.take(offset), right.take(offset));
+      if (difference != null) {
+        return difference;
+      }
+    }
+    return null;
+  }
+
+  Cursor readSource(TopicPartition partition, long from, long to) {
+    var original = KafkaSource.toKafka(partition);
+    originals.assign(List.of(original));
+    originals.seek(original, from);
+    return new Cursor(
+        partition,
+        to,
+        () -> originals.position(original),
+        () -> originals.poll(POLL).records(original).stream().map(KafkaSource::fromKafka).toList());
+  }
+
+  /** The records of one side below an offset. */
+  final class Cursor {
+    private final Deque<LogRecord> buffered = new ArrayDeque<>();
+    private final TopicPartition partition;
+    private final long to;
+    private final LongSupplier position;
+    private final Supplier<List<LogRecord>> poll;
+
+    private Cursor(
+        TopicPartition partition, long to, LongSupplier position, Supplier<List<LogRecord>> poll) {
+      this.partition = partition;
+      this.to = to;
+      this.position = position;
+      this.poll = poll;
+    }
+
+    /** Returns the offset of the next record, or the end of the range. */
+    long offset() {
+      try {
+        while (buffered.isEmpty() && position.getAsLong() < to) {
+          advance();
+        }
+      } catch (KafkaException e) {
+        throw MirrorException.ofSource(source.address(), e);
+      }
+      return buffered.isEmpty() ? to : Math.min(to, buffered.getFirst().offset());
+    }
+
+    /** Returns the next record if it has this offset. */
+    @Nullable LogRecord take(long offset) {
+      return offset() == offset ? buffered.poll() : null;
+    }
+
+    private void advance() {
+      long deadline = System.nanoTime() + source.timeout().toNanos();
+      for (long before = position.getAsLong(); position.getAsLong() == before; ) {
+        if (System.nanoTime() - deadline > 0) {
+          throw new MirrorException(
+              MirrorException.Kind.UNREACHABLE,
+              "timed out reading %s at offset %d".formatted(partition, before),
+              null);
+        }
+        buffered.addAll(poll.get());
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    try (copies) {
+      originals.close();
+    }
+  }
+}

@@ -1,0 +1,225 @@
+package dev.funes.mirror;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
+import dev.funes.client.MirrorInfo;
+import dev.funes.client.TopicDetails;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
+
+/** Creates mirrors, and keeps their partitions and configs like the source's. Not thread-safe. */
+final class TopicCopier {
+  /**
+   * Tiering and schemas may be configured only here, so the source's lack of them removes nothing.
+   */
+  private static final Pattern MAY_BE_LOCAL = Pattern.compile("local\\.retention\\..*|schema\\..*");
+
+  /**
+   * The defaults of the source's brokers are copied for these, because they decide what is kept.
+   */
+  private static final Map<String, String> DEFAULTS =
+      Map.of(
+          "cleanup.policy",
+          "delete",
+          "retention.ms",
+          "604800000",
+          "retention.bytes",
+          "-1",
+          "delete.retention.ms",
+          "86400000",
+          "min.compaction.lag.ms",
+          "0",
+          "message.timestamp.type",
+          "CreateTime");
+
+  private final KafkaSource source;
+  private final MirrorTarget target;
+  private final Notices notices;
+
+  /** Each topic's last change, which is not repeated while neither side changes. */
+  private final Map<Long, Attempt> attempts = new HashMap<>();
+
+  private record Attempt(Map<String, String> wanted, Map<String, String> result) {}
+
+  TopicCopier(KafkaSource source, MirrorTarget target, Notices notices) {
+    this.source = source;
+    this.target = target;
+    this.notices = notices;
+  }
+
+  /** Returns the matching mirrors of the source that are ready for records. */
+  List<MirrorInfo> copy(Pattern names) {
+    var originals =
+        source.describe(source.topicNames().stream().filter(names.asMatchPredicate()).toList());
+    Set<String> taken = target.topics().keySet();
+    Map<String, MirrorInfo> mirrors = new TreeMap<>();
+    target.mirrors(names).stream()
+        .filter(source::isSourceOf)
+        .forEach(each -> mirrors.put(each.topic(), each));
+    if (originals.isEmpty() && mirrors.isEmpty()) {
+      notices.problem("the source has no topic that matches " + names);
+    }
+    for (KafkaSource.Topic original : originals.values()) {
+      String name = original.name();
+      if (mirrors.containsKey(name)) {
+        continue;
+      }
+      if (taken.contains(name)) {
+        notices.problem(
+            "topic " + name + " is not copied: it exists here, and is not a mirror of this source");
+      } else {
+        attempt(name, () -> mirrors.put(name, create(original)));
+      }
+    }
+    List<MirrorInfo> ready = new ArrayList<>();
+    for (MirrorInfo mirror : mirrors.values()) {
+      if (mirror.state() == MirrorInfo.State.FENCED) {
+        notices.problem("topic " + mirror.topic() + " is being promoted");
+      } else {
+        ready.add(mirror);
+      }
+    }
+    return follow(ready, originals);
+  }
+
+  /** Copies added partitions and changed configs. Leaves out the mirrors for which that fails. */
+  List<MirrorInfo> follow(List<MirrorInfo> mirrors, Map<String, KafkaSource.Topic> originals) {
+    Map<String, TopicDetails> copies = target.topics();
+    var configs =
+        source
+            .admin()
+            .describeConfigs(mirrors.stream().map(TopicCopier::resource).toList())
+            .values();
+    attempts
+        .keySet()
+        .retainAll(mirrors.stream().map(MirrorInfo::topicId).collect(Collectors.toSet()));
+    List<MirrorInfo> ready = new ArrayList<>();
+    for (MirrorInfo mirror : mirrors) {
+      KafkaSource.Topic original = originals.get(mirror.topic());
+      TopicDetails copy = copies.get(mirror.topic());
+      if (copy == null || copy.info().topicId() != mirror.topicId()) {
+        continue;
+      }
+      attempt(
+          mirror.topic(),
+          () -> {
+            if (original != null && original.id().equals(mirror.sourceId())) {
+              if (original.partitionCount() > copy.info().partitionCount()) {
+                target.admin().addPartitions(mirror.topic(), original.partitionCount());
+              }
+              configure(
+                  copy,
+                  wanted(source.get(requireNonNull(configs.get(resource(mirror)))).entries()));
+            }
+            ready.add(mirror);
+          });
+    }
+    return ready;
+  }
+
+  private MirrorInfo create(KafkaSource.Topic original) {
+    var extents = source.extents(original.partitions());
+    if (extents.size() < original.partitionCount()) {
+      throw new MirrorException("a source partition did not respond");
+    }
+    List<Long> starts =
+        new TreeMap<>(extents).values().stream().map(KafkaSource.Extent::start).toList();
+    MirrorInfo mirror =
+        target.admin().mirrors().create(original.name(), source.address(), original.id(), starts);
+    notices.note("created the mirror " + original.name());
+    return mirror;
+  }
+
+  private static Map<String, String> wanted(Collection<ConfigEntry> entries) {
+    Map<String, String> wanted = new TreeMap<>();
+    for (ConfigEntry entry : entries) {
+      String value = entry.value();
+      if (value != null
+          && (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG
+              || !DEFAULTS.getOrDefault(entry.name(), value).equals(value))) {
+        wanted.put(entry.name(), value);
+      }
+    }
+    return wanted;
+  }
+
+  private void configure(TopicDetails copy, Map<String, String> wanted) {
+    long id = copy.info().topicId();
+    if (new Attempt(wanted, copy.configs()).equals(attempts.get(id))) {
+      return;
+    }
+    Map<String, String> set = new TreeMap<>(wanted);
+    set.entrySet().removeAll(copy.configs().entrySet());
+    List<String> remove =
+        copy.configs().keySet().stream()
+            .filter(key -> !wanted.containsKey(key) && !MAY_BE_LOCAL.matcher(key).matches())
+            .toList();
+    attempts.put(id, new Attempt(wanted, alter(copy, set, remove)));
+  }
+
+  /** Makes one change, because a new cleanup policy with the old retention could delete records. */
+  private Map<String, String> alter(
+      TopicDetails copy, Map<String, String> set, List<String> remove) {
+    String topic = copy.info().name();
+    while (!set.isEmpty() || !remove.isEmpty()) {
+      try {
+        return target.admin().alterTopicConfigs(topic, set, remove).configs();
+      } catch (FunesException e) {
+        String message = String.valueOf(e.getMessage());
+        List<String> rejected =
+            set.keySet().stream()
+                .filter(key -> !DEFAULTS.containsKey(key) && isRejected(key, e.code(), message))
+                .toList();
+        if (rejected.isEmpty()) {
+          throw e;
+        }
+        rejected.forEach(set::remove);
+        notices.note(
+            "topic %s: the config %s is not copied: %s"
+                .formatted(topic, String.join(" and ", rejected), message));
+      }
+    }
+    return copy.configs();
+  }
+
+  /**
+   * The node's message has up to 60 characters of an unknown key, in quotes, or starts with an
+   * invalid one.
+   */
+  private static boolean isRejected(String key, ErrorCode code, String message) {
+    return switch (code) {
+      case UNKNOWN_SUBJECT -> key.startsWith("schema.");
+      case INVALID_ARGUMENT ->
+          message.startsWith(key + " ")
+              || message.contains('"' + (key.length() > 60 ? key.substring(0, 60) : key + '"'));
+      default -> false;
+    };
+  }
+
+  /** A topic that cannot be copied does not hold up the others, but an outage ends the pass. */
+  private void attempt(String topic, Runnable step) {
+    try {
+      step.run();
+    } catch (FunesException | MirrorException e) {
+      if (e instanceof FunesException failure && MirrorTarget.isTemporary(failure)) {
+        throw e;
+      }
+      notices.problem("topic " + topic + " is not copied: " + e.getMessage());
+    }
+  }
+
+  private static ConfigResource resource(MirrorInfo mirror) {
+    return new ConfigResource(ConfigResource.Type.TOPIC, mirror.topic());
+  }
+}

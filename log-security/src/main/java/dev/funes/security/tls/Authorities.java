@@ -1,0 +1,39 @@
+package dev.funes.security.tls;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+
+/** Builds trust managers, and explains their failures. */
+public final class Authorities {
+  /** What the JDK passes to a trust manager under TLS 1.3. */
+  static final String AUTH_TYPE = "UNKNOWN";
+
+  private Authorities() {}
+
+  /** The innermost message, because the outer ones repeat it with the names of JDK classes. */
+  public static String reason(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return cause == null ? String.valueOf(failure.getMessage()) : reason(cause);
+  }
+
+  /** Trusts these authorities and no others. */
+  public static X509TrustManager trusting(List<X509Certificate> authorities) {
+    try {
+      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+      store.load(null, null);
+      for (X509Certificate authority : authorities) {
+        store.setCertificateEntry(Integer.toString(store.size()), authority);
+      }
+      TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+      factory.init(store);
+      return (X509TrustManager) factory.getTrustManagers()[0];
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalStateException("the JDK cannot create a trust manager", e);
+    }
+  }
+}

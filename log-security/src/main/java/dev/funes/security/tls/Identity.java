@@ -1,0 +1,64 @@
+package dev.funes.security.tls;
+
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+
+/** A certificate, any intermediate ones, and its private key. */
+record Identity(List<X509Certificate> chain, PrivateKey key) {
+
+  /** Throws {@link TlsFileException} unless the certificate is valid now and has this key. */
+  void validate(Path file, Path keyFile) {
+    Instant start = certificate().getNotBefore().toInstant();
+    Instant end = expiresAt();
+    if (Instant.now().isAfter(end)) {
+      throw new TlsFileException(file, "expired at " + end);
+    }
+    if (Instant.now().isBefore(start)) {
+      throw new TlsFileException(file, "is not valid before " + start);
+    }
+    if (!keyMatches()) {
+      throw new TlsFileException(keyFile, "is not the key of the certificate in " + file);
+    }
+  }
+
+  X509Certificate certificate() {
+    return chain.getFirst();
+  }
+
+  X509Certificate[] chainArray() {
+    return chain.toArray(X509Certificate[]::new);
+  }
+
+  Instant expiresAt() {
+    return certificate().getNotAfter().toInstant();
+  }
+
+  private boolean keyMatches() {
+    try {
+      Signature signature =
+          Signature.getInstance(
+              switch (key.getAlgorithm()) {
+                case "RSA" -> "SHA256withRSA";
+                case "EC" -> "SHA256withECDSA";
+                default -> key.getAlgorithm();
+              });
+      signature.initSign(key);
+      byte[] signed = signature.sign();
+      signature.initVerify(certificate().getPublicKey());
+      return signature.verify(signed);
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
+  }
+
+  /** Omits the key. */
+  @Override
+  public String toString() {
+    return certificate().getSubjectX500Principal().getName();
+  }
+}

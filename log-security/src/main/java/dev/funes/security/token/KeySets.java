@@ -1,0 +1,97 @@
+package dev.funes.security.token;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.util.JSONObjectUtils;
+import dev.funes.security.TokenSettings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.text.ParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads JSON Web Key Sets (RFC 7517). */
+final class KeySets {
+  private static final Logger LOG = LoggerFactory.getLogger(KeySets.class);
+
+  static final int BYTES_MAX = 1 << 20;
+
+  private KeySets() {}
+
+  static String read(Path file) throws KeySetException {
+    byte[] bytes;
+    try (InputStream in = Files.newInputStream(file)) {
+      bytes = in.readNBytes(BYTES_MAX + 1);
+    } catch (NoSuchFileException e) {
+      throw new KeySetException("does not exist");
+    } catch (AccessDeniedException e) {
+      throw new KeySetException("cannot be read: permission denied");
+    } catch (IOException e) {
+      throw new KeySetException("cannot be read: " + e.getMessage());
+    }
+    if (bytes.length > BYTES_MAX) {
+      throw new KeySetException("has more than " + BYTES_MAX + " bytes");
+    }
+    return decode(bytes);
+  }
+
+  /** Also accepts the byte order marks and the UTF-16 that Windows tools write. */
+  static String decode(byte[] bytes) {
+    boolean utf16 = bytes.length > 0 && (bytes[0] == (byte) 0xFF || bytes[0] == (byte) 0xFE);
+    String text = new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+    return text.startsWith("\uFEFF") ? text.substring(1) : text;
+  }
+
+  /** Returns the usable keys. The result is empty only if the set lists no key at all. */
+  static List<SigningKey> parse(String text, String origin, TokenSettings settings)
+      throws KeySetException {
+    List<SigningKey> usable = new ArrayList<>();
+    int listed;
+    try {
+      Map<String, Object> json = JSONObjectUtils.parse(text);
+      for (JWK key : JWKSet.parse(json).getKeys()) { // Without the keys of unknown types.
+        if (key.isPrivate()) {
+          throw new KeySetException("must hold only public keys, but has a secret one");
+        }
+        SigningKey.of(key, settings.algorithms()).ifPresent(usable::add);
+      }
+      listed = JSONObjectUtils.getJSONArray(json, "keys").size();
+
+    } catch (ParseException | JOSEException | RuntimeException e) {
+      throw new KeySetException(
+          "is not a JSON Web Key Set of the form {\"keys\": [...]}: " + e.getMessage());
+    }
+    if (usable.size() < listed) {
+      if (usable.isEmpty()) {
+        throw noUsableKey(settings);
+      }
+      LOG.warn(
+          "ignoring {} of the {} keys in {}: each must be {}",
+          listed - usable.size(),
+          listed,
+          origin,
+          requirement(settings));
+    }
+    return List.copyOf(usable);
+  }
+
+  static KeySetException noUsableKey(TokenSettings settings) {
+    return new KeySetException("has no usable key: one must be " + requirement(settings));
+  }
+
+  private static String requirement(TokenSettings settings) {
+    return "a signature key for %s, with kty \"EC\", or kty \"RSA\" and at least %d bits"
+        .formatted(
+            String.join(" or ", new TreeSet<>(settings.algorithms())), SigningKey.RSA_BITS_MIN);
+  }
+}

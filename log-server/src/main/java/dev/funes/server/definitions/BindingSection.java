@@ -1,0 +1,167 @@
+package dev.funes.server.definitions;
+
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.proto.v1.Binding;
+import dev.funes.proto.v1.Binding.DestinationType;
+import dev.funes.proto.v1.BindingRequest;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import dev.funes.server.config.ConfigSection;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The bindings of a file. All keys of a binding identify it, so it is never altered. */
+final class BindingSection extends Section<BindingRequest> {
+  private final ExchangeSection exchanges;
+  private final QueueSection queues;
+
+  BindingSection(ClusterAccess cluster, Plan plan, ExchangeSection exchanges, QueueSection queues) {
+    super("binding", cluster, plan);
+    this.exchanges = exchanges;
+    this.queues = queues;
+  }
+
+  @Override
+  Stream<BindingRequest> load() {
+    return cluster.bindings().stream()
+        .filter(
+            stored ->
+                !stored.hasSubscriber()
+                    && (toExchange(stored.getBinding()) ? exchanges : queues)
+                        .current()
+                        .containsKey(stored.getBinding().getResource()))
+        .flatMap(
+            stored ->
+                exchanges
+                    .sourceOf(stored)
+                    .map(
+                        source ->
+                            request(source.getVirtualHost(), source.getName(), stored.getBinding()))
+                    .stream());
+  }
+
+  @Override
+  BindingRequest parse(ConfigSection entry) {
+    String source = FileValues.name(entry, "exchange");
+    String destination = FileValues.oneOf(entry, List.of("queue", "to-exchange"));
+    return request(
+        FileValues.host(entry),
+        source,
+        Binding.newBuilder()
+            .setDestinationType(
+                destination.equals("queue") ? DestinationType.QUEUE : DestinationType.EXCHANGE)
+            .setDestination(FileValues.name(entry, destination))
+            .setRoutingKey(FileValues.text(entry, "routing-key").orElse(""))
+            .putAllArguments(FileValues.texts(entry, "arguments"))
+            .addAllPresentHeaders(
+                entry.has("present-headers")
+                    ? new TreeSet<>(FileValues.list(entry, "present-headers"))
+                    : List.of())
+            .build());
+  }
+
+  @Override
+  String id(BindingRequest value) {
+    return ExchangeEntries.key(value.getVirtualHost(), value).name();
+  }
+
+  @Override
+  String name(BindingRequest value) {
+    Binding binding = value.getBinding();
+    return inHost(
+        "%s -> %s %s%s%s%s"
+            .formatted(
+                value.getExchange(),
+                toExchange(binding) ? "exchange" : "queue",
+                binding.getDestination(),
+                binding.getRoutingKey().isEmpty() ? "" : " with key " + binding.getRoutingKey(),
+                binding.getArgumentsCount() == 0
+                    ? ""
+                    : " " + new TreeMap<>(binding.getArgumentsMap()),
+                binding.getPresentHeadersCount() == 0 ? "" : " " + binding.getPresentHeadersList()),
+        value.getVirtualHost());
+  }
+
+  @Override
+  Fields fields(BindingRequest value) {
+    Binding binding = value.getBinding();
+    Fields fields =
+        new Fields()
+            .label("exchange", value.getExchange())
+            .host(value.getVirtualHost())
+            .label(toExchange(binding) ? "to-exchange" : "queue", binding.getDestination());
+    new Fields()
+        .put("routing-key", binding.getRoutingKey(), "")
+        .putAll("arguments", binding.getArgumentsMap())
+        .put("present-headers", List.copyOf(binding.getPresentHeadersList()), List.of())
+        .written()
+        .forEach(fields::label);
+    return fields;
+  }
+
+  @Override
+  void check(BindingRequest value) {
+    var _ = exchanges.needed(value.getVirtualHost(), value.getExchange());
+    if (toExchange(value.getBinding())) {
+      var _ = exchanges.needed(value.getVirtualHost(), value.getBinding().getDestination());
+    } else {
+      var _ = queues.require(destination(value), value.getBinding().getDestination());
+    }
+  }
+
+  @Override
+  void create(BindingRequest value) {
+    authorize(exchanges.needed(value.getVirtualHost(), value.getExchange()), value);
+    plan.step(Plan.Phase.BINDINGS, () -> cluster.declarations().bind(cluster.context(), value));
+  }
+
+  @Override
+  void alter(BindingRequest before, BindingRequest after) {
+    throw new IllegalStateException("a binding has no settings");
+  }
+
+  @Override
+  void delete(BindingRequest value) {
+    String topic = ResourceNames.exchangeTopic(value.getVirtualHost(), value.getExchange());
+    Exchange source = Objects.requireNonNull(exchanges.current().get(topic)).exchange();
+    if (source.getAutoDelete()
+        && exchanges.remaining(topic) != null
+        && listed().noneMatch(each -> id(each).startsWith(topic + "/"))) {
+      throw Plan.invalid(
+          "the exchange is auto-delete and would go with its last binding; prune it too, or keep a binding");
+    }
+    authorize(source, value);
+    plan.step(Plan.Phase.UNBINDINGS, () -> cluster.declarations().unbind(cluster.context(), value));
+  }
+
+  /** Returns the name of the queue, or the topic of the exchange. */
+  static String destination(BindingRequest value) {
+    return ExchangeEntries.resource(value.getVirtualHost(), value.getBinding());
+  }
+
+  private void authorize(Exchange source, BindingRequest value) {
+    ClusterAccess.await(() -> cluster.declarations().check(cluster.context(), source, value));
+    if (toExchange(value.getBinding())) {
+      cluster.require(Operation.WRITE, Resource.topic(destination(value)));
+    } else {
+      queues.requireWrite(destination(value));
+    }
+  }
+
+  private static boolean toExchange(Binding binding) {
+    return binding.getDestinationType() == DestinationType.EXCHANGE;
+  }
+
+  private static BindingRequest request(String host, String source, Binding binding) {
+    return BindingRequest.newBuilder()
+        .setVirtualHost(host)
+        .setExchange(source)
+        .setBinding(binding)
+        .build();
+  }
+}

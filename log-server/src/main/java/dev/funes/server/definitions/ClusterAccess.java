@@ -1,0 +1,73 @@
+package dev.funes.server.definitions;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.DeclarationApi;
+import dev.funes.broker.DeclarationRules;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.Retry;
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.ClusterView;
+import dev.funes.proto.v1.StoredBinding;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+
+/** The cluster as it was at the start of one request, and blocking calls for its principal. */
+record ClusterAccess(
+    Broker broker,
+    Optional<DeclarationApi> gateway,
+    RequestContext context,
+    ClusterView view,
+    Catalog catalog) {
+  private static final Retry RETRY = Retry.forMillis(20_000);
+
+  static ClusterAccess open(
+      Broker broker, Optional<DeclarationApi> gateway, RequestContext context) {
+    await(() -> broker.authorizer().ready(context));
+    await(broker.catalog()::sync);
+    // In this order, the catalog has the owner of every topic in the view.
+    ClusterView view = broker.view();
+    return new ClusterAccess(broker, gateway, context, view, broker.catalog().current());
+  }
+
+  /** Throws {@link BrokerException} if the call fails. */
+  static <T> void await(Supplier<CompletableFuture<T>> call) {
+    try {
+      RETRY.nonIdempotent(call).join();
+    } catch (CompletionException e) {
+      throw new BrokerException(BrokerErrors.from(e));
+    }
+  }
+
+  DeclarationApi declarations() {
+    return gateway.orElseThrow(DeclarationApi::missing);
+  }
+
+  DeclarationRules rules() {
+    return declarations().rules();
+  }
+
+  boolean allows(Operation operation, Resource resource) {
+    return broker.authorizer().allows(context, operation, resource);
+  }
+
+  void require(Operation operation, Resource resource) {
+    await(() -> broker.authorizer().require(context, operation, resource));
+  }
+
+  boolean showsConfigs(String topic) {
+    return allows(Operation.DESCRIBE_CONFIGS, Resource.topic(topic));
+  }
+
+  List<StoredBinding> bindings() {
+    return catalog.scan(CatalogKind.BINDING, "").stream().map(ExchangeEntries::binding).toList();
+  }
+}

@@ -1,0 +1,158 @@
+package dev.funes.server.definitions;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerConnection;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.DeclarationApi;
+import dev.funes.broker.PrintableText;
+import dev.funes.broker.RequestContext;
+import dev.funes.concurrent.Futures;
+import dev.funes.proto.v1.ApplyDefinitionsRequest;
+import dev.funes.proto.v1.ApplyDefinitionsResponse;
+import dev.funes.proto.v1.ExportDefinitionsResponse;
+import dev.funes.security.Principal;
+import dev.funes.server.config.ConfigException;
+import dev.funes.server.config.ConfigSection;
+import dev.funes.server.config.DocumentFile;
+import io.micrometer.core.instrument.Counter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/**
+ * Exports and applies definitions files on one node. Each request has a thread of its own.
+ * Thread-safe.
+ */
+public final class Definitions {
+  static final int FILE_BYTES_MAX = 8 << 20;
+
+  /** A request holds its parsed file in memory. */
+  private static final int REQUESTS_MAX = 4;
+
+  private static final long RETRY_MILLIS = 200;
+
+  private final Broker broker;
+  private final Optional<DeclarationApi> declarations;
+  private final Semaphore requests = new Semaphore(REQUESTS_MAX);
+  private final Counter changes;
+
+  public Definitions(Broker broker, Optional<DeclarationApi> declarations) {
+    this.broker = broker;
+    this.declarations = declarations;
+    this.changes =
+        Counter.builder("definitions.steps")
+            .description("Changing requests that this node has made for definitions files")
+            .register(broker.metrics().registry());
+  }
+
+  public CompletableFuture<ExportDefinitionsResponse> export(RequestContext context) {
+    return start(
+        _ -> {
+          Plan plan = new Plan("");
+          String yaml = YamlWriter.write(sections(context, plan).export());
+          if (yaml.getBytes(UTF_8).length > FILE_BYTES_MAX) {
+            plan.note(
+                "the file is larger than %d bytes; split it before applying it"
+                    .formatted(FILE_BYTES_MAX));
+          }
+          return ExportDefinitionsResponse.newBuilder()
+              .setYaml(yaml)
+              .addAllNotes(plan.response().getNotesList())
+              .build();
+        });
+  }
+
+  /** Cancelling the result stops the work after the current step. */
+  public CompletableFuture<ApplyDefinitionsResponse> apply(
+      RequestContext context, ApplyDefinitionsRequest request) {
+    return start(
+        cancelled -> {
+          Plan plan = plan(context, request);
+          ApplyDefinitionsResponse response = plan.response();
+          if (!request.getExpectedDigest().isEmpty()
+              && !request.getExpectedDigest().equals(response.getDigest())
+              && response.getChangesCount() > 0) {
+            throw Plan.invalid(
+                "the cluster has changed since the changes were shown, so nothing was applied; try again");
+          }
+          if (!request.getDryRun()) {
+            plan.run(cancelled, changes::increment);
+          }
+          return response;
+        });
+  }
+
+  /**
+   * Applies a file with the node's own authority, and returns the notes. Throws
+   * IllegalArgumentException with a message for the user.
+   */
+  public List<String> applyAsNode(Path file) throws IOException {
+    if (Files.isDirectory(file)) {
+      throw new IllegalArgumentException(file + ": is a directory, not a file");
+    }
+    var request = ApplyDefinitionsRequest.newBuilder().setFileName(file.toString());
+    try (InputStream in = Files.newInputStream(file)) {
+      request.setFile(ByteString.copyFrom(in.readNBytes(FILE_BYTES_MAX + 1)));
+    }
+    var node = new Principal("definitions", Principal.Kind.NODE, Principal.NEVER, 0);
+    try (BrokerConnection connection = broker.connect("grpc", "")) {
+      return apply(RequestContext.ofClient(node, connection), request.build())
+          .join()
+          .getNotesList();
+    } catch (CompletionException e) {
+      throw new IllegalArgumentException(BrokerErrors.from(e).message(), e);
+    }
+  }
+
+  private Plan plan(RequestContext context, ApplyDefinitionsRequest request) {
+    String name =
+        request.getFileName().isEmpty()
+            ? "definitions"
+            : PrintableText.of(request.getFileName(), 200);
+    if (request.getFile().size() > FILE_BYTES_MAX) {
+      throw Plan.invalid("%s: is larger than %d bytes; split it".formatted(name, FILE_BYTES_MAX));
+    }
+    Plan plan = new Plan(name);
+    try {
+      // The node's locale may not allow the client's name in a path, so it is added afterwards.
+      ConfigSection file = DocumentFile.parse(Path.of(""), request.getFile().toByteArray());
+      sections(context, plan).plan(file, request.getPrune());
+    } catch (ConfigException e) {
+      throw Plan.invalid(name + e.getMessage());
+    }
+    return plan;
+  }
+
+  private Sections sections(RequestContext context, Plan plan) {
+    return new Sections(ClusterAccess.open(broker, declarations, context), plan);
+  }
+
+  private <T> CompletableFuture<T> start(Function<BooleanSupplier, T> work) {
+    if (!requests.tryAcquire()) {
+      throw new BrokerException(
+          BrokerErrors.retry(
+              "the node is busy with %d other definitions files".formatted(REQUESTS_MAX),
+              RETRY_MILLIS));
+    }
+    CompletableFuture<T> result = new CompletableFuture<>();
+    var _ =
+        CompletableFuture.supplyAsync(
+                () -> work.apply(result::isCancelled),
+                Thread.ofPlatform().name("funes-definitions").daemon()::start)
+            .whenComplete((_, _) -> requests.release())
+            .whenComplete(Futures.into(result));
+    return result;
+  }
+}

@@ -1,0 +1,142 @@
+package dev.funes.server.definitions;
+
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.PrintableText;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.proto.v1.ApplyDefinitionsResponse;
+import dev.funes.proto.v1.DefinitionChange;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The changes that a file calls for, and the steps that make them. Not thread-safe. */
+final class Plan {
+  /** A gRPC status must fit in the trailers. */
+  private static final int MESSAGE_LENGTH_MAX = 800;
+
+  /** Steps run in this order, and within a phase in the order in which they were added. */
+  enum Phase {
+    SCHEMAS,
+    TOPICS,
+    EXCHANGES,
+    QUEUES_WITH_TOPICS,
+    QUEUES,
+    SETTINGS,
+    BINDINGS,
+    UNBINDINGS,
+    QUEUE_DELETIONS,
+    QUEUE_DELETIONS_WITH_TOPICS,
+    EXCHANGE_DELETIONS,
+    TOPIC_DELETIONS,
+    SCHEMA_DELETIONS,
+    REGISTRY_LOCK,
+    QUOTAS,
+    /** Last, so that the other steps run with the permissions that were checked. */
+    ACCESS_RULES
+  }
+
+  private record Step(Phase phase, String place, Runnable action) {}
+
+  private final String file;
+  private final List<DefinitionChange> changes = new ArrayList<>();
+  private final Set<String> notes = new LinkedHashSet<>();
+  private final List<Step> steps = new ArrayList<>();
+  private String place = "";
+
+  Plan(String file) {
+    this.file = file;
+  }
+
+  static BrokerException invalid(String message) {
+    return new BrokerException(BrokerErrors.invalid("file", printable(message)));
+  }
+
+  /**
+   * Runs planning work. Its errors, and those of its steps, name the subject and the line unless
+   * that is 0.
+   */
+  void at(int line, String subject, Runnable work) {
+    place = file + (line == 0 ? "" : ":" + line) + ": " + subject + ": ";
+    try {
+      work.run();
+    } catch (BrokerException e) {
+      throw located(place, e, "");
+    }
+  }
+
+  /** Lists a change for the user. */
+  void change(String action, String kind, String name, List<String> details) {
+    changes.add(
+        DefinitionChange.newBuilder()
+            .setAction(action)
+            .setKind(kind)
+            .setName(name)
+            .addAllDetails(details)
+            .build());
+  }
+
+  <T> void step(Phase phase, Supplier<CompletableFuture<T>> call) {
+    steps.add(new Step(phase, place, () -> ClusterAccess.await(call)));
+  }
+
+  void note(String note) {
+    notes.add(printable(note));
+  }
+
+  ApplyDefinitionsResponse response() {
+    List<String> texts =
+        changes.stream()
+            .flatMap(
+                each ->
+                    Stream.of(
+                        each.getAction(),
+                        each.getKind(),
+                        each.getName(),
+                        String.join("\n", each.getDetailsList())))
+            .toList();
+    return ApplyDefinitionsResponse.newBuilder()
+        .addAllChanges(changes)
+        .addAllNotes(notes)
+        .setDigest(ResourceNames.hash(texts))
+        .build();
+  }
+
+  /** Stops at the first failure, and reports each step that has succeeded. */
+  void run(BooleanSupplier cancelled, Runnable onStep) {
+    steps.sort(Comparator.comparing(Step::phase));
+    for (int i = 0; i < steps.size() && !cancelled.getAsBoolean(); i++) {
+      try {
+        steps.get(i).action().run();
+      } catch (BrokerException e) {
+        throw located(
+            steps.get(i).place(),
+            e,
+            "; %d of %d steps were done, and applying the file again continues from there"
+                .formatted(i, steps.size()));
+      }
+      onStep.run();
+    }
+  }
+
+  private static BrokerException located(String place, BrokerException cause, String progress) {
+    ErrorCode code = cause.error().code();
+    // A transient code would tell the client that nothing has changed.
+    boolean isPartial = !progress.isEmpty() && code.category() == ErrorCode.Category.TRANSIENT;
+    return new BrokerException(
+        BrokerErrors.of(
+            isPartial ? ErrorCode.UNKNOWN_OUTCOME : code,
+            printable(place + cause.error().message()) + progress));
+  }
+
+  private static String printable(String text) {
+    return PrintableText.of(text, MESSAGE_LENGTH_MAX);
+  }
+}

@@ -1,0 +1,107 @@
+package dev.funes.server.definitions;
+
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.broker.queue.catalog.QueueRules;
+import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueueSettings;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A queue in a file.
+ *
+ * @param queue with every setting
+ * @param declaration what an AMQP client must declare, as in RabbitMQ's JSON; empty for other
+ *     queues
+ * @param base the settings that the declaration alone gives
+ * @param claimsTopic true if the retention of a topic that is not its own spares its records
+ * @param storage null if the entry does not define the topic
+ */
+record QueueDefinition(
+    Queue queue,
+    Map<String, Object> declaration,
+    QueueSettings base,
+    boolean claimsTopic,
+    @Nullable TopicDefinition storage) {
+  private static final String TIMEOUT = "x-consumer-timeout";
+
+  static QueueDefinition of(
+      ClusterAccess cluster, Queue queue, boolean claimsTopic, @Nullable TopicDefinition storage) {
+    Map<String, Object> declaration =
+        cluster.gateway().flatMap(api -> api.rules().declaration(queue)).orElse(Map.of());
+    QueueSettings base =
+        declaration.isEmpty()
+            ? QueueRules.DEFAULTS
+            : settingsOf(cluster.rules().queue(host(declaration), declaration));
+    return new QueueDefinition(queue, declaration, base, claimsTopic, storage);
+  }
+
+  static QueueSettings settingsOf(CreateQueueRequest request) {
+    return QueueRules.override(QueueRules.DEFAULTS, request.getSettings());
+  }
+
+  /** True for the attributes that hold a declaration, or the time of an event. */
+  static boolean isDerived(String attribute) {
+    return attribute.startsWith(QueueRules.DECLARED_PREFIX) || attribute.startsWith("sqs.Last");
+  }
+
+  String name() {
+    return declaration.getOrDefault("name", queue.getName()).toString();
+  }
+
+  String host() {
+    return host(declaration);
+  }
+
+  private static String host(Map<String, Object> declaration) {
+    return declaration.getOrDefault("vhost", ResourceNames.DEFAULT_VIRTUAL_HOST).toString();
+  }
+
+  Map<String, String> attributes() {
+    Map<String, String> attributes = new HashMap<>(queue.getAttributesMap());
+    attributes.keySet().removeIf(QueueDefinition::isDerived);
+    return attributes;
+  }
+
+  Fields fields() {
+    Fields fields =
+        new Fields()
+            .label("name", name())
+            .host(host())
+            .put("topic", queue.getTopic(), queue.getName());
+    if (!declaration.isEmpty()) {
+      fields.nest("amqp", amqp());
+    } else if (claimsTopic) {
+      fields.label("claim-topic", true);
+    }
+    QueueKeys.addTo(fields, queue.getSettings(), base).putAll("attributes", attributes());
+    if (storage == null) {
+      return fields;
+    }
+    // Under another name, the key itself says that the topic is created for this queue.
+    Fields own =
+        queue.getTopic().equals(queue.getName())
+            ? new Fields()
+            : new Fields().label("partitions", 1);
+    return fields.nest(TopicSection.STORAGE, storage.addTo(own));
+  }
+
+  private Fields amqp() {
+    Fields arguments = new Fields();
+    ((Map<?, ?>) declaration.getOrDefault("arguments", Map.of()))
+        .forEach(
+            (key, value) -> {
+              if (key.equals(TIMEOUT)) {
+                arguments.label(TIMEOUT, value); // It is compared as the lease, which can change.
+              } else {
+                arguments.put(key.toString(), value, key.equals("x-queue-type") ? "classic" : null);
+              }
+            });
+    return new Fields()
+        .put("durable", declaration.get("durable"))
+        .put("auto-delete", declaration.get("auto_delete"), false)
+        .nest("arguments", arguments);
+  }
+}

@@ -1,0 +1,104 @@
+package dev.funes.server.definitions;
+
+import dev.funes.broker.queue.catalog.QueueRules;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.QueueSettings;
+import dev.funes.server.config.ConfigSection;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/**
+ * The keys of a queue's settings, which are named like the options of {@code funes queue create}.
+ */
+final class QueueKeys {
+  private QueueKeys() {}
+
+  /** Returns the base with the settings of the entry, and validates them. */
+  static QueueSettings parse(ConfigSection entry, QueueSettings base) {
+    return QueueRules.override(
+        base,
+        QueueSettings.newBuilder()
+            .setOrderedByKey(entry.flag("ordered-by-key", base.getOrderedByKey()))
+            .setPriorityMax(entry.integer("max-priority", 0, 255, base.getPriorityMax()))
+            .setFairPriorities(entry.flag("fair-priorities", base.getFairPriorities()))
+            .setLeaseMillis(
+                Amount.DURATION.read(
+                    entry, "lease", QueueRules.LEASE_MILLIS_MAX, base.getLeaseMillis()))
+            .setDeliveriesMax(
+                (int)
+                    Amount.COUNT.read(
+                        entry, "max-deliveries", Integer.MAX_VALUE, base.getDeliveriesMax()))
+            .setTtlMillis(Amount.DURATION.read(entry, "ttl", base.getTtlMillis()))
+            .setDelayMillis(
+                Amount.DURATION.read(
+                    entry, "delay", QueueRules.DELAY_MILLIS_MAX, base.getDelayMillis()))
+            .setLengthMax(Amount.COUNT.read(entry, "max-length", base.getLengthMax()))
+            .setLengthBytesMax(Amount.SIZE.read(entry, "max-bytes", base.getLengthBytesMax()))
+            .setOverflow(FileValues.choice(entry, "overflow", base.getOverflow()))
+            .setFilter(FileValues.text(entry, "filter").orElse(base.getFilter()))
+            .setSingleActiveConsumer(
+                entry.flag("single-active-consumer", base.getSingleActiveConsumer()))
+            .setDeadLetters(deadLetters(entry, base.getDeadLetters()))
+            .build());
+  }
+
+  /** Also marks the fields that were added before as fixed. */
+  static Fields addTo(Fields fields, QueueSettings settings, QueueSettings base) {
+    BiConsumer<String, Function<QueueSettings, Object>> put =
+        (key, value) -> fields.put(key, value.apply(settings), value.apply(base));
+    put.accept("ordered-by-key", QueueSettings::getOrderedByKey);
+    put.accept("max-priority", QueueSettings::getPriorityMax);
+    put.accept("fair-priorities", QueueSettings::getFairPriorities);
+    fields.fix();
+    put.accept("lease", each -> Amount.DURATION.write(each.getLeaseMillis()));
+    put.accept("max-deliveries", each -> Amount.COUNT.write(each.getDeliveriesMax()));
+    put.accept("ttl", each -> Amount.DURATION.write(each.getTtlMillis()));
+    put.accept("delay", each -> Amount.DURATION.write(each.getDelayMillis()));
+    put.accept("max-length", each -> Amount.COUNT.write(each.getLengthMax()));
+    put.accept("max-bytes", each -> Amount.SIZE.write(each.getLengthBytesMax()));
+    put.accept("overflow", each -> FileValues.word(each.getOverflow()));
+    put.accept("filter", QueueSettings::getFilter);
+    put.accept("single-active-consumer", QueueSettings::getSingleActiveConsumer);
+    DeadLetterPolicy policy = settings.getDeadLetters();
+    boolean isBase = policy.equals(base.getDeadLetters());
+    String key = policy.hasRoutingKey() ? policy.getRoutingKey() : null;
+    return fields
+        .put("dead-letters", text(policy), isBase ? text(policy) : null)
+        .put("dead-letter-routing-key", key, isBase ? key : null)
+        .put("discard-expired", policy.getDiscardExpired(), false);
+  }
+
+  private static DeadLetterPolicy.Builder deadLetters(ConfigSection entry, DeadLetterPolicy base) {
+    DeadLetterPolicy.Builder policy = base.toBuilder();
+    FileValues.text(entry, "dead-letters")
+        .ifPresent(
+            text -> {
+              int target = text.contains(":") ? text.indexOf(':') + 1 : text.length();
+              policy
+                  .clear()
+                  .setTarget(text.substring(target))
+                  .setAction(
+                      switch (text.substring(0, target)) {
+                        case "keep" -> DeadLetterPolicy.Action.KEEP;
+                        case "discard" -> DeadLetterPolicy.Action.DISCARD;
+                        case "queue:" -> DeadLetterPolicy.Action.TO_QUEUE;
+                        case "exchange:" -> DeadLetterPolicy.Action.TO_EXCHANGE;
+                        default ->
+                            throw entry.problem(
+                                "dead-letters",
+                                "must be keep, discard, queue:NAME or exchange:NAME");
+                      });
+            });
+    FileValues.text(entry, "dead-letter-routing-key").ifPresent(policy::setRoutingKey);
+    return policy.setDiscardExpired(entry.flag("discard-expired", false));
+  }
+
+  private static String text(DeadLetterPolicy policy) {
+    return switch (policy.getAction()) {
+      case TO_QUEUE -> "queue:" + policy.getTarget();
+      case TO_EXCHANGE -> "exchange:" + policy.getTarget();
+      case DISCARD -> "discard";
+      case KEEP, ACTION_UNSPECIFIED, UNRECOGNIZED -> "keep";
+    };
+  }
+}

@@ -1,0 +1,344 @@
+package dev.funes.server.definitions;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.QueueAttributes;
+import dev.funes.broker.dependants.TopicSuitability;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.broker.queue.catalog.QueueDefinitions;
+import dev.funes.broker.queue.catalog.QueueRules;
+import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.TopicConfigs;
+import dev.funes.proto.v1.AlterQueueRequest;
+import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.DeleteQueueRequest;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueueSettings;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import dev.funes.server.config.ConfigSection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The queues of a file, whichever protocol declared them. */
+final class QueueSection extends Section<QueueDefinition> {
+  private static final Map<String, String> STORAGE =
+      TopicConfigs.of(QueueDefinitions.TOPIC_SETTINGS);
+
+  private final TopicSection topics;
+
+  QueueSection(ClusterAccess cluster, Plan plan, TopicSection topics) {
+    super("queue", cluster, plan);
+    this.topics = topics;
+  }
+
+  @Override
+  Stream<QueueDefinition> load() {
+    return cluster.broker().queueLookup().all().values().stream()
+        .filter(
+            queue ->
+                cluster.catalog().get(queue.getQueueId()) != null
+                    && isDefinable(queue)
+                    && cluster.allows(Operation.DESCRIBE, Resource.group(queue.getName())))
+        .flatMap(this::existing);
+  }
+
+  @Override
+  void export(Map<String, Object> file) {
+    current().values().stream()
+        .map(QueueDefinition::queue)
+        .filter(
+            queue ->
+                forwardsToQueue(queue)
+                    && !current().containsKey(queue.getSettings().getDeadLetters().getTarget()))
+        .forEach(
+            queue ->
+                plan.note(
+                    "the dead-letter target of queue %s is not in the file; another cluster needs it"
+                        .formatted(queue.getName())));
+    super.export(file);
+  }
+
+  @Override
+  QueueDefinition parse(ConfigSection entry) {
+    CreateQueueRequest declared = declaration(entry);
+    String name = declared.getName();
+    String topic = Objects.requireNonNullElse(entry.optionalText("topic"), name);
+    Map<String, String> attributes = FileValues.texts(entry, "attributes");
+    attributes.keySet().stream()
+        .filter(QueueDefinition::isDerived)
+        .findAny()
+        .ifPresent(
+            key -> {
+              throw entry.section("attributes").problem(key, "is set by Funes");
+            });
+    Queue queue =
+        queue(declared)
+            .setTopic(topic)
+            .putAllAttributes(attributes)
+            .setSettings(QueueKeys.parse(entry, QueueDefinition.settingsOf(declared)))
+            .build();
+    QueueRules.requireValid(request(queue).build());
+    boolean onlyReads =
+        !entry.has(TopicSection.STORAGE) && !topic.equals(name) && topics.isNew(topic);
+    return QueueDefinition.of(
+        cluster,
+        queue,
+        entry.flag("claim-topic", declared.getClaimTopic()),
+        onlyReads ? null : topics.parseStorage(entry, key(queue), topic, STORAGE));
+  }
+
+  /** Returns the entry for a declaration, which leaves what an operator has altered since. */
+  QueueDefinition declared(CreateQueueRequest request) {
+    Queue queue = queue(request).build();
+    QueueDefinition fresh =
+        QueueDefinition.of(
+            cluster,
+            queue,
+            true,
+            topics.isNew(queue.getTopic())
+                ? new TopicDefinition(queue.getTopic(), 0, STORAGE, STORAGE)
+                : null);
+    QueueDefinition existing = current().get(queue.getName());
+    return existing == null
+        ? fresh
+        : new QueueDefinition(
+            existing.queue(), fresh.declaration(), fresh.base(), true, existing.storage());
+  }
+
+  @Override
+  String id(QueueDefinition value) {
+    return value.queue().getName();
+  }
+
+  @Override
+  String name(QueueDefinition value) {
+    return inHost(value.name(), value.host());
+  }
+
+  @Override
+  Fields fields(QueueDefinition value) {
+    return value.fields();
+  }
+
+  /** A queue may read the topic of one that is listed after it. */
+  @Override
+  void prepare(QueueDefinition value) {
+    Optional.ofNullable(value.storage()).ifPresent(topics::define);
+  }
+
+  @Override
+  void check(QueueDefinition value) {
+    TopicSection.requireNotInternal(id(value));
+    cluster.require(Operation.DESCRIBE, Resource.group(id(value)));
+    topics.use(value.queue().getTopic());
+    DeadLetterPolicy policy = value.queue().getSettings().getDeadLetters();
+    if (forwardsToQueue(value.queue()) && current().containsKey(policy.getTarget())) {
+      var _ = require(policy.getTarget(), policy.getTarget());
+    }
+  }
+
+  @Override
+  void create(QueueDefinition value) {
+    Queue queue = value.queue();
+    requireUse(queue);
+    if (!isDefinable(queue)
+        || cluster.catalog().get(key(queue)) != null
+        || cluster.catalog().get(CatalogKind.TAP, id(value)) != null) {
+      throw Plan.invalid("the name belongs to a connection, a subscription or a share group");
+    }
+    var topic = topics.preview(queue.getTopic());
+    if (topic == null) {
+      throw Plan.invalid(
+          "topic %s is neither in the file nor in the cluster".formatted(queue.getTopic()));
+    }
+    TopicDefinition storage = value.storage();
+    if (value.claimsTopic() || storage != null) {
+      TopicSuitability.requireForQueue(topic, queue);
+    }
+    checkTarget(queue);
+    var request =
+        request(queue)
+            .setClaimTopic(value.claimsTopic())
+            .setPartitionCount(storage == null ? 0 : storage.partitions());
+    if (forwardsToQueue(queue)) { // The target may not exist yet, and targets may form a cycle.
+      request.getSettingsBuilder().clearDeadLetters().clearOverflow();
+      addAlteration(
+          AlterQueueRequest.newBuilder()
+              .setName(id(value))
+              .setSettings(queue.getSettings())
+              .build());
+    }
+    plan.step(
+        storage == null ? Plan.Phase.QUEUES : Plan.Phase.QUEUES_WITH_TOPICS,
+        () -> cluster.broker().queues().create(cluster.context(), request.build()));
+    if (storage != null) {
+      TopicSteps steps = new TopicSteps(cluster, plan);
+      steps.requireCreate(storage.name());
+      steps.configureNew(storage, storage.partitions(), Plan.Phase.QUEUES_WITH_TOPICS);
+    }
+  }
+
+  @Override
+  void alter(QueueDefinition before, QueueDefinition after) {
+    QueueSettings old = before.queue().getSettings();
+    QueueSettings settings = after.queue().getSettings();
+    if (!old.equals(settings) || !before.attributes().equals(after.attributes())) {
+      requireUse(after.queue());
+      var request =
+          AlterQueueRequest.newBuilder()
+              .setName(id(after))
+              .setQueueId(before.queue().getQueueId())
+              .setSettings(settings)
+              .putAllAttributes(after.attributes());
+      before.attributes().keySet().stream()
+          .filter(key -> !request.containsAttributes(key))
+          .forEach(request::addRemovedAttributes);
+      if (old.getDeadLetters().equals(settings.getDeadLetters())) {
+        request.getSettingsBuilder().clearDeadLetters(); // Keeps the author of the policy.
+      } else {
+        checkTarget(after.queue());
+      }
+      addAlteration(request.build());
+    }
+    if (before.storage() != null && after.storage() != null) {
+      new TopicSteps(cluster, plan).alter(before.storage(), after.storage(), Plan.Phase.SETTINGS);
+    }
+  }
+
+  @Override
+  List<String> losses(QueueDefinition value) {
+    return List.of(
+        "with its messages"
+            + (value.queue().getOwnsTopic()
+                ? ", and its topic unless another queue reads that"
+                : "; its topic keeps the records"));
+  }
+
+  @Override
+  void delete(QueueDefinition value) {
+    Queue queue = value.queue();
+    cluster.require(Operation.DELETE, Resource.group(id(value)));
+    topics.release(key(queue), queue.getTopic());
+    var request =
+        DeleteQueueRequest.newBuilder().setName(id(value)).setQueueId(queue.getQueueId()).build();
+    plan.step(
+        queue.getOwnsTopic() ? Plan.Phase.QUEUE_DELETIONS_WITH_TOPICS : Plan.Phase.QUEUE_DELETIONS,
+        () -> cluster.broker().queues().delete(cluster.context(), request));
+  }
+
+  /** Requires the permission to route messages to a queue, which need not exist. */
+  void requireWrite(String id) {
+    QueueDefinition queue = isListed(id) ? remaining(id) : current().get(id);
+    String topic = queue == null ? id : queue.queue().getTopic();
+    cluster.require(Operation.DESCRIBE, Resource.group(id));
+    cluster.require(Operation.WRITE, Resource.topic(topic));
+    if (ResourceNames.isReserved(topic)) {
+      throw Plan.invalid(
+          "queue %s reads an exchange or an internal topic, and accepts no messages".formatted(id));
+    }
+  }
+
+  private CreateQueueRequest declaration(ConfigSection entry) {
+    String name = FileValues.name(entry, "name");
+    String host = FileValues.host(entry);
+    entry.rejectEmpty("amqp", "write 'amqp: {durable: true}'");
+    if (!entry.has("amqp") && host.equals(ResourceNames.DEFAULT_VIRTUAL_HOST)) {
+      return CreateQueueRequest.newBuilder().setName(name).build();
+    }
+    ConfigSection amqp = entry.section("amqp");
+    Map<String, Object> declaration =
+        Map.of(
+            "name",
+            name,
+            "durable",
+            amqp.flag("durable", true),
+            "auto_delete",
+            amqp.flag("auto-delete", false),
+            "arguments",
+            FileValues.typed(amqp.section("arguments").mapping()));
+    amqp.rejectUnknownKeys();
+    cluster
+        .rules()
+        .ignoredArguments(declaration)
+        .forEach(
+            key ->
+                plan.note(
+                    "line %d: the argument %s has no effect"
+                        .formatted(amqp.mapping().line(), key)));
+    return cluster.rules().queue(host, declaration);
+  }
+
+  private void checkTarget(Queue queue) {
+    DeadLetterPolicy policy = queue.getSettings().getDeadLetters();
+    if (forwardsToQueue(queue)) {
+      Queue target = require(policy.getTarget(), policy.getTarget()).queue();
+      if (target.getTopic().equals(queue.getTopic())) {
+        throw Plan.invalid("the dead-letter queue must not read the same topic");
+      }
+      cluster.require(Operation.WRITE, Resource.topic(target.getTopic()));
+      Optional.ofNullable(topics.preview(target.getTopic()))
+          .ifPresent(topic -> TopicSuitability.requireForDeadLetters(topic, target));
+    } else if (policy.getAction() == DeadLetterPolicy.Action.TO_EXCHANGE) {
+      cluster.require(
+          Operation.WRITE, Resource.topic(ResourceNames.deadLetterTopic(policy.getTarget())));
+    }
+  }
+
+  private void requireUse(Queue queue) {
+    cluster.require(Operation.READ, Resource.group(queue.getName()));
+    cluster.require(Operation.READ, Resource.topic(queue.getTopic()));
+  }
+
+  private void addAlteration(AlterQueueRequest request) {
+    plan.step(
+        Plan.Phase.SETTINGS, () -> cluster.broker().queues().alter(cluster.context(), request));
+  }
+
+  private Stream<QueueDefinition> existing(Queue queue) {
+    boolean claims = !queue.getOwnsTopic() && cluster.catalog().holdsRetention(queue.getQueueId());
+    try {
+      return Stream.of(
+          QueueDefinition.of(
+              cluster, queue, claims, topics.storageOf(key(queue), queue.getTopic(), STORAGE)));
+    } catch (BrokerException e) { // The creator of a queue can set any attributes.
+      plan.note("queue %s is left out: %s".formatted(queue.getName(), e.getMessage()));
+      return Stream.empty();
+    }
+  }
+
+  private boolean isDefinable(Queue queue) {
+    return !queue.getInternal()
+        && !TopicSection.isInternal(queue.getName())
+        && !queue.containsAttributes(QueueAttributes.SHARE_GROUP)
+        && cluster.gateway().filter(api -> api.rules().isClientState(queue)).isEmpty();
+  }
+
+  private static boolean forwardsToQueue(Queue queue) {
+    return queue.getSettings().getDeadLetters().getAction() == DeadLetterPolicy.Action.TO_QUEUE;
+  }
+
+  private static CatalogKey key(Queue queue) {
+    return CatalogKind.QUEUE.key(queue.getName());
+  }
+
+  private static Queue.Builder queue(CreateQueueRequest request) {
+    return Queue.newBuilder()
+        .setName(request.getName())
+        .setTopic(request.getName())
+        .setSettings(QueueDefinition.settingsOf(request))
+        .putAllAttributes(request.getAttributesMap());
+  }
+
+  private static CreateQueueRequest.Builder request(Queue queue) {
+    return CreateQueueRequest.newBuilder()
+        .setName(queue.getName())
+        .setTopic(queue.getTopic())
+        .setSettings(queue.getSettings())
+        .putAllAttributes(queue.getAttributesMap());
+  }
+}

@@ -1,0 +1,205 @@
+package dev.funes.server.definitions;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.DeclarationRules;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.proto.v1.BindingRequest;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.server.config.ConfigSection;
+import dev.funes.server.config.YamlValue;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reads RabbitMQ's exported definitions into the sections, and notes everything that it leaves out.
+ */
+final class RabbitDefinitions {
+  private static final Set<String> MARKS =
+      Set.of("rabbit_version", "rabbitmq_version", "rabbitmq_definition_format", "vhosts");
+  private static final Set<String> ENTRY_MARKS = Set.of("auto_delete", "destination_type");
+  private static final Set<String> CARRIED = Set.of("vhosts", "exchanges", "queues", "bindings");
+  private static final String USE_RULES = "write access rules instead";
+  private static final Map<String, String> ADVICE =
+      Map.of(
+          "users",
+          "create the user with 'funes user create'",
+          "permissions",
+          USE_RULES,
+          "topic_permissions",
+          USE_RULES,
+          "policies",
+          "give its settings to each queue or exchange");
+
+  /**
+   * The gateway has one error code for these and for malformed entries, which must fail the file.
+   */
+  private static final Pattern UNSUPPORTED =
+      Pattern.compile("does not support|not a supported|start with 'amq\\.'");
+
+  private final DeclarationRules rules;
+  private final Plan plan;
+  private final ExchangeSection exchanges;
+  private final QueueSection queues;
+  private final BindingSection bindings;
+  private final Set<String> skipped = new HashSet<>();
+
+  RabbitDefinitions(
+      DeclarationRules rules,
+      Plan plan,
+      ExchangeSection exchanges,
+      QueueSection queues,
+      BindingSection bindings) {
+    this.rules = rules;
+    this.plan = plan;
+    this.exchanges = exchanges;
+    this.queues = queues;
+    this.bindings = bindings;
+  }
+
+  /**
+   * A handwritten file may lack the version, so JSON with RabbitMQ's keys in an entry counts too.
+   */
+  static boolean matches(ConfigSection file) {
+    var top = file.mapping().entries();
+    return MARKS.stream().anyMatch(top::containsKey)
+        || top.values().stream()
+            .flatMap(
+                each ->
+                    each.value() instanceof YamlValue.Sequence list
+                        ? list.items().stream()
+                        : Stream.empty())
+            .anyMatch(
+                item ->
+                    item instanceof YamlValue.Mapping entry
+                        && ENTRY_MARKS.stream().anyMatch(entry.entries()::containsKey)
+                        && entry.entries().keySet().containsAll(Set.of("vhost", "arguments")));
+  }
+
+  void read(ConfigSection file) {
+    // The export of one virtual host names it only at the top.
+    String host =
+        Objects.requireNonNullElse(
+            file.optionalText("original_vhost_name"), ResourceNames.DEFAULT_VIRTUAL_HOST);
+    file.mapping()
+        .entries()
+        .forEach(
+            (key, entry) -> {
+              if (!CARRIED.contains(key)
+                  && entry.value() instanceof YamlValue.Sequence list
+                  && list.items().stream().allMatch(YamlValue.Mapping.class::isInstance)) {
+                FileValues.entries(file, key)
+                    .forEach(
+                        each ->
+                            skip(
+                                each,
+                                key
+                                    + " entry "
+                                    + FileValues.text(each, "name")
+                                        .or(() -> FileValues.text(each, "user"))
+                                        .orElse(""),
+                                ADVICE.getOrDefault(key, "Funes has no equivalent")));
+              }
+            });
+    readHost(file, host);
+    FileValues.entries(file, "vhosts").forEach(entry -> readHost(entry, entry.text("name")));
+    read(file, exchanges, host, this::exchange);
+    read(file, queues, host, this::queue);
+    read(file, bindings, host, this::binding);
+  }
+
+  private <T> void read(
+      ConfigSection file,
+      Section<T> section,
+      String host,
+      BiFunction<ConfigSection, String, Optional<T>> reader) {
+    for (ConfigSection entry : FileValues.entries(file, section.key())) {
+      plan.at(
+          entry.mapping().line(),
+          section.key(),
+          () ->
+              reader
+                  .apply(entry, entry.has("vhost") ? entry.text("vhost") : host)
+                  .ifPresent(value -> section.add(entry, value)));
+    }
+  }
+
+  private void readHost(ConfigSection entry, String name) {
+    try {
+      rules.validateHost(FileValues.typed(entry.mapping()));
+    } catch (BrokerException e) {
+      skip(entry, "a setting of vhost " + name, e.error().message());
+    }
+  }
+
+  private Optional<ExchangeSection.Definition> exchange(ConfigSection entry, String host) {
+    String name = FileValues.name(entry, "name");
+    return convert(
+        entry,
+        "exchange " + Section.inHost(name, host),
+        ResourceNames.exchangeTopic(host, name),
+        fields -> {
+          Exchange exchange = rules.exchange(host, fields);
+          rules.validate(exchange);
+          return exchanges.declared(exchange);
+        });
+  }
+
+  private Optional<QueueDefinition> queue(ConfigSection entry, String host) {
+    String name = FileValues.name(entry, "name");
+    String shown = "queue " + Section.inHost(name, host);
+    return convert(
+        entry,
+        shown,
+        ResourceNames.queue(host, name),
+        fields -> {
+          QueueDefinition queue = queues.declared(rules.queue(host, fields));
+          if (rules.isClientState(queue.queue()) || name.startsWith("mqtt-subscription-")) {
+            throw Plan.invalid(
+                "Funes does not support declaring the queue of a client's subscription");
+          }
+          rules
+              .ignoredArguments(fields)
+              .forEach(
+                  key ->
+                      skip(entry, "argument " + key + " of " + shown, "it has no effect in Funes"));
+          return queue;
+        });
+  }
+
+  private Optional<BindingRequest> binding(ConfigSection entry, String host) {
+    BindingRequest binding = rules.binding(host, FileValues.typed(entry.mapping()));
+    if (skipped.contains(BindingSection.destination(binding))
+        || skipped.contains(ResourceNames.exchangeTopic(host, binding.getExchange()))
+        || binding.getExchange().startsWith("amq.rabbitmq.")) {
+      skip(entry, "binding " + bindings.name(binding), "one of its ends is missing");
+      return Optional.empty();
+    }
+    return Optional.of(binding);
+  }
+
+  private <T> Optional<T> convert(
+      ConfigSection entry, String shown, String resource, Function<Map<String, ?>, T> conversion) {
+    try {
+      return Optional.of(conversion.apply(FileValues.typed(entry.mapping())));
+    } catch (BrokerException e) {
+      if (!UNSUPPORTED.matcher(e.error().message()).find()) {
+        throw e;
+      }
+      skipped.add(resource);
+      skip(entry, shown, e.error().message());
+      return Optional.empty();
+    }
+  }
+
+  private void skip(ConfigSection entry, String what, String reason) {
+    plan.note(
+        "line %d: %s is not carried over: %s".formatted(entry.mapping().line(), what, reason));
+  }
+}

@@ -1,0 +1,77 @@
+package dev.funes.server.definitions;
+
+import dev.funes.broker.schema.RegistryDraft;
+import dev.funes.server.config.ConfigSection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The sections of a definitions file, in the order in which they depend on each other. Used for one
+ * request.
+ */
+final class Sections {
+  private final ClusterAccess cluster;
+  private final Plan plan;
+  private final SchemaSection schemas;
+  private final TopicSection topics;
+  private final ExchangeSection exchanges;
+  private final QueueSection queues;
+  private final BindingSection bindings;
+  private final SubscriptionSection subscriptions;
+  private final List<Section<?>> lists;
+  private final AccessRuleSection rules;
+
+  Sections(ClusterAccess cluster, Plan plan) {
+    this.cluster = cluster;
+    this.plan = plan;
+    RegistryDraft registry =
+        new RegistryDraft(cluster.broker(), cluster.context(), cluster.catalog());
+    schemas = new SchemaSection(cluster, plan, registry);
+    topics = new TopicSection(cluster, plan, registry);
+    exchanges = new ExchangeSection(cluster, plan, topics);
+    queues = new QueueSection(cluster, plan, topics);
+    bindings = new BindingSection(cluster, plan, exchanges, queues);
+    subscriptions = new SubscriptionSection(cluster, plan, exchanges, queues);
+    lists =
+        List.of(
+            topics, exchanges, queues, bindings, subscriptions, new QuotaSection(cluster, plan));
+    rules = new AccessRuleSection(cluster, plan);
+  }
+
+  Map<String, Object> export() {
+    Map<String, Object> file = new LinkedHashMap<>();
+    lists.forEach(section -> section.export(file));
+    rules.export(file);
+    schemas.export(file);
+    return file;
+  }
+
+  void plan(ConfigSection file, boolean prune) {
+    if (RabbitDefinitions.matches(file)) {
+      if (prune) {
+        throw Plan.invalid(
+            "RabbitMQ's definitions cannot be applied with pruning, because they cannot list all queues and exchanges of Funes");
+      }
+      new RabbitDefinitions(cluster.rules(), plan, exchanges, queues, bindings).read(file);
+      lists.forEach(Section::plan);
+      return;
+    }
+    // A misspelt section would otherwise be reported as the absence of its entries.
+    Stream.concat(
+            lists.stream().map(Section::key),
+            Stream.of(AccessRuleSection.KEY, SchemaSection.KEY, SchemaSection.REGISTRY))
+        .forEach(file::has);
+    file.rejectUnknownKeys();
+    schemas.plan(file);
+    lists.forEach(section -> section.read(file, prune));
+    lists.forEach(Section::plan);
+    lists.reversed().forEach(Section::prune);
+    if (prune && file.has(SchemaSection.KEY)) {
+      schemas.prune(topics.subjectsInUse());
+    }
+    schemas.lock();
+    rules.plan(file, prune);
+  }
+}

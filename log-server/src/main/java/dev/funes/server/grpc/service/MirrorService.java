@@ -1,0 +1,49 @@
+package dev.funes.server.grpc.service;
+
+import dev.funes.broker.MirrorApi;
+import dev.funes.proto.v1.ChangeMirrorRequest;
+import dev.funes.proto.v1.ChangeMirrorResponse;
+import dev.funes.proto.v1.CreateMirrorRequest;
+import dev.funes.proto.v1.CreateMirrorResponse;
+import dev.funes.proto.v1.ListMirrorsRequest;
+import dev.funes.proto.v1.ListMirrorsResponse;
+import dev.funes.proto.v1.MirrorServiceGrpc;
+import dev.funes.proto.v1.ReportMirrorsRequest;
+import dev.funes.proto.v1.ReportMirrorsResponse;
+import dev.funes.server.grpc.transport.UnaryResponder;
+import io.grpc.stub.StreamObserver;
+
+/** Adapts the gRPC service to {@link MirrorApi}. */
+final class MirrorService extends MirrorServiceGrpc.MirrorServiceImplBase {
+  private final MirrorApi api;
+  private final UnaryResponder unary;
+
+  MirrorService(MirrorApi api, UnaryResponder unary) {
+    this.api = api;
+    this.unary = unary;
+  }
+
+  @Override
+  public void createMirror(
+      CreateMirrorRequest request, StreamObserver<CreateMirrorResponse> responses) {
+    unary.call(responses, false, context -> api.create(context, request));
+  }
+
+  @Override
+  public void listMirrors(
+      ListMirrorsRequest request, StreamObserver<ListMirrorsResponse> responses) {
+    unary.call(responses, false, context -> api.list(context, request));
+  }
+
+  @Override
+  public void reportMirrors(
+      ReportMirrorsRequest request, StreamObserver<ReportMirrorsResponse> responses) {
+    unary.call(responses, false, context -> api.report(context, request));
+  }
+
+  @Override
+  public void changeMirror(
+      ChangeMirrorRequest request, StreamObserver<ChangeMirrorResponse> responses) {
+    unary.call(responses, false, context -> api.change(context, request));
+  }
+}

@@ -1,0 +1,77 @@
+package dev.funes.server.grpc.tls;
+
+import io.grpc.Attributes;
+import io.grpc.ServerCredentials;
+import io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.grpc.netty.InternalNettyServerCredentials;
+import io.grpc.netty.InternalProtocolNegotiationEvent;
+import io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
+import io.grpc.netty.InternalProtocolNegotiators;
+import io.grpc.netty.ProtocolNegotiationEvent;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.util.AsciiString;
+import java.util.Objects;
+
+/** Makes the socket of each gRPC connection available, because gRPC has no API to close one. */
+public final class TransportSockets implements ProtocolNegotiator {
+  private static final Attributes.Key<Channel> SOCKET = Attributes.Key.create("funes-socket");
+
+  private final ProtocolNegotiator next;
+
+  TransportSockets(ProtocolNegotiator next) {
+    this.next = next;
+  }
+
+  /** The credentials of a port without security. */
+  public static ServerCredentials plaintext() {
+    return InternalNettyServerCredentials.create(
+        new TransportSockets(InternalProtocolNegotiators.serverPlaintext()));
+  }
+
+  /** Closes the connection that has these transport attributes. Any thread. */
+  public static void abort(Attributes transport) {
+    abort(Objects.requireNonNull(transport.get(SOCKET)));
+  }
+
+  /** Closes the socket, bypassing gRPC's handler, which would wait for open streams to end. */
+  static void abort(Channel channel) {
+    ChannelHandlerContext first = channel.pipeline().firstContext();
+    if (first != null) {
+      var _ = first.close();
+    }
+  }
+
+  @Override
+  public AsciiString scheme() {
+    return next.scheme();
+  }
+
+  @Override
+  public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
+    ChannelHandler negotiation = next.newHandler(grpc);
+    return new ChannelInboundHandlerAdapter() {
+      @Override
+      public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof ProtocolNegotiationEvent start) {
+          Attributes attributes =
+              InternalProtocolNegotiationEvent.getAttributes(start).toBuilder()
+                  .set(SOCKET, context.channel())
+                  .build();
+          context.pipeline().replace(this, null, negotiation);
+          context.fireUserEventTriggered(
+              InternalProtocolNegotiationEvent.withAttributes(start, attributes));
+        } else {
+          context.fireUserEventTriggered(event);
+        }
+      }
+    };
+  }
+
+  @Override
+  public void close() {
+    next.close();
+  }
+}

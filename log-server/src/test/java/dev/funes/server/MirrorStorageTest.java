@@ -1,0 +1,205 @@
+package dev.funes.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.CommittedOffset;
+import dev.funes.client.Consumer;
+import dev.funes.client.Cut;
+import dev.funes.client.ErrorCode;
+import dev.funes.client.LogPosition;
+import dev.funes.client.MirrorAdmin;
+import dev.funes.client.MirrorInfo;
+import dev.funes.client.Replay;
+import dev.funes.client.ReplayRange;
+import dev.funes.client.Subscription;
+import dev.funes.client.TopicPartition;
+import dev.funes.client.TopicSettings;
+import dev.funes.cluster.PartitionId;
+import dev.funes.log.PartitionLog;
+import dev.funes.record.LogRecord;
+import dev.funes.replication.ReplicaLimits;
+import dev.funes.server.testing.FunesCluster;
+import dev.funes.store.StoreSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Mirrors on three nodes, together with the features that store or read their gaps. */
+@Timeout(180)
+class MirrorStorageTest {
+  private static final Duration WAIT_MAX = Duration.ofSeconds(90);
+  private static final long START = 5L << 32;
+  private static final Path STORE =
+      Path.of("target", "store-" + UUID.randomUUID()).toAbsolutePath();
+
+  @RegisterExtension
+  static final FunesCluster CLUSTER =
+      FunesCluster.ofNodes(3)
+          .with(
+              ReplicaLimits.DEFAULTS.withExpiry(200, ReplicaLimits.DEFAULTS.producerExpiryMillis()))
+          .withObjectStore(new StoreSettings.Directory(STORE));
+
+  private static ClientConfig config;
+  private static Admin admin;
+
+  @BeforeAll
+  static void connect() throws IOException {
+    Files.createDirectories(STORE);
+    config = TestClients.config(CLUSTER.addresses());
+    admin = Admin.open(config);
+  }
+
+  @AfterAll
+  static void disconnect() {
+    admin.close();
+  }
+
+  @Test
+  void aFenceAndAReleaseRejectTheCopier() {
+    MirrorInfo mirror = filled("fenced", Map.of());
+    var offsets = List.of(CommittedOffset.of(new TopicPartition("fenced", 0), START));
+    MirrorAdmin mirrors = admin.mirrors();
+    assertThatThrownBy(() -> mirrors.append(mirror, 0, START, List.of(), START + 99))
+        .hasFieldOrPropertyWithValue("code", ErrorCode.OFFSET_CONFLICT);
+    assertThatThrownBy(() -> mirrors.create("fenced", "", "other", List.of(0L)))
+        .hasFieldOrPropertyWithValue("code", ErrorCode.TOPIC_EXISTS);
+    assertThatThrownBy(
+            () ->
+                mirrors.copyOffsets(
+                    "a",
+                    List.of(CommittedOffset.of(new TopicPartition("fenced", 0), START + 21)),
+                    false))
+        .hasMessageContaining("beyond the end");
+
+    mirrors.fence(mirror);
+    assertThatThrownBy(() -> extend(mirror)).hasMessageContaining("being promoted");
+    for (String group : List.of("a", "b", "c", "d")) { // They have different coordinators.
+      assertThatThrownBy(() -> mirrors.copyOffsets(group, offsets, false))
+          .hasMessageContaining("being promoted");
+      mirrors.copyOffsets(group, offsets, true);
+      assertThat(admin.committedOffsets(group)).map(CommittedOffset::offset).containsExactly(START);
+    }
+    mirrors.release(mirror);
+
+    assertThatThrownBy(() -> extend(mirror)).hasMessageContaining("not a mirror");
+    assertThatThrownBy(() -> mirrors.copyOffsets("a", offsets, true))
+        .hasMessageContaining("not a mirror");
+  }
+
+  @Test
+  void aGroupWithMembersIsNotChanged() {
+    filled("joined", Map.of());
+    admin.createTopic("elsewhere", 1, TopicSettings.DEFAULTS);
+    try (Consumer member = Consumer.open(config, "running")) {
+      member.subscribe(Subscription.to("elsewhere"));
+      member.awaitJoined(WAIT_MAX);
+
+      assertThatThrownBy(
+              () ->
+                  admin
+                      .mirrors()
+                      .copyOffsets(
+                          "running",
+                          List.of(CommittedOffset.of(new TopicPartition("joined", 0), 0)),
+                          false))
+          .hasFieldOrPropertyWithValue("code", ErrorCode.GROUP_NOT_EMPTY);
+    }
+  }
+
+  @Test
+  void gapsSurviveCompactionTieringRetentionAndRestarts() {
+    MirrorInfo plain = filled("plain", Map.of());
+    MirrorInfo compacted =
+        filled(
+            "compacted",
+            Map.of(
+                "cleanup.policy",
+                "compact",
+                "segment.ms",
+                "1000",
+                "min.cleanable.dirty.ratio",
+                "0"));
+    MirrorInfo tiered = filled("tiered", Map.of("local.retention.ms", "1", "segment.ms", "1000"));
+    MirrorInfo expired = filled("expired", Map.of("retention.ms", "1"));
+    await().atMost(WAIT_MAX).until(() -> log(tiered).localStartOffset() == START + 20);
+    MirrorInfo promoted = filled("promoted", Map.of("retention.ms", "1"));
+    admin.mirrors().release(promoted);
+    await().atMost(WAIT_MAX).until(() -> log(promoted).logStartOffset() == START + 20);
+    await().atMost(WAIT_MAX).until(() -> offsets("compacted").equals(List.of(9L)));
+
+    CLUSTER.stop(1);
+    List.of(2, 3).forEach(CLUSTER::kill);
+    List.of(1, 2, 3).forEach(CLUSTER::restart);
+    CLUSTER.awaitLeaders();
+    assertThat(offsets("compacted")).containsExactly(9L);
+    List.of(plain, compacted, tiered, expired).forEach(MirrorStorageTest::extend);
+
+    assertThat(offsets("plain"))
+        .containsExactly(2L, 3L, 9L, 25L)
+        .isEqualTo(offsets("tiered"))
+        .isEqualTo(offsets("expired"));
+    assertThat(offsets("compacted")).endsWith(25L);
+    assertThat(
+            admin.countRecords(
+                cut("plain", new LogPosition.Start()), cut("plain", new LogPosition.End())))
+        .isEqualTo(4);
+    for (String topic : List.of("plain", "tiered")) {
+      assertThat(cut(topic, new LogPosition.Timestamp(4)).offsets().values())
+          .containsExactly(START + 9);
+    }
+    assertThat(admin.cutBefore(cut("plain", new LogPosition.End()), 2).offsets().values())
+        .containsExactly(START + 9);
+  }
+
+  /** The log starts at 0, as that of an old compacted topic does. */
+  private static MirrorInfo filled(String topic, Map<String, String> configs) {
+    MirrorInfo mirror = admin.mirrors().create(topic, "test", "test", List.of(0L));
+    if (!configs.isEmpty()) {
+      admin.alterTopicConfigs(topic, configs, List.of());
+    }
+    admin.mirrors().append(mirror, 0, 0, List.of(record(2), record(3), record(9)), START + 20);
+    return mirror;
+  }
+
+  private static void extend(MirrorInfo mirror) {
+    admin.mirrors().append(mirror, 0, START + 20, List.of(record(25)), START + 30);
+  }
+
+  private static LogRecord record(long number) {
+    return new LogRecord(START + number, number, new byte[1], new byte[1], List.of());
+  }
+
+  private static List<Long> offsets(String topic) {
+    List<Long> offsets = new ArrayList<>();
+    try (Replay replay =
+        Replay.open(
+            config,
+            ReplayRange.between(
+                cut(topic, new LogPosition.Start()), cut(topic, new LogPosition.End())))) {
+      replay.forEachRemaining(each -> offsets.add(each.offset() - START));
+    }
+    return offsets;
+  }
+
+  private static Cut cut(String topic, LogPosition position) {
+    return admin.cut(List.of(topic), position);
+  }
+
+  private static PartitionLog log(MirrorInfo mirror) {
+    return CLUSTER.node(1).replica().log(new PartitionId(mirror.topicId(), 0));
+  }
+}

@@ -1,0 +1,99 @@
+package dev.funes.definitions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.funes.client.DefinitionsPlan;
+import dev.funes.client.ErrorCode;
+import dev.funes.client.ExchangeAdmin;
+import dev.funes.client.FunesException;
+import dev.funes.client.NewBinding;
+import dev.funes.client.NewExchange;
+import dev.funes.server.testing.FunesCluster;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class DefinitionsAccessTest {
+  @RegisterExtension
+  static final FunesCluster CLUSTER =
+      FunesCluster.ofNodes(1)
+          .withSecurity()
+          .withDefinitions(DefinitionsClient.file("everything.yaml"));
+
+  private static void grant(String rules) {
+    try (var admin = DefinitionsClient.as(CLUSTER, "admin")) {
+      admin.apply("access-rules: [" + rules + "]", true);
+    }
+  }
+
+  @Test
+  void aStrangerSeesAndChangesNothing() {
+    grant("");
+    try (var stranger = DefinitionsClient.as(CLUSTER, "stranger")) {
+      assertThat(stranger.export()).doesNotContain("- ", "access-rules", "quotas");
+      assertThat(stranger.plan(stranger.export(), true).changes()).isEmpty();
+      for (String file :
+          List.of(
+              "topics: [{name: people}]",
+              "queues: [{name: ping}]",
+              "exchanges: [{name: audit, type: topic}]",
+              "schemas: [{subject: place}]",
+              "registry: {}",
+              "access-rules: []",
+              "quotas: []")) {
+        assertDenied(() -> stranger.plan(file, true));
+      }
+      ExchangeAdmin exchanges = stranger.admin().exchanges();
+      for (String name : List.of("audit", "absent")) {
+        assertDenied(() -> exchanges.create(NewExchange.of(name, "fanout")));
+        assertDenied(() -> exchanges.delete("/", name));
+        assertDenied(() -> exchanges.bind(NewBinding.toQueue(name, "ping")));
+        assertDenied(() -> exchanges.unbind(NewBinding.toQueue(name, "ping")));
+      }
+    }
+  }
+
+  @Test
+  void aTeamAppliesAndPrunesOnlyItsOwnResources() {
+    grant(
+        "{principal: team, topic-prefix: a., allow: all}, {principal: team, group-prefix: a., allow: all}");
+    try (var team = DefinitionsClient.as(CLUSTER, "team")) {
+      assertDenied(() -> team.plan("queues: [{name: a.q, dead-letters: 'exchange:audit'}]", false));
+      assertDenied(() -> team.plan("queues: [{name: a.q, topic: archive}]", false));
+      team.apply("{topics: [{name: a.t}], queues: [{name: a.q}]}", false);
+
+      assertThat(team.apply("{topics: [], queues: [], exchanges: []}", true).changes())
+          .extracting(DefinitionsPlan.Change::name)
+          .containsExactly("a.q", "a.t");
+    }
+  }
+
+  @Test
+  void theCallerIsNeverLockedOut() {
+    try (var ops = DefinitionsClient.as(CLUSTER, "ops")) {
+      grant("{principal: '*', cluster: true, allow: alter}");
+      assertThatThrownBy(() -> ops.plan("access-rules: []", true))
+          .hasMessageContaining("ops would lose ALTER");
+      assertThatThrownBy(
+              () -> ops.plan("access-rules: [{principal: ops, cluster: true, deny: all}]", false))
+          .hasMessageContaining("ops would lose ALTER");
+      ops.apply(
+          "access-rules: [{principal: ops, cluster: true, allow: alter}, {principal: other, topic: t, allow: read}]",
+          true);
+
+      assertThat(ops.apply("access-rules: []", true).notes())
+          .singleElement()
+          .asString()
+          .contains("not pruned");
+      assertThat(ops.export()).contains("principal: ops").doesNotContain("other");
+    }
+  }
+
+  private static void assertDenied(Runnable call) {
+    assertThatThrownBy(call::run)
+        .isInstanceOfSatisfying(
+            FunesException.class,
+            e -> assertThat(e.code()).as(e.getMessage()).isEqualTo(ErrorCode.PERMISSION_DENIED));
+  }
+}

@@ -1,0 +1,54 @@
+package dev.funes.definitions;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.DefinitionsPlan;
+import dev.funes.server.testing.FunesCluster;
+import java.nio.file.Path;
+
+/** A client that applies definitions from text. */
+record DefinitionsClient(Admin admin) implements AutoCloseable {
+  static DefinitionsClient of(FunesCluster cluster) {
+    return new DefinitionsClient(
+        Admin.open(
+            ClientConfig.builder().servers(cluster.address(cluster.nodes().size())).build()));
+  }
+
+  static DefinitionsClient as(FunesCluster cluster, String user) {
+    return new DefinitionsClient(
+        Admin.open(
+            ClientConfig.builder()
+                .servers(cluster.addresses())
+                .tls(cluster.caFile())
+                .certificate(cluster.certificateFile(user), cluster.keyFile(user))
+                .build()));
+  }
+
+  static Path file(String name) {
+    return Path.of("src/test/resources/dev/funes/definitions", name);
+  }
+
+  String export() {
+    return admin.definitions().export().yaml();
+  }
+
+  DefinitionsPlan plan(String text, boolean prune) {
+    return admin.definitions().plan("f", text.getBytes(UTF_8), prune);
+  }
+
+  /** Also checks that the file then calls for no further change. */
+  DefinitionsPlan apply(String text, boolean prune) {
+    DefinitionsPlan plan = plan(text, prune);
+    admin.definitions().apply(plan);
+    assertThat(plan(text, prune).changes()).isEmpty();
+    return plan;
+  }
+
+  @Override
+  public void close() {
+    admin.close();
+  }
+}

@@ -1,0 +1,2 @@
+/** Definitions files, together with the clients whose declarations they carry. */
+package dev.funes.definitions;
