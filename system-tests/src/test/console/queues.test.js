@@ -92,10 +92,43 @@ pageTest("the names of an AMQP client lead from an exchange to a queue and its c
     await page.getByRole("row", { name: "<b>.#" }).getByRole("link", { name: queue }).click();
     await page.getByText(`AMQP: ${queue}`).waitFor();
     await page.getByRole("table", { name: "Consumers" }).getByText("Active").waitFor();
+    await page.getByRole("link", { name: "Bindings" }).click();
+    await page.getByRole("row", { name: "<b>.#" }).getByRole("link", { name: exchange }).waitFor();
     await open(`/queues?search=${encodeURIComponent(queue)}`);
     await page.getByRole("link", { name: queue }).waitFor();
 
     await channel.deleteQueue(queue);
     await channel.deleteExchange(exchange);
   }),
+);
+
+pageTest(
+  "the charts of a queue and the overview cover the partitions of all nodes",
+  async ({ page, cluster, open }) => {
+    await cluster.api("POST", "/topics", { name: "ui-draining", partitionCount: 3 });
+    await cluster.api("POST", "/queues", { name: "ui-draining" });
+    const shows = (name, pattern) =>
+      eventually(async () => assert.match(await page.getByRole("figure", { name }).innerText(), pattern));
+    await open("/queues/ui-draining", 2);
+    await eventually(async () => assert.ok((await cluster.api("GET", "/queues?topic=ui-draining")).queues[0].rates));
+    for (const partition of [0, 1, 2]) {
+      await cluster.api("POST", `/topics/ui-draining/records?partition=${partition}`, "{}\n".repeat(200), {
+        "content-type": "application/x-ndjson",
+      });
+    }
+    const { records } = await cluster.api("POST", "/queues/ui-draining/receive?limit=150&waitMillis=20000");
+    const settlements = records.map(({ queue: { receipt } }) => ({ receipt, action: "ack" }));
+    await cluster.api("POST", "/queues/ui-draining/settle", { settlements });
+    const ready = 600 - records.length;
+    await shows("Rates", /In [1-9].*Delivered [1-9].*Acked [1-9]/s);
+    await shows("Backlog", new RegExp(`Ready ${ready}\\s+Leased 0`));
+    await shows("Oldest record", /Age [1-9]/);
+
+    await open("/", 2);
+    await page
+      .getByRole("table", { name: "Longest queues" })
+      .getByRole("row", { name: `ui-draining ${ready}` })
+      .waitFor();
+    await cluster.api("DELETE", "/queues/ui-draining");
+  },
 );

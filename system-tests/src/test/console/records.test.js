@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
+import { test } from "node:test";
+import { interpret } from "../../../../listeners/http/src/main/resources/dev/funes/http/console/records/search.js";
 import { eventually, pageTest } from "./harness/index.js";
 
 const HTML = '<img src="x" onerror="alert(1)"><script>alert(2)</script>';
@@ -55,6 +57,33 @@ pageTest("records are paged in both directions from the end, an offset and a tim
   await page.getByText("No records here").waitFor();
 });
 
+test("the search box distinguishes text from filters", () => {
+  for (const text of [
+    "order-2992",
+    "key-17",
+    "key=abc",
+    "key.pem",
+    "<value>",
+    '"key":1',
+    "a.json.gz",
+    "YQ==",
+    "no value in topic",
+  ]) {
+    assert.equal(interpret(text).search, text);
+  }
+  for (const filter of [
+    "json.paid",
+    "!has(json.a)",
+    'key = "a"',
+    '"a" in headers',
+    "5 < offset",
+    "offset % 2 == 0",
+    "partition in [1]",
+  ]) {
+    assert.equal(interpret(filter).filter, filter);
+  }
+});
+
 pageTest("a filter runs on the server, and an invalid one is explained in place", async ({ page, cluster, open }) => {
   await createTopic(cluster, "rec-filter", 1, [
     ...range(0, 199).map((n) => ({ value: `{"n":${n}}` })),
@@ -77,6 +106,7 @@ pageTest("a filter runs on the server, and an invalid one is explained in place"
 
   await button(page, "Examples").click();
   for (const example of await page.locator(".record-examples button code").allTextContents()) {
+    assert.equal(interpret(example).filter, example);
     await cluster.api("GET", `/topics/rec-filter/records?filter=${encodeURIComponent(example)}`);
   }
   await page.getByRole("button", { name: "Tombstones" }).click();
@@ -98,6 +128,35 @@ pageTest("a filter runs on the server, and an invalid one is explained in place"
   await showsOffsets(page, [150, 100, 50]);
   await button(page, "Continue scanning").click();
   await showsOffsets(page, [150, 100, 50, 0]);
+});
+
+pageTest("plain text is found in keys and values, also in a live tail", async ({ page, cluster, open }) => {
+  const odd = 'say "hi" \\ 😀 12345678901234567890123';
+  await createTopic(cluster, "rec-text", 1, [
+    { key: "order-2992" },
+    { value: '{"id":"ORDER-2992"}' },
+    { value: odd },
+    { value: "the value > expected" },
+  ]);
+  await open("/topics/rec-text/records");
+  const search = async (text) => {
+    await page.getByLabel("Text or filter").fill(text);
+    await page.keyboard.press("Enter");
+  };
+  await search(odd);
+  await showsOffsets(page, [2]);
+  await search("value > expected");
+  await button(page, "Search for it as text instead").click();
+  await showsOffsets(page, [3]);
+  await search("x".repeat(5000));
+  await page.getByText(/Cannot search for this text: .* the limit is 4096/).waitFor();
+  await search("Order-2992");
+  await showsOffsets(page, [1, 0]);
+
+  await button(page, "Live tail").click();
+  await page.getByText("Following").waitFor();
+  await produce(cluster, "rec-text", [{ value: "other" }, { value: "order-2992 again" }]);
+  await showsOffsets(page, [5, 1, 0]);
 });
 
 pageTest("record contents are formatted, and are always text", async ({ page, cluster, open }) => {

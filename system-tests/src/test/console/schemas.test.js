@@ -29,7 +29,7 @@ test("a difference has the fewest changes, and always contains both texts", () =
   assert.deepEqual([without("added"), without("removed")], [before, before.toReversed()]);
 });
 
-pageTest("a subject shows its versions, and its topic decodes records", async ({ page, cluster, open }) => {
+pageTest("a subject shows its versions, and its topic decodes and encodes records", async ({ page, cluster, open }) => {
   const text = { name: "text", type: "string" };
   const id = await register(cluster, [text]);
   await register(cluster, [text, { name: "author", type: "string", default: MARKUP }]);
@@ -56,8 +56,38 @@ pageTest("a subject shows its versions, and its topic decodes records", async ({
 
   await page.getByRole("link", { name: "ui-notes" }).click();
   await page.getByRole("link", { name: "Records", exact: true }).click();
-  await page.getByRole("button", { name: "Decode" }).click();
   await page.getByText(`{"text":"${MARKUP}"}`).click();
   await page.getByText(`with schema id ${id}`).waitFor();
   assert.equal(await page.locator("main img").count(), 0);
+
+  const dialog = page.getByRole("dialog");
+  const produce = (scope) => scope.getByRole("button", { name: "Produce", exact: true }).click();
+  const editor = dialog.getByLabel("Value", { exact: true });
+  await page.getByRole("button", { name: "Produce again" }).click();
+  assert.equal(await editor.inputValue(), `{"text":"${MARKUP}"}`);
+  await produce(dialog);
+  await dialog.waitFor({ state: "detached" });
+  const { records } = await cluster.api("GET", "/topics/ui-notes/records");
+  assert.equal(records[1].value, value.toString(), "an unedited copy keeps the first version");
+
+  await produce(page);
+  await editor.fill('{"text": 5}');
+  await produce(dialog);
+  await dialog
+    .getByRole("alert")
+    .getByText(/The value does not match subject .*text/)
+    .waitFor();
+  await editor.fill('{"text": "typed", "author": "me"}');
+  await produce(dialog);
+  await page.getByText('{"text":"typed","author":"me"}').waitFor();
+  await produce(page);
+  await dialog.getByRole("button", { name: "File", exact: true }).click();
+  const buffer = Buffer.from('\uFEFF{\r\n  "text": "saved", "author": ""\r\n}\r\n');
+  await dialog
+    .getByLabel("File", { exact: true })
+    .setInputFiles({ name: "note.json", mimeType: "application/json", buffer });
+  await produce(dialog);
+  await page.getByText('{"text":"saved","author":""}').waitFor();
+  await page.getByRole("button", { name: "Decode", exact: true }).click();
+  await page.getByText("U+0000").first().waitFor();
 });

@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
 import { promisify } from "node:util";
-import { eventually, pageTest } from "./harness/index.js";
+import { Cluster, eventually, pageTest } from "./harness/index.js";
 
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
 const tab = (page, name) => page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name });
@@ -127,4 +129,26 @@ pageTest("a compacted topic is created, and its maximum lag is removed", async (
   await button(dialog, "Save").click();
   await page.getByText("Maximum compaction lag is now unlimited.").waitFor();
   assert.equal((await explicitConfigs(cluster, "ui-compact"))["max.compaction.lag.ms"], "9223372036854775807");
+});
+
+pageTest("the size of a tiered topic includes what is only in the object store", async ({ page }) => {
+  const cluster = new Cluster("tiered");
+  try {
+    const directory = join(cluster.directory, "store");
+    mkdirSync(directory);
+    await cluster.start(1, { "raft-groups": 1, "object-store": { directory } });
+    await cluster.api("POST", "/topics", { name: "trail", configs: { "local.retention.bytes": 2 ** 20 } });
+    for (const letter of "abcdef") await cluster.api("POST", "/topics/trail/records", letter.repeat(2 ** 19));
+
+    await page.goto(`${cluster.url()}/#/topics`);
+    await page.getByRole("columnheader", { name: "Remote size" }).waitFor();
+    await page.getByRole("link", { name: "trail" }).click();
+    assert.match(await page.locator(".stat", { hasText: "remote" }).innerText(), /Stored\s+3 MiB.* per replica/s);
+    await tab(page, "Partitions").click();
+    await page.getByRole("columnheader", { name: "Remote size" }).waitFor();
+    await page.goto(`${cluster.url()}/#/topics/trail/records?search=AAA`);
+    await page.getByText("1 matching record").waitFor();
+  } finally {
+    await cluster.stop();
+  }
 });

@@ -40,12 +40,13 @@ export class Cluster {
     running.add(this);
   }
 
-  /** Starts the nodes and waits until they are ready. `settings` are added to the configuration file. */
-  async start(size, settings = {}) {
+  /** Starts the nodes and waits until they are ready. `settings` extend the configuration, and `first` its node 1. */
+  async start(size, settings = {}, first = {}) {
     for (let id = 1; id <= size; id++) {
       const [port, raft, http, amqp] = [await freePort(), await freePort(), await freePort(), await freePort()];
       this.#nodes.push({ id, host: "127.0.0.1", port, "raft-port": raft, "http-port": http, "amqp-port": amqp });
     }
+    Object.assign(this.#nodes[0], first);
     const data = join(this.directory, "node-{id}");
     const config = { cluster: this.#name, data, "raft-groups": 3, nodes: this.#nodes, ...settings };
     writeFileSync(join(this.directory, "cluster.yaml"), stringify(config));

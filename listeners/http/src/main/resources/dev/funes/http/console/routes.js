@@ -10,6 +10,9 @@ export const navigation = [
   { label: "Exchanges", path: "/exchanges", icon: "exchange", sections: ["exchanges"] },
   { label: "Schemas", path: "/schemas", icon: "schema", sections: ["schemas"] },
   { label: "Transactions", path: "/transactions", icon: "transaction", sections: ["transactions"] },
+  { label: "Connections", path: "/connections", icon: "connection", sections: ["connections"] },
+  { label: "Access", path: "/users", icon: "lock", sections: ["users", "rules"] },
+  { label: "Mirrors", path: "/mirrors", icon: "copy", sections: ["mirrors"] },
 ];
 
 /** @type {Route[]} */
@@ -27,4 +30,8 @@ export const routes = [
   { path: "/schemas", load: () => import("./schemas/list.js") },
   { path: "/schemas/:name", load: () => import("./schemas/subject.js") },
   { path: "/transactions", load: () => import("./transactions/list.js") },
+  { path: "/connections", load: () => import("./connections/list.js") },
+  { path: "/users", load: () => import("./access/users.js") },
+  { path: "/rules", load: () => import("./access/rules.js") },
+  { path: "/mirrors", load: () => import("./mirrors/list.js") },
 ];

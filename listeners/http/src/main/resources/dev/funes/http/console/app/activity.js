@@ -7,9 +7,9 @@ import { get } from "./api.js";
 export const HISTORY_MILLIS = 15 * 60_000;
 
 /**
- * Polls the last 15 minutes of the cluster, or of one topic, group or node. It asks only for new samples.
+ * Polls the last 15 minutes of the cluster, or of one topic, group, queue or node. It asks only for new samples.
  * @param {Page} page
- * @param {{topic?: string, group?: string, node?: string}} [subject]
+ * @param {{topic?: string, group?: string, queue?: string, node?: string}} [subject]
  */
 export function pollActivity(page, subject = {}) {
   /** @type {Activity} */

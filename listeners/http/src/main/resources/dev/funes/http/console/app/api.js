@@ -51,10 +51,10 @@ export function get(target, query = {}, signal) {
  * Sends `json` as JSON, or `body` as it is with `contentType`. Rejects with an ApiError unless it is aborted.
  * @param {"GET" | "POST" | "PUT" | "PATCH" | "DELETE"} method
  * @param {string} target
- * @param {{query?: Query, json?: unknown, body?: BodyInit, contentType?: string, signal?: AbortSignal}} [options]
+ * @param {{query?: Query, json?: unknown, body?: BodyInit, contentType?: string, signal?: AbortSignal, readOnly?: boolean}} [options]
  * @returns {Promise<any>} the JSON of the response, or null if it has none
  */
-export async function request(method, target, { query, json, body, contentType, signal } = {}) {
+export async function request(method, target, { query, json, body, contentType, signal, readOnly } = {}) {
   // A browser would resolve these segments, and request another path.
   if (target.split("/").some((segment) => segment === "." || segment === "..")) {
     throw new ApiError(400, { detail: 'the console cannot use the names "." and ".."' });
@@ -69,7 +69,7 @@ export async function request(method, target, { query, json, body, contentType, 
   } catch (error) {
     if (error instanceof DOMException && error.name === "AbortError") throw error;
     setLost(true);
-    const outcome = method === "GET" ? "" : "; the change may or may not have been made";
+    const outcome = method === "GET" || readOnly ? "" : "; the change may or may not have been made";
     throw new ApiError(0, { detail: `cannot reach this node${outcome}` });
   }
   setLost(false);

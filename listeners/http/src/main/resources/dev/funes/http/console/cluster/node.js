@@ -51,7 +51,11 @@ function totals(node, activity) {
       value: count(node.ledPartitions),
       note: `in ${plural(node.ledRaftGroups, "Raft group")}`,
     },
-    { label: "Connections", value: count(node.connections), note: "from clients" },
+    {
+      label: "Connections",
+      value: count(node.connections),
+      note: html`<a href="#/connections?node=${node.id}">from clients</a>`,
+    },
     ...rateStats(activity),
     {
       label: "Disk free",

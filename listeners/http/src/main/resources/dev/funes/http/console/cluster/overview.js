@@ -5,6 +5,7 @@ import { bytes, compact, count, plural } from "../ui/format.js";
 import { pageHeader, stats } from "../ui/layout.js";
 import { notice, show } from "../ui/states.js";
 import { bytesChart, errorsChart, lagChart, latencyChart, rateStats, recordsChart } from "../ui/traffic.js";
+import { backupCard } from "./backup.js";
 import { health } from "./health.js";
 import { nodesCard } from "./nodes.js";
 import { raftGroupList, raftGroupsCard } from "./raft-groups.js";
@@ -16,16 +17,17 @@ export default function overview(page) {
   const activity = pollActivity(page);
   const ranked = rankings(page);
   const list = raftGroupList(page);
+  const backup = backupCard(page);
 
   /** @param {Api.Cluster} data */
   const everything = (data) =>
     html`${health(data)} ${totals(data, activity.data)}
       <div class="charts">${recordsChart(activity.data)} ${lagChart(activity.data)} ${latencyChart(activity.data)}</div>
-      ${nodesCard(data)} ${ranked()} ${raftGroupsCard(data, data.raftGroups, list)}
+      ${nodesCard(data)} ${backup()} ${ranked()} ${raftGroupsCard(data, data.raftGroups, list)}
       <div class="columns">${bytesChart(activity.data)} ${errorsChart(activity.data)}</div>`;
 
   const limited = () =>
-    html`${notice("info", "Health and nodes need the DESCRIBE permission on the cluster. These are the topics and groups that you may see.")}
+    html`${notice("info", "Health and nodes need the DESCRIBE permission on the cluster. These are the topics, groups and queues that you may see.")}
     ${ranked()}`;
 
   return () =>

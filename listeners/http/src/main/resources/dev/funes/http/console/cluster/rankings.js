@@ -1,6 +1,7 @@
-// The busiest topics and the groups with the most lag.
+// The busiest topics, the groups with the most lag and the longest queues.
 import { get } from "../app/api.js";
-import { html } from "../lib.js";
+import { html, nothing } from "../lib.js";
+import { queueColumns } from "../queues/list.js";
 import { noTopics } from "../topics/create.js";
 import { figure, groupState, lagColumns, rateColumns } from "../ui/cells.js";
 import { sparkline } from "../ui/chart.js";
@@ -21,31 +22,42 @@ export function rankings(page) {
   const groups = page.poll((signal) => get("/groups", { sort: "lagRecords", ...TOP }, signal));
   const rates = pollTrends(page, "topic", "producedRecords");
   const lags = pollTrends(page, "group", "lagRecords");
+  /** @type {import("../app/poll.js").Poll<Api.QueueList>} */
+  const queues = page.poll((signal) => get("/queues", { sort: "ready", ...TOP }, signal), 5000);
+  const backlogs = pollTrends(page, "queue", "readyRecords", "ready");
+  const allQueues = html`<a href="#/queues?sort=ready&order=desc">All queues</a>`;
+  const queuesCard = () =>
+    card(
+      { title: "Longest queues", actions: allQueues },
+      show(queues, (list) => longest(list, backlogs.data)),
+    );
   const allTopics = html`<a href="#/topics?sort=producedRecords&order=desc">All topics</a>`;
   const allGroups = html`<a href="#/groups?sort=lagRecords&order=desc">All groups</a>`;
   return () =>
     html`<div class="columns">
-      ${card(
-        { title: "Busiest topics", actions: allTopics },
-        show(topics, (list) => busiest(list, rates.data)),
-      )}
-      ${card(
-        { title: "Groups with the most lag", actions: allGroups },
-        show(groups, (list) => mostLagging(list, lags.data)),
-      )}
-    </div>`;
+        ${card(
+          { title: "Busiest topics", actions: allTopics },
+          show(topics, (list) => busiest(list, rates.data)),
+        )}
+        ${card(
+          { title: "Groups with the most lag", actions: allGroups },
+          show(groups, (list) => mostLagging(list, lags.data)),
+        )}
+      </div>
+      ${queues.data?.total || queues.error ? queuesCard() : nothing}`;
 }
 
 /**
- * Polls the history of one series for each of the topics or groups in which it is highest.
+ * Polls the history of one series for each of the topics, groups or queues in which it is highest.
  * @param {import("../app/page.js").Page} page
- * @param {"topic" | "group"} kind
- * @param {string} series also the sort key of the list
+ * @param {"topic" | "group" | "queue"} kind
+ * @param {string} series
+ * @param {string} [sort] the sort key of the list
  */
-function pollTrends(page, kind, series) {
+function pollTrends(page, kind, series, sort = series) {
   return page.poll(async (signal) => {
     /** @type {{name: string}[]} */
-    const top = (await get(`/${kind}s`, { sort: series, ...TOP }, signal))[`${kind}s`];
+    const top = (await get(`/${kind}s`, { sort, ...TOP }, signal))[`${kind}s`];
     /** @type {Trends} */
     const trends = new Map();
     const load = async (/** @type {string} */ name) =>
@@ -97,6 +109,24 @@ function mostLagging({ groups, stale }, trends) {
       { title: "State", optional: true, cell: (group) => groupState(group.state) },
       { title: "Trend", optional: true, cell: ({ name }) => sparkline(trends?.get(name) ?? [], "amber") },
       ...lagColumns,
+    ],
+  });
+}
+
+/**
+ * @param {Api.QueueList} list
+ * @param {Trends | undefined} trends
+ */
+function longest({ queues }, trends) {
+  const [nameColumn, ...figures] = queueColumns.filter(({ title }) => title !== "Topic");
+  return table({
+    label: "Longest queues",
+    rows: queues,
+    key: (queue) => queue.name,
+    columns: [
+      nameColumn,
+      { title: "Trend", optional: true, cell: ({ name }) => sparkline(trends?.get(name) ?? [], "amber") },
+      ...figures,
     ],
   });
 }

@@ -17,3 +17,8 @@ export function flags({ durable, autoDelete, internal }) {
     .filter(Boolean)
     .join(", ");
 }
+
+/** @param {Api.Binding | Api.QueueBinding} binding */
+export function bindingArguments({ arguments: values, presentHeaders }) {
+  return [...Object.entries(values).map(([name, value]) => `${name}=${value}`), ...presentHeaders].join(", ");
+}

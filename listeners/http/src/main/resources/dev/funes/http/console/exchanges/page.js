@@ -8,7 +8,7 @@ import { queueHref, topicLink } from "../ui/links.js";
 import { ListState } from "../ui/list.js";
 import { empty, failure, show } from "../ui/states.js";
 import { table } from "../ui/table.js";
-import { exchangeLink, flags } from "./common.js";
+import { bindingArguments, exchangeLink, flags } from "./common.js";
 
 const KINDS = {
   queue: "Queue",
@@ -68,7 +68,9 @@ function bindings({ vhost, type, bindingCount, bindings: all }, list) {
         {
           title: type === "headers" ? "Headers" : "Routing key",
           cell: (row) =>
-            html`<span class="mono">${inline(type === "headers" ? headers(row) : row.routingKey, "", 1024)}</span>`,
+            html`<span class="mono"
+              >${inline(type === "headers" ? bindingArguments(row) : row.routingKey, "", 1024)}</span
+            >`,
         },
       ],
     })}
@@ -85,9 +87,4 @@ function destination(vhost, { destinationType, destination: name, resource }) {
   return destinationType === "queue"
     ? html`<a class="name" href=${queueHref(resource)} title=${name}>${visible(name)}</a>`
     : html`<span class="name" title=${name}>${visible(name)}</span>`;
-}
-
-/** @param {Api.Binding} binding */
-function headers({ arguments: values, presentHeaders }) {
-  return [...Object.entries(values).map(([name, value]) => `${name}=${value}`), ...presentHeaders].join(", ");
 }

@@ -2,29 +2,17 @@
 import { get, request } from "../app/api.js";
 import { path } from "../app/location.js";
 import { html, nothing } from "../lib.js";
-import { inline, visible } from "../records/content.js";
-import { RecordDetail } from "../records/detail.js";
-import { openProduceDialog } from "../records/produce.js";
-import { PREVIEW_BYTES, keyOf, valueOf } from "../records/record.js";
+import { visible } from "../records/content.js";
 import { confirmAction, openDialog } from "../ui/dialog.js";
 import { count, dateTime, plural } from "../ui/format.js";
 import { card, facts } from "../ui/layout.js";
 import { empty, notice, show } from "../ui/states.js";
 import { table } from "../ui/table.js";
 import { toast, toastError } from "../ui/toast.js";
+import { PAGE_QUERY, contentColumns, detailOf, positionColumn, positionOf, positionPager } from "./records.js";
+import { REASONS } from "./state.js";
 
 /** @import { Page } from "../app/page.js" */
-
-const PAGE_RECORDS = 50;
-const REASONS = {
-  rejected: "Rejected",
-  "delivery-limit": "Delivery limit",
-  expired: "Expired",
-  "length-limit": "Length limit",
-};
-
-/** @param {Api.DeadLetter} letter */
-const positionOf = ({ partition, offset }) => `${partition}:${offset}`;
 
 /**
  * @param {Page} page
@@ -34,31 +22,9 @@ export function deadLetters(page) {
   const from = () => page.query.get("from");
   /** @type {import("../app/poll.js").Poll<Api.DeadLetterPage>} */
   const letters = page.poll(
-    (signal) =>
-      get(
-        path`/queues/${page.name}/dead-letters`,
-        { from: from(), limit: PAGE_RECORDS, truncate: PREVIEW_BYTES },
-        signal,
-      ),
+    (signal) => get(path`/queues/${page.name}/dead-letters`, { from: from(), ...PAGE_QUERY }, signal),
     5000,
   );
-
-  /** @param {string | null} next */
-  const pager = (next) =>
-    html`<nav class="pager" aria-label="Pages">
-      <span></span>
-      <button type="button" class="button small" aria-disabled=${!from()} @click=${() => page.setQuery({ from: null })}>
-        First
-      </button>
-      <button
-        type="button"
-        class="button small"
-        aria-disabled=${!next}
-        @click=${() => next && page.setQuery({ from: next })}
-      >
-        Next
-      </button>
-    </nav>`;
 
   return (queue) =>
     card(
@@ -67,7 +33,7 @@ export function deadLetters(page) {
         letters,
         ({ records, next }) =>
           html`${records.length > 0 ? letterTable(page, records) : noLetters(queue, Boolean(from()))}
-          ${next || from() ? pager(next) : nothing}`,
+          ${positionPager(page, next)}`,
       ),
     );
 }
@@ -91,36 +57,20 @@ function noLetters({ deadLetters: policy }, isLaterPage) {
  * @param {Api.DeadLetter[]} rows
  */
 function letterTable(page, rows) {
-  const line = (/** @type {unknown} */ content) => html`<span class="dead-letter-text mono">${content}</span>`;
   return table({
     label: "Dead letters",
     rows,
     key: positionOf,
     columns: [
-      {
-        title: "Record",
-        cell: (row) =>
-          html`<button type="button" class="link" aria-label="Show ${positionOf(row)}" @click=${() => showLetter(row)}>
-            ${positionOf(row)}
-          </button>`,
-      },
+      positionColumn(showLetter),
       { title: "Since", optional: true, cell: ({ queue }) => dateTime(queue.deadMillis) },
       { title: "Reason", cell: ({ queue }) => REASONS[queue.reason] },
       {
         title: "Detail",
         optional: true,
-        cell: ({ queue }) => html`<span class="dead-letter-text">${visible(queue.detail)}</span>`,
+        cell: ({ queue }) => html`<span class="queue-record-text">${visible(queue.detail)}</span>`,
       },
-      {
-        title: "Key",
-        optional: true,
-        cell: (row) => line(inline(keyOf(row), row.queue.removed ? "removed" : "null", 24)),
-      },
-      {
-        title: "Value",
-        optional: true,
-        cell: (row) => line(inline(valueOf(row), row.queue.removed ? "removed" : "tombstone")),
-      },
+      ...contentColumns,
       { title: "Actions", numeric: true, cell: (row) => letterActions(page, positionOf(row)) },
     ],
   });
@@ -129,7 +79,7 @@ function letterTable(page, rows) {
 /** @param {Api.DeadLetter} letter */
 function showLetter(letter) {
   const { reason, detail, deliveryCount, deadMillis, removed } = letter.queue;
-  const record = removed ? null : new RecordDetail(letter, (whole) => openProduceDialog(letter.topic, whole));
+  const record = removed ? null : detailOf(letter);
   void openDialog({
     title: `Dead letter ${positionOf(letter)}`,
     wide: true,

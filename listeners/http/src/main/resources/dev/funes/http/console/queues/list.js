@@ -3,7 +3,7 @@ import { get } from "../app/api.js";
 import { html, nothing } from "../lib.js";
 import { visible } from "../records/content.js";
 import { figure } from "../ui/cells.js";
-import { plural } from "../ui/format.js";
+import { plural, rate } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
 import { badge, pageHeader } from "../ui/layout.js";
 import { queueHref, topicLink } from "../ui/links.js";
@@ -16,10 +16,12 @@ import { createQueue } from "./form.js";
 /** @import { Page, PageFunction } from "../app/page.js" */
 
 /** @type {import("../ui/table.js").Column<Api.QueueSummary>[]} */
-const COLUMNS = [
+export const queueColumns = [
   { title: "Queue", sort: "name", cell: nameCell },
   { title: "Topic", optional: true, cell: (queue) => topicLink(queue.topic) },
   ...figureColumns,
+  { title: "Incoming", numeric: true, optional: true, cell: ({ rates }) => figure(rates?.incomingRecords, rate) },
+  { title: "Acked", numeric: true, optional: true, cell: ({ rates }) => figure(rates?.ackedRecords, rate) },
   {
     title: "Consumers",
     sort: "consumerCount",
@@ -49,7 +51,7 @@ function queuesCard(page, topic) {
   const list = new ListState(page);
   /** @type {import("../app/poll.js").Poll<Api.QueueList>} */
   const queues = page.poll((signal) => get("/queues", { topic, search: list.search.trim(), ...list.query }, signal));
-  const columns = COLUMNS.filter(({ title }) => !topic || title !== "Topic");
+  const columns = queueColumns.filter(({ title }) => !topic || title !== "Topic");
 
   /** @param {Api.QueueList} data */
   function content({ total, queues: rows }) {

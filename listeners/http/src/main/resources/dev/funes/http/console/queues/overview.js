@@ -1,4 +1,5 @@
 // The first tab of a queue.
+import { pollActivity } from "../app/activity.js";
 import { get } from "../app/api.js";
 import { path } from "../app/location.js";
 import { html, nothing } from "../lib.js";
@@ -9,10 +10,11 @@ import { command } from "../ui/copy.js";
 import { explanation } from "../ui/explanation.js";
 import { UNKNOWN, bytes, compact, count, dateTime, duration, offset, sentence } from "../ui/format.js";
 import { card, facts, stats, status } from "../ui/layout.js";
-import { nodeLink, topicLink } from "../ui/links.js";
+import { nodeLink, queueHref, topicLink } from "../ui/links.js";
 import { ListState } from "../ui/list.js";
 import { empty, notice } from "../ui/states.js";
 import { table } from "../ui/table.js";
+import { queueCharts } from "./charts.js";
 import { age, figureColumns } from "./columns.js";
 import { editQueue } from "./form.js";
 
@@ -28,9 +30,11 @@ const CONSUMERS_MAX = 50;
 export function overview(page) {
   /** @type {import("../app/poll.js").Poll<Api.Explanation>} */
   const explained = page.poll((signal) => get(path`/queues/${page.name}/explanation`, {}, signal), 5000);
+  const activity = pollActivity(page, { queue: page.name });
   const list = new ListState(page, { limit: 25 });
   return (queue) =>
     html`${explanation(explained)} ${queue.partitionList.flatMap(obstacle).slice(0, NOTICES_MAX)} ${totals(queue)}
+      ${queueCharts(activity.data)}
       <div class="columns">${settings(page, queue)} ${consumers(queue)}</div>
       ${partitions(queue.partitionList, list)}`;
 }
@@ -124,9 +128,10 @@ function consumers({ name, consumers: all }) {
   if (all.length === 0) {
     // After "--", a name that starts with a hyphen is not read as an option.
     const example = command(`funes queue consume ${name.startsWith("-") ? "-- " : ""}${name}`);
+    const text = html`<a href="${queueHref(name)}/waiting">View the records</a>, or take and acknowledge them:`;
     return card(
       { title: "Consumers" },
-      empty({ icon: "group", title: "No consumer is subscribed", text: "To start one:", content: example }),
+      empty({ icon: "group", title: "No consumer is subscribed", text, content: example }),
     );
   }
   return card(

@@ -9,8 +9,10 @@ import { badge, pageHeader, tabs } from "../ui/layout.js";
 import { queueHref } from "../ui/links.js";
 import { failure, show } from "../ui/states.js";
 import { toast } from "../ui/toast.js";
+import { bindingsTab } from "./bindings.js";
 import { deadLetters } from "./dead-letters.js";
 import { overview } from "./overview.js";
+import { waitingTab } from "./waiting.js";
 
 /** @import { Page, PageFunction } from "../app/page.js" */
 
@@ -38,7 +40,9 @@ export default function queuePage(page) {
     });
     const items = [
       { path: "", label: "Overview", start: withQueue(overview) },
+      { path: "waiting", label: "Waiting", count: data && data.ready + data.delayed, start: waitingTab },
       { path: "dead-letters", label: "Dead letters", count: data?.dead, start: withQueue(deadLetters) },
+      { path: "bindings", label: "Bindings", start: bindingsTab },
     ];
     const content =
       error && !error.transient

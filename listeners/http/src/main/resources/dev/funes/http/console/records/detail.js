@@ -1,6 +1,6 @@
 // An expanded record: its value, key and headers, and what the user can do with it.
 import { asApiError } from "../app/api.js";
-import { href } from "../app/location.js";
+import { href, path } from "../app/location.js";
 import { redraw } from "../app/redraw.js";
 import { html, nothing } from "../lib.js";
 import { copyButton } from "../ui/copy.js";
@@ -11,7 +11,7 @@ import { notice } from "../ui/states.js";
 import { toastError } from "../ui/toast.js";
 import { formatsOf, formatted, inline, visible } from "./content.js";
 import { toHex } from "./format/bytes.js";
-import { bytesOf, decodeOf, downloadUrl, keyOf, loadRecord, recordsPath, valueOf } from "./record.js";
+import { bytesOf, downloadUrl, keyOf, loadRecord, recordsPath, valueOf } from "./record.js";
 
 /** @import { Format } from "./content.js" */
 /** @import { Content } from "./record.js" */
@@ -115,7 +115,10 @@ export class RecordDetail {
       <button type="button" class="button small" @click=${again}>${icon("send")} Produce again</button>
       <a
         class="button small"
-        href=${href(recordsPath(topic), { partition, from: offset, expand: true, decode: decodeOf(this.#record) })}
+        href=${href(path`/topics/${topic}/trace`, { by: "position", text: `${partition}:${offset}` })}
+        >${icon("exchange")} Trace</a
+      >
+      <a class="button small" href=${href(recordsPath(topic), { partition, from: offset, expand: true })}
         >Read from here</a
       >
     </div>`;
@@ -123,9 +126,9 @@ export class RecordDetail {
 }
 
 /** @param {Api.Record} record */
-function decoded({ decoded: json, decodedBytes = 0, schemaId, decodeProblem }) {
+function decoded({ value, decoded: json, decodedBytes = 0, schemaId, decodeProblem }) {
   if (decodeProblem) return notice("warning", ["The value cannot be decoded: ", visible(decodeProblem)]);
-  if (json === undefined) return nothing;
+  if (json === undefined || json === value) return nothing;
   const shownBytes = bytesOf(json).length;
   const isPrefix = shownBytes < decodedBytes;
   return html`<div class="row">

@@ -1,4 +1,4 @@
-// The Records tab of a topic. The address holds the selection: partition, from, filter, decode and live.
+// The Records tab of a topic. The address holds the selection: partition, from, search or filter, decode and live.
 import { href } from "../app/location.js";
 import { redraw } from "../app/redraw.js";
 import { html } from "../lib.js";
@@ -8,6 +8,7 @@ import { RecordPages } from "./pages.js";
 import { openProduceDialog } from "./produce.js";
 import { recordsPath } from "./record.js";
 import { pagesStatus, pagesView, tailStatus, tailView } from "./results.js";
+import { filterOf } from "./search.js";
 import { RecordTable } from "./table.js";
 import { Tail } from "./tail.js";
 import { Toolbar } from "./toolbar.js";
@@ -51,7 +52,7 @@ export default function recordsTab(page) {
     const run = () => (location.hash = href(recordsPath(topic), { partition, from: offset, expand: true }));
     const { source, selection } = current;
     const showsNewest = source instanceof Tail ? !source.paused : source.newestFirst;
-    const appears = !page.signal.aborted && showsNewest && !selection.filter && !selection.partition;
+    const appears = !page.signal.aborted && showsNewest && !filterOf(selection) && !selection.partition;
     toast(`Produced to partition ${partition} at offset ${offset}.`, appears ? {} : { action: { label: "Show", run } });
     if (appears && source instanceof RecordPages) restart();
   }
@@ -59,7 +60,8 @@ export default function recordsTab(page) {
   return () => {
     const { selection, source, table } = current;
     const live = source instanceof Tail;
-    const context = { topic, selection, table, restart };
+    const reinterpret = () => page.setQuery({ filter: selection.search, search: selection.filter });
+    const context = { topic, selection, table, restart, reinterpret };
     const actions = html` <button type="button" class="button" ?hidden=${live} @click=${restart}>
         ${icon("refresh")} Refresh
       </button>
@@ -68,7 +70,7 @@ export default function recordsTab(page) {
         class="button"
         title="Show values as JSON, using their schemas"
         aria-pressed=${Boolean(selection.decode)}
-        @click=${() => page.setQuery({ decode: selection.decode ? null : true })}
+        @click=${() => page.setQuery({ decode: selection.decode ? false : null })}
       >
         ${icon("schema")} Decode
       </button>
@@ -97,6 +99,14 @@ export default function recordsTab(page) {
  * @returns {import("./pages.js").Selection}
  */
 function selectionOf(query) {
-  const [partition, from, filter] = ["partition", "from", "filter"].map((name) => query.get(name) ?? "");
-  return { partition, from, filter, decode: query.has("decode") || undefined };
+  const [partition, from, filter, search] = ["partition", "from", "filter", "search"].map(
+    (name) => query.get(name) ?? "",
+  );
+  return {
+    partition,
+    from,
+    filter,
+    search: filter ? "" : search,
+    decode: query.get("decode") === "false" ? undefined : "auto",
+  };
 }

@@ -2,13 +2,14 @@
 import { asApiError, get } from "../app/api.js";
 import { redraw } from "../app/redraw.js";
 import { PREVIEW_BYTES, recordsPath } from "./record.js";
+import { filterOf } from "./search.js";
 
 /** @import { ApiError } from "../app/api.js" */
 /** @import { Query } from "../app/location.js" */
 
 /**
- * @typedef {{partition: string, from: string, filter: string, decode?: true | undefined}} Selection
- * An empty `from` selects the newest records.
+ * @typedef {{partition: string, from: string, filter: string, search: string, decode?: "auto" | undefined}} Selection
+ * An empty `from` selects the newest records. At most one of `filter` and `search` is set.
  */
 
 const PAGE_RECORDS = 50;
@@ -66,9 +67,9 @@ export class RecordPages {
    * @param {Selection} selection
    * @param {AbortSignal} closed
    */
-  constructor(topic, { partition, from, filter, decode }, closed) {
+  constructor(topic, { partition, from, filter, search, decode }, closed) {
     this.#topic = topic;
-    this.#query = { filter, decode };
+    this.#query = { filter: filterOf({ filter, search }), decode };
     this.#closed = closed;
     this.newestFirst = from === "";
     this.#ahead = new Scan({ partition, from, order: this.newestFirst ? "newest" : "oldest" });

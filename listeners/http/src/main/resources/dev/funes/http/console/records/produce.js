@@ -5,6 +5,7 @@ import { html, nothing, repeat } from "../lib.js";
 import { field, openDialog } from "../ui/dialog.js";
 import { icon } from "../ui/icons.js";
 import { partOf, toBatch, valuePartOf } from "./draft.js";
+import { Encoding } from "./encoding.js";
 import { keyOf, recordsPath, valueOf } from "./record.js";
 
 /** @import { Draft, Part } from "./draft.js" */
@@ -23,10 +24,13 @@ const PLACEHOLDERS = { json: '{"id": 1}', xml: '<order id="1"/>', text: "", hex:
  * @returns {Promise<{partition: number, offset: number} | undefined>} the new record, unless the user cancels
  */
 export async function openProduceDialog(topic, original) {
+  const encoding = new Encoding(topic);
+  const stored = original ? valuePartOf(valueOf(original)) : { format: "json", text: "" };
+  const decoded = await editableJson(original, encoding);
   /** @type {Draft} */
   const draft = {
     key: partOf(original ? keyOf(original) : null),
-    value: original ? valuePartOf(valueOf(original)) : { format: "json", text: "" },
+    value: decoded === undefined ? stored : { format: "json", text: decoded },
     headers: (original?.headers ?? []).map((header) => ({ name: header.name, value: partOf(valueOf(header)) })),
     partition: "",
   };
@@ -36,14 +40,31 @@ export async function openProduceDialog(topic, original) {
     title: `Produce to ${topic}`,
     submit: "Produce",
     wide: true,
-    body: () => [keyFields(draft), valueFields(draft.value), headerFields(draft.headers)],
-    onSubmit: async () =>
-      (produced = await request("POST", recordsPath(topic), {
-        json: await toBatch(draft),
+    body: () => [keyFields(draft), valueFields(draft.value), encoding.view(draft.value), headerFields(draft.headers)],
+    onSubmit: async () => {
+      // An unedited copy keeps its bytes, and with them its schema version and message type.
+      const isCopy = draft.value.format === "json" && draft.value.text === decoded;
+      produced = await request("POST", recordsPath(topic), {
+        json: await toBatch(isCopy ? { ...draft, value: stored } : draft),
+        query: isCopy ? {} : await encoding.query(draft.value),
         contentType: "application/vnd.funes.records+json",
-      })),
+      }).catch((error) => {
+        throw new Error(error.message.replace(/^records\[0\] /, "the value "), { cause: error });
+      });
+    },
   });
   return produced?.records[0];
+}
+
+/**
+ * Returns the decoded value of a record if the topic can encode it again.
+ * @param {Api.Record | undefined} record
+ * @param {Encoding} encoding
+ */
+async function editableJson(record, encoding) {
+  if (record?.decoded === undefined) return undefined;
+  await encoding.loaded;
+  return encoding.type && encoding.type !== "xsd" ? record.decoded : undefined;
 }
 
 /** @param {Draft} draft */
@@ -94,7 +115,7 @@ function valueFields(value) {
       .defaultValue=${value.text ?? ""}
       @input=${setText}
     ></textarea>
-    <input type="file" class="produce-file" aria-label="File" ?hidden=${value.format !== "file"} @change=${setFile} />
+    <input type="file" class="produce-file" aria-label="File" ?hidden=${value.format !== "file"} @input=${setFile} />
     ${value.format === "tombstone" ? html`<p class="produce-file muted">The record has no value. It marks its key as deleted.</p>` : nothing}
   </div>`;
 }

@@ -15,13 +15,13 @@ export const recordsPath = (topic) => path`/topics/${topic}/records`;
 export const idOf = (record) => `${record.partition}/${record.offset}`;
 
 /**
- * @param {Api.Record} record
+ * @param {Api.Record | Api.TracedRecord} record
  * @returns {Content}
  */
 export const keyOf = (record) => (record.key_base64 ? fromBase64(record.key_base64) : (record.key ?? null));
 
 /**
- * @param {Api.Record | Api.RecordHeader} owner
+ * @param {Api.Record | Api.TracedRecord | Api.RecordHeader} owner
  * @returns {Content}
  */
 export const valueOf = (owner) => (owner.value_base64 ? fromBase64(owner.value_base64) : (owner.value ?? null));
@@ -30,7 +30,7 @@ export const valueOf = (owner) => (owner.value_base64 ? fromBase64(owner.value_b
  * The parameter `decode` of the request that returned a record.
  * @param {Api.Record} record
  */
-export const decodeOf = (record) => "decoded" in record || "decodeProblem" in record || undefined;
+const decodeOf = (record) => "decoded" in record || "decodeProblem" in record || undefined;
 
 /** @param {Content} content */
 export const bytesOf = (content) => (content instanceof Uint8Array ? content : new TextEncoder().encode(content ?? ""));

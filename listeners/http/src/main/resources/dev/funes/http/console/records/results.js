@@ -7,13 +7,23 @@ import { icon } from "../ui/icons.js";
 import { status } from "../ui/layout.js";
 import { empty, failure, loading, notice } from "../ui/states.js";
 import { recordsPath } from "./record.js";
+import { filterOf } from "./search.js";
 
 /** @import { ApiError } from "../app/api.js" */
 /** @import { RecordPages, Selection } from "./pages.js" */
 /** @import { RecordTable } from "./table.js" */
 /** @import { Tail } from "./tail.js" */
 
-/** @typedef {{topic: string, selection: Selection, table: RecordTable, restart: () => void}} Context */
+/**
+ * @typedef {object} Context
+ * @property {string} topic
+ * @property {Selection} selection
+ * @property {RecordTable} table
+ * @property {() => void} restart
+ * @property {() => void} reinterpret reads the text as a filter, or the filter as text
+ */
+
+const AS_TEXT = "Search for it as text instead";
 
 /**
  * @param {RecordPages} pages
@@ -22,7 +32,7 @@ import { recordsPath } from "./record.js";
 export function pagesView(pages, context) {
   const { records, error } = pages;
   const retry = error?.transient ? () => void pages.fill() : context.restart;
-  return html`${error ? rejection(error, retry) : nothing}
+  return html`${error ? rejection(error, retry, context) : nothing}
   ${records.length > 0 ? context.table.view(records) : error ? nothing : noRecords(pages, context)} ${pager(pages)}`;
 }
 
@@ -38,7 +48,8 @@ export function pagesStatus(pages, selection) {
  * @param {RecordPages} pages
  * @param {Selection} selection
  */
-function pagesSummary(pages, { filter }) {
+function pagesSummary(pages, selection) {
+  const filter = filterOf(selection);
   const { records, scanned, newestFirst, loading, error } = pages;
   if (error && records.length === 0) return "";
   if (!filter && records.length === 0) return loading ? "Reading…" : "No records";
@@ -59,15 +70,24 @@ function scanButton(pages) {
  * @param {RecordPages} pages
  * @param {Context} context
  */
-function noRecords(pages, { topic, selection }) {
+function noRecords(pages, { topic, selection, reinterpret }) {
   if (pages.loading) return loading();
   if (pages.unfinished) {
     return empty({ icon: "search", title: "No match yet", text: "The scan has not reached the end of the records." });
   }
   if (pages.index !== 0) return empty({ icon: "topic", title: "No more records in this direction" });
+  if (selection.search) {
+    const content = linkButton("Run it as a filter instead", reinterpret);
+    return empty({ icon: "search", title: "No key or value contains this text", content });
+  }
   if (selection.filter) {
     const text = "A record also does not match if a field or header in the filter is missing.";
-    return empty({ icon: "filter", title: "No record matches the filter", text });
+    return empty({
+      icon: "filter",
+      title: "No record matches the filter",
+      text,
+      content: linkButton(AS_TEXT, reinterpret),
+    });
   }
   if (selection.partition || !["", "start"].includes(selection.from)) {
     return empty({ icon: "search", title: "No records here", text: "Try another position or other partitions." });
@@ -117,10 +137,12 @@ function turn(pages, step) {
  * @param {Tail} tail
  * @param {Context} context
  */
-export function tailView({ records, error }, { selection, table, restart }) {
-  const text = selection.filter ? "New records that match the filter appear here." : "New records appear here.";
+export function tailView({ records, error }, context) {
+  const { selection, table, restart } = context;
+  const text = filterOf(selection) ? "New records that match appear here." : "New records appear here.";
   const waiting = error ? nothing : empty({ icon: "clock", title: "Waiting for records", text });
-  return html`${error ? rejection(error, restart) : nothing} ${records.length > 0 ? table.view(records) : waiting}`;
+  return html`${error ? rejection(error, restart, context) : nothing}
+  ${records.length > 0 ? table.view(records) : waiting}`;
 }
 
 /** @param {Tail} tail */
@@ -150,11 +172,21 @@ function tailSummary({ records, received, waiting, paused }) {
 /**
  * @param {ApiError} error
  * @param {() => void} retry
+ * @param {Context} context
  */
-function rejection(error, retry) {
+function rejection(error, retry, { selection, reinterpret }) {
   const isInput = error.status === 400 || error.problem["field"] !== undefined;
   if (!isInput) return failure(error, retry);
-  const text = error.message.replace(/^filter (\d+):(\d+)/, "the filter is invalid at line $1, column $2");
-  const hint = html`<p class="muted">To search for text, write <code>value.contains("text")</code>.</p>`;
-  return notice("problem", html`${sentence(text)} ${text === error.message ? nothing : hint}`);
+  const subject = selection.search ? "cannot search for this text" : "the filter is invalid at line $1, column $2";
+  const text = error.message.replace(/^filter (\d+):(\d+)/, subject);
+  const isInvalidFilter = selection.filter && text !== error.message;
+  return notice("problem", html`${sentence(text)} ${isInvalidFilter ? linkButton(AS_TEXT, reinterpret) : nothing}`);
+}
+
+/**
+ * @param {string} label
+ * @param {() => void} action
+ */
+function linkButton(label, action) {
+  return html`<button type="button" class="link" @click=${action}>${label}</button>`;
 }

@@ -2,6 +2,7 @@
 import { ApiError, apiUrl, get } from "../app/api.js";
 import { redraw } from "../app/redraw.js";
 import { idOf, PREVIEW_BYTES, recordsPath } from "./record.js";
+import { filterOf } from "./search.js";
 
 /** @import { Selection } from "./pages.js" */
 
@@ -33,9 +34,9 @@ export class Tail {
    * @param {Selection} selection
    * @param {AbortSignal} closed
    */
-  constructor(topic, { partition, filter, decode }, closed) {
+  constructor(topic, { partition, filter, search, decode }, closed) {
     this.#topic = topic;
-    this.#query = { partition, filter, decode, truncate: PREVIEW_BYTES };
+    this.#query = { partition, filter: filterOf({ filter, search }), decode, truncate: PREVIEW_BYTES };
     this.#closed = closed;
     const timer = setInterval(() => this.waiting > 0 && this.#show(), SHOW_MILLIS);
     closed.addEventListener("abort", () => clearInterval(timer));

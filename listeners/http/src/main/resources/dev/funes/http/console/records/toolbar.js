@@ -1,14 +1,15 @@
-// The form that selects records: position, partitions and filter.
+// The form that selects records: position, partitions and a text or a filter.
 import { redraw } from "../app/redraw.js";
 import { html, keyed, nothing, ref } from "../lib.js";
 import { formText } from "../ui/dialog.js";
 import { dateTime } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
+import { interpret } from "./search.js";
 
 /** @import { Selection } from "./pages.js" */
 
 const EXAMPLES = [
-  ['value.contains("timeout")', "Text in the value"],
+  ['value.contains("Timeout")', "Case-sensitive text in the value"],
   ['key == "alice"', "One key"],
   ['json.total > 100 && json.to == "DE"', "Fields of a JSON value"],
   ["json.items.exists(i, i.count > 1)", "An element of an array"],
@@ -49,7 +50,7 @@ export class Toolbar {
 
   /** @param {{live: boolean, invalidField: unknown}} state */
   view({ live, invalidField }) {
-    const { partition, filter } = this.#selection;
+    const { partition, filter, search } = this.#selection;
     const options = Object.entries(POSITIONS).map(
       ([value, label]) => html`<option value=${value} ?selected=${value === this.#position}>${label}</option>`,
     );
@@ -75,16 +76,16 @@ export class Toolbar {
           value=${partition}
         />
         <label class="search record-filter">
-          ${icon("filter")}
+          ${icon(filter ? "filter" : "search")}
           <input
             name="filter"
             class="mono"
-            aria-label="Filter"
-            placeholder="Filter, such as json.total > 100"
+            aria-label="Text or filter"
+            placeholder="Text, or a filter such as json.total > 100"
             spellcheck="false"
             autocapitalize="off"
             aria-invalid=${invalidField === "filter"}
-            value=${filter}
+            value=${filter || search}
           />
         </label>
         <button class="button">Search</button>
@@ -105,7 +106,9 @@ export class Toolbar {
     const time = `@${Date.parse(formText(form, "time"))}`;
     const from = { start: "start", offset: formText(form, "offset"), time }[this.#position] ?? "";
     const partition = formText(form, "partition").replace(/\s*([,-])\s*/g, "$1");
-    return { from, partition, filter: formText(form, "filter") };
+    const text = formText(form, "filter");
+    const { filter, search } = this.#selection;
+    return { from, partition, ...(text === (filter || search) ? { filter, search } : interpret(text)) };
   }
 
   #attached = (/** @type {Element | undefined} */ element) =>
@@ -148,8 +151,9 @@ export class Toolbar {
     };
     return html`<div class="record-examples">
       <p class="muted">
-        A filter is a CEL expression over <code>key</code>, <code>value</code>, <code>json</code>, <code>headers</code>,
-        <code>timestamp</code>, <code>partition</code> and <code>offset</code>. It runs on the server.
+        Plain text is found in keys and values, ignoring case. A filter is a CEL expression over <code>key</code>,
+        <code>value</code>, <code>json</code>, <code>headers</code>, <code>timestamp</code>, <code>partition</code> and
+        <code>offset</code>. It runs on the server.
       </p>
       ${EXAMPLES.map(
         ([expression, purpose]) =>

@@ -3,11 +3,13 @@ import { html, nothing } from "../lib.js";
 import { figure } from "../ui/cells.js";
 import { command } from "../ui/copy.js";
 import { plural } from "../ui/format.js";
+import { icon } from "../ui/icons.js";
 import { pageHeader } from "../ui/layout.js";
 import { ListState } from "../ui/list.js";
 import { empty, show } from "../ui/states.js";
 import { table } from "../ui/table.js";
 import { TYPES, subjectLink, topicLinks } from "./common.js";
+import { registerSchema } from "./register.js";
 
 /** @type {import("../ui/table.js").Column<Api.SubjectSummary>[]} */
 const COLUMNS = [
@@ -38,8 +40,11 @@ export default function subjectList(page) {
     });
   }
 
+  const actions = html`<button type="button" class="button primary" @click=${() => registerSchema()}>
+    ${icon("plus")}Register schema
+  </button>`;
   return () =>
-    html`${pageHeader({ title: "Schemas" })}
+    html`${pageHeader({ title: "Schemas", actions })}
       <div class="card">
         <div class="toolbar">
           ${list.searchBox("Search subjects")}

@@ -8,6 +8,7 @@ import { options } from "../ui/dialog.js";
 import { count } from "../ui/format.js";
 import { badge, card, facts, pageHeader } from "../ui/layout.js";
 import { show } from "../ui/states.js";
+import { subjectActions } from "./actions.js";
 import { TYPES, subjectLink, topicLinks } from "./common.js";
 import { difference, schemaText } from "./text.js";
 
@@ -24,6 +25,7 @@ export default function subjectPage(page) {
       title: page.name,
       parent: { label: "Schemas", href: "#/schemas" },
       badges: loaded.data ? badge(TYPES[loaded.data.subject.type]) : nothing,
+      actions: loaded.data ? subjectActions(page, loaded.data) : nothing,
     })}
     ${show(loaded, (data) => (data ? html`${summary(data.subject)} ${versionCard(page, data)}` : nothing))}`;
 }

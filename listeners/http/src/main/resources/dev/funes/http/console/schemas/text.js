@@ -40,17 +40,23 @@ function lineView(line) {
 }
 
 /**
- * JSON is indented, because serializers register it on one line. References count as lines, because a version may
- * change nothing else.
+ * Indents JSON, because serializers register it on one line.
+ * @param {Api.SubjectSchema} schema
+ */
+export function indented(schema) {
+  const tokens = isJson(schema) ? formatJson(source(schema)) : null;
+  return tokens ? tokens.map((token) => token.text).join("") : source(schema);
+}
+
+/**
+ * References count as lines, because a version may change nothing else.
  * @param {Api.SubjectSchema} schema
  */
 function linesOf(schema) {
-  const tokens = isJson(schema) ? formatJson(source(schema)) : null;
-  const text = tokens ? tokens.map((token) => token.text).join("") : source(schema);
   const references = schema.references.map(
     ({ name, subject, version }) => `(reference ${name}: version ${version} of ${subject})`,
   );
-  return [...references, ...text.split("\n")];
+  return [...references, ...indented(schema).split("\n")];
 }
 
 /** @param {Api.SubjectSchema} schema */

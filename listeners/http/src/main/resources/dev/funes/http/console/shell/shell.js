@@ -22,7 +22,7 @@ export function shell(content) {
         ${navigation.map(
           (item) =>
             html`<a href=${href(item.path)} aria-current=${item.sections.includes(section) ? "page" : nothing}>
-              ${icon(item.icon)}${item.label}
+              ${item.label}
             </a>`,
         )}
       </nav>

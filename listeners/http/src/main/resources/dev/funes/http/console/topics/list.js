@@ -1,6 +1,6 @@
 import { get } from "../app/api.js";
 import { html, nothing } from "../lib.js";
-import { figure, lagTone, rateColumns } from "../ui/cells.js";
+import { figure, lagTone, rateColumns, remoteColumns } from "../ui/cells.js";
 import { UNKNOWN, bytes, compact, count, duration, plural } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
 import { pageHeader } from "../ui/layout.js";
@@ -12,8 +12,8 @@ import { createTopic, noTopics } from "./create.js";
 
 const GROUPS_SHOWN_MAX = 3;
 
-/** @type {import("../ui/table.js").Column<Api.TopicSummary>[]} */
-const COLUMNS = [
+/** @type {(rows: Api.TopicSummary[]) => import("../ui/table.js").Column<Api.TopicSummary>[]} */
+const columnsOf = (rows) => [
   { title: "Topic", sort: "name", cell: (topic) => topicLink(topic.name) },
   {
     title: "Cleanup",
@@ -29,6 +29,7 @@ const COLUMNS = [
   },
   { title: "Records", sort: "recordCount", numeric: true, optional: true, cell: (topic) => figure(topic.recordCount) },
   { title: "Size", sort: "sizeBytes", numeric: true, optional: true, cell: (topic) => figure(topic.sizeBytes, bytes) },
+  ...remoteColumns(rows),
   ...rateColumns.map((column) => ({ ...column, optional: true })),
   { title: "Lag by group", sort: "lagRecords", descending: true, cell: groupLags },
 ];
@@ -44,7 +45,7 @@ export default function topicList(page) {
     if (total === 0)
       return list.search ? empty({ icon: "search", title: `No topic matches “${list.search}”` }) : noTopics();
     return html`${stale ? notice("warning", "The metadata leader does not respond. This list is what the node last knew.") : nothing}
-    ${table({ label: "Topics", columns: COLUMNS, rows, key: (topic) => topic.name, list })} ${list.pager(total)}`;
+    ${table({ label: "Topics", columns: columnsOf(rows), rows, key: (topic) => topic.name, list })} ${list.pager(total)}`;
   }
 
   const create = html`<button type="button" class="button primary" @click=${createTopic}>

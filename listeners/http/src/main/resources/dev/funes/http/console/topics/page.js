@@ -1,9 +1,11 @@
 import { get, request } from "../app/api.js";
 import { navigate, path } from "../app/location.js";
 import { html, nothing } from "../lib.js";
+import { mirrorNotice } from "../mirrors/notice.js";
 import { queuesTab } from "../queues/list.js";
 import records from "../records/page.js";
 import { schemaTab } from "../schemas/topic.js";
+import { traceTab } from "../trace/page.js";
 import { confirmAction } from "../ui/dialog.js";
 import { bytes, plural } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
@@ -31,6 +33,8 @@ export default function topicPage(page) {
   /** @type {import("../app/poll.js").Poll<Api.QueueList>} */
   const queues = page.poll((signal) => get("/queues", { topic: page.name, limit: 1 }, signal), 5000);
 
+  const readOnly = mirrorNotice(page);
+
   /** @type {PageFunction} */
   const summaryTab = (tab) => {
     const view = summary(tab, explained);
@@ -57,6 +61,7 @@ export default function topicPage(page) {
     const items = [
       { path: "", label: "Overview", start: summaryTab },
       { path: "records", label: "Records", start: records },
+      { path: "trace", label: "Trace", start: traceTab },
       { path: "partitions", label: "Partitions", count: data?.partitionCount, start: partitionsTab },
       { path: "groups", label: "Groups", count: data?.groups.length, start: groupsTab },
       { path: "queues", label: "Queues", count: queues.data?.total, start: queuesTab },
@@ -66,7 +71,8 @@ export default function topicPage(page) {
     const content =
       error && !error.transient
         ? failure(error)
-        : html`${heldBack(explained.data)} ${tabs(page, topicHref(page.name), items)} ${page.tabContent(items)}`;
+        : html`${readOnly()} ${heldBack(explained.data)} ${tabs(page, topicHref(page.name), items)}
+          ${page.tabContent(items)}`;
     return html`${header} ${content}`;
   };
 }
@@ -88,8 +94,9 @@ function heldBack(explained) {
  * @param {Api.Topic} topic
  * @param {number} queueCount
  */
-function deleteButton(page, { name, id, recordCount, sizeBytes, groups }, queueCount) {
-  const records = recordCount === null ? "its records" : `its ${plural(recordCount, "record")} (${bytes(sizeBytes)})`;
+function deleteButton(page, { name, id, recordCount, sizeBytes, remoteBytes, groups }, queueCount) {
+  const size = bytes(sizeBytes === null ? null : sizeBytes + (remoteBytes ?? 0));
+  const records = recordCount === null ? "its records" : `its ${plural(recordCount, "record")} (${size})`;
   const readers = groups.length > 0 ? ` The topic is read by ${plural(groups.length, "group")}.` : "";
   const queues = queueCount > 0 ? ` It also deletes its ${plural(queueCount, "queue")}.` : "";
   const confirm = () =>

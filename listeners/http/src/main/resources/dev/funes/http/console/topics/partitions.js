@@ -1,7 +1,7 @@
 import { get, request } from "../app/api.js";
 import { href, path } from "../app/location.js";
 import { html } from "../lib.js";
-import { bar, figure } from "../ui/cells.js";
+import { bar, figure, remoteColumns } from "../ui/cells.js";
 import { field, formText, openDialog } from "../ui/dialog.js";
 import { bytes, count, offset, plural } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
@@ -58,6 +58,7 @@ export function partitionsTab(page) {
             numeric: true,
             cell: (row) => html`${figure(row.sizeBytes, bytes)}${bar(row.sizeBytes ?? 0, largest, "blue")}`,
           },
+          ...remoteColumns(rows),
         ],
       })}
       ${list.pager(total)}`,

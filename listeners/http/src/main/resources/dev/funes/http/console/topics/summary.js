@@ -45,7 +45,7 @@ function totals(topic, activity) {
       tone: leaderless > 0 ? "problem" : undefined,
     },
     { label: "Records", value: compact(topic.recordCount), note: retention(topic) },
-    { label: "Stored", value: bytes(topic.sizeBytes), note: "per replica" },
+    stored(topic),
     ...rateStats(activity),
     {
       label: "Largest lag",
@@ -54,6 +54,13 @@ function totals(topic, activity) {
       tone: lagTone(slowest?.lagMillis ?? null),
     },
   ]);
+}
+
+/** @param {Api.Topic} topic */
+function stored({ sizeBytes, remoteBytes }) {
+  if (sizeBytes === null || !remoteBytes) return { label: "Stored", value: bytes(sizeBytes), note: "per replica" };
+  const note = html`${bytes(sizeBytes)} per replica<br />${bytes(remoteBytes)} remote`;
+  return { label: "Stored", value: bytes(sizeBytes + remoteBytes), note };
 }
 
 /** @param {Api.Topic} topic */

@@ -1,6 +1,6 @@
 // Values that several tables show in the same way.
 import { html, nothing } from "../lib.js";
-import { UNKNOWN, byteRate, count, duration, rate } from "./format.js";
+import { UNKNOWN, byteRate, bytes, count, duration, rate } from "./format.js";
 import { status } from "./layout.js";
 
 /** @import { Column } from "./table.js" */
@@ -79,10 +79,20 @@ export const rateColumns = [
 
 /**
  * @param {number | undefined} records
- * @param {number | undefined} bytes
+ * @param {number | undefined} size
  */
-function traffic(records, bytes) {
-  return html`<span title=${bytes ? byteRate(bytes) : nothing}>${figure(records, rate)}</span>`;
+function traffic(records, size) {
+  return html`<span title=${size ? byteRate(size) : nothing}>${figure(records, rate)}</span>`;
+}
+
+/**
+ * The column for what is only in the object store, if any row has something there.
+ * @param {{remoteBytes: number | null}[]} rows
+ * @returns {Column<{remoteBytes: number | null}>[]}
+ */
+export function remoteColumns(rows) {
+  if (!rows.some((row) => row.remoteBytes)) return [];
+  return [{ title: "Remote size", numeric: true, optional: true, cell: (row) => figure(row.remoteBytes, bytes) }];
 }
 
 /**

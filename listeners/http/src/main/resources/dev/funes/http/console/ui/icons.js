@@ -12,6 +12,7 @@ const PATHS = {
   exchange: "M1.5 8h13M5 8c3 0 2-5 5-5h4.5M5 8c3 0 2 5 5 5h4.5",
   schema: "M6 2.5H4.5v4L2.5 8l2 1.5v4H6M10 2.5h1.5v4l2 1.5-2 1.5v4H10",
   transaction: "M2.5 5h11M10.5 2l3 3-3 3M13.5 11h-11M5.5 8l-3 3 3 3",
+  connection: "M6 1.5V5M10 1.5V5M3.5 5h9v2a4.5 4.5 0 0 1-9 0zM8 11.5v3",
   user: "M10.5 5a2.5 2.5 0 1 1-5 0 2.5 2.5 0 0 1 5 0zM3 13.75a5 4 0 0 1 10 0",
   ok: `${RING}M5.25 8.25l2 2 3.5-4.25`,
   info: `${RING}M8 7.5V11M8 5h.01`,
