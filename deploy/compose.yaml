@@ -5,9 +5,8 @@ name: funes
 
 x-node: &node
   image: funes:0.1.0
-  build:
-    context: ..
-    dockerfile: deploy/Dockerfile
+  # Only init builds the image, because concurrent builds of one tag collide.
+  pull_policy: never
   restart: on-failure
   stop_grace_period: 60s
   # The heap is 40% of this limit.
@@ -83,6 +82,7 @@ services:
   # The nodes advertise their service names, so this client runs inside the network, as admin.
   funes:
     image: funes:0.1.0
+    pull_policy: never
     profiles: [cli]
     environment:
       FUNES_PROFILES_FILE: /security/admin/profiles.json

@@ -11,8 +11,6 @@ spec:
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
-  # Time for leadership to return to a restarted node before the next one stops.
-  minReadySeconds: 15
   selector:
     matchLabels:
       app.kubernetes.io/name: funes
@@ -23,7 +21,7 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 60
+      terminationGracePeriodSeconds: 75
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -93,12 +91,13 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 5
             failureThreshold: 2
-          # Lets the service stop sending new connections. On the SIGTERM that follows, the node
-          # transfers leadership before it closes any connection.
+          # Lets the service stop sending new connections, and leadership return to the pod that
+          # restarted before. Some Kubernetes releases ignore minReadySeconds for parallel pods.
+          # On the SIGTERM that follows, the node transfers leadership before it closes connections.
           lifecycle:
             preStop:
               exec:
-                command: [sleep, "5"]
+                command: [sleep, "20"]
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
