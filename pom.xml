@@ -41,6 +41,7 @@
     <module>listeners/http</module>
     <module>log-mirror</module>
     <module>log-cli</module>
+    <module>testkit</module>
     <module>benchmarks/jmh</module>
     <module>system-tests</module>
   </modules>
