@@ -62,16 +62,25 @@ rootLogger.appenderRef.out.ref=OUT
 def install(places: Places) -> None:
     """Resolves the jars and compiles the load, unless the cache has both."""
     if not _libs(places).is_dir():
-        _resolve(places)
+        _resolve(places, POM, _libs(places))
     if not _classes(places).is_dir():
         _compile(places)
 
 
-def _resolve(places: Places) -> None:
+def mirror_maker_jars(places: Places) -> Path:
+    """Resolves the class path with which the system tests run MirrorMaker 2."""
+    jars = places.cache / f"mirror-maker-{KAFKA_VERSION}"
+    if not jars.is_dir():
+        pom = places.root / "system-tests" / "src" / "test" / "kafka-ecosystem" / "pom.xml"
+        _resolve(places, pom.read_text(), jars)
+    return jars
+
+
+def _resolve(places: Places, pom: str, jars: Path) -> None:
     partial = places.cache / "resolving"
     shutil.rmtree(partial, ignore_errors=True)
     partial.mkdir(parents=True)
-    (partial / "pom.xml").write_text(POM)
+    (partial / "pom.xml").write_text(pom)
     _tool(
         [
             "mvn",
@@ -83,7 +92,7 @@ def _resolve(places: Places) -> None:
             f"-DoutputDirectory={partial / 'libs'}",
         ]
     )
-    (partial / "libs").rename(_libs(places))  # whole, or not there
+    (partial / "libs").rename(jars)  # whole, or not there
 
 
 def _compile(places: Places) -> None:

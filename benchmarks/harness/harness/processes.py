@@ -56,6 +56,11 @@ def memory_mib(pid: int) -> dict[str, int]:
     return {wanted[name]: int(value.split()[0]) // 1024 for name, value in lines if name in wanted}
 
 
+def peak_rss_mib(pid: int) -> float:
+    status = Path(f"/proc/{pid}/status").read_text()
+    return int(status.split("VmHWM:")[1].split()[0]) / 1024
+
+
 def connections_to(ports: set[int]) -> int:
     """How many connections of this machine lead to these ports."""
     lines = (

@@ -134,14 +134,20 @@ def cluster_of(
         yield cluster
 
 
-def run_load(cluster: KafkaNodes | FunesNodes, main_class: str, *words: str) -> dict[str, Any]:
-    """Runs a program of benchmarks/load/kafka-load, and returns the JSON object that it prints."""
+def load_argv(cluster: KafkaNodes | FunesNodes, main_class: str, *words: str) -> list[str]:
+    """The command line of a program of benchmarks/load/kafka-load."""
     client = cluster.kafka_client()
     pids = ",".join(map(str, cluster.pids()))
-    argv, env = client.command("run", *client.topic(PARTITIONS), *words, "--pid", pids)
+    argv, _ = client.command("run", *client.topic(PARTITIONS), *words, "--pid", pids)
     argv[argv.index("KafkaLoad")] = main_class
     argv.insert(1, "-Dorg.slf4j.simpleLogger.defaultLogLevel=error")  # so that a failure shows
-    finished = cluster.finish(cluster.client((argv, env)), cluster.system, CLIENT_TIMEOUT_S)
+    return argv
+
+
+def run_load(cluster: KafkaNodes | FunesNodes, main_class: str, *words: str) -> dict[str, Any]:
+    """Runs a program of benchmarks/load/kafka-load, and returns the JSON object that it prints."""
+    argv = load_argv(cluster, main_class, *words)
+    finished = cluster.finish(cluster.client((argv, {})), cluster.system, CLIENT_TIMEOUT_S)
     if len(cluster.pids()) < NODES:
         raise Failed(f"a {cluster.system} node has ended; its log is in {cluster.home / 'run'}")
     result = last_json(finished.out)
