@@ -364,6 +364,22 @@ class MirrorCommandsTest {
     cli.run("topic", "fork", "history", "trial").failedWith(ExitCode.CONFLICT, "trial");
   }
 
+  /** A slow machine only takes longer, so the lower bound cannot fail by chance. */
+  @Test
+  @Tag("slow")
+  void theRateLimitCountsUncompressedBytes() throws Exception {
+    source.create("paced", 1, Map.of("compression.type", "zstd"));
+    String pair = "k=" + "x".repeat(100 << 10);
+    source.produce("paced", 0, Stream.generate(() -> pair).limit(8).toArray(String[]::new));
+
+    long startNanos = System.nanoTime();
+    copy("paced", "--rate", "100KiB").succeeded();
+
+    assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+        .isGreaterThan(Duration.ofSeconds(7));
+    assertThat(target.read("paced", 0)).hasSize(9).isEqualTo(source.read("paced", 0));
+  }
+
   @Test
   void badArgumentsGetOneError() {
     cli.run("mirror", "run").failedWith(ExitCode.USAGE, "--from-kafka is required");
@@ -371,6 +387,9 @@ class MirrorCommandsTest {
     cli.run("mirror", "promote").failedWith(ExitCode.USAGE, "--force");
     copy("*").failedWith(ExitCode.USAGE, "--topics must be a regular expression");
     copy("x", "--from-registry", "registry:8081").failedWith(ExitCode.USAGE, "http://HOST:PORT");
+    Cli.Result malformed = copy("x", "--from-registry", "http://user:top secret@127.0.0.1:1");
+    malformed.failedWith(ExitCode.USAGE, "--from-registry: the URL must");
+    assertThat(malformed.err()).doesNotContain("secret");
     mirror("verify", "absent").failedWith(ExitCode.NOT_FOUND, "no mirror matches");
   }
 

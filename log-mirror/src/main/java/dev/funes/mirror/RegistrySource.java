@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -34,18 +35,30 @@ public final class RegistrySource implements AutoCloseable {
   private final Duration timeout;
   private final HttpClient http;
 
-  /**
-   * @param properties may have {@code basic.auth.user.info}, {@code bearer.auth.token} and {@code
-   *     schema.registry.ssl.*}
-   * @throws IllegalArgumentException if the URL or a setting is invalid
-   */
-  public RegistrySource(URI url, Map<String, String> properties, Duration timeout) {
+  /** Throws {@link IllegalArgumentException} without the text, which may hold a password. */
+  public static URI parseUrl(String text) {
+    String rule = "the URL must look like http://HOST:PORT or https://HOST:PORT";
+    URI url;
+    try {
+      url = new URI(text);
+    } catch (URISyntaxException e) {
+      throw new IllegalArgumentException(rule);
+    }
     if (url.getHost() == null
         || url.getQuery() != null
         || !String.valueOf(url.getScheme()).matches("https?")) {
-      throw new IllegalArgumentException(
-          "the registry's URL must look like http://HOST:PORT or https://HOST:PORT");
+      throw new IllegalArgumentException(rule);
     }
+    return url;
+  }
+
+  /**
+   * @param url a result of {@link #parseUrl}
+   * @param properties may have {@code basic.auth.user.info}, {@code bearer.auth.token} and {@code
+   *     schema.registry.ssl.*}
+   * @throws IllegalArgumentException if a setting is invalid
+   */
+  public RegistrySource(URI url, Map<String, String> properties, Duration timeout) {
     Map<String, String> own = new HashMap<>(properties);
     own.keySet().removeIf(key -> key.startsWith("ssl."));
     properties.forEach(

@@ -13,10 +13,8 @@ import dev.funes.mirror.MirrorRun;
 import dev.funes.mirror.MirrorTarget;
 import dev.funes.mirror.RegistrySource;
 import java.io.IOException;
-import java.net.URI;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,12 +38,7 @@ final class MirrorRunCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private MirrorSourceOptions from;
-
-  @Option(
-      names = "--from-registry",
-      paramLabel = "URL",
-      description = "Also copy the schemas of this registry, with their ids.")
-  private @Nullable URI registryUrl;
+  @Mixin private RegistryOption schemas;
 
   @Option(
       names = "--access-rules",
@@ -73,7 +66,7 @@ final class MirrorRunCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     var settings = new MirrorRun.Settings(from.topics(), rate, skipExpired, once);
     var progress = new CopyProgressPrinter(spec.commandLine().getErr());
-    try (RegistrySource registry = from.openRegistry(registryUrl, connection);
+    try (RegistrySource registry = from.openRegistry(schemas.url(), connection);
         KafkaSource source = from.open(connection);
         Admin admin = connection.admin()) {
       var _ = admin.mirrors().list(); // Fails for a wrong address, which the copier would retry.

@@ -69,7 +69,8 @@ final class MirrorSourceOptions {
     } catch (PatternSyntaxException e) {
       throw new CommandFailure(
           ExitCode.USAGE,
-          "--topics must be a regular expression such as 'orders|audit.*': " + e.getDescription(),
+          "--topics must be a regular expression: brackets must be paired, and .* matches any text,"
+              + " as in 'orders|audit.*'",
           null,
           e);
     }

@@ -10,10 +10,8 @@ import dev.funes.mirror.Promotion;
 import dev.funes.mirror.RegistrySource;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.URI;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -46,12 +44,7 @@ final class PromoteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private MirrorSourceOptions from;
-
-  @Option(
-      names = "--from-registry",
-      paramLabel = "URL",
-      description = "Also copy the schemas of this registry, with their ids.")
-  private @Nullable URI registryUrl;
+  @Mixin private RegistryOption schemas;
 
   @Option(names = "--force", description = "Promote without any check, because the source is gone.")
   private boolean force;
@@ -72,7 +65,7 @@ final class PromoteCommand implements Callable<Integer> {
         err.flush();
         mirrors.forEach(admin.mirrors()::release);
       } else {
-        try (RegistrySource registry = from.openRegistry(registryUrl, connection);
+        try (RegistrySource registry = from.openRegistry(schemas.url(), connection);
             KafkaSource source = from.open(connection)) {
           new Promotion(source, target, new CopyProgressPrinter(err)::notice)
               .promote(mirrors, from.topics(), registry);
