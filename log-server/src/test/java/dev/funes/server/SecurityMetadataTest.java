@@ -28,6 +28,7 @@ import dev.funes.record.Compression;
 import dev.funes.record.RecordBatchBuilder;
 import dev.funes.security.SecurityView;
 import dev.funes.security.tls.TlsMode;
+import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.grpc.transport.FutureObserver;
 import dev.funes.server.testing.FunesCluster;
 import io.grpc.Grpc;
@@ -198,8 +199,15 @@ class SecurityMetadataTest {
     return await()
         .atMost(WAIT_MAX)
         .pollDelay(Duration.ZERO)
-        .ignoreExceptionsMatching(e -> Status.fromThrowable(e).getCode() == Status.Code.UNAVAILABLE)
+        .ignoreExceptionsMatching(SecurityMetadataTest::isTransient)
         .until(() -> SecurityServiceGrpc.newBlockingStub(channel).alterUser(request), _ -> true);
+  }
+
+  private static boolean isTransient(Throwable failure) {
+    var error = ErrorMapping.detail(failure);
+    return error == null
+        ? Status.fromThrowable(failure).getCode() == Status.Code.UNAVAILABLE
+        : TRANSIENT.contains(error.getCode());
   }
 
   /** Retries while leadership moves. */
