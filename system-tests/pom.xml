@@ -51,6 +51,12 @@
       <type>pom</type>
     </dependency>
     <dependency>
+      <groupId>dev.funes</groupId>
+      <artifactId>funes-testkit</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>

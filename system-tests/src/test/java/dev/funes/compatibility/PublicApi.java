@@ -4,6 +4,7 @@ import dev.funes.client.Producer;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.record.RecordBatch;
 import dev.funes.server.FunesNode;
+import dev.funes.testkit.FunesServer;
 import java.io.IOException;
 import java.lang.classfile.AccessFlags;
 import java.lang.classfile.ClassFile;
@@ -29,7 +30,8 @@ import java.util.zip.ZipOutputStream;
 /** The Java API that applications may use, as class files without code or private members. */
 final class PublicApi {
   private static final Set<String> PACKAGES =
-      Set.of("dev.funes.client", "dev.funes.record", "dev.funes.server.testing");
+      Set.of(
+          "dev.funes.client", "dev.funes.record", "dev.funes.server.testing", "dev.funes.testkit");
 
   /** Types of other packages that the signatures of {@code dev.funes.server.testing} need. */
   private static final Set<String> TYPES =
@@ -50,7 +52,12 @@ final class PublicApi {
   static SortedMap<String, byte[]> current() throws IOException {
     SortedMap<String, byte[]> api = new TreeMap<>();
     for (Class<?> module :
-        List.of(Producer.class, RecordBatch.class, FunesNode.class, NodeEndpoint.class)) {
+        List.of(
+            Producer.class,
+            RecordBatch.class,
+            FunesNode.class,
+            NodeEndpoint.class,
+            FunesServer.class)) {
       Map<String, byte[]> classes = CompiledClasses.of(module);
       classes.forEach(
           (name, bytes) -> {
