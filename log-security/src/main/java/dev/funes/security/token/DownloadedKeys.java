@@ -51,7 +51,7 @@ final class DownloadedKeys implements KeySource {
   private boolean running;
   private long lastEndNanos;
 
-  /** Contacts nobody before the first call of {@link #poll} or {@link #refresh}. */
+  /** Downloads nothing before the first call of {@link #poll} or {@link #refresh}. */
   DownloadedKeys(TokenSettings settings, JwksClient client, LongSupplier nanoTime) {
     this.settings = settings;
     this.client = client;

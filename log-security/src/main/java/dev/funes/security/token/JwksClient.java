@@ -23,7 +23,7 @@ import javax.net.ssl.TrustManager;
 record JwksClient(JwksUrl url, Duration timeout) {
   private static final int OK = 200;
 
-  /** Blocks. Downloads are rare, so each has its own connection and reads the CA file anew. */
+  /** Blocks. Downloads are rare, so each has its own connection and reads the CA file again. */
   String download() throws KeySetException {
     HttpRequest request =
         HttpRequest.newBuilder(url.uri())
