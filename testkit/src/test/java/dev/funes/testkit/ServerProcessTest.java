@@ -30,7 +30,7 @@ class ServerProcessTest {
 
       tests.destroyForcibly();
 
-      // An orphan that nobody has reaped counts as alive, but has no command.
+      // A zombie process counts as alive, but has no command.
       await().atMost(Duration.ofMinutes(1)).until(() -> server.info().command().isEmpty());
       assertThat(temporary).isEmptyDirectory();
     } finally {

@@ -101,7 +101,7 @@ record AccessRuleSection(ClusterAccess cluster, Plan plan) {
     cluster.require(Operation.ALTER, Resource.CLUSTER);
     requireNoLockout(after);
     SecurityApi security = cluster.broker().security();
-    // Between requests, nobody has a permission that they have neither before nor afterwards.
+    // No intermediate state grants a permission that both the old and the new rules withhold.
     for (List<AclRule> batch : batches("create", after, before, AclEffect.ACL_EFFECT_DENY)) {
       plan.step(
           Plan.Phase.ACCESS_RULES,

@@ -36,7 +36,7 @@ record RuleJson(
         rule.getHost());
   }
 
-  /** Rejects Kafka's notation, with which a rule would apply to nobody. */
+  /** Rejects Kafka's notation, with which a rule would match no principal. */
   static String plainPrincipal(String field, @Nullable String name) {
     String given = InputChecks.required(field, name);
     if (given.startsWith("User:")) {
