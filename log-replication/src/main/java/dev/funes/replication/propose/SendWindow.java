@@ -77,7 +77,8 @@ final class SendWindow {
       period = millis / PERIOD_MILLIS;
       shortestBeforeNanos = shortestNanos;
       shortestNanos = Long.MAX_VALUE;
-      probing = 2 * demandBytes > BYTES_MIN;
+      // Probes that outlast a period end with it, or large commands would never be sent.
+      probing = !probing && 2 * demandBytes > BYTES_MIN;
       probesLeft = PROBES_MIN;
       // After two commits, the other Raft groups have drained too.
       long startNanos = nanos.getAsLong() - TimeUnit.MILLISECONDS.toNanos(millis % PERIOD_MILLIS);

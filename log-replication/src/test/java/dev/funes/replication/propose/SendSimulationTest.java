@@ -148,6 +148,16 @@ class SendSimulationTest {
   }
 
   @Test
+  void probesThatOutlastTheirPeriodDoNotStarveLargeAppends() {
+    SimulatedMachine machine = new SimulatedMachine(6_000, 100);
+    Producer bulk = new SimulatedRaftGroup(machine).saturating(256 * KIB, 5, 2);
+    machine.run(60);
+    machine.measure(60);
+
+    assertThat(bulk.bytes).isPositive();
+  }
+
+  @Test
   void theManualShowsTheSimulatedThroughput() throws IOException {
     StringBuilder table = new StringBuilder();
     for (String commitMillis : List.of("0.2", "3", "20")) {
