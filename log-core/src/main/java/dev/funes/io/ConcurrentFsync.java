@@ -33,8 +33,13 @@ public final class ConcurrentFsync {
       boolean last = i == workers.length - 1;
       workers[i] = CompletableFuture.runAsync(() -> drain(left), last ? Runnable::run : THREADS);
     }
+    await(CompletableFuture.allOf(workers));
+  }
+
+  /** Waits for fsyncs on other threads, and throws the cause of their UncheckedIOException. */
+  public static void await(CompletableFuture<Void> fsyncs) throws IOException {
     try {
-      CompletableFuture.allOf(workers).join();
+      fsyncs.join();
     } catch (CompletionException e) {
       if (e.getCause() instanceof UncheckedIOException failure) {
         throw failure.getCause();

@@ -1,12 +1,12 @@
 package dev.funes.log;
 
+import dev.funes.io.ConcurrentFsync;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 
@@ -71,13 +71,6 @@ final class SegmentNames {
    * @throws IOException if an fsync has failed, and on every later call
    */
   void await() throws IOException {
-    try {
-      durable.join();
-    } catch (CompletionException e) {
-      if (e.getCause() instanceof UncheckedIOException failure) {
-        throw failure.getCause();
-      }
-      throw e;
-    }
+    ConcurrentFsync.await(durable);
   }
 }
