@@ -90,8 +90,11 @@ public final class FeatureLevel {
   /** Adds mirrors, their appends with gaps, and copied group offsets. */
   public static final int MIRRORS = 9;
 
+  /** Adds copies that keep the age of their records. */
+  public static final int COPIED_AGES = 10;
+
   /** The highest level that this build supports. */
-  public static final int SUPPORTED = MIRRORS;
+  public static final int SUPPORTED = COPIED_AGES;
 
   private FeatureLevel() {}
 

@@ -115,7 +115,7 @@ class FeatureLevelTest {
       Server oldNode = startOldNode(old);
       try {
         ClusterNode added = new ClusterNode(2, old.host(), old.clientPort(), old.raftPort());
-        String message = "node 2 supports only feature level 0, but the cluster is at level 9";
+        String message = "node 2 supports only feature level 0, but the cluster is at level 10";
         assertThatThrownBy(() -> admin.addNode(added)).hasMessageContaining(message);
         assertThatThrownBy(() -> admin.replaceNode(1, added, false)).hasMessageContaining(message);
         assertThat(admin.describeCluster().members()).hasSize(1);
@@ -230,7 +230,7 @@ class FeatureLevelTest {
       assertThat(admin.describeClusterWithDetails().featureLevel()).isZero();
       assertThat(identityFile(1)).content().contains("\"format\" : 3");
 
-      assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(9);
+      assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(10);
       for (int id = 1; id <= 3; id++) {
         Path file = identityFile(id);
         await().atMost(WAIT_MAX).until(() -> Files.readString(file).contains("\"format\" : 4"));
