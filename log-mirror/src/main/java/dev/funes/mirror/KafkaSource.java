@@ -36,7 +36,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 public final class KafkaSource implements AutoCloseable {
   private final String address;
   private final Duration timeout;
-  private final Map<String, Object> settings = new HashMap<>();
+  private final SourceLogin login;
   private final AdminClient admin;
   private final String idPrefix;
 
@@ -61,26 +61,13 @@ public final class KafkaSource implements AutoCloseable {
   public KafkaSource(String address, Map<String, String> properties, Duration timeout) {
     this.address = address;
     this.timeout = timeout;
-    settings.put("client.id", "funes-mirror");
-    settings.put("metric.reporters", "");
-    settings.put("enable.metrics.push", false);
-    if (!properties.containsKey("request.timeout.ms")) {
-      int millis = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
-      settings.put("request.timeout.ms", millis);
-      settings.put("default.api.timeout.ms", millis);
-    }
-    settings.putAll(properties);
-    settings.put("bootstrap.servers", address);
-    try {
-      this.admin = AdminClient.create(settings);
-    } catch (KafkaException e) {
-      throw invalid(e);
-    }
+    this.login = new SourceLogin(address, properties, timeout);
+    this.admin = login.openAdmin();
     try {
       this.idPrefix = "kafka/" + get(admin.describeCluster().clusterId()) + "/";
     } catch (MirrorException e) {
       close();
-      throw e;
+      throw login.explain(e);
     }
   }
 
@@ -110,7 +97,7 @@ public final class KafkaSource implements AutoCloseable {
 
   /** Returns a consumer that reads committed records, and cannot change the source. */
   KafkaConsumer<byte[], byte[]> newConsumer(int waitMillis) {
-    Map<String, Object> config = new HashMap<>(settings);
+    Map<String, Object> config = new HashMap<>(login.settings());
     config.putIfAbsent("fetch.max.bytes", 8 << 20);
     config.putIfAbsent("receive.buffer.bytes", -1);
     // The fetch sizes count compressed bytes, so only this limits what one poll decompresses.
@@ -124,7 +111,7 @@ public final class KafkaSource implements AutoCloseable {
     try {
       return new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     } catch (KafkaException e) {
-      throw invalid(e);
+      throw login.invalid(e);
     }
   }
 
@@ -211,12 +198,6 @@ public final class KafkaSource implements AutoCloseable {
     record.headers().forEach(each -> headers.add(new Header(each.key(), each.value())));
     return new LogRecord(
         record.offset(), record.timestamp(), record.key(), record.value(), headers);
-  }
-
-  private static IllegalArgumentException invalid(KafkaException failure) {
-    return new IllegalArgumentException(
-        "the address or the settings of the source are invalid: " + MirrorException.reason(failure),
-        failure);
   }
 
   @Override
