@@ -1,74 +1,194 @@
 package dev.funes.mirror;
 
 import dev.funes.client.AccessRule;
+import dev.funes.client.AccessRuleFilter;
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
+import dev.funes.client.SecurityAdmin;
+import dev.funes.client.UserDescription;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
-import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.errors.SecurityDisabledException;
 
-/** Adds the source's ACLs to the access rules. */
+/** Adds the source's ACLs to the access rules, and compares the two. Thread-safe. */
 public final class AccessRuleCopier {
-  private static final String USER = "User:";
   private static final int RULES_PER_REQUEST = 500;
 
-  private AccessRuleCopier() {}
+  private final KafkaSource source;
+  private final SecurityAdmin target;
+  private final Selection selection;
+  private final Predicate<String> topics;
 
   /**
-   * Throws {@link MirrorException}, and adds nothing, if leaving out a rule would widen someone's
-   * access.
+   * Which ACLs count.
+   *
+   * @param all false to copy none, and to check only the denials on the selected topics
+   * @param excluded names of ACLs, and principals
    */
-  public static void copy(KafkaSource source, MirrorTarget target, Consumer<String> output) {
-    List<AccessRule> rules =
-        convert(source.get(source.admin().describeAcls(AclBindingFilter.ANY).values()), output);
-    rules.stream()
-        .gather(Gatherers.windowFixed(RULES_PER_REQUEST))
-        .forEach(target.admin().security()::addRules);
-    output.accept("access rules copied: " + rules.size());
+  public record Selection(boolean all, Set<String> excluded) {}
+
+  public AccessRuleCopier(
+      KafkaSource source, MirrorTarget target, Selection selection, Predicate<String> topics) {
+    this.source = source;
+    this.target = target.admin().security();
+    this.selection = selection;
+    this.topics = topics;
   }
 
-  /** Denials come first, so that an interrupted copy never allows too much. */
-  static List<AccessRule> convert(Collection<AclBinding> acls, Consumer<String> output) {
-    List<AccessRule> rules = new ArrayList<>();
-    for (AclBinding acl : acls) {
-      var type = named(AccessRule.ResourceType.class, acl.pattern().resourceType());
-      var operation = named(AccessRule.Operation.class, acl.entry().operation());
-      boolean allows = acl.entry().permissionType() == AclPermissionType.ALLOW;
-      String principal = acl.entry().principal();
-      if (type.isEmpty() || operation.isEmpty() || (allows && !principal.startsWith(USER))) {
-        output.accept("this ACL has no equivalent, and is not copied: " + acl);
-      } else if (!principal.startsWith(USER)) {
-        throw new MirrorException(
-            "no access rule was copied, because this denial is not for a user: " + acl);
-      } else {
-        boolean isCluster = type.get() == AccessRule.ResourceType.CLUSTER;
-        rules.add(
-            new AccessRule(
-                principal.substring(USER.length()),
-                acl.entry().host(),
-                type.get(),
-                isCluster ? AccessRule.ANY : acl.pattern().name(),
-                !isCluster && acl.pattern().patternType() == PatternType.PREFIXED
-                    ? AccessRule.Pattern.PREFIX
-                    : AccessRule.Pattern.LITERAL,
-                operation.get(),
-                allows ? AccessRule.Effect.ALLOW : AccessRule.Effect.DENY));
+  /** Copies all ACLs. */
+  public static void copy(KafkaSource source, MirrorTarget target, Consumer<String> output) {
+    new AccessRuleCopier(source, target, new Selection(true, Set.of()), _ -> true).copy(output);
+  }
+
+  /**
+   * Returns an item for each ACL. Unless all are selected, it only warns, and returns none.
+   *
+   * @throws MirrorException before it allows anything, if the copy could widen someone's access
+   */
+  public List<CheckedItem> copy(Consumer<String> output) {
+    if (!selection.all()) {
+      report(check(), output);
+      return List.of();
+    }
+    AccessRulePlan plan = plan(read());
+    if (!plan.unsafe().isEmpty()) {
+      throw unsafe(plan.unsafe().getFirst());
+    }
+    List<CheckedItem> items = new ArrayList<>(plan.omitted());
+    plan.copyable().stream()
+        .gather(Gatherers.windowFixed(RULES_PER_REQUEST))
+        .forEach(some -> add(some, items));
+    plan.copyable().stream()
+        .filter(SourceAcl::isRenamed)
+        .map(acl -> "%s is the user %s here".formatted(acl.principal(), acl.user().orElseThrow()))
+        .distinct()
+        .forEach(output);
+    report(items, output);
+    long copied = items.stream().filter(each -> each.result() == CheckedItem.Result.SAME).count();
+    String caveat = enforcement();
+    output.accept("access rules copied: " + copied + (caveat.isEmpty() ? "" : "; " + caveat));
+    return items;
+  }
+
+  /** Returns an item for each selected ACL, and changes nothing. */
+  public List<CheckedItem> check() {
+    if (selection.all()) {
+      return compare(read());
+    }
+    List<SourceAcl> denials;
+    try {
+      denials = read().stream().filter(each -> !each.allows()).toList();
+    } catch (MirrorException e) {
+      if (e.kind() == MirrorException.Kind.UNREACHABLE) {
+        throw e;
+      }
+      return e.getCause() instanceof SecurityDisabledException
+          ? List.of()
+          : List.of(
+              CheckedItem.excluded(
+                  "*",
+                  "the source's denials are not checked, because it does not let this user list its ACLs"));
+    }
+    List<String> names = source.topicNames().stream().filter(topics).toList();
+    return compare(
+        denials.stream().filter(acl -> names.stream().anyMatch(acl::coversTopic)).toList());
+  }
+
+  private List<CheckedItem> compare(List<SourceAcl> acls) {
+    if (acls.isEmpty()) {
+      return List.of();
+    }
+    AccessRulePlan plan;
+    Set<AccessRule> present;
+    String absent = "it is missing here, and 'funes mirror run --access-rules' copies it";
+    try {
+      plan = plan(acls);
+      present = Set.copyOf(target.listRules(AccessRuleFilter.ALL));
+    } catch (FunesException e) {
+      if (e.code() != ErrorCode.PERMISSION_DENIED) {
+        throw e;
+      }
+      plan = AccessRulePlan.of(acls, selection.excluded(), Set.of());
+      present = Set.of();
+      absent = "checking it needs DESCRIBE on this cluster";
+    }
+    String caveat = present.isEmpty() ? "" : enforcement();
+    List<CheckedItem> items = new ArrayList<>(plan.omitted());
+    for (SourceAcl acl : plan.copyable()) {
+      items.add(
+          present.contains(acl.toRule())
+              ? CheckedItem.same(acl.name(), caveat)
+              : AccessRulePlan.rejected(acl, absent));
+    }
+    return items;
+  }
+
+  private List<SourceAcl> read() {
+    return source.get(source.admin().describeAcls(AclBindingFilter.ANY).values()).stream()
+        .map(SourceAcl::new)
+        .toList();
+  }
+
+  private AccessRulePlan plan(List<SourceAcl> acls) {
+    Set<String> superUsers =
+        target.listUsers().stream()
+            .filter(UserDescription::superUser)
+            .map(UserDescription::name)
+            .collect(Collectors.toSet());
+    return AccessRulePlan.of(acls, selection.excluded(), superUsers);
+  }
+
+  /** Kafka stores names and hosts that a node rejects. Halving a request finds their ACLs. */
+  private void add(List<SourceAcl> acls, List<CheckedItem> items) {
+    try {
+      target.addRules(acls.stream().map(SourceAcl::toRule).toList());
+      acls.forEach(acl -> items.add(CheckedItem.same(acl.name(), "")));
+    } catch (FunesException e) {
+      if (e.code() != ErrorCode.INVALID_ARGUMENT) {
+        throw e;
+      }
+      if (acls.size() > 1) {
+        add(acls.subList(0, acls.size() / 2), items);
+        add(acls.subList(acls.size() / 2, acls.size()), items);
+        return;
+      }
+      items.add(AccessRulePlan.rejected(acls.getFirst(), String.valueOf(e.getMessage())));
+      if (!acls.getFirst().allows()) {
+        throw unsafe(items.getLast());
       }
     }
-    rules.sort(Comparator.comparing(rule -> rule.effect() == AccessRule.Effect.ALLOW));
-    return rules;
   }
 
-  private static <E extends Enum<E>> Optional<E> named(Class<E> type, Enum<?> original) {
-    return EnumSet.allOf(type).stream()
-        .filter(each -> each.name().equals(original.name()) && !each.name().equals("UNKNOWN"))
-        .findAny();
+  private String enforcement() {
+    return target
+            .testAccess(
+                "anyone",
+                AccessRule.ANY,
+                AccessRule.Operation.DESCRIBE,
+                AccessRule.ResourceType.CLUSTER,
+                AccessRule.ANY)
+            .enforced()
+        ? ""
+        : "plaintext clients bypass all rules until security is on here";
+  }
+
+  private static void report(List<CheckedItem> items, Consumer<String> output) {
+    items.stream()
+        .filter(each -> each.result() != CheckedItem.Result.SAME)
+        .forEach(
+            each ->
+                output.accept("rule '%s' is not copied: %s".formatted(each.name(), each.detail())));
+  }
+
+  private static MirrorException unsafe(CheckedItem item) {
+    return new MirrorException(
+        "no permission was copied, because of the rule '%s': %s"
+            .formatted(item.name(), item.detail()));
   }
 }
