@@ -60,6 +60,16 @@ public final class Schema {
         .toList();
   }
 
+  /** Returns the metadata as a JSON object, or an empty string. */
+  public String metadata() {
+    return message.getMetadata();
+  }
+
+  /** Returns the rule set as a JSON object, or an empty string. */
+  public String ruleSet() {
+    return message.getRuleSet();
+  }
+
   dev.funes.proto.v1.Schema message() {
     return message;
   }

@@ -15,6 +15,8 @@ import dev.funes.proto.v1.GetSubjectVersionResponse;
 import dev.funes.proto.v1.ImportSchemaRequest;
 import dev.funes.proto.v1.ListSubjectsRequest;
 import dev.funes.proto.v1.ListSubjectsResponse;
+import dev.funes.proto.v1.LookUpSchemaRequest;
+import dev.funes.proto.v1.LookUpSchemaResponse;
 import dev.funes.proto.v1.RegisterSchemaRequest;
 import dev.funes.proto.v1.RegisterSchemaResponse;
 import dev.funes.proto.v1.SchemaServiceGrpc;
@@ -78,6 +80,23 @@ public final class SchemaAdmin {
                     .build())
             .getResult();
     return new RegisteredSchema(response.getVersion(), response.getSchema(), response.getCreated());
+  }
+
+  /**
+   * Returns the version of a subject that has this schema, whatever its layout.
+   *
+   * @throws FunesException INVALID_SCHEMA, UNKNOWN_SUBJECT or UNKNOWN_SCHEMA
+   */
+  public RegisteredSchema lookUp(String subject, Schema schema, boolean includeDeleted) {
+    LookUpSchemaResponse response =
+        call(
+            SchemaServiceGrpc.getLookUpSchemaMethod(),
+            LookUpSchemaRequest.newBuilder()
+                .setSubject(subject)
+                .setSchema(schema.message())
+                .setIncludeDeleted(includeDeleted)
+                .build());
+    return new RegisteredSchema(response.getVersion(), response.getSchema(), false);
   }
 
   /**

@@ -13,6 +13,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a schema registry that has Confluent's API. Methods throw {@link MirrorException}. */
 public final class RegistrySource implements AutoCloseable {
+  /** A third of the reads that Confluent Cloud allows to all clients of a registry. */
+  public static final int REQUESTS_PER_SECOND_DEFAULT = 25;
+
   private static final String PREFIX = "schema.registry.";
   private static final int RESPONSE_BYTES_MAX = 32 << 20;
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -34,6 +38,9 @@ public final class RegistrySource implements AutoCloseable {
   private final @Nullable String authorization;
   private final Duration timeout;
   private final HttpClient http;
+  private final SubjectSelection selection;
+  private final int requestsPerSecond;
+  private final RegistryPace pace;
 
   /** Throws {@link IllegalArgumentException} without the text, which may hold a password. */
   public static URI parseUrl(String text) {
@@ -58,7 +65,15 @@ public final class RegistrySource implements AutoCloseable {
    *     schema.registry.ssl.*}
    * @throws IllegalArgumentException if a setting is invalid
    */
-  public RegistrySource(URI url, Map<String, String> properties, Duration timeout) {
+  public RegistrySource(
+      URI url,
+      Map<String, String> properties,
+      Duration timeout,
+      SubjectSelection selection,
+      int requestsPerSecond) {
+    this.selection = selection;
+    this.requestsPerSecond = requestsPerSecond;
+    this.pace = new RegistryPace(requestsPerSecond, timeout);
     Map<String, String> own = new HashMap<>(properties);
     own.keySet().removeIf(key -> key.startsWith("ssl."));
     properties.forEach(
@@ -92,6 +107,18 @@ public final class RegistrySource implements AutoCloseable {
     }
   }
 
+  public RegistrySource(URI url, Map<String, String> properties, Duration timeout) {
+    this(url, properties, timeout, SubjectSelection.ALL, REQUESTS_PER_SECOND_DEFAULT);
+  }
+
+  SubjectSelection selection() {
+    return selection;
+  }
+
+  int requestsPerSecond() {
+    return requestsPerSecond;
+  }
+
   /** Includes the soft-deleted subjects. */
   List<String> subjects() {
     JsonNode names = get("/subjects?deleted=true");
@@ -108,21 +135,54 @@ public final class RegistrySource implements AutoCloseable {
         .toList();
   }
 
-  JsonNode version(String subject, int number) {
-    return get("/subjects/" + encode(subject) + "/versions/" + number + "?deleted=true");
+  SourceVersion version(String subject, int number) {
+    JsonNode json = get("/subjects/" + encode(subject) + "/versions/" + number + "?deleted=true");
+    if (!json.has("schema")) {
+      throw failure(
+          MirrorException.Kind.OTHER,
+          "it lists version " + number + " but does not return it",
+          null);
+    }
+    return new SourceVersion(subject, number, json);
   }
 
   /**
-   * Returns the subject's own mode, or "" if it has none. The subject "" stands for the default.
+   * Returns a subject's own config, which may be missing. The subject "" stands for the default.
    */
-  String compatibility(String subject) {
-    return get(subject.isEmpty() ? "/config" : "/config/" + encode(subject))
-        .path("compatibilityLevel")
-        .asText("");
+  JsonNode config(String subject) {
+    return get(subject.isEmpty() ? "/config" : "/config/" + encode(subject));
+  }
+
+  static <E extends Enum<E>> E constant(Class<E> type, String name) {
+    return EnumSet.allOf(type).stream()
+        .filter(each -> each.name().equals(name))
+        .findAny()
+        .orElseThrow(() -> new MirrorException(name + " is not supported"));
   }
 
   /** Returns a missing node for the status 404. */
   private JsonNode get(String path) {
+    try {
+      HttpResponse<byte[]> response = pace.send(() -> send(path));
+      String status = "status " + response.statusCode() + " for " + path;
+      if (RegistryPace.isTemporary(response.statusCode())) {
+        throw failure(MirrorException.Kind.UNREACHABLE, status, null);
+      }
+      return switch (response.statusCode()) {
+        case 200 -> JSON.readTree(response.body());
+        case 404 -> JSON.missingNode();
+        case 401, 403 -> throw failure(MirrorException.Kind.DENIED, status, null);
+        default -> throw failure(MirrorException.Kind.OTHER, status, null);
+      };
+    } catch (IOException e) {
+      throw failure(MirrorException.Kind.OTHER, "the response for " + path + " is not JSON", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw failure(MirrorException.Kind.UNREACHABLE, "interrupted", e);
+    }
+  }
+
+  private HttpResponse<byte[]> send(String path) {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path));
     if (authorization != null) {
       request.header("Authorization", authorization);
@@ -133,15 +193,7 @@ public final class RegistrySource implements AutoCloseable {
             HttpResponse.BodyHandlers.limiting(
                 HttpResponse.BodyHandlers.ofByteArray(), RESPONSE_BYTES_MAX));
     try {
-      HttpResponse<byte[]> response =
-          call.copy().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).join();
-      String status = "status " + response.statusCode() + " for " + path;
-      return switch (response.statusCode()) {
-        case 200 -> JSON.readTree(response.body());
-        case 404 -> JSON.missingNode();
-        case 401, 403 -> throw failure(MirrorException.Kind.DENIED, status, null);
-        default -> throw failure(MirrorException.Kind.OTHER, status, null);
-      };
+      return call.copy().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).join();
     } catch (CompletionException e) {
       call.cancel(true);
       throw failure(
@@ -150,8 +202,6 @@ public final class RegistrySource implements AutoCloseable {
               ? MirrorException.reason(tls)
               : "no complete response",
           e);
-    } catch (IOException e) {
-      throw failure(MirrorException.Kind.OTHER, "the response for " + path + " is not JSON", e);
     }
   }
 

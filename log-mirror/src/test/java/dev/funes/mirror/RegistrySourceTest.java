@@ -11,16 +11,22 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RegistrySourceTest {
+  private final Queue<Integer> failures = new ConcurrentLinkedQueue<>();
+  private Duration timeout = Duration.ofSeconds(30);
   private HttpServer server;
   private volatile int status = 200;
   private volatile String body = "[]";
@@ -78,7 +84,7 @@ class RegistrySourceTest {
     status = 404;
     try (RegistrySource source = open("", Map.of())) {
       assertThat(source.versions("a", true)).isEmpty();
-      assertThat(source.compatibility("a")).isEmpty();
+      assertThat(source.config("a")).isEmpty();
     }
   }
 
@@ -118,6 +124,35 @@ class RegistrySourceTest {
     assertThatThrownBy(() -> subjects("", Map.of())).isInstanceOf(MirrorException.class);
   }
 
+  @Test
+  void aBusyRegistryIsAskedAgain() {
+    failures.addAll(List.of(429, 503));
+    body = "[\"a\"]";
+
+    assertThat(subjects("", Map.of())).containsExactly("a");
+  }
+
+  @Test
+  void aRegistryThatStaysBusyIsAnOutage() {
+    status = 429;
+    timeout = Duration.ofMillis(300);
+
+    assertThatThrownBy(() -> subjects("", Map.of()))
+        .hasFieldOrPropertyWithValue("kind", MirrorException.Kind.UNREACHABLE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "7, 7000",
+    "'Thu, 01 Jan 1970 00:00:09 GMT', 9000",
+    "86400, 300000",
+    "-1, 0",
+    "soon, 0"
+  })
+  void retryAfterHasSecondsOrADate(String header, long millis) {
+    assertThat(RegistryPace.retryAfterMillis(header, Instant.EPOCH)).isEqualTo(millis);
+  }
+
   private List<String> subjects(String userInfo, Map<String, String> properties) {
     try (RegistrySource source = open(userInfo, properties)) {
       return source.subjects();
@@ -126,7 +161,8 @@ class RegistrySourceTest {
 
   private RegistrySource open(String userInfo, Map<String, String> properties) {
     String url = "http://%s127.0.0.1:%d/base/".formatted(userInfo, server.getAddress().getPort());
-    return new RegistrySource(RegistrySource.parseUrl(url), properties, Duration.ofSeconds(30));
+    return new RegistrySource(
+        RegistrySource.parseUrl(url), properties, timeout, SubjectSelection.ALL, 1_000);
   }
 
   private void respond(HttpExchange exchange) throws IOException {
@@ -134,7 +170,7 @@ class RegistrySourceTest {
       requested = exchange.getRequestURI();
       authorization = exchange.getRequestHeaders().getFirst("Authorization");
       byte[] bytes = body.getBytes(UTF_8);
-      exchange.sendResponseHeaders(status, bytes.length);
+      exchange.sendResponseHeaders(failures.isEmpty() ? status : failures.remove(), bytes.length);
       exchange.getResponseBody().write(bytes);
     }
   }
