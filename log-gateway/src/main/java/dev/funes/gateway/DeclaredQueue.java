@@ -1,7 +1,10 @@
 package dev.funes.gateway;
 
 import dev.funes.broker.QueueAttributes;
+import dev.funes.broker.exchange.DeadLetterNames;
+import dev.funes.broker.exchange.DeadLetterNames.ClientName;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.Catalog;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.GatewayException.Setting;
 import dev.funes.proto.v1.CreateQueueRequest;
@@ -35,9 +38,6 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
 
   /** The connection that an exclusive queue belongs to. */
   public record Owner(int node, String incarnation, int client) {}
-
-  /** An exchange, by the name that clients use. */
-  public record ExchangeName(String virtualHost, String name) {}
 
   /** Any creator can set attributes, so they count only if they map to the queue's name. */
   public static DeclaredQueue of(Queue queue) {
@@ -78,7 +78,7 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
             exchange ->
                 policy
                     .setAction(DeadLetterPolicy.Action.TO_EXCHANGE)
-                    .setTarget(target(virtualHost, exchange)));
+                    .setTarget(DeadLetterNames.exchangeTarget(virtualHost, exchange)));
     arguments.deadLetterRoutingKey().ifPresent(policy::setRoutingKey);
     CreateQueueRequest.Builder request =
         CreateQueueRequest.newBuilder()
@@ -190,17 +190,16 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
    * Returns the exchange that the dead-letter policy names; empty unless its action is TO_EXCHANGE.
    * The policy decides, because access rules were checked for its target.
    */
-  public Optional<ExchangeName> deadLetterExchange() {
+  public Optional<ClientName> deadLetterExchange(Catalog catalog) {
     DeadLetterPolicy policy = queue.getSettings().getDeadLetters();
     if (policy.getAction() != DeadLetterPolicy.Action.TO_EXCHANGE) {
       return Optional.empty();
     }
     String target = policy.getTarget();
-    String plain = target.equals(ResourceNames.DEFAULT_EXCHANGE) ? "" : target;
     return declared(Setting.DEAD_LETTER_EXCHANGE)
-        .filter(exchange -> target(virtualHost, exchange).equals(target))
-        .map(exchange -> new ExchangeName(virtualHost, exchange))
-        .or(() -> Optional.of(new ExchangeName(ResourceNames.DEFAULT_VIRTUAL_HOST, plain)));
+        .filter(exchange -> DeadLetterNames.exchangeTarget(virtualHost, exchange).equals(target))
+        .map(exchange -> new ClientName(virtualHost, exchange))
+        .or(() -> Optional.of(DeadLetterNames.exchange(target, virtualHost, catalog)));
   }
 
   private Optional<String> declared(Setting setting) {
@@ -221,7 +220,7 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
       case PRIORITY_MAX -> limit(settings.getPriorityMax());
       case SINGLE_ACTIVE_CONSUMER ->
           Optional.of(Boolean.toString(settings.getSingleActiveConsumer()));
-      case DEAD_LETTER_EXCHANGE -> deadLetterExchange().map(ExchangeName::name);
+      case DEAD_LETTER_EXCHANGE -> deadLetterExchange(Catalog.EMPTY).map(ClientName::name);
       case DEAD_LETTER_ROUTING_KEY ->
           Optional.of(settings.getDeadLetters())
               .filter(DeadLetterPolicy::hasRoutingKey)
@@ -232,11 +231,6 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
 
   private static Optional<String> limit(long value) {
     return value < 0 ? Optional.empty() : Optional.of(Long.toString(value));
-  }
-
-  private static String target(String virtualHost, String exchange) {
-    return ResourceNames.exchangeTopic(virtualHost, exchange)
-        .substring(ResourceNames.EXCHANGE_PREFIX.length());
   }
 
   private static String attribute(Setting setting) {

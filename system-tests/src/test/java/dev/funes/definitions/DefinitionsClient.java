@@ -3,6 +3,8 @@ package dev.funes.definitions;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.DefinitionsPlan;
@@ -25,6 +27,13 @@ record DefinitionsClient(Admin admin) implements AutoCloseable {
                 .tls(cluster.caFile())
                 .certificate(cluster.certificateFile(user), cluster.keyFile(user))
                 .build()));
+  }
+
+  static Connection amqp(FunesCluster cluster, String host) throws Exception {
+    ConnectionFactory factory = new ConnectionFactory();
+    factory.setUri("amqp://" + cluster.address("amqp", 1));
+    factory.setVirtualHost(host);
+    return factory.newConnection();
   }
 
   static Path file(String name) {

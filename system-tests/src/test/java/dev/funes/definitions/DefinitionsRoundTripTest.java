@@ -1,5 +1,6 @@
 package dev.funes.definitions;
 
+import static dev.funes.definitions.DefinitionsClient.amqp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -7,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import com.rabbitmq.client.ConnectionFactory;
 import dev.funes.client.DefinitionsPlan;
 import dev.funes.server.testing.FunesCluster;
 import java.net.URI;
@@ -54,7 +54,10 @@ class DefinitionsRoundTripTest {
       String exported = source.export();
 
       assertThat(source.plan(exported, true).changes()).isEmpty();
-      assertThat(target.apply(exported, false).notes()).isEmpty();
+      assertThat(target.apply(exported, false).notes())
+          .containsExactly(
+              "queue größe #1 in vhost eu/west: its dead-letter queue 123 in vhost eu/west is neither in the file nor in the cluster",
+              "exchange in: put in vhost eu/west: its alternate exchange rest in vhost eu/west is neither in the file nor in the cluster");
       assertThat(target.export())
           .isEqualTo(exported)
           .contains("id: 40", "sqs.tag.team", "claim-topic");
@@ -333,12 +336,5 @@ class DefinitionsRoundTripTest {
         .region(Region.US_EAST_1)
         .credentialsProvider(() -> AwsBasicCredentials.create("test", "test"))
         .build();
-  }
-
-  private static Connection amqp(FunesCluster cluster, String host) throws Exception {
-    ConnectionFactory factory = new ConnectionFactory();
-    factory.setUri("amqp://" + cluster.address("amqp", 1));
-    factory.setVirtualHost(host);
-    return factory.newConnection();
   }
 }

@@ -7,6 +7,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -98,7 +99,17 @@ public final class ResourceNames {
         && !looksHashed(name);
   }
 
-  private static boolean looksHashed(String name) {
+  /** Returns the name that has this hashed form, if the readable part holds all of it. */
+  static Optional<String> unhashed(String virtualHost, String resource) {
+    int start = virtualHost.length() + 1;
+    int end = resource.length() - HASH_DIGITS - SEPARATOR.length();
+    return start >= end
+        ? Optional.empty()
+        : Optional.of(resource.substring(start, end))
+            .filter(name -> hashed(virtualHost, name).equals(resource));
+  }
+
+  static boolean looksHashed(String name) {
     int hashStart = name.length() - HASH_DIGITS;
     return name.startsWith(SEPARATOR, hashStart - SEPARATOR.length())
         && name.substring(hashStart).chars().allMatch(HexFormat::isHexDigit);

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.funes.broker.Broker;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.exchange.DeadLetterNames.ClientName;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
@@ -14,7 +15,6 @@ import dev.funes.cluster.CatalogKind;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.DeclaredQueue;
-import dev.funes.gateway.DeclaredQueue.ExchangeName;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.route.RoutingTable;
 import dev.funes.proto.v1.DeleteQueueRequest;
@@ -114,7 +114,7 @@ public final class DefinitionRemover {
    * gives up in the end, because the exchange's queues may keep rejecting one.
    */
   private CompletableFuture<Void> deadLettersForwarded(Queue queue) {
-    ExchangeName target = DeclaredQueue.of(queue).deadLetterExchange().orElse(null);
+    ClientName target = DeclaredQueue.of(queue).deadLetterExchange(routes.catalog()).orElse(null);
     if (target == null) {
       return completedFuture(null);
     }

@@ -5,9 +5,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.funes.broker.InternalNames;
 import dev.funes.broker.PlainRecords;
 import dev.funes.broker.QueueLookup;
+import dev.funes.broker.exchange.DeadLetterNames.ClientName;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.DeclaredQueue;
-import dev.funes.gateway.DeclaredQueue.ExchangeName;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
@@ -39,13 +39,13 @@ final class DeadLetterTargets implements OverflowTarget {
   }
 
   static boolean isNamedBy(DeclaredQueue source) {
-    return source.deadLetterExchange().isPresent()
+    return policy(source).getAction() == DeadLetterPolicy.Action.TO_EXCHANGE
         || policy(source).getAction() == DeadLetterPolicy.Action.TO_QUEUE;
   }
 
   /** Empty if the target exists. */
   CompletableFuture<Optional<String>> problem(DeclaredQueue source) {
-    ExchangeName exchange = source.deadLetterExchange().orElse(null);
+    ClientName exchange = source.deadLetterExchange(node.routes().catalog()).orElse(null);
     if (exchange == null) {
       String queue = policy(source).getTarget();
       return completedFuture(
@@ -76,7 +76,7 @@ final class DeadLetterTargets implements OverflowTarget {
           node.dispatcher().authors().requireRead(author, source.queue());
           DeadMessage dead = DeadMessage.of(source, letter);
           DeadLetterPolicy policy = policy(source);
-          ExchangeName name = source.deadLetterExchange().orElse(null);
+          ClientName name = source.deadLetterExchange(node.routes().catalog()).orElse(null);
           if (name != null) {
             return publish(author, name, dead.to(name.name(), policy), dead.cycles());
           }
@@ -134,7 +134,7 @@ final class DeadLetterTargets implements OverflowTarget {
   }
 
   private CompletableFuture<DeadLetterResult> publish(
-      Author author, ExchangeName exchange, Message message, Set<String> cycles) {
+      Author author, ClientName exchange, Message message, Set<String> cycles) {
     Set<String> skipped = new HashSet<>();
     Predicate<String> skip = queue -> returnsTo(cycles, queue) && skipped.add(queue);
     RouteTargets targets = node.dispatcher().route(exchange.virtualHost(), message, author);

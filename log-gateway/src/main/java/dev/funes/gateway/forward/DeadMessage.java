@@ -103,7 +103,8 @@ record DeadMessage(Message message, boolean isRouted, Set<String> cycles) {
    */
   private static boolean mayReturn(DeclaredQueue source, DeadLetter letter) {
     return letter.getReason() == DeadLetterReason.DEAD_LETTER_REASON_DELIVERY_LIMIT
-        && source.deadLetterExchange().isEmpty();
+        && source.queue().getSettings().getDeadLetters().getAction()
+            != DeadLetterPolicy.Action.TO_EXCHANGE;
   }
 
   /** The key of a record stands in for its routing key, and can be as large as the record. */

@@ -55,7 +55,7 @@ record QueueDefinition(
     return host(declaration);
   }
 
-  private static String host(Map<String, Object> declaration) {
+  static String host(Map<String, Object> declaration) {
     return declaration.getOrDefault("vhost", ResourceNames.DEFAULT_VIRTUAL_HOST).toString();
   }
 
@@ -65,7 +65,7 @@ record QueueDefinition(
     return attributes;
   }
 
-  Fields fields() {
+  Fields fields(ClusterAccess cluster) {
     Fields fields =
         new Fields()
             .label("name", name())
@@ -76,7 +76,8 @@ record QueueDefinition(
     } else if (claimsTopic) {
       fields.label("claim-topic", true);
     }
-    QueueKeys.addTo(fields, queue.getSettings(), base).putAll("attributes", attributes());
+    QueueKeys.addTo(fields, queue.getSettings(), base);
+    DeadLetterKeys.addTo(fields, this, cluster).putAll("attributes", attributes());
     if (storage == null) {
       return fields;
     }

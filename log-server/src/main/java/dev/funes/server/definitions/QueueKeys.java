@@ -1,8 +1,6 @@
 package dev.funes.server.definitions;
 
-import dev.funes.broker.DeadLetterSyntax;
 import dev.funes.broker.queue.catalog.QueueRules;
-import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.QueueSettings;
 import dev.funes.server.config.ConfigSection;
 import java.util.function.BiConsumer;
@@ -39,7 +37,7 @@ final class QueueKeys {
             .setFilter(FileValues.text(entry, "filter").orElse(base.getFilter()))
             .setSingleActiveConsumer(
                 entry.flag("single-active-consumer", base.getSingleActiveConsumer()))
-            .setDeadLetters(deadLetters(entry, base.getDeadLetters()))
+            .setDeadLetters(DeadLetterKeys.parse(entry, base.getDeadLetters()))
             .build());
   }
 
@@ -60,28 +58,6 @@ final class QueueKeys {
     put.accept("overflow", each -> FileValues.word(each.getOverflow()));
     put.accept("filter", QueueSettings::getFilter);
     put.accept("single-active-consumer", QueueSettings::getSingleActiveConsumer);
-    DeadLetterPolicy policy = settings.getDeadLetters();
-    boolean isBase = policy.equals(base.getDeadLetters());
-    String text = DeadLetterSyntax.format(policy);
-    String key = policy.hasRoutingKey() ? policy.getRoutingKey() : null;
-    return fields
-        .put("dead-letters", text, isBase ? text : null)
-        .put("dead-letter-routing-key", key, isBase ? key : null)
-        .put("discard-expired", policy.getDiscardExpired(), false);
-  }
-
-  private static DeadLetterPolicy.Builder deadLetters(ConfigSection entry, DeadLetterPolicy base) {
-    DeadLetterPolicy.Builder policy =
-        FileValues.text(entry, "dead-letters")
-            .map(text -> policy(entry, text))
-            .orElse(base)
-            .toBuilder();
-    FileValues.text(entry, "dead-letter-routing-key").ifPresent(policy::setRoutingKey);
-    return policy.setDiscardExpired(entry.flag("discard-expired", false));
-  }
-
-  private static DeadLetterPolicy policy(ConfigSection entry, String text) {
-    return DeadLetterSyntax.parse(text)
-        .orElseThrow(() -> entry.problem("dead-letters", "must be " + DeadLetterSyntax.FORMS));
+    return fields;
   }
 }

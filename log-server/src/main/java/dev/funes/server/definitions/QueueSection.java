@@ -122,7 +122,7 @@ final class QueueSection extends Section<QueueDefinition> {
 
   @Override
   Fields fields(QueueDefinition value) {
-    return value.fields();
+    return value.fields(cluster);
   }
 
   /** A queue may read the topic of one that is listed after it. */
@@ -160,7 +160,7 @@ final class QueueSection extends Section<QueueDefinition> {
     if (value.claimsTopic() || storage != null) {
       TopicSuitability.requireForQueue(topic, queue);
     }
-    checkTarget(queue);
+    checkTarget(value);
     var request =
         request(queue)
             .setClaimTopic(value.claimsTopic())
@@ -201,7 +201,7 @@ final class QueueSection extends Section<QueueDefinition> {
       if (old.getDeadLetters().equals(settings.getDeadLetters())) {
         request.getSettingsBuilder().clearDeadLetters(); // Keeps the author of the policy.
       } else {
-        checkTarget(after.queue());
+        checkTarget(after);
       }
       addAlteration(request.build());
     }
@@ -273,10 +273,12 @@ final class QueueSection extends Section<QueueDefinition> {
     return cluster.rules().queue(host, declaration);
   }
 
-  private void checkTarget(Queue queue) {
+  private void checkTarget(QueueDefinition value) {
+    Queue queue = value.queue();
     DeadLetterPolicy policy = queue.getSettings().getDeadLetters();
     if (forwardsToQueue(queue)) {
-      Queue target = require(policy.getTarget(), policy.getTarget()).queue();
+      var name = DeadLetterKeys.target(value, cluster);
+      Queue target = require(policy.getTarget(), inHost(name.name(), name.virtualHost())).queue();
       if (target.getTopic().equals(queue.getTopic())) {
         throw Plan.invalid("the dead-letter queue must not read the same topic");
       }

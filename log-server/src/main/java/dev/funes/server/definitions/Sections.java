@@ -55,7 +55,7 @@ final class Sections {
             "RabbitMQ's definitions cannot be applied with pruning, because they cannot list all queues and exchanges of Funes");
       }
       new RabbitDefinitions(cluster.rules(), plan, exchanges, queues, bindings).read(file);
-      lists.forEach(Section::plan);
+      planLists();
       return;
     }
     // A misspelt section would otherwise be reported as the absence of its entries.
@@ -66,12 +66,17 @@ final class Sections {
     file.rejectUnknownKeys();
     schemas.plan(file);
     lists.forEach(section -> section.read(file, prune));
-    lists.forEach(Section::plan);
+    planLists();
     lists.reversed().forEach(Section::prune);
     if (prune && file.has(SchemaSection.KEY)) {
       schemas.prune(topics.subjectsInUse());
     }
     schemas.lock();
     rules.plan(file, prune);
+  }
+
+  private void planLists() {
+    lists.forEach(Section::plan);
+    new MissingTargets(cluster, plan, exchanges, queues).report();
   }
 }
