@@ -75,4 +75,20 @@ class DefinitionsNamesTest {
           .hasMessageContaining("queue typo in vhost shop is neither");
     }
   }
+
+  @Test
+  void aRevertedSchemaIsReported() {
+    String file = "schemas: [{subject: s, compatibility: none, versions: [%s]}]";
+    String a = "{type: avro, schema: '\"int\"'},";
+    String b = "{type: avro, schema: '\"string\"'},";
+    try (var client = DefinitionsClient.of(CLUSTER)) {
+      assertThat(client.apply(file.replace("%s", a + b), false).notes()).isEmpty();
+      for (String reverted : new String[] {a, a + b + a}) {
+        assertThat(client.plan(file.replace("%s", reverted), false).notes())
+            .singleElement()
+            .asString()
+            .contains("the latest version is 2, which differs");
+      }
+    }
+  }
 }

@@ -89,6 +89,7 @@ final class SchemaSection {
     }
     forEachSubject(this::open);
     addVersions();
+    forEachSubject(this::compareLatest);
     forEachSubject(
         subject ->
             Optional.ofNullable(imported.get(subject.name()))
@@ -167,6 +168,19 @@ final class SchemaSection {
       if (next.getValue().isEmpty()) {
         pending.remove(next.getKey());
       }
+    }
+  }
+
+  /** Registering an earlier schema again does not make it the latest. */
+  private void compareLatest(SubjectDefinition subject) {
+    if (subject.versions().isEmpty()) {
+      return;
+    }
+    int latest = draft.versions(subject.name()).getLast().getVersion();
+    if (!draft.has(subject.name(), latest, subject.versions().getLast().schema())) {
+      plan.note(
+          "schema %s: the latest version is %d, which differs from the last one in the file; to revert, delete the later versions with 'funes schema delete'"
+              .formatted(subject.name(), latest));
     }
   }
 
