@@ -91,4 +91,18 @@ class DefinitionsNamesTest {
       }
     }
   }
+
+  @Test
+  void aFifoNameImpliesOrderForANewQueue() {
+    try (var client = DefinitionsClient.of(CLUSTER)) {
+      client.apply("queues: [{name: pay.fifo}, {name: old.fifo, ordered-by-key: false}]", false);
+
+      assertThat(client.export())
+          .containsIgnoringWhitespaces("name: pay.fifo ordered-by-key: true")
+          .containsIgnoringWhitespaces("name: old.fifo ordered-by-key: false");
+      assertThat(client.plan("queues: [{name: old.fifo}]", false).changes()).isEmpty();
+      assertThat(client.plan("exchanges: [{name: news.fifo, type: fanout}]", false).notes())
+          .containsExactly("exchange news.fifo needs 'ordered: true' to be an SNS FIFO topic");
+    }
+  }
 }

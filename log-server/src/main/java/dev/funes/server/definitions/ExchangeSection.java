@@ -1,5 +1,6 @@
 package dev.funes.server.definitions;
 
+import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.dependants.TopicSuitability;
@@ -128,6 +129,11 @@ final class ExchangeSection extends Section<ExchangeSection.Definition> {
   @Override
   void create(Definition value) {
     Exchange exchange = value.exchange();
+    if (exchange.getType() == ExchangeType.EXCHANGE_TYPE_FANOUT
+        && exchange.getName().endsWith(QueueAttributes.FIFO_SUFFIX)
+        && !exchange.getOrdered()) {
+      plan.note("exchange %s needs 'ordered: true' to be an SNS FIFO topic".formatted(name(value)));
+    }
     TopicSteps steps = new TopicSteps(cluster, plan);
     if (!isKept(value)) {
       steps.requireCreate(id(value));

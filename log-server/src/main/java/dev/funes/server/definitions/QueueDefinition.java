@@ -1,5 +1,6 @@
 package dev.funes.server.definitions;
 
+import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.broker.queue.catalog.QueueRules;
 import dev.funes.proto.v1.CreateQueueRequest;
@@ -47,6 +48,11 @@ record QueueDefinition(
     return attribute.startsWith(QueueRules.DECLARED_PREFIX) || attribute.startsWith("sqs.Last");
   }
 
+  static boolean hasFifoName(Queue queue) {
+    return queue.getName().endsWith(QueueAttributes.FIFO_SUFFIX)
+        && !QueueAttributes.isDeclared(queue);
+  }
+
   String name() {
     return declaration.getOrDefault("name", queue.getName()).toString();
   }
@@ -75,6 +81,9 @@ record QueueDefinition(
       fields.nest("amqp", amqp());
     } else if (claimsTopic) {
       fields.label("claim-topic", true);
+    }
+    if (hasFifoName(queue)) {
+      fields.label("ordered-by-key", queue.getSettings().getOrderedByKey());
     }
     QueueKeys.addTo(fields, queue.getSettings(), base);
     DeadLetterKeys.addTo(fields, this, cluster).putAll("attributes", attributes());

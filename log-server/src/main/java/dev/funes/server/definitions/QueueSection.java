@@ -80,7 +80,7 @@ final class QueueSection extends Section<QueueDefinition> {
         queue(declared)
             .setTopic(topic)
             .putAllAttributes(attributes)
-            .setSettings(QueueKeys.parse(entry, QueueDefinition.settingsOf(declared)))
+            .setSettings(QueueKeys.parse(entry, defaults(declared)))
             .build();
     QueueRules.requireValid(request(queue).build());
     boolean onlyReads =
@@ -90,6 +90,16 @@ final class QueueSection extends Section<QueueDefinition> {
         queue,
         entry.flag("claim-topic", declared.getClaimTopic()),
         onlyReads ? null : topics.parseStorage(entry, key(queue), topic, STORAGE));
+  }
+
+  /** A name that ends in .fifo implies order, unless the queue already exists without it. */
+  private QueueSettings defaults(CreateQueueRequest declared) {
+    QueueDefinition existing = current().get(declared.getName());
+    boolean isFifo =
+        QueueDefinition.hasFifoName(queue(declared).build())
+            && (existing == null || existing.queue().getSettings().getOrderedByKey());
+    QueueSettings settings = QueueDefinition.settingsOf(declared);
+    return isFifo ? settings.toBuilder().setOrderedByKey(true).build() : settings;
   }
 
   /** Returns the entry for a declaration, which leaves what an operator has altered since. */
