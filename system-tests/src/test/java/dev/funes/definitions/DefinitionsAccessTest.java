@@ -72,6 +72,22 @@ class DefinitionsAccessTest {
   }
 
   @Test
+  void aQueueIsHiddenWithItsTopic() {
+    grant(
+        "{principal: team, group-prefix: b., allow: all}, {principal: team, topic-prefix: b., allow: all}");
+    try (var admin = DefinitionsClient.as(CLUSTER, "admin");
+        var team = DefinitionsClient.as(CLUSTER, "team")) {
+      admin.apply("{topics: [{name: salaries}], queues: [{name: b.q, topic: salaries}]}", false);
+
+      assertThat(team.export()).doesNotContain("b.q", "salaries");
+      assertThat(team.plan("queues: []", true).changes()).isEmpty();
+      assertThatThrownBy(() -> team.plan("queues: [{name: b.q}]", false))
+          .hasMessageContaining("whose topic you may not describe")
+          .hasMessageNotContaining("salaries");
+    }
+  }
+
+  @Test
   void theCallerIsNeverLockedOut() {
     try (var ops = DefinitionsClient.as(CLUSTER, "ops")) {
       grant("{principal: '*', cluster: true, allow: alter}");

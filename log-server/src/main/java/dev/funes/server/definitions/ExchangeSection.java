@@ -1,8 +1,8 @@
 package dev.funes.server.definitions;
 
-import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
+import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.dependants.TopicSuitability;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ResourceNames;

@@ -43,7 +43,8 @@ final class QueueSection extends Section<QueueDefinition> {
             queue ->
                 cluster.catalog().get(queue.getQueueId()) != null
                     && isDefinable(queue)
-                    && cluster.allows(Operation.DESCRIBE, Resource.group(queue.getName())))
+                    && cluster.allows(Operation.DESCRIBE, Resource.group(queue.getName()))
+                    && cluster.allows(Operation.DESCRIBE, Resource.topic(queue.getTopic())))
         .flatMap(this::existing);
   }
 
@@ -159,7 +160,8 @@ final class QueueSection extends Section<QueueDefinition> {
     if (!isDefinable(queue)
         || cluster.catalog().get(key(queue)) != null
         || cluster.catalog().get(CatalogKind.TAP, id(value)) != null) {
-      throw Plan.invalid("the name belongs to a connection, a subscription or a share group");
+      throw Plan.invalid(
+          "the name belongs to a connection, a subscription or a share group, or to a queue whose topic you may not describe");
     }
     var topic = topics.preview(queue.getTopic());
     if (topic == null) {
