@@ -2,6 +2,7 @@ package dev.funes.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,6 +27,7 @@ public final class KafkaSocket implements AutoCloseable {
   private static final int RECEIVE_BUFFER_BYTES = 32 << 10;
 
   private final Socket socket;
+  private final ByteArrayOutputStream queued = new ByteArrayOutputStream();
   private int sent;
   private int received;
 
@@ -72,7 +74,15 @@ public final class KafkaSocket implements AutoCloseable {
   }
 
   public void send(ApiMessage request, int version) {
-    write(frame(request, version, sent++, "test"));
+    enqueue(request, version);
+    byte[] bytes = queued.toByteArray();
+    queued.reset();
+    write(bytes);
+  }
+
+  /** Keeps a request until the next {@link #send}, so that they arrive together. */
+  public void enqueue(ApiMessage request, int version) {
+    queued.writeBytes(frame(request, version, sent++, "test"));
   }
 
   /** Sends a request except for its last byte, and returns the action that sends that byte. */

@@ -21,6 +21,12 @@ public interface KafkaRequest {
   /** Lets the next request of the connection start. Responses are still sent in order. */
   void proceed();
 
+  /**
+   * Like {@link #proceed}, but a request of another API still waits for this one to complete. Call
+   * it only from the handler method itself.
+   */
+  void proceedWithSameApi();
+
   /** Sends no response to this request, as for a produce with {@code acks=0}. */
   void omitResponse();
 

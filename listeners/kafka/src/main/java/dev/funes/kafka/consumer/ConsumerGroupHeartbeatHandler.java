@@ -77,13 +77,14 @@ final class ConsumerGroupHeartbeatHandler {
                 data.subscribedTopicRegex(),
                 assignor),
             owned(data, uuids));
+    HeartbeatIntervals intervals = HeartbeatIntervals.of(request);
     return CoordinatorCalls.call(
         request,
         context ->
             broker
                 .groups()
                 .heartbeat(context, data.groupId(), heartbeat)
-                .thenApply(result -> response(data, result, uuids)),
+                .thenApply(result -> response(data, result, uuids, intervals)),
         error -> error(code(error, data.memberEpoch() == PollingHeartbeat.JOIN), error.message()));
   }
 
@@ -138,13 +139,16 @@ final class ConsumerGroupHeartbeatHandler {
   }
 
   private static ConsumerGroupHeartbeatResponseData response(
-      ConsumerGroupHeartbeatRequestData data, HeartbeatResult result, TopicUuids uuids) {
+      ConsumerGroupHeartbeatRequestData data,
+      HeartbeatResult result,
+      TopicUuids uuids,
+      HeartbeatIntervals intervals) {
     return switch (result) {
       case HeartbeatResult.Accepted accepted ->
           new ConsumerGroupHeartbeatResponseData()
               .setMemberId(accepted.memberId())
               .setMemberEpoch(Math.toIntExact(accepted.epoch()))
-              .setHeartbeatIntervalMs(accepted.intervalMillis())
+              .setHeartbeatIntervalMs(intervals.millis(accepted))
               .setAssignment(assignment(accepted.assignment(), uuids));
       case HeartbeatResult.Left() ->
           new ConsumerGroupHeartbeatResponseData()

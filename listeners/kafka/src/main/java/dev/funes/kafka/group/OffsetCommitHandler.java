@@ -36,15 +36,25 @@ final class OffsetCommitHandler {
             data.memberId(),
             requireNonNullElse(data.groupInstanceId(), ""),
             data.generationIdOrMemberEpoch());
-    return CoordinatorCalls.call(
-        request,
-        context ->
-            offsets
-                .commitEach(context, data.groupId(), committer, requested(data))
-                .thenApply(
-                    rejected ->
-                        response(data, partition -> partitionError(rejected.get(partition)))),
-        error -> response(data, _ -> groupError(error)));
+    CommitPipeline pipeline = CommitPipeline.of(request);
+    var source = new CommitPipeline.Source(data.groupId(), committer);
+    CompletableFuture<OffsetCommitResponseData> response =
+        CoordinatorCalls.call(
+            request,
+            context ->
+                pipeline
+                    .add(
+                        source,
+                        requested(data),
+                        merged -> offsets.commitEach(context, data.groupId(), committer, merged))
+                    .thenApply(
+                        rejected ->
+                            response(data, partition -> partitionError(rejected.get(partition)))),
+            error -> response(data, _ -> groupError(error)));
+    if (pipeline.hasCapacity()) {
+      request.proceedWithSameApi();
+    }
+    return response;
   }
 
   /** The error of every partition when the whole commit fails. */

@@ -17,6 +17,7 @@ final class KafkaCall implements KafkaRequest {
   private volatile boolean omitted;
   private @Nullable ApiMessage response;
   private boolean done;
+  private boolean admitsSameApi;
   private Runnable afterResponse = () -> {};
 
   KafkaCall(
@@ -58,6 +59,11 @@ final class KafkaCall implements KafkaRequest {
   }
 
   @Override
+  public void proceedWithSameApi() {
+    admitsSameApi = true;
+  }
+
+  @Override
   public void omitResponse() {
     omitted = true;
   }
@@ -89,6 +95,10 @@ final class KafkaCall implements KafkaRequest {
   void complete(@Nullable ApiMessage message) {
     response = message;
     done = true;
+  }
+
+  boolean admitsSameApi() {
+    return admitsSameApi;
   }
 
   boolean isDone() {

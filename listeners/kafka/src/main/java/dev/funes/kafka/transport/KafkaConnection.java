@@ -62,6 +62,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
   /** The request that holds back the next one; null if none does. */
   private @Nullable KafkaCall current;
 
+  private int currentApiKey;
   private boolean pumping;
 
   /** A TLS channel stays active until it has sent its closing alert. */
@@ -249,8 +250,14 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     return true;
   }
 
-  private boolean isBusy() {
+  private boolean isHeldBack() {
+    FrameHeader next = frames.header();
     return current != null
+        && !(current.admitsSameApi() && next != null && next.apiKey() == currentApiKey);
+  }
+
+  private boolean isBusy() {
+    return isHeldBack()
         || inFlight.size() >= IN_FLIGHT_MAX
         || inFlightBytes >= transport.limits().connectionBytesMax()
         || !channel.isWritable();
@@ -270,6 +277,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
   private CompletableFuture<?> parseAndHandle(
       FrameHeader header, ByteBuffer frame, int reservedBytes) {
     int correlationId = frame.getInt(2 * Short.BYTES);
+    currentApiKey = header.apiKey();
     short version = header.version();
     KafkaApi api = transport.apis().find(header.apiKey(), version);
     if (api == null) {

@@ -13,6 +13,8 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.message.JoinGroupResponseData;
@@ -20,6 +22,8 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -79,6 +83,48 @@ class MemberCommitsTest {
                 short code = response.topics().getFirst().partitions().getFirst().errorCode();
                 assertThat(Errors.forCode(code)).isEqualTo(Errors.NONE);
               });
+    }
+  }
+
+  /** librdkafka fails its pending commits if a heartbeat takes longer than the interval. */
+  @Test
+  void pipelinedCommitsAreStoredInOrderBeforeTheRequestsBehindThem() throws Exception {
+    int count = 200;
+    var heartbeat =
+        new ConsumerGroupHeartbeatRequestData()
+            .setGroupId(group)
+            .setMemberId("m")
+            .setRebalanceTimeoutMs(60_000)
+            .setSubscribedTopicNames(List.of(topic))
+            .setTopicPartitions(List.of());
+    try (var socket = BROKER.socket()) {
+      var joined = socket.call(heartbeat, 1, new ConsumerGroupHeartbeatResponseData());
+      assertThat(joined.heartbeatIntervalMs()).isGreaterThanOrEqualTo(2_000);
+      for (int offset = count; offset > 0; offset--) {
+        var offsets =
+            new OffsetCommitRequestTopic()
+                .setName(topic)
+                .setPartitions(
+                    List.of(new OffsetCommitRequestPartition().setCommittedOffset(offset)));
+        socket.enqueue(
+            new OffsetCommitRequestData()
+                .setGroupId(group)
+                .setMemberId("m")
+                .setGenerationIdOrMemberEpoch(joined.memberEpoch())
+                .setTopics(List.of(offsets)),
+            9);
+      }
+      socket.enqueue(new OffsetFetchRequestData().setGroupId(group).setTopics(null), 7);
+      socket.send(heartbeat.setMemberEpoch(joined.memberEpoch()), 1);
+
+      for (int i = 0; i < count; i++) {
+        var response = socket.receive(new OffsetCommitResponseData(), 9);
+        assertThat(response.topics().getFirst().partitions().getFirst().errorCode()).isZero();
+      }
+      var fetched = socket.receive(new OffsetFetchResponseData(), 7);
+      assertThat(fetched.topics().getFirst().partitions().getFirst().committedOffset()).isOne();
+      assertThat(socket.receive(new ConsumerGroupHeartbeatResponseData(), 1).heartbeatIntervalMs())
+          .isEqualTo(5_000);
     }
   }
 

@@ -11,10 +11,15 @@ public sealed interface HeartbeatResult {
    *
    * @param epoch the group's generation, for the member's heartbeats and commits
    * @param intervalMillis when the next heartbeat is due
+   * @param ownsPartitions true also while it releases its last partition
    * @param assignment all partitions that the member may consume, in order; null if unchanged
    */
   record Accepted(
-      String memberId, long epoch, int intervalMillis, @Nullable List<PartitionId> assignment)
+      String memberId,
+      long epoch,
+      int intervalMillis,
+      boolean ownsPartitions,
+      @Nullable List<PartitionId> assignment)
       implements HeartbeatResult {}
 
   /** The sender has left or is suspended. */

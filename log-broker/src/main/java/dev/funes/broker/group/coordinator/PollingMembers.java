@@ -140,6 +140,7 @@ final class PollingMembers {
         member.id(),
         record.generation(),
         index().waiting.contains(member.id()) ? WAITING_INTERVAL_MILLIS : INTERVAL_MILLIS,
+        !member.held().isEmpty(),
         assignment);
   }
 
