@@ -2,10 +2,10 @@ package dev.funes.broker.access;
 
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.group.classic.ConsumerProtocol;
 import dev.funes.group.ClassicMember;
 import dev.funes.group.ClassicMember.Protocol;
 import dev.funes.group.ClassicRecord;
+import dev.funes.group.ConsumerProtocol;
 import dev.funes.group.OpaqueBytes;
 import dev.funes.proto.v1.Joined;
 import dev.funes.security.Operation;

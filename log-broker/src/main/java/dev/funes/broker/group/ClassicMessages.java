@@ -1,11 +1,11 @@
 package dev.funes.broker.group;
 
-import dev.funes.broker.group.classic.ConsumerProtocol;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.group.ClassicMember;
 import dev.funes.group.ClassicRecord;
+import dev.funes.group.ConsumerProtocol;
 import dev.funes.proto.v1.ClassicGroup;
 import dev.funes.proto.v1.DescribeGroupResponse;
 import dev.funes.proto.v1.GroupMember;

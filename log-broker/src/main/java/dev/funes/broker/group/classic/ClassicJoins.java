@@ -6,6 +6,7 @@ import dev.funes.broker.ClassicGroupApi.Joined;
 import dev.funes.broker.ClassicGroupApi.Status;
 import dev.funes.group.ClassicMember;
 import dev.funes.group.ClassicRecord.Phase;
+import dev.funes.group.ConsumerProtocol;
 import dev.funes.group.OpaqueBytes;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
-package dev.funes.broker.group.classic;
+package dev.funes.group;
 
-import dev.funes.group.OpaqueBytes;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
