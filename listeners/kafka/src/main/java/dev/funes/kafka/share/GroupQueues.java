@@ -6,8 +6,10 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
-import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.share.GroupConfig;
+import dev.funes.broker.share.ShareGroup;
+import dev.funes.broker.share.ShareQueues;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.CreateQueueResponse;
@@ -20,16 +22,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds and creates the queues of share groups: one for each group and topic. A group owns the
  * queues that it has created, and otherwise joins an existing one. Thread-safe.
  */
 final class GroupQueues {
-  /** The attribute that names the group which owns a queue. */
-  private static final String OWNER = QueueAttributes.SHARE_GROUP;
-
   private static final int ATTEMPTS_MAX = 3;
 
   private final Broker broker;
@@ -50,19 +48,11 @@ final class GroupQueues {
     return new RequestContext(client.principal(), client.connection(), false, true);
   }
 
-  /**
-   * Any creator can set the attribute. A group never creates a topic, so it does not own a queue
-   * whose deletion would delete one.
-   */
-  static boolean owns(String group, Queue queue) {
-    return !queue.getOwnsTopic() && group.equals(queue.getAttributesMap().get(OWNER));
-  }
-
   /** Also requires the operation on a queue that the group does not own. */
   CompletableFuture<Optional<Queue>> find(
       RequestContext context, Operation operation, String group, Topic topic) {
-    Queue queue = select(group, topic);
-    if (queue == null || owns(group, queue)) {
+    Queue queue = ShareQueues.select(broker.queueLookup(), group, topic);
+    if (queue == null || ShareQueues.owns(group, queue)) {
       return CompletableFuture.completedFuture(Optional.ofNullable(queue));
     }
     return broker
@@ -73,12 +63,12 @@ final class GroupQueues {
 
   /** Returns the group's queues, without authorization. */
   List<Queue> all(String group) {
-    String prefix = QueueNames.prefix(group);
+    String prefix = ShareQueues.prefix(group);
     return broker.queueLookup().all().subMap(prefix, prefix + Character.MAX_VALUE).values().stream()
         .map(Queue::getTopicId)
         .distinct()
         .map(topicId -> broker.view().topic(topicId))
-        .map(topic -> topic == null ? null : select(group, topic))
+        .map(topic -> topic == null ? null : ShareQueues.select(broker.queueLookup(), group, topic))
         .filter(Objects::nonNull)
         .toList();
   }
@@ -106,7 +96,10 @@ final class GroupQueues {
             found ->
                 found.isPresent()
                     ? CompletableFuture.completedFuture(found.orElseThrow())
-                    : groups.current(group).thenCompose(current -> create(context, current, topic)))
+                    : groups
+                        .store()
+                        .current(group)
+                        .thenCompose(current -> create(context, current, topic)))
         .exceptionallyCompose(
             failure ->
                 ShareErrors.is(failure, ErrorCode.QUEUE_EXISTS) && attempt < ATTEMPTS_MAX
@@ -118,37 +111,20 @@ final class GroupQueues {
   }
 
   private CompletableFuture<Queue> create(RequestContext context, ShareGroup group, Topic topic) {
-    String name =
-        QueueNames.of(group.id(), topic).stream().filter(this::isFree).findFirst().orElse(null);
-    // Checked after the name is chosen, so that concurrent members cannot create two queues.
-    if (name == null || select(group.id(), topic) != null) {
-      throw new BrokerException(
-          BrokerErrors.of(
-              ErrorCode.QUEUE_EXISTS, "other queues have the names that the group can use"));
-    }
     String reset = group.value(GroupConfig.OFFSET_RESET);
     CreateQueueRequest.Builder request =
-        CreateQueueRequest.newBuilder()
-            .setName(name)
-            .setTopic(topic.name())
-            .setSettings(group.queueSettings())
-            .setStartAtEnd(reset.equals("latest"))
-            .putAttributes(OWNER, group.id());
+        ShareQueues.creation(broker.queueLookup(), group, topic)
+            .setStartAtEnd(reset.equals("latest"));
     return startOffsets(context, topic, reset)
         .thenCompose(
             offsets -> {
               request.addAllStartOffsets(offsets);
               CompletableFuture<CreateQueueResponse> created =
                   broker.queues().create(authorized(context), request.build());
-              return groups.audited(context, "CreateQueue", group.id(), "queue " + name, created);
+              return groups.audited(
+                  context, "CreateQueue", group.id(), "queue " + request.getName(), created);
             })
         .thenCompose(created -> requireSameTopic(context, created.getQueue(), topic));
-  }
-
-  /** A queue named like a dead-letter target would let a reader of its topic write to it. */
-  private boolean isFree(String name) {
-    return broker.queueLookup().byName(name) == null
-        && !broker.queueLookup().isDeadLetterTarget(name);
   }
 
   /** If the topic was deleted meanwhile, the broker has created another for the queue. */
@@ -179,23 +155,5 @@ final class GroupQueues {
                 .map(each -> OffsetQuery.atTime(topic.name(), each.partition(), since))
                 .toList())
         .thenApply(results -> results.stream().map(OffsetResult::offset).toList());
-  }
-
-  /** The group's own queue goes first. A queue that another group owns is never joined. */
-  private @Nullable Queue select(String group, Topic topic) {
-    Queue joined = null;
-    for (String name : QueueNames.of(group, topic)) {
-      Queue queue = broker.queueLookup().byName(name);
-      if (queue == null || queue.getTopicId() != topic.topicId()) {
-        continue;
-      }
-      if (owns(group, queue)) {
-        return queue;
-      }
-      if (joined == null && !queue.containsAttributes(OWNER) && !queue.getInternal()) {
-        joined = queue;
-      }
-    }
-    return joined;
   }
 }

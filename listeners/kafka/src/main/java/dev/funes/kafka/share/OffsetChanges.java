@@ -3,6 +3,7 @@ package dev.funes.kafka.share;
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.share.ShareQueues;
 import dev.funes.cluster.Topic;
 import dev.funes.kafka.api.ItemCalls;
 import dev.funes.kafka.api.KafkaRequest;
@@ -51,7 +52,7 @@ final class OffsetChanges {
         groups
             .coordinate(context, Operation.READ, group)
             .thenRun(() -> members.requireEmpty(group))
-            .thenCompose(_ -> groups.create(context, group));
+            .thenCompose(_ -> groups.store().create(context, group));
     for (var topic : data.topics()) {
       done =
           done.thenCompose(_ -> alter(context, group, topic)).thenAccept(response.responses()::add);
@@ -181,7 +182,7 @@ final class OffsetChanges {
             () ->
                 Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
                     "the share group has no offsets for the topic"));
-    if (!GroupQueues.owns(group, queue)) {
+    if (!ShareQueues.owns(group, queue)) {
       throw Errors.INVALID_REQUEST.exception(
           "the share group did not create queue %s; delete it with 'funes queue delete'"
               .formatted(queue.getName()));

@@ -2,6 +2,7 @@ package dev.funes.kafka.share;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.share.ShareGroup;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.kafka.api.ItemCalls;
@@ -64,7 +65,7 @@ final class OffsetDescriptions {
     String id = asked.groupId();
     return groups
         .coordinate(context, Operation.DESCRIBE, id)
-        .thenCompose(_ -> groups.current(id))
+        .thenCompose(_ -> groups.store().current(id))
         .thenCompose(
             group ->
                 ItemCalls.inOrder(

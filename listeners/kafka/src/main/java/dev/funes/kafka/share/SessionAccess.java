@@ -3,6 +3,7 @@ package dev.funes.kafka.share;
 import dev.funes.broker.Broker;
 import dev.funes.broker.GroupName;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.share.GroupConfig;
 import dev.funes.cluster.Topic;
 import dev.funes.kafka.api.ItemCalls;
 import dev.funes.kafka.api.TopicUuids;
@@ -135,7 +136,7 @@ final class SessionAccess {
   }
 
   private String config(ShareSession session, GroupConfig config) {
-    return groups.cached(session.key().group()).value(config);
+    return groups.store().cached(session.key().group()).value(config);
   }
 
   /** A denial does not name the topic, because the request has only its id. */

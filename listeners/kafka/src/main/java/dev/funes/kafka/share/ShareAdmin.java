@@ -3,6 +3,9 @@ package dev.funes.kafka.share;
 import dev.funes.broker.Broker;
 import dev.funes.broker.GroupName;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.share.GroupConfig;
+import dev.funes.broker.share.ShareGroup;
+import dev.funes.broker.share.ShareQueues;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
@@ -17,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -36,12 +40,12 @@ public final class ShareAdmin {
 
   /** True if a share group has this id, and the principal may describe it. */
   public boolean isShareGroup(RequestContext context, String id) {
-    return groups.cached(id).exists() && isVisible(context, id);
+    return groups.store().cached(id).exists() && isVisible(context, id);
   }
 
   /** Lists the share groups that this node coordinates. */
   public CompletableFuture<List<ListedGroup>> list(RequestContext context) {
-    List<String> ids = groups.ids();
+    List<String> ids = groups.store().ids();
     if (ids.isEmpty()) {
       return CompletableFuture.completedFuture(List.of());
     }
@@ -77,7 +81,8 @@ public final class ShareAdmin {
                     id,
                     "",
                     forOwnedQueues(id, queue -> queues.delete(context, queue))
-                        .thenCompose(_ -> groups.update(id, group -> group.withExists(false)))))
+                        .thenCompose(
+                            _ -> groups.store().update(id, group -> group.withExists(false)))))
         .handle(
             (_, failure) -> failure == null ? Errors.NONE : ShareErrors.ofGroup(failure).error());
   }
@@ -85,7 +90,7 @@ public final class ShareAdmin {
   /** Returns the explicit configs of a group, which need not exist. */
   public CompletableFuture<Map<String, String>> configs(RequestContext context, String id) {
     return authorize(context, Operation.DESCRIBE_CONFIGS, id)
-        .thenCompose(_ -> groups.current(id))
+        .thenCompose(_ -> groups.store().current(id))
         .thenApply(ShareGroup::configs);
   }
 
@@ -94,7 +99,7 @@ public final class ShareAdmin {
       RequestContext context, AlterTopicConfigsRequest request) {
     String id = request.getName();
     return authorize(context, Operation.ALTER_CONFIGS, id)
-        .thenCompose(_ -> groups.current(id))
+        .thenCompose(_ -> groups.store().current(id))
         .thenCompose(
             before -> {
               ShareGroup after = changed(before, request);
@@ -108,8 +113,9 @@ public final class ShareAdmin {
                   id,
                   new TreeMap<>(after.configs()).toString(),
                   groups
+                      .store()
                       .update(id, group -> changed(group, request))
-                      .thenCompose(_ -> groups.current(id))
+                      .thenCompose(_ -> groups.store().current(id))
                       .thenCompose(group -> applySettings(context, group, request)));
             });
   }
@@ -117,12 +123,12 @@ public final class ShareAdmin {
   private static ShareGroup changed(ShareGroup group, AlterTopicConfigsRequest request) {
     Map<String, String> configs = new HashMap<>(request.getReplace() ? Map.of() : group.configs());
     for (ConfigChange change : request.getChangesList()) {
-      GroupConfig config = GroupConfig.named(change.getName());
+      GroupConfig config = valid(() -> GroupConfig.named(change.getName()));
       if (change.hasAppend() || change.hasSubtract()) {
         throw Errors.INVALID_CONFIG.exception(config.key() + " is not a list");
       }
       if (change.hasSet()) {
-        configs.put(config.key(), config.canonical(change.getSet()));
+        configs.put(config.key(), valid(() -> config.canonical(change.getSet())));
       } else {
         configs.remove(config.key());
       }
@@ -130,10 +136,18 @@ public final class ShareAdmin {
     return new ShareGroup(group.id(), group.exists(), configs);
   }
 
+  private static <T> T valid(Supplier<T> parser) {
+    try {
+      return parser.get();
+    } catch (IllegalArgumentException e) {
+      throw Errors.INVALID_CONFIG.exception(e.getMessage());
+    }
+  }
+
   private void requireOwnQueues(ShareGroup before, ShareGroup after) {
     if (!before.queueSettings().equals(after.queueSettings())
         && queues.all(after.id()).stream()
-            .anyMatch(queue -> !GroupQueues.owns(after.id(), queue))) {
+            .anyMatch(queue -> !ShareQueues.owns(after.id(), queue))) {
       throw Errors.INVALID_CONFIG.exception(
           "%s and %s cannot be changed, because the group reads a queue that has its own settings"
               .formatted(GroupConfig.LOCK_DURATION.key(), GroupConfig.DELIVERY_LIMIT.key()));
@@ -173,7 +187,7 @@ public final class ShareAdmin {
       String id, Function<Queue, CompletableFuture<?>> operation) {
     CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
     for (Queue queue : queues.all(id)) {
-      if (GroupQueues.owns(id, queue)) {
+      if (ShareQueues.owns(id, queue)) {
         done = done.thenCompose(_ -> operation.apply(queue).thenRun(() -> {}));
       }
     }

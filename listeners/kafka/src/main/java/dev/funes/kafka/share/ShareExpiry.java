@@ -6,13 +6,16 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.GroupRetention;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.share.ShareGroup;
+import dev.funes.broker.share.ShareGroup.Idle;
+import dev.funes.broker.share.ShareGroupStore;
+import dev.funes.broker.share.ShareQueues;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogResult;
 import dev.funes.cluster.FeatureLevel;
-import dev.funes.kafka.share.ShareGroup.Idle;
 import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSummary;
@@ -39,7 +42,7 @@ final class ShareExpiry {
   private static final int PASSES_PER_RETENTION = 20;
 
   /** Configs decide where a returning group starts, so they expire only above this many ids. */
-  private static final int IDS_KEPT = ShareGroups.GROUPS_MAX / 2;
+  private static final int IDS_KEPT = ShareGroupStore.GROUPS_MAX / 2;
 
   private final ListenerContext node;
   private final Broker broker;
@@ -72,7 +75,7 @@ final class ShareExpiry {
     }
     RequestContext own = RequestContext.ofClient(PRINCIPAL, broker.connect("kafka", ""));
     CompletableFuture<Void> done = completedFuture(null);
-    for (ShareGroup group : groups.stored()) {
+    for (ShareGroup group : groups.store().stored()) {
       if (!group.exists() && !areConfigsDue(group)) {
         continue;
       }
@@ -102,7 +105,7 @@ final class ShareExpiry {
   private CompletableFuture<Void> checkConfigs(String id) {
     Catalog catalog = broker.catalog().current();
     CatalogEntry entry = catalog.get(CatalogKind.SHARE_GROUP, id);
-    ShareGroup group = ShareGroups.decode(id, entry);
+    ShareGroup group = ShareGroupStore.decode(id, entry);
     if (entry == null || group.exists() || !areConfigsDue(group)) {
       return completedFuture(null);
     }
@@ -128,7 +131,7 @@ final class ShareExpiry {
     List<QueueSummary> owned = new ArrayList<>();
     CompletableFuture<Void> described = completedFuture(null);
     for (Queue queue : queues.all(id)) {
-      if (GroupQueues.owns(id, queue)) {
+      if (ShareQueues.owns(id, queue)) {
         var request = DescribeQueueRequest.newBuilder().setName(queue.getName()).build();
         described =
             described
@@ -140,7 +143,7 @@ final class ShareExpiry {
   }
 
   private CompletableFuture<Void> decide(Catalog catalog, String id, List<QueueSummary> owned) {
-    ShareGroup group = ShareGroups.decode(id, catalog.get(CatalogKind.SHARE_GROUP, id));
+    ShareGroup group = ShareGroupStore.decode(id, catalog.get(CatalogKind.SHARE_GROUP, id));
     if (!group.exists()
         || owned.stream().anyMatch(each -> each.getIncomplete() || each.getConsumersIncomplete())) {
       return completedFuture(null);
@@ -173,13 +176,13 @@ final class ShareExpiry {
   private CompletableFuture<Void> mark(Catalog catalog, String id, @Nullable Idle idle) {
     return broker
         .catalog()
-        .change(ShareGroups.step(catalog, id, group -> group.withIdle(idle)))
+        .change(ShareGroupStore.step(catalog, id, group -> group.withIdle(idle)))
         .thenRun(() -> {});
   }
 
   /** One change, which fails as a whole if a member has joined and removed the idle mark. */
   private CompletableFuture<Void> delete(Catalog catalog, String id, List<QueueSummary> owned) {
-    CatalogChange change = ShareGroups.step(catalog, id, group -> group.withExists(false));
+    CatalogChange change = ShareGroupStore.step(catalog, id, group -> group.withExists(false));
     for (QueueSummary queue : owned) {
       var key = CatalogKind.QUEUE.key(queue.getQueue().getName());
       change = change.delete(key, catalog.versionOf(key));

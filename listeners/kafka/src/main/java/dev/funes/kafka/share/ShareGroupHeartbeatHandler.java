@@ -99,7 +99,7 @@ final class ShareGroupHeartbeatHandler {
                 throw Errors.TOPIC_AUTHORIZATION_FAILED.exception(
                     "the user has no DESCRIBE permission on a subscribed topic");
               }
-              return groups.create(context, group);
+              return groups.store().create(context, group);
             })
         .thenCompose(_ -> prepare(context, group, names))
         .thenApply(assignment -> accept(request, data, names, assignment));

@@ -1,41 +1,32 @@
 package dev.funes.kafka.share;
 
 import dev.funes.broker.Broker;
-import dev.funes.broker.BrokerException;
 import dev.funes.broker.Capacity;
-import dev.funes.broker.ErrorCode;
 import dev.funes.broker.GroupName;
 import dev.funes.broker.RequestContext;
-import dev.funes.cluster.Catalog;
-import dev.funes.cluster.CatalogChange;
-import dev.funes.cluster.CatalogEntry;
-import dev.funes.cluster.CatalogKey;
+import dev.funes.broker.share.ShareGroupStore;
 import dev.funes.cluster.CatalogKind;
-import dev.funes.cluster.CatalogResult;
-import dev.funes.proto.v1.DescribeGroupRequest;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.function.UnaryOperator;
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 
-/** The share groups in the catalog, and their coordinators. Thread-safe. */
+/** Authorizes and audits requests to the coordinators of share groups. Thread-safe. */
 final class ShareGroups {
-  static final int GROUPS_MAX = 10_000;
-  private static final int ATTEMPTS_MAX = 5;
-
   private final Broker broker;
+  private final ShareGroupStore store;
 
   ShareGroups(Broker broker) {
     this.broker = broker;
+    this.store = new ShareGroupStore(broker);
     Capacity.SHARE_GROUPS.register(
         broker.metrics().registry(),
-        GROUPS_MAX,
+        ShareGroupStore.GROUPS_MAX,
         () -> broker.catalog().current().scan(CatalogKind.SHARE_GROUP, "").size());
+  }
+
+  ShareGroupStore store() {
+    return store;
   }
 
   /** Authorizes a request, and fails it unless this node coordinates the group. */
@@ -53,106 +44,16 @@ final class ShareGroups {
             });
   }
 
-  /** Reads this node's copy of the catalog. */
-  ShareGroup cached(String id) {
-    return decode(id, broker.catalog().current().get(CatalogKind.SHARE_GROUP, id));
-  }
-
-  List<String> ids() {
-    return stored().stream().filter(ShareGroup::exists).map(ShareGroup::id).toList();
-  }
-
-  /** Returns the existing groups and the ids that have only configs. */
-  List<ShareGroup> stored() {
-    return broker.catalog().current().scan(CatalogKind.SHARE_GROUP, "").stream()
-        .map(entry -> decode(entry.name(), entry))
-        .toList();
-  }
-
-  CompletableFuture<ShareGroup> current(String id) {
-    return broker.catalog().sync().thenApply(_ -> cached(id));
-  }
-
   /** Fails with GROUP_ID_NOT_FOUND unless the group exists. */
   CompletableFuture<Void> require(String id) {
-    return current(id)
+    return store
+        .current(id)
         .thenAccept(
             group -> {
               if (!group.exists()) {
                 throw Errors.GROUP_ID_NOT_FOUND.exception("share group " + id + " does not exist");
               }
             });
-  }
-
-  /** Creates the group, or restarts its retention time. Fails if a consumer group has its name. */
-  CompletableFuture<Void> create(RequestContext context, String id) {
-    ShareGroup known = cached(id);
-    if (known.exists()) {
-      return known.idle() == null
-          ? CompletableFuture.completedFuture(null)
-          : update(id, group -> group.withExists(true));
-    }
-    return broker
-        .groups()
-        .describe(context, DescribeGroupRequest.newBuilder().setGroup(id).build())
-        .handle(
-            (_, failure) -> {
-              if (failure == null) {
-                throw Errors.GROUP_ID_NOT_FOUND.exception(
-                    id + " is a consumer group, not a share group; use another group.id");
-              }
-              if (!ShareErrors.is(failure, ErrorCode.UNKNOWN_GROUP)) {
-                throw new CompletionException(failure);
-              }
-              return null;
-            })
-        .thenCompose(_ -> update(id, group -> group.withExists(true)));
-  }
-
-  /** Changes a group atomically. The function may run more than once. */
-  CompletableFuture<Void> update(String id, UnaryOperator<ShareGroup> change) {
-    return update(id, change, 1);
-  }
-
-  private CompletableFuture<Void> update(String id, UnaryOperator<ShareGroup> change, int attempt) {
-    return broker
-        .catalog()
-        .sync()
-        .thenCompose(_ -> broker.catalog().change(step(broker.catalog().current(), id, change)))
-        .thenCompose(
-            result -> {
-              if (result instanceof CatalogResult.Changed) {
-                return CompletableFuture.completedFuture(null);
-              }
-              if (attempt == ATTEMPTS_MAX) {
-                throw new BrokerException(
-                    dev.funes.broker.BrokerErrors.unavailable(
-                        "other requests are changing the group"));
-              }
-              return update(id, change, attempt + 1);
-            });
-  }
-
-  /** Returns a change that fails unless the group is still as in this catalog. */
-  static CatalogChange step(Catalog catalog, String id, UnaryOperator<ShareGroup> change) {
-    CatalogKey key = CatalogKind.SHARE_GROUP.key(id);
-    long version = catalog.versionOf(key);
-    ShareGroup changed = change.apply(decode(id, catalog.get(key)));
-    if (changed.equals(ShareGroup.absent(id))) {
-      return CatalogChange.NONE.delete(key, version);
-    }
-    if (version == CatalogChange.ABSENT
-        && catalog.scan(CatalogKind.SHARE_GROUP, "").size() >= GROUPS_MAX) {
-      throw Errors.POLICY_VIOLATION.exception(
-          "a cluster has at most " + GROUPS_MAX + " share groups");
-    }
-    return CatalogChange.NONE.put(key, version, changed.encode().getBytes(StandardCharsets.UTF_8));
-  }
-
-  static ShareGroup decode(String id, @Nullable CatalogEntry entry) {
-    return entry == null
-        ? ShareGroup.absent(id)
-        : ShareGroup.decode(id, new String(entry.value(), StandardCharsets.UTF_8));
   }
 
   /** Records an authorized change of a group in the audit log. */

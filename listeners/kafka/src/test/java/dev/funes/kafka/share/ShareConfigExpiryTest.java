@@ -4,6 +4,8 @@ import static dev.funes.kafka.share.ShareFixture.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.share.ShareGroup;
+import dev.funes.broker.share.ShareGroupStore;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.kafka.TestBroker;
@@ -35,7 +37,7 @@ final class ShareConfigExpiryTest {
       assertThat(stored("ancient").configs()).isNotEmpty();
 
       CatalogChange recent = CatalogChange.NONE;
-      for (int i = 0; i < ShareGroups.GROUPS_MAX / 2; i++) {
+      for (int i = 0; i < ShareGroupStore.GROUPS_MAX / 2; i++) {
         recent = withIdle(recent, "filler-" + i, Long.MAX_VALUE);
       }
       metadata.changeCatalog(recent).join();
@@ -44,14 +46,14 @@ final class ShareConfigExpiryTest {
           .untilAsserted(
               () ->
                   assertThat(metadata.catalog().scan(CatalogKind.SHARE_GROUP, "").size())
-                      .isEqualTo(ShareGroups.GROUPS_MAX / 2));
+                      .isEqualTo(ShareGroupStore.GROUPS_MAX / 2));
       assertThat(metadata.catalog().scan(CatalogKind.SHARE_GROUP, ""))
           .allMatch(entry -> entry.name().startsWith("filler-"));
     }
   }
 
   private static ShareGroup stored(String id) {
-    return ShareGroups.decode(
+    return ShareGroupStore.decode(
         id,
         BROKER.cluster().node(1).replica().metadata().catalog().get(CatalogKind.SHARE_GROUP, id));
   }

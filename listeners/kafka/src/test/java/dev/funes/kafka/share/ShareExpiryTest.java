@@ -3,6 +3,7 @@ package dev.funes.kafka.share;
 import static dev.funes.kafka.share.ShareFixture.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.share.ShareGroup;
 import dev.funes.kafka.TestBroker;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.ReplicaLimits;

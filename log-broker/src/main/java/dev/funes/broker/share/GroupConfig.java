@@ -1,11 +1,10 @@
-package dev.funes.kafka.share;
+package dev.funes.broker.share;
 
 import dev.funes.broker.PrintableText;
 import dev.funes.cluster.ConfigRule;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.stream.Stream;
-import org.apache.kafka.common.protocol.Errors;
 
 /** The configs of a share group. Kafka's others are rejected. */
 public enum GroupConfig {
@@ -38,7 +37,7 @@ public enum GroupConfig {
       "A share group never receives records of open or aborted transactions.",
       ConfigRule.oneOf("read_committed"));
 
-  static final String BY_DURATION = "by_duration:";
+  public static final String BY_DURATION = "by_duration:";
   private static final int LENGTH_MAX = 60;
 
   private final String key;
@@ -55,14 +54,14 @@ public enum GroupConfig {
     this.rule = rule;
   }
 
-  /** Throws INVALID_CONFIG for any other name. */
-  static GroupConfig named(String key) {
+  /** Throws {@link IllegalArgumentException} for any other name. */
+  public static GroupConfig named(String key) {
     return Stream.of(values())
         .filter(config -> config.key.equals(key))
         .findFirst()
         .orElseThrow(
             () ->
-                Errors.INVALID_CONFIG.exception(
+                new IllegalArgumentException(
                     "the group config %s is not supported; supported are %s"
                         .formatted(
                             PrintableText.of(key, LENGTH_MAX),
@@ -85,8 +84,8 @@ public enum GroupConfig {
     return rule.type();
   }
 
-  /** Returns the value as it is stored, or throws INVALID_CONFIG. */
-  String canonical(String value) {
+  /** Returns the value as it is stored, or throws {@link IllegalArgumentException}. */
+  public String canonical(String value) {
     try {
       if (value.length() <= LENGTH_MAX) {
         return rule.canonical().apply(value.strip());
@@ -94,13 +93,13 @@ public enum GroupConfig {
     } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
       // Reported below.
     }
-    throw Errors.INVALID_CONFIG.exception(
+    throw new IllegalArgumentException(
         "%s must be %s, was \"%s\""
             .formatted(key, rule.expected(), PrintableText.of(value, LENGTH_MAX)));
   }
 
   /** The age in a value of {@link #OFFSET_RESET} that starts with {@link #BY_DURATION}. */
-  static long ageMillis(String reset) {
+  public static long ageMillis(String reset) {
     return Duration.parse(reset.substring(BY_DURATION.length())).toMillis();
   }
 

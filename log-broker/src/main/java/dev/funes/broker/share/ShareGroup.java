@@ -1,4 +1,4 @@
-package dev.funes.kafka.share;
+package dev.funes.broker.share;
 
 import dev.funes.proto.v1.QueueSettings;
 import java.util.HashMap;
@@ -14,28 +14,29 @@ import org.jspecify.annotations.Nullable;
  * @param configs the explicit values, by key
  * @param idle null unless the coordinator has found the group unused
  */
-record ShareGroup(String id, boolean exists, Map<String, String> configs, @Nullable Idle idle) {
+public record ShareGroup(
+    String id, boolean exists, Map<String, String> configs, @Nullable Idle idle) {
   private static final String EXISTS = "exists";
   private static final String IDLE_SINCE = "idle-since";
   private static final String IDLE_DELIVERIES = "idle-deliveries";
 
   /** When the group was first found unused, and how many deliveries its queues had made by then. */
-  record Idle(long sinceMillis, long deliveries) {}
+  public record Idle(long sinceMillis, long deliveries) {}
 
-  ShareGroup(String id, boolean exists, Map<String, String> configs) {
+  public ShareGroup(String id, boolean exists, Map<String, String> configs) {
     this(id, exists, configs, null);
   }
 
-  ShareGroup {
+  public ShareGroup {
     configs = Map.copyOf(configs);
   }
 
-  static ShareGroup absent(String id) {
+  public static ShareGroup absent(String id) {
     return new ShareGroup(id, false, Map.of());
   }
 
   /** Reads the result of {@link #encode}. */
-  static ShareGroup decode(String id, String text) {
+  public static ShareGroup decode(String id, String text) {
     Map<String, String> lines = new HashMap<>();
     text.lines().map(line -> line.split("=", 2)).forEach(pair -> lines.put(pair[0], pair[1]));
     String since = lines.remove(IDLE_SINCE);
@@ -47,7 +48,7 @@ record ShareGroup(String id, boolean exists, Map<String, String> configs, @Nulla
   }
 
   /** One {@code key=value} on each line. No valid value has a line break. */
-  String encode() {
+  public String encode() {
     StringBuilder text = new StringBuilder(EXISTS + "=" + exists + "\n");
     new TreeMap<>(configs).forEach((key, value) -> text.append(key + "=" + value + "\n"));
     if (idle != null) {
@@ -57,24 +58,24 @@ record ShareGroup(String id, boolean exists, Map<String, String> configs, @Nulla
     return text.toString();
   }
 
-  String value(GroupConfig config) {
+  public String value(GroupConfig config) {
     return configs.getOrDefault(config.key(), config.defaultValue());
   }
 
   /** The settings of the queues that the group creates. */
-  QueueSettings queueSettings() {
+  public QueueSettings queueSettings() {
     return QueueSettings.newBuilder()
         .setLeaseMillis(Long.parseLong(value(GroupConfig.LOCK_DURATION)))
         .setDeliveriesMax(Integer.parseInt(value(GroupConfig.DELIVERY_LIMIT)))
         .build();
   }
 
-  ShareGroup withIdle(@Nullable Idle now) {
+  public ShareGroup withIdle(@Nullable Idle now) {
     return new ShareGroup(id, exists, configs, now);
   }
 
   /** The result is not idle. */
-  ShareGroup withExists(boolean now) {
+  public ShareGroup withExists(boolean now) {
     return new ShareGroup(id, now, configs);
   }
 }

@@ -1,0 +1,93 @@
+package dev.funes.broker.share;
+
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.QueueAttributes;
+import dev.funes.broker.QueueLookup;
+import dev.funes.cluster.Topic;
+import dev.funes.cluster.TopicName;
+import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.Queue;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Names and finds the queue of a share group and a topic. */
+public final class ShareQueues {
+  /** The attribute that names the group which owns a queue. */
+  private static final String OWNER = QueueAttributes.SHARE_GROUP;
+
+  private static final int PREFIX_LENGTH_MAX = 200;
+  private static final Pattern FORBIDDEN = Pattern.compile("[^a-zA-Z0-9._-]");
+
+  private ShareQueues() {}
+
+  /** In order of preference. The last is for when the others are taken or not valid. */
+  private static List<String> names(String group, Topic topic) {
+    byte[] identity = (topic.topicId() + ":" + group).getBytes(StandardCharsets.UTF_8);
+    return Stream.of(
+            group,
+            group + "." + topic.name(),
+            prefix(group) + "." + UUID.nameUUIDFromBytes(identity))
+        .filter(name -> TopicName.problem(name) == null)
+        .toList();
+  }
+
+  /** The start of all names of a group. */
+  public static String prefix(String group) {
+    String cleaned = FORBIDDEN.matcher(group).replaceAll("_");
+    return cleaned.substring(0, Math.min(cleaned.length(), PREFIX_LENGTH_MAX));
+  }
+
+  /**
+   * Any creator can set the attribute. A group never creates a topic, so it does not own a queue
+   * whose deletion would delete one.
+   */
+  public static boolean owns(String group, Queue queue) {
+    return !queue.getOwnsTopic() && group.equals(queue.getAttributesMap().get(OWNER));
+  }
+
+  /** The group's own queue goes first. A queue that another group owns is never joined. */
+  public static @Nullable Queue select(QueueLookup queues, String group, Topic topic) {
+    Queue joined = null;
+    for (String name : names(group, topic)) {
+      Queue queue = queues.byName(name);
+      if (queue == null || queue.getTopicId() != topic.topicId()) {
+        continue;
+      }
+      if (owns(group, queue)) {
+        return queue;
+      }
+      if (joined == null && !queue.containsAttributes(OWNER) && !queue.getInternal()) {
+        joined = queue;
+      }
+    }
+    return joined;
+  }
+
+  /** Returns the request that creates the group's queue, or throws QUEUE_EXISTS. */
+  public static CreateQueueRequest.Builder creation(
+      QueueLookup queues, ShareGroup group, Topic topic) {
+    // A queue named like a dead-letter target would let a reader of its topic write to it.
+    String name =
+        names(group.id(), topic).stream()
+            .filter(each -> queues.byName(each) == null && !queues.isDeadLetterTarget(each))
+            .findFirst()
+            .orElse(null);
+    // Checked after the name is chosen, so that concurrent members cannot create two queues.
+    if (name == null || select(queues, group.id(), topic) != null) {
+      throw new BrokerException(
+          BrokerErrors.of(
+              ErrorCode.QUEUE_EXISTS, "other queues have the names that the group can use"));
+    }
+    return CreateQueueRequest.newBuilder()
+        .setName(name)
+        .setTopic(topic.name())
+        .setSettings(group.queueSettings())
+        .putAttributes(OWNER, group.id());
+  }
+}
