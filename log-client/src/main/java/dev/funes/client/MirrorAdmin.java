@@ -5,7 +5,9 @@ import dev.funes.proto.v1.CopyOffsetsRequest;
 import dev.funes.proto.v1.CreateMirrorRequest;
 import dev.funes.proto.v1.ListMirrorsRequest;
 import dev.funes.proto.v1.ListMirrorsResponse;
+import dev.funes.proto.v1.Mirror;
 import dev.funes.proto.v1.MirrorOrigin;
+import dev.funes.proto.v1.MirrorPromotion;
 import dev.funes.proto.v1.MirrorServiceGrpc;
 import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.ReportMirrorsRequest;
@@ -58,16 +60,30 @@ public final class MirrorAdmin {
 
   /** Returns the mirrors that the caller may describe, sorted by topic. */
   public List<MirrorInfo> list() {
-    List<MirrorInfo> all = new ArrayList<>();
+    return list(false).stream().map(MirrorInfo::new).toList();
+  }
+
+  /**
+   * Returns the topics that were promoted at feature level 10 or later, and that the caller may
+   * describe, sorted by name.
+   */
+  public List<PromotedTopic> listPromoted() {
+    // An older node responds with its mirrors.
+    return list(true).stream().filter(Mirror::hasPromotion).map(PromotedTopic::new).toList();
+  }
+
+  private List<Mirror> list(boolean promoted) {
+    List<Mirror> all = new ArrayList<>();
     ListMirrorsResponse page;
     do {
       page =
           call(
               MirrorServiceGrpc.getListMirrorsMethod(),
               ListMirrorsRequest.newBuilder()
-                  .setAfterTopic(all.isEmpty() ? "" : all.getLast().topic())
+                  .setPromoted(promoted)
+                  .setAfterTopic(all.isEmpty() ? "" : all.get(all.size() - 1).getTopic())
                   .build());
-      page.getMirrorsList().forEach(each -> all.add(new MirrorInfo(each)));
+      all.addAll(page.getMirrorsList());
     } while (page.getMore());
     return all;
   }
@@ -116,12 +132,12 @@ public final class MirrorAdmin {
 
   /** Makes a mirror reject its copiers too. */
   public void fence(MirrorInfo mirror) {
-    change(mirror, ChangeMirrorRequest.Step.FENCE);
+    change(mirror, ChangeMirrorRequest.Step.FENCE, List.of());
   }
 
   /** Undoes {@link #fence}. */
   public void unfence(MirrorInfo mirror) {
-    change(mirror, ChangeMirrorRequest.Step.UNFENCE);
+    change(mirror, ChangeMirrorRequest.Step.UNFENCE, List.of());
   }
 
   /**
@@ -129,16 +145,22 @@ public final class MirrorAdmin {
    * undone.
    */
   public void release(MirrorInfo mirror) {
-    change(mirror, ChangeMirrorRequest.Step.RELEASE);
+    release(mirror, List.of());
   }
 
-  private void change(MirrorInfo mirror, ChangeMirrorRequest.Step step) {
+  /** Like {@link #release(MirrorInfo)}, and stores {@link PromotedTopic#endOffsets}. */
+  public void release(MirrorInfo mirror, List<Long> endOffsets) {
+    change(mirror, ChangeMirrorRequest.Step.RELEASE, endOffsets);
+  }
+
+  private void change(MirrorInfo mirror, ChangeMirrorRequest.Step step, List<Long> endOffsets) {
     call(
         MirrorServiceGrpc.getChangeMirrorMethod(),
         ChangeMirrorRequest.newBuilder()
             .setTopic(mirror.topic())
             .setTopicId(mirror.topicId())
             .setStep(step)
+            .setPromotion(MirrorPromotion.newBuilder().addAllEndOffsets(endOffsets))
             .build());
   }
 

@@ -17,7 +17,9 @@ public enum CatalogKind {
   /** Marks the topic of this name as a mirror. */
   MIRROR(12),
   /** The progress of a mirror. */
-  MIRROR_REPORT(13);
+  MIRROR_REPORT(13),
+  /** The origin of a former mirror. It does not count as a use of its topic. */
+  PROMOTION(14);
 
   private final byte code;
 

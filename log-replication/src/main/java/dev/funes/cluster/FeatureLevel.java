@@ -93,6 +93,9 @@ public final class FeatureLevel {
   /** Adds copies that keep the age of their records. */
   public static final int COPIED_AGES = 10;
 
+  /** Adds the stored origins of promoted topics. */
+  public static final int PROMOTIONS = 10;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = COPIED_AGES;
 

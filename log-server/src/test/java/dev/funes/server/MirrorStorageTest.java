@@ -103,6 +103,24 @@ class MirrorStorageTest {
   }
 
   @Test
+  void aPromotionIsRememberedUntilItsTopicIsDeleted() {
+    MirrorAdmin mirrors = admin.mirrors();
+    MirrorInfo mirror = mirrors.create("former", "", "origin", List.of(0L));
+    assertThatThrownBy(() -> mirrors.release(mirror, List.of(0L, 0L)))
+        .hasMessageContaining("promotion.end_offsets");
+    assertThat(mirrors.listPromoted()).noneMatch(each -> each.topic().equals("former"));
+
+    mirrors.release(mirror, List.of(7L));
+    mirrors.release(mirror);
+
+    assertThat(mirrors.listPromoted())
+        .map(each -> each.topic() + " " + each.sourceId() + " " + each.endOffsets())
+        .contains("former origin [7]");
+    admin.deleteTopic("former");
+    assertThat(mirrors.listPromoted()).noneMatch(each -> each.topic().equals("former"));
+  }
+
+  @Test
   void aGroupWithMembersIsNotChanged() {
     filled("joined", Map.of());
     admin.createTopic("elsewhere", 1, TopicSettings.DEFAULTS);

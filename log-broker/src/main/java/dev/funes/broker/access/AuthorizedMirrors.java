@@ -73,7 +73,7 @@ final class AuthorizedMirrors implements MirrorApi {
     return guard.change(
         context,
         alter(request.getTopic()),
-        AuditedChange.of(request),
+        AuditedChange.of(request.toBuilder().clearPromotion().build()),
         () -> mirrors.change(context, request));
   }
 

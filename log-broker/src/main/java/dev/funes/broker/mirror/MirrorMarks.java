@@ -44,6 +44,17 @@ public final class MirrorMarks {
         .map(mark -> describe(catalog, mark, nowMillis));
   }
 
+  /** Returns the former mirrors, sorted by topic. */
+  static Stream<Mirror> promoted(Catalog catalog) {
+    return catalog.scan(CatalogKind.PROMOTION, "").stream()
+        .map(
+            entry ->
+                stored(entry).toBuilder()
+                    .setTopic(entry.name())
+                    .setTopicId(entry.topicId())
+                    .build());
+  }
+
   static @Nullable CatalogEntry find(Catalog catalog, String topic, long topicId) {
     CatalogEntry mark = catalog.get(CatalogKind.MIRROR, topic);
     return mark != null && mark.topicId() == topicId ? mark : null;

@@ -1,6 +1,6 @@
 package dev.funes.broker.mirror;
 
-import dev.funes.broker.Authorizer;
+import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.CatalogApi;
@@ -16,6 +16,7 @@ import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogResult;
 import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicConfigs;
 import dev.funes.cluster.TopicName;
 import dev.funes.proto.v1.ChangeMirrorRequest;
@@ -27,6 +28,7 @@ import dev.funes.proto.v1.ListMirrorsRequest;
 import dev.funes.proto.v1.ListMirrorsResponse;
 import dev.funes.proto.v1.Mirror;
 import dev.funes.proto.v1.MirrorOrigin;
+import dev.funes.proto.v1.MirrorPromotion;
 import dev.funes.proto.v1.MirrorReport;
 import dev.funes.proto.v1.ReportMirrorsRequest;
 import dev.funes.proto.v1.ReportMirrorsResponse;
@@ -47,12 +49,12 @@ public final class MirrorOperations implements MirrorApi {
   private static final long RETRY_MILLIS = 20;
 
   private final CatalogApi catalog;
-  private final Authorizer authorizer;
+  private final Broker broker;
   private final InstantSource clock;
 
-  public MirrorOperations(CatalogApi catalog, Authorizer authorizer, InstantSource clock) {
-    this.catalog = catalog;
-    this.authorizer = authorizer;
+  public MirrorOperations(Broker broker, InstantSource clock) {
+    this.catalog = broker.catalog();
+    this.broker = broker;
     this.clock = clock;
   }
 
@@ -107,12 +109,16 @@ public final class MirrorOperations implements MirrorApi {
         .thenApply(
             current -> {
               List<Mirror> found =
-                  MirrorMarks.all(current, clock.millis())
+                  (request.getPromoted()
+                          ? MirrorMarks.promoted(current)
+                          : MirrorMarks.all(current, clock.millis()))
                       .filter(each -> each.getTopic().compareTo(request.getAfterTopic()) > 0)
                       .filter(
                           each ->
-                              authorizer.allows(
-                                  context, Operation.DESCRIBE, Resource.topic(each.getTopic())))
+                              broker
+                                  .authorizer()
+                                  .allows(
+                                      context, Operation.DESCRIBE, Resource.topic(each.getTopic())))
                       .limit(PAGE_MAX + 1)
                       .toList();
               return ListMirrorsResponse.newBuilder()
@@ -181,7 +187,7 @@ public final class MirrorOperations implements MirrorApi {
         .thenApply(_ -> ChangeMirrorResponse.getDefaultInstance());
   }
 
-  private static CatalogChange changeOf(Catalog current, ChangeMirrorRequest request) {
+  private CatalogChange changeOf(Catalog current, ChangeMirrorRequest request) {
     if (request.getStep() == Step.RELEASE
         && current.get(CatalogKind.MIRROR, request.getTopic()) == null) {
       return CatalogChange.NONE;
@@ -197,11 +203,36 @@ public final class MirrorOperations implements MirrorApi {
                   .setFenced(request.getStep() == Step.FENCE)
                   .build()
                   .toByteArray());
-      case RELEASE -> CatalogChange.NONE.delete(mark.key(), mark.version());
+      case RELEASE -> release(mark, request.getPromotion());
       case STEP_UNSPECIFIED, UNRECOGNIZED ->
           throw new BrokerException(
               BrokerErrors.invalid("step", "step must be FENCE, UNFENCE or RELEASE"));
     };
+  }
+
+  private CatalogChange release(CatalogEntry mark, MirrorPromotion promotion) {
+    Topic topic = broker.view().topic(mark.topicId());
+    require(
+        (topic == null || promotion.getEndOffsetsCount() <= topic.partitionCount())
+            && promotion.getEndOffsetsList().stream().allMatch(offset -> offset >= 0),
+        "promotion.end_offsets",
+        "must have at most one offset of 0 or more for each partition");
+    CatalogChange change = CatalogChange.NONE.delete(mark.key(), mark.version());
+    if (broker.view().featureLevel() < FeatureLevel.PROMOTIONS) {
+      return change;
+    }
+    Mirror former =
+        Mirror.newBuilder()
+            .setOrigin(MirrorMarks.stored(mark).getOrigin().toBuilder().clearStartOffsets())
+            .setPromotion(
+                MirrorPromotion.newBuilder().addAllEndOffsets(promotion.getEndOffsetsList()))
+            .build();
+    return change.put(
+        CatalogKind.PROMOTION.key(mark.name()),
+        CatalogChange.ANY,
+        former.toByteArray(),
+        mark.topicId(),
+        List.of());
   }
 
   private CompletableFuture<Void> commit(CatalogChange change) {

@@ -129,7 +129,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
 
   @Override
   public MirrorApi mirrors() {
-    return parts.access.protect(new MirrorOperations(parts.catalog, authorizer(), parts.clock));
+    return parts.access.protect(new MirrorOperations(this, parts.clock));
   }
 
   @Override

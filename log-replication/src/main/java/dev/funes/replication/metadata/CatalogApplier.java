@@ -124,7 +124,8 @@ final class CatalogApplier {
 
   private boolean isUnused(long topicId) {
     return catalog.ofTopic(topicId).stream()
-        .allMatch(entry -> entry.key().kind() == CatalogKind.TOPIC_CLAIM);
+        .map(entry -> entry.key().kind())
+        .allMatch(kind -> kind == CatalogKind.TOPIC_CLAIM || kind == CatalogKind.PROMOTION);
   }
 
   private @Nullable CatalogOutcome put(Put put) {
