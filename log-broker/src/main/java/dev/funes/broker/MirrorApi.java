@@ -2,6 +2,8 @@ package dev.funes.broker;
 
 import dev.funes.proto.v1.ChangeMirrorRequest;
 import dev.funes.proto.v1.ChangeMirrorResponse;
+import dev.funes.proto.v1.CopyShareGroupRequest;
+import dev.funes.proto.v1.CopyShareGroupResponse;
 import dev.funes.proto.v1.CreateMirrorRequest;
 import dev.funes.proto.v1.CreateMirrorResponse;
 import dev.funes.proto.v1.ListMirrorsRequest;
@@ -22,4 +24,7 @@ public interface MirrorApi {
 
   CompletableFuture<ChangeMirrorResponse> change(
       RequestContext context, ChangeMirrorRequest request);
+
+  CompletableFuture<CopyShareGroupResponse> copyShareGroup(
+      RequestContext context, CopyShareGroupRequest request);
 }

@@ -2,6 +2,7 @@ package dev.funes.client;
 
 import dev.funes.proto.v1.ChangeMirrorRequest;
 import dev.funes.proto.v1.CopyOffsetsRequest;
+import dev.funes.proto.v1.CopyShareGroupRequest;
 import dev.funes.proto.v1.CreateMirrorRequest;
 import dev.funes.proto.v1.ListMirrorsRequest;
 import dev.funes.proto.v1.ListMirrorsResponse;
@@ -16,6 +17,7 @@ import io.grpc.MethodDescriptor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Creates, fills and promotes mirrors: topics that hold a copy of another topic at the same
@@ -116,6 +118,36 @@ public final class MirrorAdmin {
             .setPromoting(promoting)
             .addAllOffsets(offsets.stream().map(ToProto::stored).toList())
             .build());
+  }
+
+  /**
+   * Sets where a Kafka share group starts in a mirror. It creates the group and its queue if
+   * necessary.
+   *
+   * @param startOffsets by partition; none may exceed its end offset
+   * @param configs the group configs to set, such as {@code share.auto.offset.reset}
+   * @param promoting as for {@link #copyOffsets}
+   * @throws FunesException GROUP_NOT_EMPTY if the group's queue is in use
+   */
+  public void copyShareGroup(
+      String group,
+      MirrorInfo mirror,
+      Map<Integer, Long> startOffsets,
+      Map<String, String> configs,
+      boolean promoting) {
+    var request =
+        CopyShareGroupRequest.newBuilder()
+            .setGroup(group)
+            .setTopic(mirror.topic())
+            .setTopicId(mirror.topicId())
+            .putAllStartOffsets(startOffsets)
+            .putAllConfigs(configs)
+            .setPromoting(promoting);
+    try {
+      calls.callSlow(MirrorServiceGrpc.getCopyShareGroupMethod(), request.build());
+    } catch (FunesException e) {
+      throw UnaryCalls.explainUnimplemented(e, "copies of share groups");
+    }
   }
 
   /** Stores the results of {@link MirrorInfo#withProgress}, for status and metrics. */

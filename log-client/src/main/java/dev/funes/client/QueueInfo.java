@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The definition of a queue. Immutable. */
 public final class QueueInfo {
@@ -45,6 +46,11 @@ public final class QueueInfo {
   /** Returns what the protocol that declared the queue stores with it, such as its AMQP name. */
   public SortedMap<String, String> attributes() {
     return Collections.unmodifiableSortedMap(new TreeMap<>(message.getAttributesMap()));
+  }
+
+  /** Returns the Kafka share group that created the queue, or null. */
+  public @Nullable String shareGroup() {
+    return ownsTopic() ? null : message.getAttributesMap().get("kafka.share-group");
   }
 
   /** Returns when the queue was created. */

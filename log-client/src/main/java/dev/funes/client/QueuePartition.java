@@ -20,6 +20,11 @@ public final class QueuePartition {
     return message.getLeaderNodeId();
   }
 
+  /** Returns the lowest offset that is leased, delayed or not read yet. */
+  public long startOffset() {
+    return message.getStartOffset();
+  }
+
   /** Returns the first offset that the queue has not read. */
   public long nextOffset() {
     return message.getNextOffset();

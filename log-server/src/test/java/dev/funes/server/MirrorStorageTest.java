@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -118,6 +119,42 @@ class MirrorStorageTest {
         .contains("former origin [7]");
     admin.deleteTopic("former");
     assertThat(mirrors.listPromoted()).noneMatch(each -> each.topic().equals("former"));
+  }
+
+  @Test
+  void aShareGroupFollowsValidCopiesInBothDirections() {
+    MirrorAdmin mirrors = admin.mirrors();
+    MirrorInfo mirror = mirrors.create("jobs", "", "jobs", List.of(0L));
+    mirrors.append(
+        mirror,
+        0,
+        0,
+        LongStream.range(0, 5)
+            .mapToObj(offset -> new LogRecord(offset, 1, null, new byte[1], List.of()))
+            .toList(),
+        5);
+    String limit = "share.delivery.count.limit";
+    assertThatThrownBy(() -> mirrors.copyShareGroup("w", mirror, Map.of(0, 6L), Map.of(), false))
+        .hasMessageContaining("start_offsets must be 0 to 5");
+    assertThatThrownBy(() -> mirrors.copyShareGroup("w", mirror, Map.of(1, 0L), Map.of(), false))
+        .hasFieldOrPropertyWithValue("code", ErrorCode.UNKNOWN_PARTITION);
+    assertThatThrownBy(
+            () -> mirrors.copyShareGroup("w", mirror, Map.of(), Map.of(limit, "0"), false))
+        .hasMessageContaining(limit + " must be");
+    mirrors.fence(mirror);
+    assertThatThrownBy(() -> mirrors.copyShareGroup("w", mirror, Map.of(), Map.of(), false))
+        .hasMessageContaining("being promoted");
+    assertThat(admin.queues().list("jobs")).isEmpty();
+
+    for (long start : List.of(2L, 5L, 1L)) {
+      mirrors.copyShareGroup(
+          "w", mirror, Map.of(0, start), Map.of(limit, Long.toString(start)), true);
+
+      var queue = admin.queues().describe("w");
+      assertThat(queue.partitions().getFirst().startOffset()).isEqualTo(start);
+      assertThat(queue.summary().info().shareGroup()).isEqualTo("w");
+      assertThat(queue.summary().info().settings().deliveriesMax()).isEqualTo(start);
+    }
   }
 
   @Test

@@ -4,6 +4,8 @@ import dev.funes.broker.MirrorApi;
 import dev.funes.broker.RequestContext;
 import dev.funes.proto.v1.ChangeMirrorRequest;
 import dev.funes.proto.v1.ChangeMirrorResponse;
+import dev.funes.proto.v1.CopyShareGroupRequest;
+import dev.funes.proto.v1.CopyShareGroupResponse;
 import dev.funes.proto.v1.CreateMirrorRequest;
 import dev.funes.proto.v1.CreateMirrorResponse;
 import dev.funes.proto.v1.ListMirrorsRequest;
@@ -11,6 +13,7 @@ import dev.funes.proto.v1.ListMirrorsResponse;
 import dev.funes.proto.v1.ReportMirrorsRequest;
 import dev.funes.proto.v1.ReportMirrorsResponse;
 import dev.funes.security.Operation;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -75,6 +78,18 @@ final class AuthorizedMirrors implements MirrorApi {
         alter(request.getTopic()),
         AuditedChange.of(request.toBuilder().clearPromotion().build()),
         () -> mirrors.change(context, request));
+  }
+
+  /** Needs the permissions of a member of the group. */
+  @Override
+  public CompletableFuture<CopyShareGroupResponse> copyShareGroup(
+      RequestContext context, CopyShareGroupRequest request) {
+    return guard.call(
+        context,
+        List.of(
+            RequiredPermission.onGroup(Operation.READ, request.getGroup()),
+            RequiredPermission.onTopic(Operation.READ, request.getTopic())),
+        () -> mirrors.copyShareGroup(context, request));
   }
 
   private static RequiredPermission alter(String topic) {

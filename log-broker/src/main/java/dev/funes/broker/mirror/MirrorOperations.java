@@ -22,6 +22,8 @@ import dev.funes.cluster.TopicName;
 import dev.funes.proto.v1.ChangeMirrorRequest;
 import dev.funes.proto.v1.ChangeMirrorRequest.Step;
 import dev.funes.proto.v1.ChangeMirrorResponse;
+import dev.funes.proto.v1.CopyShareGroupRequest;
+import dev.funes.proto.v1.CopyShareGroupResponse;
 import dev.funes.proto.v1.CreateMirrorRequest;
 import dev.funes.proto.v1.CreateMirrorResponse;
 import dev.funes.proto.v1.ListMirrorsRequest;
@@ -233,6 +235,16 @@ public final class MirrorOperations implements MirrorApi {
         former.toByteArray(),
         mark.topicId(),
         List.of());
+  }
+
+  @Override
+  public CompletableFuture<CopyShareGroupResponse> copyShareGroup(
+      RequestContext context, CopyShareGroupRequest request) {
+    requireName(request.getTopic());
+    return catalog
+        .sync()
+        .thenCompose(_ -> new ShareGroupCopy(broker, context, request).run())
+        .thenApply(_ -> CopyShareGroupResponse.getDefaultInstance());
   }
 
   private CompletableFuture<Void> commit(CatalogChange change) {

@@ -5,6 +5,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.QueueLookup;
+import dev.funes.broker.RequestContext;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicName;
 import dev.funes.proto.v1.CreateQueueRequest;
@@ -89,5 +90,13 @@ public final class ShareQueues {
         .setTopic(topic.name())
         .setSettings(group.queueSettings())
         .putAttributes(OWNER, group.id());
+  }
+
+  /**
+   * The context for a queue operation that the caller has authorized, and will audit and charge.
+   * The broker would check the queue's name, but Kafka's rules name the group.
+   */
+  public static RequestContext authorized(RequestContext client) {
+    return new RequestContext(client.principal(), client.connection(), false, true);
   }
 }

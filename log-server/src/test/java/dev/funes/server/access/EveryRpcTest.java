@@ -87,6 +87,7 @@ final class EveryRpcTest {
               rpc("CreateMirror", "topic: '$topic'", "CREATE topic $topic", "ALTER topic $topic"),
               rpc("ChangeMirror", "topic: '$topic'", "ALTER topic $topic"),
               rpc("ReportMirrors", "reports {topic: '$topic'}", "ALTER topic $topic"),
+              rpc("CopyShareGroup", GROUP + " topic: '$topic'", READ_GROUP, READ_TOPIC),
               rpc("CopyOffsets", GROUP + " offsets {topic: '$topic'}", READ_GROUP, READ_TOPIC),
               rpc("DescribeTopic", NAME, "DESCRIBE topic $topic"),
               rpc("AlterTopic", NAME, "ALTER_CONFIGS topic $topic"),

@@ -40,14 +40,6 @@ final class GroupQueues {
     this.groups = groups;
   }
 
-  /**
-   * The context for a queue operation that this listener has authorized, and will audit and charge.
-   * The broker would check the queue's name, but Kafka's rules name the group.
-   */
-  static RequestContext authorized(RequestContext client) {
-    return new RequestContext(client.principal(), client.connection(), false, true);
-  }
-
   /** Also requires the operation on a queue that the group does not own. */
   CompletableFuture<Optional<Queue>> find(
       RequestContext context, Operation operation, String group, Topic topic) {
@@ -82,7 +74,7 @@ final class GroupQueues {
     return broker
         .queues()
         .delete(
-            authorized(context),
+            ShareQueues.authorized(context),
             DeleteQueueRequest.newBuilder()
                 .setName(queue.getName())
                 .setQueueId(queue.getQueueId())
@@ -120,7 +112,7 @@ final class GroupQueues {
             offsets -> {
               request.addAllStartOffsets(offsets);
               CompletableFuture<CreateQueueResponse> created =
-                  broker.queues().create(authorized(context), request.build());
+                  broker.queues().create(ShareQueues.authorized(context), request.build());
               return groups.audited(
                   context, "CreateQueue", group.id(), "queue " + request.getName(), created);
             })

@@ -150,7 +150,7 @@ final class OffsetChanges {
                     broker
                         .queues()
                         .rewind(
-                            GroupQueues.authorized(context),
+                            ShareQueues.authorized(context),
                             request.setQueue(queue.getName()).build())));
   }
 

@@ -3,6 +3,7 @@ package dev.funes.kafka.share;
 import dev.funes.broker.Broker;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.share.ShareGroup;
+import dev.funes.broker.share.ShareQueues;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.kafka.api.ItemCalls;
@@ -124,7 +125,7 @@ final class OffsetDescriptions {
         : broker
             .queues()
             .describe(
-                GroupQueues.authorized(context),
+                ShareQueues.authorized(context),
                 DescribeQueueRequest.newBuilder().setName(queue.orElseThrow().getName()).build())
             .thenApply(DescribeQueueResponse::getPartitionsList);
   }

@@ -174,7 +174,7 @@ public final class ShareAdmin {
             broker
                 .queues()
                 .alter(
-                    GroupQueues.authorized(context),
+                    ShareQueues.authorized(context),
                     alter.toBuilder().setName(queue.getName()).build()));
   }
 

@@ -5,6 +5,7 @@ import dev.funes.broker.QueueApi;
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.share.ShareQueues;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.OpenConsumer;
 import dev.funes.proto.v1.Queue;
@@ -38,7 +39,7 @@ final class ShareHolder implements QueueSink {
   /** The caller authorizes every use of the holder. */
   static ShareHolder open(
       QueueApi api, RequestContext client, InstantSource clock, Queue queue, String member) {
-    ShareHolder holder = new ShareHolder(api, GroupQueues.authorized(client), clock, queue);
+    ShareHolder holder = new ShareHolder(api, ShareQueues.authorized(client), clock, queue);
     // A member has a session on every node, and a member id is chosen by its client.
     String name = "%s-%016x".formatted(member, ThreadLocalRandom.current().nextLong());
     var _ =

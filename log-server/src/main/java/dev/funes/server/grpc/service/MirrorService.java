@@ -3,6 +3,8 @@ package dev.funes.server.grpc.service;
 import dev.funes.broker.MirrorApi;
 import dev.funes.proto.v1.ChangeMirrorRequest;
 import dev.funes.proto.v1.ChangeMirrorResponse;
+import dev.funes.proto.v1.CopyShareGroupRequest;
+import dev.funes.proto.v1.CopyShareGroupResponse;
 import dev.funes.proto.v1.CreateMirrorRequest;
 import dev.funes.proto.v1.CreateMirrorResponse;
 import dev.funes.proto.v1.ListMirrorsRequest;
@@ -45,5 +47,11 @@ final class MirrorService extends MirrorServiceGrpc.MirrorServiceImplBase {
   public void changeMirror(
       ChangeMirrorRequest request, StreamObserver<ChangeMirrorResponse> responses) {
     unary.call(responses, false, context -> api.change(context, request));
+  }
+
+  @Override
+  public void copyShareGroup(
+      CopyShareGroupRequest request, StreamObserver<CopyShareGroupResponse> responses) {
+    unary.call(responses, false, context -> api.copyShareGroup(context, request));
   }
 }
