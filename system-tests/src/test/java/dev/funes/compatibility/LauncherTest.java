@@ -72,6 +72,16 @@ class LauncherTest {
   }
 
   @Test
+  void givesLoginPluginsOnlyToTheCopier() throws Exception {
+    try (Distribution funes = withJavaHome("25.0.3")) {
+      funes.setEnvironment("FUNES_MIRROR_CLASSPATH", "/my plugins/*");
+
+      assertThat(funes.run("mirror run")).anyMatch(each -> each.endsWith(".jar:/my plugins/*"));
+      assertThat(funes.run("server")).noneMatch(each -> each.contains("my plugins"));
+    }
+  }
+
+  @Test
   void leavesTheHeapToAPercentageThatTheUserSets() throws Exception {
     try (Distribution funes = withJavaHome("25.0.3")) {
       funes.setEnvironment("FUNES_JAVA_OPTS", "-XX:MaxRAMPercentage=60");
