@@ -41,7 +41,7 @@ class StoreSectionTest {
                 "logs",
                 "a/b/",
                 URI.create("http://127.0.0.1:9"),
-                "us-east-1",
+                StoreSettings.S3.defaultRegion(null, System::getenv),
                 true,
                 directory.resolve("id"),
                 null,

@@ -43,6 +43,8 @@ final class S3Store implements ObjectStore {
     S3ClientBuilder builder =
         S3Client.builder()
             .forcePathStyle(settings.pathStyle())
+            // The environment names the region of the machine, which need not be the bucket's.
+            .crossRegionAccessEnabled(true)
             // Many S3-compatible stores support neither trailing checksums nor signed chunks.
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
@@ -154,7 +156,20 @@ final class S3Store implements ObjectStore {
 
   @Override
   public void delete(String key) throws StoreException {
-    call("delete", key, () -> client.deleteObject(r -> r.bucket(bucket).key(full(key))));
+    call(
+        "delete",
+        key,
+        () -> {
+          try {
+            client.deleteObject(r -> r.bucket(bucket).key(full(key)));
+          } catch (S3Exception e) {
+            // Unlike Amazon's store, Google's reports a missing object, as after a retry.
+            if (!"NoSuchKey".equals(e.awsErrorDetails().errorCode())) {
+              throw e;
+            }
+          }
+          return key;
+        });
   }
 
   @Override

@@ -3,6 +3,8 @@ package dev.funes.store;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +98,27 @@ public sealed interface StoreSettings {
                 + " [a-z0-9.-] and a prefix of up to 200 from [a-zA-Z0-9._/-]");
       }
       return new Location(matcher.group(1), prefix + "/");
+    }
+
+    /**
+     * Returns the region for settings that name none. AWS's variables apply only to Amazon's store.
+     *
+     * @throws IllegalArgumentException with a message that continues the name of the setting
+     */
+    public static String defaultRegion(
+        @Nullable URI endpoint, Function<String, @Nullable String> environment) {
+      for (String variable : List.of("AWS_REGION", "AWS_DEFAULT_REGION")) {
+        String value = environment.apply(variable);
+        if (endpoint == null && value != null && !value.isBlank()) {
+          try {
+            return parseRegion(value.strip());
+          } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                "is not set, so " + variable + " " + e.getMessage(), e);
+          }
+        }
+      }
+      return REGION_DEFAULT;
     }
 
     /**

@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +50,7 @@ final class StoreOptions {
   @Option(
       names = "--region",
       paramLabel = "REGION",
-      description = "The region of --store. Default: " + S3.REGION_DEFAULT + ".")
+      description = "The region of --store. Default: AWS_REGION, or " + S3.REGION_DEFAULT + ".")
   private @Nullable String region;
 
   /** The work of a command, which returns its exit code. */
@@ -129,7 +128,9 @@ final class StoreOptions {
         location.bucket(),
         location.prefix(),
         server,
-        parse("--region", Objects.requireNonNullElse(region, S3.REGION_DEFAULT), S3::parseRegion),
+        region == null
+            ? parse("--region", "", _ -> S3.defaultRegion(server, System::getenv))
+            : parse("--region", region, S3::parseRegion),
         server != null,
         null,
         null,

@@ -48,7 +48,9 @@ public final class StoreSection {
     StoreSettings.Location location = section.parsed("url", S3::parseUrl);
     URI endpoint = section.has("endpoint") ? section.parsed("endpoint", S3::parseEndpoint) : null;
     String region =
-        section.has("region") ? section.parsed("region", S3::parseRegion) : S3.REGION_DEFAULT;
+        section.has("region")
+            ? section.parsed("region", S3::parseRegion)
+            : defaultRegion(section, endpoint);
     return new S3(
         location.bucket(),
         location.prefix(),
@@ -59,6 +61,14 @@ public final class StoreSection {
         file(section, "secret-access-key-file", paths, nodeId),
         section.millis("timeout-millis", 100, 3_600_000, S3.TIMEOUT_MILLIS_DEFAULT),
         webIdentity(section, paths, nodeId));
+  }
+
+  private static String defaultRegion(ConfigSection section, @Nullable URI endpoint) {
+    try {
+      return S3.defaultRegion(endpoint, System::getenv);
+    } catch (IllegalArgumentException e) {
+      throw section.problem("region", String.valueOf(e.getMessage()));
+    }
   }
 
   private static @Nullable Path file(
