@@ -20,13 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param superUsers the principals to which no access rule applies
  * @param tokens null if the node accepts no tokens
  * @param jwksUrl null if the operator provides the file of token keys
+ * @param audienceClaim the claim of a token that holds its audience
  */
 public record SecurityConfig(
     TlsSettings tls,
     Set<String> superUsers,
     @Nullable TokenSettings tokens,
     Path auditLog,
-    @Nullable JwksUrl jwksUrl) {
+    @Nullable JwksUrl jwksUrl,
+    String audienceClaim) {
 
   /** The default audit log, relative to the data directory. */
   static final String AUDIT_LOG_DEFAULT = "audit/audit.log";
@@ -38,7 +40,7 @@ public record SecurityConfig(
   /** Creates a configuration without a JWKS URL. */
   public SecurityConfig(
       TlsSettings tls, Set<String> superUsers, @Nullable TokenSettings tokens, Path auditLog) {
-    this(tls, superUsers, tokens, auditLog, null);
+    this(tls, superUsers, tokens, auditLog, null, TokenVerifier.AUDIENCE_CLAIM_DEFAULT);
   }
 
   /** Downloads the token keys, if they have a URL, and returns why they cannot be used. */
@@ -56,7 +58,10 @@ public record SecurityConfig(
   public NodeSecurity load() {
     try {
       return new NodeSecurity(
-          NodeTls.load(tls), superUsers, tokens == null ? null : verifier(tokens), auditLog);
+          NodeTls.load(tls),
+          superUsers,
+          tokens == null ? null : verifier(tokens).withAudienceClaim(audienceClaim),
+          auditLog);
     } catch (TlsFileException e) {
       boolean isSetUp = Files.exists(tls.ca()) || Files.exists(tls.certificate());
       throw new StartException(

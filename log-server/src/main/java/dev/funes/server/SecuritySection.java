@@ -73,6 +73,9 @@ final class SecuritySection {
     section.rejectEmpty("tokens", "set jwks and audience under it, or remove it");
     ConfigSection tokens = section.section("tokens");
     JwksUrl url = section.has("tokens") ? jwksUrl(tokens) : null;
+    String audienceClaim =
+        Objects.requireNonNullElse(
+            tokens.optionalText("audience-claim"), TokenVerifier.AUDIENCE_CLAIM_DEFAULT);
     SecurityConfig config =
         new SecurityConfig(
             tls,
@@ -81,7 +84,8 @@ final class SecuritySection {
             section.has("audit-log")
                 ? file("audit-log")
                 : data.resolve(SecurityConfig.AUDIT_LOG_DEFAULT),
-            url);
+            url,
+            audienceClaim);
     section.rejectUnknownKeys();
     return config;
   }

@@ -61,7 +61,7 @@ class SecuritySectionTest {
             "tls-min-version: 1.2",
             "tls-mode: preferred",
             "audit-log: /var/log/audit-{id}.log",
-            "tokens: {jwks: keys.json, audience: a, issuer: i, algorithms: [PS256], principal-claim: email}");
+            "tokens: {jwks: keys.json, audience: a, issuer: i, algorithms: [PS256], principal-claim: email, audience-claim: client_id}");
 
     assertThat(config(section).security())
         .isEqualTo(
@@ -77,7 +77,9 @@ class SecuritySectionTest {
                     true),
                 Set.of("admin"),
                 new TokenSettings(nodes.file("keys.json"), Set.of("PS256"), "a", "i", "email"),
-                Path.of("/var/log/audit-2.log")));
+                Path.of("/var/log/audit-2.log"),
+                null,
+                "client_id"));
   }
 
   @ParameterizedTest

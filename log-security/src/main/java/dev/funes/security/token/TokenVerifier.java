@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Verifies tokens with the newest valid keys of a JWKS file or URL. Thread-safe. */
 public final class TokenVerifier {
@@ -21,6 +22,8 @@ public final class TokenVerifier {
   /** The algorithms that a configuration may name. All are asymmetric. */
   public static final List<String> ALGORITHMS =
       List.of("ES256", "ES384", "ES512", "RS256", "RS384", "RS512", "PS256", "PS384", "PS512");
+
+  public static final String AUDIENCE_CLAIM_DEFAULT = "aud";
 
   public static final int LENGTH_MAX = 12 << 10;
 
@@ -31,15 +34,17 @@ public final class TokenVerifier {
 
   private final TokenSettings settings;
   private final KeySource source;
+  private final String audienceClaim;
 
-  private TokenVerifier(TokenSettings settings, KeySource source) {
+  private TokenVerifier(TokenSettings settings, KeySource source, String audienceClaim) {
     this.settings = settings;
     this.source = source;
+    this.audienceClaim = audienceClaim;
   }
 
   /** Reads the JWKS file. Throws {@link TlsFileException} unless it has a usable key. */
   public static TokenVerifier load(TokenSettings settings) {
-    return new TokenVerifier(settings, new KeyFile(settings));
+    return new TokenVerifier(settings, new KeyFile(settings), AUDIENCE_CLAIM_DEFAULT);
   }
 
   /**
@@ -51,7 +56,8 @@ public final class TokenVerifier {
       var _ = Pem.certificates(url.ca());
     }
     JwksClient client = new JwksClient(url, DOWNLOAD_TIMEOUT);
-    return new TokenVerifier(settings, new DownloadedKeys(settings, client, System::nanoTime));
+    return new TokenVerifier(
+        settings, new DownloadedKeys(settings, client, System::nanoTime), AUDIENCE_CLAIM_DEFAULT);
   }
 
   /** Downloads the keys once and saves nothing. Returns the problem unless a key is usable. */
@@ -65,6 +71,11 @@ public final class TokenVerifier {
     } catch (KeySetException e) {
       return Optional.of(url + " " + e.getMessage());
     }
+  }
+
+  /** Returns a verifier that shares these keys, and finds the audience in another claim. */
+  public TokenVerifier withAudienceClaim(String claim) {
+    return new TokenVerifier(settings, source, claim);
   }
 
   /** Reads the file again, or starts a download if one is due. Call it about once a second. */
@@ -100,8 +111,8 @@ public final class TokenVerifier {
     SigningKey key = signer(jwt);
     JWTClaimsSet claims = claims(jwt);
     Instant expiry = validUntil(claims, now);
-    if (!claims.getAudience().contains(settings.audience())) {
-      throw new InvalidTokenException("is for another audience (claim aud)");
+    if (!hasAudience(claims.getClaim(audienceClaim))) {
+      throw new InvalidTokenException("is for another audience (claim " + audienceClaim + ")");
     }
     if (settings.issuer() != null && !settings.issuer().equals(claims.getIssuer())) {
       throw new InvalidTokenException("is from another issuer (claim iss)");
@@ -118,6 +129,12 @@ public final class TokenVerifier {
       }
     }
     return false;
+  }
+
+  private boolean hasAudience(@Nullable Object claim) {
+    return claim instanceof List<?> values
+        ? values.contains(settings.audience())
+        : settings.audience().equals(claim);
   }
 
   private static SignedJWT parse(String token) throws InvalidTokenException {

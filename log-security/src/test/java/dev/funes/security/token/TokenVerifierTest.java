@@ -124,6 +124,21 @@ final class TokenVerifierTest {
     assertUnusable(new JWKSet(key).toString(false), "must hold only public keys, but has a secret");
   }
 
+  @Test
+  void onlyTheConfiguredClaimNamesTheAudience() throws Exception {
+    TokenVerifier standard = load(set(key));
+    TokenVerifier cognito = standard.withAudienceClaim("client_id");
+    String claims = "{\"email\": \"job\", \"client_id\": \"funes\", \"exp\": 1001}";
+
+    assertThat(cognito.verify(sign(JWSAlgorithm.RS256, claims), NOW).name()).isEqualTo("job");
+    assertThatThrownBy(() -> standard.verify(sign(JWSAlgorithm.RS256, claims), NOW))
+        .hasMessageContaining("(claim aud)");
+    for (String other : List.of(CLAIMS, claims.replace("funes", "funes2"))) {
+      assertThatThrownBy(() -> cognito.verify(sign(JWSAlgorithm.RS256, other), NOW))
+          .hasMessageContaining("(claim client_id)");
+    }
+  }
+
   private void assertUnusable(String content, String problem) {
     assertThatThrownBy(() -> load(content))
         .isInstanceOf(TlsFileException.class)
