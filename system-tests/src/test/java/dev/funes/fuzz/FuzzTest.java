@@ -1,6 +1,7 @@
 package dev.funes.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs Jazzer on the parsers with a 256 MiB heap. The default is a short run with a fixed seed. For
- * a long one with a random seed, set {@code funes.fuzz.seconds} and {@code funes.fuzz.only}. A
+ * Runs Jazzer on the parsers with a 256 MiB heap. The default is a short run with a fixed seed.
+ * With {@code funes.fuzz.seconds}, each target has a process of its own and a random seed. A
  * failure leaves its input in the directory that the message names.
  */
 @Tag("slow")
@@ -26,41 +27,72 @@ final class FuzzTest {
   private static final int SECONDS = Integer.getInteger("funes.fuzz.seconds", 0);
   private static final int SHORT_RUNS = 30_000;
 
+  /** The other targets take too long to instrument, so the short run only parses their seeds. */
+  private static final String SHORT_TARGETS =
+      "batch,entry,metadata,manifest,segment,kafkarequest,awsrequest,token";
+
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
 
   @Test
   @Timeout(value = 1, unit = TimeUnit.DAYS)
   void noInputCrashesHangsOrExhaustsAParser() throws Exception {
+    Path data = Path.of("src/test/compatibility/data-format-3.tar.gz").toAbsolutePath();
+    run(List.of("tar", "-xzf", data.toString(), "node-1"), directory, 120);
+    if (SECONDS > 0) {
+      assertAll(Parsers.TARGETS.stream().map(target -> () -> fuzz(target.name())));
+      return;
+    }
+    fuzz(SHORT_TARGETS);
+    for (FuzzTarget target : Parsers.TARGETS) {
+      if (!Parsers.named(SHORT_TARGETS).contains(target)) {
+        for (byte[] seed : target.seeds(directory.resolve("node-1"))) {
+          target.parse(seed);
+        }
+      }
+    }
+  }
+
+  private void fuzz(String names) throws Exception {
+    Path work = Files.createDirectory(directory.resolve(names));
     List<String> command =
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=" + (SECONDS > 0 ? 4 : 1),
+                "-XX:TieredStopAtLevel=" + (SECONDS >= 600 ? 4 : 1),
                 "-XX:+EnableDynamicAgentLoading",
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
-                "-D" + Parsers.ONLY + "=" + System.getProperty(Parsers.ONLY, ""),
+                "-D" + Parsers.ONLY + "=" + names,
                 "-cp",
                 System.getProperty("java.class.path"),
                 "com.code_intelligence.jazzer.Jazzer",
                 "--target_class=" + Parsers.class.getName(),
                 "--instrumentation_includes=" + instrumented(),
                 "--custom_hook_includes=dev.funes.**",
+                // Schemas contain patterns by design.
+                "--disabled_hooks=com.code_intelligence.jazzer.sanitizers.RegexInjection",
                 "-max_len=4096",
+                "-print_final_stats=1",
                 "-timeout=120",
-                corpus().toString()));
+                corpus(Parsers.named(names), work).toString()));
     command.addAll(
         SECONDS > 0
-            ? List.of("-max_total_time=" + SECONDS)
+            ? List.of("-max_total_time=" + SECONDS, "--keep_going=10")
             : List.of("-seed=1", "-runs=" + SHORT_RUNS));
 
-    List<String> output = run(command, SECONDS + 300);
+    List<String> output = run(command, work, SECONDS + 300);
 
+    output.stream()
+        .filter(line -> line.startsWith("Done "))
+        .forEach(line -> System.out.println(names + ": " + line));
     assertThat(output).anyMatch(line -> line.startsWith("Done "));
-    output.stream().filter(line -> line.contains("DONE")).forEach(System.out::println);
+    assertThat(output)
+        .filteredOn(line -> line.startsWith("== Java Exception"))
+        .as("in %s", work)
+        .isEmpty();
   }
 
   /** Instrumenting the libraries takes too long for the short run. */
@@ -70,12 +102,10 @@ final class FuzzTest {
         : "dev.funes.**";
   }
 
-  private Path corpus() throws Exception {
-    Path data = Path.of("src/test/compatibility/data-format-3.tar.gz").toAbsolutePath();
-    run(List.of("tar", "-xzf", data.toString(), "node-1"), 120);
-    Path corpus = Files.createDirectory(directory.resolve("corpus"));
-    for (int target = 0; target < Parsers.TARGETS.size(); target++) {
-      List<byte[]> seeds = Parsers.TARGETS.get(target).seeds(directory.resolve("node-1"));
+  private Path corpus(List<FuzzTarget> targets, Path work) throws IOException {
+    Path corpus = Files.createDirectory(work.resolve("corpus"));
+    for (int target = 0; target < targets.size(); target++) {
+      List<byte[]> seeds = targets.get(target).seeds(directory.resolve("node-1"));
       for (int i = 0; i < seeds.size(); i++) {
         byte[] seed = seeds.get(i);
         Files.write(
@@ -86,7 +116,7 @@ final class FuzzTest {
     return corpus;
   }
 
-  private List<String> run(List<String> command, int secondsMax)
+  private static List<String> run(List<String> command, Path directory, int secondsMax)
       throws IOException, InterruptedException {
     Path log = directory.resolve("output.txt");
     Process process =
