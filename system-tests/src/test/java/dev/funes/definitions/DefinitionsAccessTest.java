@@ -57,6 +57,26 @@ class DefinitionsAccessTest {
   }
 
   @Test
+  void aFileThatExpandsIsRejectedAndThatOfAStrangerIsNotParsed() {
+    grant("");
+    String file =
+        "x-key: &n %s\ntopics: [{name: t, cleanup-policy: [%s]}]"
+            .formatted("a".repeat(100_000), "*n, ".repeat(15_000));
+    try (var stranger = DefinitionsClient.as(CLUSTER, "stranger");
+        var admin = DefinitionsClient.as(CLUSTER, "admin")) {
+      assertDenied(() -> stranger.plan(file, false));
+      assertThatThrownBy(() -> admin.plan(file, false))
+          .hasMessageContaining("f:2: the file has more than 16777216 characters");
+      grant("{principal: stranger, topic: t, allow: read}");
+      assertThatThrownBy(() -> stranger.plan(file, false))
+          .hasMessageContaining("16777216 characters");
+      assertThatThrownBy(
+              () -> admin.plan("{vhosts: [], original_vhost_name: " + "v".repeat(256) + "}", false))
+          .hasMessageContaining("at most 255 characters");
+    }
+  }
+
+  @Test
   void aTeamAppliesAndPrunesOnlyItsOwnResources() {
     grant(
         "{principal: team, topic-prefix: a., allow: all}, {principal: team, group-prefix: a., allow: all}");

@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HexFormat;
-import java.util.List;
 import org.yaml.snakeyaml.reader.StreamReader;
 
 /** Reads and decodes a configuration file. Every error is one line that starts with its name. */
@@ -69,25 +68,20 @@ public final class ConfigFile {
         charset.newDecoder().decode(ByteBuffer.wrap(bytes), decoded, true).isError();
     String text =
         decoded.flip().toString().replaceAll("\r\n?", "\n").replaceAll("(?m)^\uFEFF+", "");
-    List<String> lines = List.of(text.split("\n", -1));
-    for (int i = 0; i < lines.size(); i++) {
-      int control =
-          lines
-              .get(i)
-              .codePoints()
-              .filter(c -> !StreamReader.isPrintable(c))
-              .findFirst()
-              .orElse(-1);
-      if (control >= 0) {
+    int line = 1;
+    for (var characters = text.codePoints().iterator(); characters.hasNext(); ) {
+      int next = characters.nextInt();
+      line += next == '\n' ? 1 : 0;
+      if (!StreamReader.isPrintable(next)) {
         throw problem(
             file,
-            i + 1,
+            line,
             "contains the control character U+%04X; remove it, and save the file as UTF-8 text"
-                .formatted(control));
+                .formatted(next));
       }
     }
     if (malformed) {
-      throw problem(file, lines.size(), "is not valid " + charset + "; save the file as UTF-8");
+      throw problem(file, line, "is not valid " + charset + "; save the file as UTF-8");
     }
     return text;
   }

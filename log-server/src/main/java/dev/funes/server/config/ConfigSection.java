@@ -30,6 +30,9 @@ public final class ConfigSection {
   /** The key that results from a variable with a single underscore after a section. */
   private static final String JOINED_KEY = "(nodes?|limits|security|tokens|object-store)-.*";
 
+  /** A section takes far more memory than an alias that stands for it. */
+  private static final int SECTIONS_MAX = 100_000;
+
   private final Path file;
   private final ConfigVariables variables;
   private final String path;
@@ -212,9 +215,13 @@ public final class ConfigSection {
           key,
           "must be a list of at least one mapping, each starting with '- ', was " + value.shown());
     }
+    String shownKey = visible(key);
+    if (list.items().size() > SECTIONS_MAX) {
+      throw problem(key, "must have at most " + SECTIONS_MAX + " entries");
+    }
     List<ConfigSection> sections = new ArrayList<>();
     for (YamlValue item : list.items()) {
-      sections.add(child(key + "[" + sections.size() + "]", item, item.line()));
+      sections.add(child(shownKey + "[" + sections.size() + "]", item, item.line()));
     }
     return sections;
   }

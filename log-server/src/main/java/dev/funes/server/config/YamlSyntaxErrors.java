@@ -1,7 +1,7 @@
 package dev.funes.server.config;
 
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Iterator;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -15,20 +15,24 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 final class YamlSyntaxErrors {
   private static final Pattern ODD_SPACE = Pattern.compile("[\\p{Z}\\p{Cf}&&[^ ]]");
   private static final Pattern NO_SPACE_AFTER_COLON = Pattern.compile("^[ -]*\\w[\\w-]*:[^ \t:]");
-  private static final Pattern EQUALS_SIGN = Pattern.compile("^[ -]*[\\w-]+ *=");
+  private static final Pattern EQUALS_SIGN = Pattern.compile("^[ -]*+[\\w-]++ *+=");
   private static final Pattern NO_SPACE_AFTER_DASH = Pattern.compile("^ *-[\\w{]");
   private static final Pattern MERGE_CONFLICT = Pattern.compile("^(<{7}|={7}|>{7})");
+  private static final Pattern AFTER_KEY = Pattern.compile("(^|\\s)#.*|(?<=: ).*");
   private static final String QUOTE_HINT =
       "quote a value that contains ': ' or starts with punctuation";
 
   private YamlSyntaxErrors() {}
 
   static ConfigException explain(Path file, String text, MarkedYAMLException error) {
-    List<String> lines = text.lines().toList();
+    int lines = (int) text.lines().count();
+    Iterator<String> rest = text.lines().iterator();
+    String current = "";
     int at = line(error.getProblemMark(), lines);
     // The parser may have taken the lines before for the start of a long value.
     for (int line = 1; line <= at; line++) {
-      String mistake = inKey(lines.get(line - 1).replaceFirst("(^|\\s)#.*|(?<=: ).*", ""));
+      current = rest.next();
+      String mistake = inKey(AFTER_KEY.matcher(current).replaceFirst(""));
       if (mistake != null) {
         return ConfigFile.problem(file, line, mistake);
       }
@@ -59,8 +63,7 @@ final class YamlSyntaxErrors {
     if (context.contains("simple key")) {
       return ConfigFile.problem(file, opened, "expected 'key: value'; a comment starts with '#'");
     }
-    boolean insideLine =
-        mark.getColumn() > lines.get(at - 1).length() - lines.get(at - 1).stripLeading().length();
+    boolean insideLine = mark.getColumn() > current.length() - current.stripLeading().length();
     return ConfigFile.problem(
         file,
         at,
@@ -91,7 +94,7 @@ final class YamlSyntaxErrors {
     return EQUALS_SIGN.matcher(key).find() ? "write 'key: value', not 'key=value'" : null;
   }
 
-  private static int line(Mark mark, List<String> lines) {
-    return Math.min(mark.getLine() + 1, lines.size());
+  private static int line(Mark mark, int lines) {
+    return Math.min(mark.getLine() + 1, lines);
   }
 }

@@ -23,32 +23,38 @@ import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
-import org.yaml.snakeyaml.reader.StreamReader;
 
 /** Builds a {@link YamlValue} from the events of the YAML parser, within fixed limits. */
 final class YamlTree {
   /** Keys and values in a file, where an alias counts as everything it stands for. */
   private static final int VALUES_MAX = 10_000;
 
+  /** The characters of all keys and values, counted in the same way. */
+  private static final int CHARS_MAX = 16 << 20;
+
   static final int DEPTH_MAX = 20;
   private static final String MERGE_KEY = "<<";
   private static final String STANDARD_TAGS =
       "!|tag:yaml\\.org,2002:(str|int|float|bool|null|map|seq|merge)";
 
-  private record Anchored(YamlValue value, int values) {}
+  private record Anchored(YamlValue value, int values, int chars, int levels) {}
 
   private final Path file;
   private final Parser parser;
   private final Map<String, Anchored> anchors = new HashMap<>();
   private final int valuesMax;
   private int values;
+  private int chars;
+
+  /** The greatest depth within the value that is being read. */
+  private int deepest;
 
   private YamlTree(Path file, String text, int valuesMax) {
     LoaderOptions options = new LoaderOptions();
     options.setCodePointLimit(Integer.MAX_VALUE); // The caller has limited the size.
     this.valuesMax = valuesMax;
     this.file = file;
-    this.parser = new ParserImpl(new StreamReader(text), options);
+    this.parser = new ParserImpl(new YamlText(text), options);
   }
 
   /** Returns the only document of the text, or null if it is empty. */
@@ -87,13 +93,13 @@ final class YamlTree {
     NodeEvent event = (NodeEvent) parser.getEvent();
     int line = event.getStartMark().getLine() + 1;
     if (event instanceof AliasEvent) {
-      return alias(line, event.getAnchor());
+      return alias(line, depth, event.getAnchor());
     }
-    if (depth > DEPTH_MAX) {
-      throw problem(line, "values are nested more than " + DEPTH_MAX + " levels deep");
-    }
-    int before = values;
-    count(line, 1);
+    int valuesBefore = values;
+    int charsBefore = chars;
+    int deepestBefore = deepest;
+    deepest = 0;
+    count(line, depth, 1, event instanceof ScalarEvent scalar ? scalar.getValue().length() : 0);
     YamlValue value;
     if (event instanceof ScalarEvent scalar) {
       requireStandard(line, scalar.getTag());
@@ -105,13 +111,16 @@ final class YamlTree {
       parser.getEvent(); // end of the collection
     }
     if (event.getAnchor() != null) {
-      anchors.put(event.getAnchor(), new Anchored(value, values - before));
+      anchors.put(
+          event.getAnchor(),
+          new Anchored(value, values - valuesBefore, chars - charsBefore, deepest - depth));
     }
+    deepest = Math.max(deepest, deepestBefore);
     return value;
   }
 
   /** An anchor is known only after its value has ended, so no value can contain itself. */
-  private YamlValue alias(int line, String name) {
+  private YamlValue alias(int line, int depth, String name) {
     Anchored anchored = anchors.get(name);
     if (anchored == null) {
       throw problem(
@@ -119,7 +128,7 @@ final class YamlTree {
           "the alias *%s needs a complete value marked &%s before it"
               .formatted(visible(name), visible(name)));
     }
-    count(line, anchored.values());
+    count(line, depth + anchored.levels(), anchored.values(), anchored.chars());
     return anchored.value();
   }
 
@@ -189,8 +198,17 @@ final class YamlTree {
     }
   }
 
-  private void count(int line, int more) {
-    values += more;
+  private void count(int line, int depth, int moreValues, int moreChars) {
+    deepest = Math.max(deepest, depth);
+    values += moreValues;
+    chars += moreChars;
+    if (depth > DEPTH_MAX) {
+      throw problem(line, "values are nested more than " + DEPTH_MAX + " levels deep");
+    }
+    if (chars > CHARS_MAX) {
+      throw problem(
+          line, "the file has more than " + CHARS_MAX + " characters once aliases are expanded");
+    }
     if (values > valuesMax) {
       throw problem(
           line,

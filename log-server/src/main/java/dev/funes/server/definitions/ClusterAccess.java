@@ -1,5 +1,6 @@
 package dev.funes.server.definitions;
 
+import dev.funes.broker.Authorizer;
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
@@ -12,12 +13,16 @@ import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.ClusterView;
 import dev.funes.proto.v1.StoredBinding;
+import dev.funes.security.Acl;
 import dev.funes.security.Operation;
+import dev.funes.security.PrincipalName;
 import dev.funes.security.Resource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The cluster as it was at the start of one request, and blocking calls for its principal. */
@@ -36,6 +41,19 @@ record ClusterAccess(
     // In this order, the catalog has the owner of every topic in the view.
     ClusterView view = broker.view();
     return new ClusterAccess(broker, gateway, context, view, broker.catalog().current());
+  }
+
+  /** Rejects a principal that no rule allows anything, whatever its file contains. */
+  static void requireAnyPermission(Broker broker, RequestContext context) {
+    Authorizer authorizer = broker.authorizer();
+    List<String> names = List.of(context.principal().name(), PrincipalName.ANY);
+    Predicate<Acl> grants =
+        rule -> rule.effect() == Acl.Effect.ALLOW && names.contains(rule.principal());
+    BooleanSupplier allowed =
+        () ->
+            authorizer.allows(context, Operation.DESCRIBE, Resource.CLUSTER)
+                || broker.view().security().acls().stream().anyMatch(grants);
+    await(() -> authorizer.require(context, Operation.DESCRIBE, Resource.CLUSTER, allowed));
   }
 
   /** Throws {@link BrokerException} if the call fails. */

@@ -41,6 +41,12 @@ public final class Definitions {
   /** A request holds its parsed file in memory. */
   private static final int REQUESTS_MAX = 4;
 
+  /** Only one file above this size is in memory at a time. */
+  private static final int LARGE_FILE_BYTES = 1 << 20;
+
+  /** Enough for the empty export of a principal that no rule allows anything. */
+  private static final int UNAUTHORIZED_BYTES_MAX = 1 << 10;
+
   private static final long RETRY_MILLIS = 200;
 
   private final Broker broker;
@@ -59,6 +65,7 @@ public final class Definitions {
 
   public CompletableFuture<ExportDefinitionsResponse> export(RequestContext context) {
     return start(
+        1,
         _ -> {
           Plan plan = new Plan("");
           String yaml = YamlWriter.write(sections(context, plan).export());
@@ -78,6 +85,7 @@ public final class Definitions {
   public CompletableFuture<ApplyDefinitionsResponse> apply(
       RequestContext context, ApplyDefinitionsRequest request) {
     return start(
+        request.getFile().size() > LARGE_FILE_BYTES ? REQUESTS_MAX - 1 : 1,
         cancelled -> {
           Plan plan = plan(context, request);
           ApplyDefinitionsResponse response = plan.response();
@@ -124,6 +132,9 @@ public final class Definitions {
     if (request.getFile().size() > FILE_BYTES_MAX) {
       throw Plan.invalid("%s: is larger than %d bytes; split it".formatted(name, FILE_BYTES_MAX));
     }
+    if (request.getFile().size() > UNAUTHORIZED_BYTES_MAX) {
+      ClusterAccess.requireAnyPermission(broker, context);
+    }
     Plan plan = new Plan(name);
     try {
       // The node's locale may not allow the client's name in a path, so it is added afterwards.
@@ -139,19 +150,17 @@ public final class Definitions {
     return new Sections(ClusterAccess.open(broker, declarations, context), plan);
   }
 
-  private <T> CompletableFuture<T> start(Function<BooleanSupplier, T> work) {
-    if (!requests.tryAcquire()) {
+  private <T> CompletableFuture<T> start(int permits, Function<BooleanSupplier, T> work) {
+    if (!requests.tryAcquire(permits)) {
       throw new BrokerException(
-          BrokerErrors.retry(
-              "the node is busy with %d other definitions files".formatted(REQUESTS_MAX),
-              RETRY_MILLIS));
+          BrokerErrors.retry("the node is busy with other definitions files", RETRY_MILLIS));
     }
     CompletableFuture<T> result = new CompletableFuture<>();
     var _ =
         CompletableFuture.supplyAsync(
                 () -> work.apply(result::isCancelled),
                 Thread.ofPlatform().name("funes-definitions").daemon()::start)
-            .whenComplete((_, _) -> requests.release())
+            .whenComplete((_, _) -> requests.release(permits))
             .whenComplete(Futures.into(result));
     return result;
   }

@@ -2,6 +2,7 @@ package dev.funes.server.definitions;
 
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.DeclarationRules;
+import dev.funes.broker.PrintableText;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.proto.v1.BindingRequest;
 import dev.funes.proto.v1.Exchange;
@@ -42,6 +43,9 @@ final class RabbitDefinitions {
    */
   private static final Pattern UNSUPPORTED =
       Pattern.compile("does not support|not a supported|start with 'amq\\.'");
+
+  /** Every entry repeats the name of the virtual host. */
+  private static final int HOST_CHARS_MAX = 255;
 
   private final DeclarationRules rules;
   private final Plan plan;
@@ -87,6 +91,10 @@ final class RabbitDefinitions {
     String host =
         Objects.requireNonNullElse(
             file.optionalText("original_vhost_name"), ResourceNames.DEFAULT_VIRTUAL_HOST);
+    if (host.length() > HOST_CHARS_MAX) {
+      throw file.problem(
+          "original_vhost_name", "must have at most " + HOST_CHARS_MAX + " characters");
+    }
     file.mapping()
         .entries()
         .forEach(
@@ -99,7 +107,7 @@ final class RabbitDefinitions {
                         each ->
                             skip(
                                 each,
-                                key
+                                PrintableText.of(key, YamlValue.SHOWN_CHARS_MAX)
                                     + " entry "
                                     + FileValues.text(each, "name")
                                         .or(() -> FileValues.text(each, "user"))
