@@ -13,11 +13,13 @@ import java.util.Map;
  * the budget and cache compiled patterns. Not thread-safe.
  */
 final class TextFunctions {
+
   /** The maximum number of instructions in a compiled pattern. */
   static final int PATTERN_SIZE_MAX = 1_000;
 
   private static final int PATTERNS_MAX = 64;
   private static final int PATTERN_COMPILE_COST = 4_096;
+  private static final long PATTERN_CHAR_COST = 512;
 
   /** The approximate cost of a match relative to a plain scan of the text. */
   private static final int MATCH_COST = 8;
@@ -58,7 +60,7 @@ final class TextFunctions {
   private boolean matches(String text, String regex) {
     Pattern pattern = patterns.get(regex);
     if (pattern == null) {
-      budget.charge(PATTERN_COMPILE_COST + regex.length());
+      budget.charge(PATTERN_COMPILE_COST + PATTERN_CHAR_COST * regex.length());
       pattern = compile(regex);
       if (patterns.size() >= PATTERNS_MAX) {
         // So many patterns must come from the records, and are unlikely to repeat.
@@ -77,25 +79,11 @@ final class TextFunctions {
    * @throws IllegalArgumentException with a one-line message if it is invalid or too large
    */
   static Pattern compile(String regex) {
-    if (PatternSize.of(regex) > PATTERN_SIZE_MAX) {
-      throw tooLarge(PatternSize.of(regex));
-    }
-    Pattern pattern;
     try {
-      pattern = Pattern.compile(regex);
+      return ClientPatterns.compile(regex, PATTERN_SIZE_MAX);
     } catch (PatternSyntaxException e) {
       throw new IllegalArgumentException(
           "invalid regular expression: " + e.getDescription() + " in " + e.getPattern(), e);
     }
-    if (pattern.programSize() > PATTERN_SIZE_MAX) {
-      throw tooLarge(pattern.programSize());
-    }
-    return pattern;
-  }
-
-  private static IllegalArgumentException tooLarge(long size) {
-    return new IllegalArgumentException(
-        "the regular expression compiles to %d instructions; the limit is %d"
-            .formatted(size, PATTERN_SIZE_MAX));
   }
 }

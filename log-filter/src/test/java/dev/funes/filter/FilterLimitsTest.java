@@ -32,9 +32,9 @@ class FilterLimitsTest {
         "json.l.map(x, x) == [] | 1:11: 'map' is not supported in a filter; use exists or all",
         "json.l.filter(x, x) == [] | 1:14: 'filter' is not supported in a filter; use exists or all",
         "key.matches('(') | 1:13: invalid regular expression: missing closing ) in (",
-        "key.matches('(a{100}){100}') | 1:13: the regular expression compiles to 10000"
+        "key.matches('(a{100}){100}') | 1:13: the regular expression compiles to 10100"
             + " instructions; the limit is 1000",
-        "key.matches('((a{999}){999}){999}') | 1:13: the regular expression compiles to 997002999"
+        "key.matches('((a{999}){999}){999}') | 1:13: the regular expression compiles to 998001999"
             + " instructions; the limit is 1000",
         "key.matches(json.city + 1) | 1:12: matches cannot be applied to string.(number)",
         "key == 3.5 | 1:5: '==' cannot be applied to (string, number)",
@@ -142,16 +142,16 @@ class FilterLimitsTest {
       value = {
         "abc | 3",
         "a{3}b | 4",
-        "(ab){10} | 20",
-        "((ab){10}c){2,5} | 105",
+        "(ab){10} | 30",
+        "((ab){10}c){2,5} | 160",
         "[a-z{9}]{4} | 4",
         "[]{9}]{4}x | 5",
         "[^]{9}]{4}x | 5",
         "\\[{4} | 4",
         "a{2,}b | 3",
         "[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{12} | 26",
-        "((a | 1",
-        "a{x}b | 3",
+        "((a | 3",
+        "a{x}b | 5",
         "a{99999999999}| 2147483647",
         "))){3} | 0",
       })

@@ -83,7 +83,9 @@ final class MemberSubscriptions {
               .map(view::topic)
               .filter(Objects::nonNull)
               .forEach(topic -> ids.add(topic.topicId()));
-          if (!subscription.pattern.isEmpty()) {
+          // An earlier release may have stored a pattern that is too large to run.
+          if (!subscription.pattern.isEmpty()
+              && TopicPattern.problem(subscription.pattern) == null) {
             TopicPattern pattern = TopicPattern.of(subscription.pattern);
             view.topics().stream()
                 .filter(topic -> pattern.matches(topic.name()))

@@ -2,6 +2,7 @@ package dev.funes.broker.group.coordinator;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import dev.funes.filter.ClientPatterns;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,9 @@ public final class TopicPattern {
 
   /** Compilation expands counted repetitions, and nested counts multiply. */
   static final int REPETITIONS_MAX = 1_000;
+
+  /** Matching takes time, and may take stack space, for each instruction. */
+  private static final int INSTRUCTIONS_MAX = 3_000;
 
   private final Pattern pattern;
 
@@ -40,11 +44,13 @@ public final class TopicPattern {
           + REPETITIONS_MAX;
     }
     try {
-      Pattern.compile(expression);
+      ClientPatterns.compile(expression, INSTRUCTIONS_MAX);
       return null;
     } catch (PatternSyntaxException e) {
       return "topic_pattern is not an RE2 expression: check its brackets and escapes; lookaround,"
           + " backreferences and possessive quantifiers are not supported";
+    } catch (IllegalArgumentException e) {
+      return "topic_pattern is invalid: " + e.getMessage();
     }
   }
 

@@ -30,4 +30,10 @@ class TopicPatternTest {
     assertThat(TopicPattern.problem("a{99999999999999999999}")).contains("1000");
     assertThat(TopicPattern.problem("(a{2,30}){30}-[0-9]{1,}")).isNull();
   }
+
+  @Test
+  void rejectsPatternsThatWouldOverflowTheStackOrNeverCompile() {
+    assertThat(TopicPattern.problem("(a?b?c?d?e?f?g?h?i?j?){1000}")).contains("the limit is 3000");
+    assertThat(TopicPattern.problem("(?i)[\\x{100}-\\x{ffff}]")).contains("U+1C80");
+  }
 }
