@@ -162,7 +162,7 @@ public final class Filter {
         throw costExceeded(
             topic, partition, record, FilterLanguage.ITERATIONS_MAX + " loop iterations");
       }
-    } catch (FilterCostException e) {
+    } catch (FilterCostException | VariableCharges.Abort e) {
       // Reported below.
     }
     if (budget.isExhausted()) {

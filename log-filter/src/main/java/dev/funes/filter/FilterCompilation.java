@@ -54,7 +54,9 @@ final class FilterCompilation {
     CelAbstractSyntaxTree parsed = require(compiler.parse(source.text()));
     CelMutableAst tree = CelMutableAst.fromCelAst(parsed);
     rewriteNullChecks(tree.expr(), Set.of());
-    CelAbstractSyntaxTree runnable = tree.toParsedAst();
+    CelMutableAst charged = CelMutableAst.fromCelAst(tree.toParsedAst());
+    VariableCharges.insert(charged.expr(), Set.of("headers"));
+    CelAbstractSyntaxTree runnable = charged.toParsedAst();
 
     makeNumbersInts(tree.expr());
     CelAbstractSyntaxTree checked =
@@ -126,7 +128,7 @@ final class FilterCompilation {
     return expr.getKind() == Kind.CONSTANT && expr.constant().getKind() == kind;
   }
 
-  private static List<CelMutableExpr> children(CelMutableExpr expr) {
+  static List<CelMutableExpr> children(CelMutableExpr expr) {
     List<CelMutableExpr> children = new ArrayList<>();
     switch (expr.getKind()) {
       case SELECT -> children.add(expr.select().operand());

@@ -94,6 +94,7 @@ final class FilterLanguage {
                             && !NumericOperators.REPLACED.contains(function))
                 .build())
         .addFunctionBindings(new TextFunctions(budget).bindings())
+        .addFunctionBindings(VariableCharges.bindings(budget))
         .addFunctionBindings(NumericOperators.bindings(budget, OPTIONS))
         .build();
   }

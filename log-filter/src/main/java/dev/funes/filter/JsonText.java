@@ -16,6 +16,12 @@ import org.jspecify.annotations.Nullable;
 /** Reads JSON into the values of an expression: maps, lists, strings, numbers, booleans. */
 final class JsonText {
   private static final int NESTING_MAX = 200;
+
+  // About the bytes of heap, which are many times those of the text.
+  private static final int CONTAINER_COST = 128;
+  private static final int FIELD_COST = 64;
+  private static final int SCALAR_COST = 32;
+
   private static final JsonFactory FACTORY =
       JsonFactory.builder()
           .streamReadConstraints(
@@ -30,23 +36,26 @@ final class JsonText {
    * @param fields the top-level fields to keep, or null for all
    * @return null unless the bytes are exactly one JSON document
    */
-  static @Nullable Object parse(byte[] bytes, @Nullable Set<String> fields) {
+  static @Nullable Object parse(
+      byte[] bytes, @Nullable Set<String> fields, EvaluationBudget budget) {
     try (JsonParser parser = FACTORY.createParser(bytes)) {
       JsonToken first = parser.nextToken();
       if (first == null) {
         return null;
       }
-      Object value = first == JsonToken.START_OBJECT ? object(parser, fields) : value(parser);
+      Object value =
+          first == JsonToken.START_OBJECT ? object(parser, fields, budget) : value(parser, budget);
       return parser.nextToken() == null ? value : null;
     } catch (IOException notJson) {
       return null;
     }
   }
 
-  private static Object value(JsonParser parser) throws IOException {
+  private static Object value(JsonParser parser, EvaluationBudget budget) throws IOException {
+    budget.charge(parser.currentToken().isStructStart() ? CONTAINER_COST : SCALAR_COST);
     return switch (parser.currentToken()) {
-      case START_OBJECT -> object(parser, null);
-      case START_ARRAY -> list(parser);
+      case START_OBJECT -> object(parser, null, budget);
+      case START_ARRAY -> list(parser, budget);
       case VALUE_STRING -> parser.getText();
       case VALUE_NUMBER_INT -> integer(parser);
       case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
@@ -66,14 +75,15 @@ final class JsonText {
     };
   }
 
-  private static Map<String, Object> object(JsonParser parser, @Nullable Set<String> fields)
-      throws IOException {
+  private static Map<String, Object> object(
+      JsonParser parser, @Nullable Set<String> fields, EvaluationBudget budget) throws IOException {
     Map<String, Object> object = new LinkedHashMap<>();
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
       String name = parser.currentName();
       parser.nextToken();
       if (fields == null || fields.contains(name)) {
-        object.put(name, value(parser));
+        budget.charge(FIELD_COST);
+        object.put(name, value(parser, budget));
       } else {
         parser.skipChildren();
       }
@@ -81,10 +91,10 @@ final class JsonText {
     return object;
   }
 
-  private static List<Object> list(JsonParser parser) throws IOException {
+  private static List<Object> list(JsonParser parser, EvaluationBudget budget) throws IOException {
     List<Object> list = new ArrayList<>();
     while (parser.nextToken() != JsonToken.END_ARRAY) {
-      list.add(value(parser));
+      list.add(value(parser, budget));
     }
     return list;
   }

@@ -145,7 +145,7 @@ final class RecordVariables implements CelVariableResolver {
       Object decoded = record.value() == null ? null : decoder.decode(topic, bytes);
       json =
           decoded == null
-              ? JsonText.parse(bytes, jsonFields)
+              ? JsonText.parse(bytes, jsonFields, budget)
               : DecodedTree.convert(decoded, budget);
       parsed = true;
     }
