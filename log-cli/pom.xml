@@ -59,6 +59,11 @@
     </dependency>
     <dependency>
       <groupId>dev.funes</groupId>
+      <artifactId>log-gateway</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.funes</groupId>
       <artifactId>listener-kafka</artifactId>
       <scope>runtime</scope>
     </dependency>

@@ -1,5 +1,6 @@
 package dev.funes.cli;
 
+import dev.funes.cli.common.ClientNames;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.CommandFailures;
 import dev.funes.cli.common.ExitCode;
@@ -37,10 +38,12 @@ final class ErrorPrinter {
       return printUsageError(usageError, new String[0]);
     }
     CommandFailure failure = CommandFailures.explain(thrown);
+    ClientNames names = ClientNames.of(command.getCommandSpec());
+    String hint = failure.hint();
     print(
         command.getErr(),
-        String.valueOf(failure.getMessage()),
-        failure.hint(),
+        names.inMessage(String.valueOf(failure.getMessage())),
+        hint == null ? null : names.inHint(hint),
         root.isVerbose() ? thrown : null);
     return failure.exitCode();
   }

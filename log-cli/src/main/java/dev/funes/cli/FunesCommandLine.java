@@ -9,6 +9,7 @@ import dev.funes.cli.backup.TierCommand;
 import dev.funes.cli.cluster.ClusterCommand;
 import dev.funes.cli.cluster.ConnectionCommand;
 import dev.funes.cli.common.ArgumentRules;
+import dev.funes.cli.common.ClientNames;
 import dev.funes.cli.common.ConnectionSetting;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.StandardStreams;
@@ -73,6 +74,7 @@ public final class FunesCommandLine {
     FunesCommand root = new FunesCommand(environment, streams.in());
     CommandLine commandLine = new CommandLine(root);
     addCommands(commandLine, args, streams);
+    ClientNames.addTo(commandLine);
     commandLine
         .setCaseInsensitiveEnumValuesAllowed(true)
         // Otherwise picocli treats a value such as -100 as an unknown option.
@@ -109,6 +111,7 @@ public final class FunesCommandLine {
         NodeLog.applyFormat(command);
       }
     }
+    ClientNames.resolve(parsed.asCommandLineList().getLast().getCommandSpec());
     return new RunLast().execute(parsed);
   }
 

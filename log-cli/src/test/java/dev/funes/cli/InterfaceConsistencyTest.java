@@ -192,7 +192,7 @@ class InterfaceConsistencyTest {
     run("produce jobs a b");
     run("queue purge jobs --yes");
 
-    assertSame(cli("queue describe jobs"), http("GET", "/queues/jobs", ""), "+vhost +amqpName");
+    assertThat(cli("queue describe jobs")).isEqualTo(http("GET", "/queues/jobs", ""));
   }
 
   @Test

@@ -247,7 +247,8 @@ class TraceCommandTest {
   void theNameOfAQueueLeadsToItsTopic() {
     text("queue create mailer --topic signups");
 
-    run("trace mailer -k k").failedWith(ExitCode.NOT_FOUND, "in topic 'signups'");
+    text("produce signups -k k v");
+    assertThat(text("trace mailer -k k")).contains("signups 0:0", "queue mailer: waiting");
     run("trace signup -k k").failedWith(ExitCode.NOT_FOUND, "did you mean 'signups'");
   }
 }

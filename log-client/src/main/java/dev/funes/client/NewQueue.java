@@ -1,6 +1,7 @@
 package dev.funes.client;
 
 import dev.funes.proto.v1.CreateQueueRequest;
+import java.util.Map;
 
 /** A queue to create with {@link QueueAdmin#create(NewQueue)}. Immutable. */
 public final class NewQueue {
@@ -45,5 +46,10 @@ public final class NewQueue {
   /** Returns a copy that skips the records that the topic already has, or does not. */
   public NewQueue withStartAtEnd(boolean atEnd) {
     return new NewQueue(request.toBuilder().setStartAtEnd(atEnd));
+  }
+
+  /** Returns a copy with these {@linkplain QueueInfo#attributes attributes}. */
+  public NewQueue withAttributes(Map<String, String> attributes) {
+    return new NewQueue(request.toBuilder().clearAttributes().putAllAttributes(attributes));
   }
 }

@@ -43,7 +43,7 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
   public static DeclaredQueue of(Queue queue) {
     String host = queue.getAttributesOrDefault(VIRTUAL_HOST, "");
     String name = queue.getAttributesOrDefault(NAME, "");
-    return !name.isEmpty() && ResourceNames.queue(host, name).equals(queue.getName())
+    return ResourceNames.isDeclaredAs(queue.getName(), host, name)
         ? new DeclaredQueue(queue, host, name, false)
         : new DeclaredQueue(queue, ResourceNames.DEFAULT_VIRTUAL_HOST, queue.getName(), true);
   }

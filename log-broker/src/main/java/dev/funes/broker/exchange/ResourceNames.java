@@ -44,6 +44,28 @@ public final class ResourceNames {
     return isReserved(hashed) ? "queue." + hashed : hashed;
   }
 
+  /** Like {@link #queue}, for a name that an operator gives, which may be a stored name already. */
+  public static String givenQueue(String virtualHost, String name) {
+    return isHashedName(name) ? name : queue(virtualHost, name);
+  }
+
+  /** Like {@link #givenQueue}, for the topic of a queue, or {@code exchange.NAME}. */
+  public static String givenTopic(String virtualHost, String name) {
+    return name.startsWith(EXCHANGE_PREFIX) && !isHashedName(name)
+        ? exchangeTopic(virtualHost, name.substring(EXCHANGE_PREFIX.length()))
+        : givenQueue(virtualHost, name);
+  }
+
+  /** True if a queue's attributes, which any creator can set, are those of its declaration. */
+  public static boolean isDeclaredAs(String queue, String virtualHost, String name) {
+    return !name.isEmpty() && queue(virtualHost, name).equals(queue);
+  }
+
+  /** True for a stored name that differs from the name that clients use. */
+  public static boolean isHashedName(String name) {
+    return looksHashed(name) && TopicName.problem(name) == null;
+  }
+
   /** Returns the topic of an exchange. */
   public static String exchangeTopic(String virtualHost, String name) {
     String known = name.isEmpty() ? DEFAULT_EXCHANGE : name;

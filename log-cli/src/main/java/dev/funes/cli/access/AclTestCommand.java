@@ -67,6 +67,12 @@ final class AclTestCommand implements Callable<Integer> {
   private @Nullable String group;
 
   @Option(
+      names = "--queue",
+      paramLabel = "QUEUE",
+      description = "Test access to a queue. Test its topic separately.")
+  private @Nullable String queue;
+
+  @Option(
       names = "--transactional-id",
       paramLabel = "ID",
       description = "Test access to a transactional id.")
@@ -77,7 +83,7 @@ final class AclTestCommand implements Callable<Integer> {
 
   @Option(
       names = "--mqtt-topic",
-      paramLabel = "TOPIC",
+      paramLabel = "FILTER",
       description = "Test access to an MQTT topic, or to all topics of a filter.")
   private @Nullable String mqttTopic;
 
@@ -100,15 +106,15 @@ final class AclTestCommand implements Callable<Integer> {
   public Integer call() {
     Map<ResourceType, String> given = new EnumMap<>(ResourceType.class);
     given.compute(ResourceType.TOPIC, (_, _) -> topic);
-    given.compute(ResourceType.GROUP, (_, _) -> group);
+    given.compute(ResourceType.GROUP, (_, _) -> queue == null ? group : queue);
     given.compute(ResourceType.TRANSACTIONAL_ID, (_, _) -> transactionalId);
     given.compute(ResourceType.SUBJECT, (_, _) -> subject);
     given.compute(ResourceType.MQTT_TOPIC, (_, _) -> mqttTopic);
     given.compute(ResourceType.CLUSTER, (_, _) -> cluster ? "" : null);
-    if (given.size() != 1) {
+    if (given.size() != 1 || (queue != null && group != null)) {
       throw new CommandFailure(
           ExitCode.USAGE,
-          "use exactly one of --topic, --group, --transactional-id, --subject, --mqtt-topic and --cluster");
+          "use exactly one of --topic, --group, --queue, --transactional-id, --subject, --mqtt-topic and --cluster");
     }
     if (mqttTopic == null && !clientId.isEmpty()) {
       throw new CommandFailure(ExitCode.USAGE, "--mqtt-client-id requires --mqtt-topic");

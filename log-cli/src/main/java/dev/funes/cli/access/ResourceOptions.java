@@ -1,16 +1,24 @@
 package dev.funes.cli.access;
 
+import dev.funes.cli.common.ClientNames;
 import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.Pattern;
 import dev.funes.client.AccessRule.ResourceType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that name the resources of access rules. */
+@SuppressWarnings("NullAway.Init") // picocli sets the specification
 final class ResourceOptions {
   /** A resource, or all resources with a prefix. */
   record Resource(ResourceType type, String name, Pattern pattern) {}
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
 
   @Option(
       names = {"-t", "--topic"},
@@ -84,7 +92,23 @@ final class ResourceOptions {
         && queues.contains(resource.name());
   }
 
+  /** Such a rule would seem to cover one virtual host, but cover all or none. */
+  private void rejectPatternsInVirtualHost() {
+    ClientNames names = ClientNames.of(spec.commandLine().getCommandSpec());
+    if (names.hasVirtualHost()
+        && (!topicPrefixes.isEmpty()
+            || !groupPrefixes.isEmpty()
+            || !groups.isEmpty()
+            || Stream.concat(topics.stream(), queues.stream())
+                .map(names::typed)
+                .anyMatch(name -> name.endsWith(AccessRule.ANY)))) {
+      throw new IllegalArgumentException(
+          "--vhost cannot be combined with '*', a prefix or --group; the prefixes VHOST. and exchange.VHOST. cover a virtual host");
+    }
+  }
+
   List<Resource> resources() {
+    rejectPatternsInVirtualHost();
     List<Resource> all = new ArrayList<>();
     topics.forEach(name -> all.add(new Resource(ResourceType.TOPIC, name, Pattern.LITERAL)));
     topicPrefixes.forEach(name -> all.add(new Resource(ResourceType.TOPIC, name, Pattern.PREFIX)));

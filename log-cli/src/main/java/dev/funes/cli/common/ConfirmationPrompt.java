@@ -22,7 +22,9 @@ public final class ConfirmationPrompt {
    */
   public static boolean ask(CommandSpec spec, String action, String name, String consequence)
       throws IOException {
-    return name.equals(read(spec, action, consequence + " Type the name to confirm: "));
+    ClientNames names = ClientNames.of(spec);
+    String line = read(spec, action, names.inMessage(consequence) + " Type the name to confirm: ");
+    return name.equals(line) || names.typed(name).equals(line);
   }
 
   /** Like {@link #ask}, but returns the line that the user typed; null at the end of the input. */

@@ -45,7 +45,7 @@ public final class ForkCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
 
-  @Parameters(index = "0", paramLabel = "SOURCE", description = "The topic to copy.")
+  @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic to copy.")
   private String source;
 
   @Parameters(index = "1", paramLabel = "TARGET", description = "The new topic.")

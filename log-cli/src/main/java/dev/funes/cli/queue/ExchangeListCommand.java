@@ -9,9 +9,11 @@ import dev.funes.client.ExchangeInfo;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 @Command(
@@ -30,11 +32,17 @@ final class ExchangeListCommand implements Callable<Integer> {
   @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
 
+  @Option(names = "--vhost", paramLabel = "NAME", description = "List only this virtual host.")
+  private @Nullable String virtualHost;
+
   @Override
   public Integer call() {
     List<ExchangeInfo> exchanges;
     try (Admin admin = connection.admin()) {
-      exchanges = admin.exchanges().list();
+      exchanges =
+          admin.exchanges().list().stream()
+              .filter(each -> virtualHost == null || each.virtualHost().equals(virtualHost))
+              .toList();
     }
     PrintWriter out = spec.commandLine().getOut();
     switch (format.value()) {

@@ -1,5 +1,6 @@
 package dev.funes.cli.queue;
 
+import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
@@ -36,7 +37,7 @@ final class QueueAlterCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    QueueSettings changes = settings.settings();
+    QueueSettings changes = settings.settings(virtualHost());
     if (changes.equals(QueueSettings.DEFAULTS)) {
       throw new ParameterException(
           spec.commandLine(), "nothing to change: give a setting, such as --lease");
@@ -48,5 +49,15 @@ final class QueueAlterCommand implements Callable<Integer> {
         "altered queue %s: %s".formatted(name, QueueSettingOptions.describe(queue.settings())),
         json -> QueueJson.write(queue, json));
     return ExitCode.OK;
+  }
+
+  /** A queue that is given by its stored name can be in any virtual host. */
+  private String virtualHost() {
+    return settings.hasDeadLetterTarget() && ResourceNames.isHashedName(name)
+        ? QueueActions.call(
+            connection,
+            name,
+            queues -> ClientQueueName.of(queues.describe(name).summary().info()).virtualHost())
+        : ResourceNames.DEFAULT_VIRTUAL_HOST;
   }
 }

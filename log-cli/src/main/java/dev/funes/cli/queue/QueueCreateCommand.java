@@ -1,5 +1,7 @@
 package dev.funes.cli.queue;
 
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cli.common.ClientNames;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
@@ -10,6 +12,10 @@ import dev.funes.client.FunesException;
 import dev.funes.client.NewQueue;
 import dev.funes.client.QueueInfo;
 import dev.funes.client.QueueSettings;
+import dev.funes.gateway.DeclaredQueue;
+import dev.funes.gateway.QueueArguments;
+import dev.funes.gateway.QueueSpec;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -85,9 +91,13 @@ final class QueueCreateCommand implements Callable<Integer> {
   public Integer call() {
     NewQueue queue =
         NewQueue.named(name)
-            .withTopic(topic == null ? name : topic)
+            .withTopic(topic())
             .withStartAtEnd(startAtEnd)
             .withSettings(allSettings());
+    ClientNames names = ClientNames.of(spec);
+    if (names.hasVirtualHost()) {
+      queue = queue.withAttributes(declaration(names));
+    }
     if (partitions != null) {
       queue = queue.withPartitions(partitions);
     }
@@ -104,8 +114,29 @@ final class QueueCreateCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
+  /** A missing topic is created, so a plain name must not turn into that of a queue's topic. */
+  private String topic() {
+    if (topic == null) {
+      return name;
+    }
+    String typed = ClientNames.of(spec).typed(topic);
+    return topic.equals(name) || typed.startsWith(ResourceNames.EXCHANGE_PREFIX) ? topic : typed;
+  }
+
+  /** The attributes of a queue that a client has declared as durable, without arguments. */
+  private Map<String, String> declaration(ClientNames names) {
+    QueueSpec durable = new QueueSpec(names.typed(name), true, false, false, QueueArguments.NONE);
+    return DeclaredQueue.request(names.virtualHost(), durable, new DeclaredQueue.Owner(0, "", 0), 0)
+        .getAttributesMap();
+  }
+
   private QueueSettings allSettings() {
-    QueueSettings all = settings.settings().withOrderedByKey(orderedByKey);
+    QueueSettings all =
+        settings.settings(ClientNames.of(spec).virtualHost()).withOrderedByKey(orderedByKey);
+    // The lease of a declared queue is the timeout of its AMQP consumers.
+    if (ClientNames.of(spec).hasVirtualHost() && all.leaseMillis() == null) {
+      all = all.withLeaseMillis(DeclaredQueue.LEASE_MILLIS);
+    }
     if (priorityMax != null) {
       all = all.withPriorityMax(priorityMax);
     }

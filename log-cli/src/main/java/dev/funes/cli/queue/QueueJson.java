@@ -32,6 +32,9 @@ final class QueueJson {
         Objects.requireNonNullElse(settings.deadLetters(), DeadLetterPolicy.KEEP);
     json.writeStringField("name", queue.name());
     json.writeNumberField("id", queue.id());
+    ClientQueueName known = ClientQueueName.of(queue);
+    json.writeStringField("vhost", known.isDeclared() ? known.virtualHost() : null);
+    json.writeStringField("amqpName", known.isDeclared() ? known.name() : null);
     json.writeStringField("topic", queue.topic());
     json.writeBooleanField("ownsTopic", queue.ownsTopic());
     json.writeNumberField("createdMillis", queue.created().toEpochMilli());

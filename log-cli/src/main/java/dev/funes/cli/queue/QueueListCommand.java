@@ -1,5 +1,6 @@
 package dev.funes.cli.queue;
 
+import dev.funes.cli.common.ClientNames;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.FormatOption;
 import dev.funes.cli.common.Hints;
@@ -24,10 +25,11 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "  funes queue list",
       "  funes queue list --topic orders --watch",
+      "  funes queue list --vhost shop",
       "  funes queue list -f json | jq 'select(.dead > 0) | .name'"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
-final class QueueListCommand implements Callable<Integer> {
+final class QueueListCommand implements Callable<Integer>, ClientNames.HostFilter {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private WatchOptions watch;
@@ -46,7 +48,17 @@ final class QueueListCommand implements Callable<Integer> {
     }
   }
 
-  private void print(List<QueueSummary> queues) {
+  private void print(List<QueueSummary> all) {
+    ClientNames names = ClientNames.of(spec);
+    List<QueueSummary> queues =
+        all.stream()
+            .filter(
+                queue ->
+                    !names.hasVirtualHost()
+                        || ClientQueueName.of(queue.info())
+                            .virtualHost()
+                            .equals(names.virtualHost()))
+            .toList();
     PrintWriter out = spec.commandLine().getOut();
     switch (format.value()) {
       case JSON ->

@@ -1,5 +1,6 @@
 package dev.funes.cli.queue;
 
+import dev.funes.broker.exchange.DeadLetterNames;
 import dev.funes.cli.common.DurationConverter;
 import dev.funes.cli.common.Hints;
 import dev.funes.cli.common.OptionValues;
@@ -8,6 +9,7 @@ import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.DeadLetterPolicy;
 import dev.funes.client.OverflowPolicy;
 import dev.funes.client.QueueSettings;
+import dev.funes.proto.v1.DeadLetterPolicy.Action;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,7 +109,15 @@ final class QueueSettingOptions {
       description = "Deliver only to the consumer that subscribed first, until it leaves.")
   private @Nullable Boolean singleActive;
 
-  QueueSettings settings() {
+  boolean hasDeadLetterTarget() {
+    return deadLetters != null && !policy(deadLetters).target().isEmpty();
+  }
+
+  /**
+   * Returns the settings for a queue in this virtual host, which is also that of its dead-letter
+   * target.
+   */
+  QueueSettings settings(String virtualHost) {
     QueueSettings settings = QueueSettings.DEFAULTS;
     if (lease != null) {
       settings = settings.withLeaseMillis(lease.toMillis());
@@ -144,7 +154,7 @@ final class QueueSettingOptions {
       settings = settings.withFilter(filter);
     }
     if (deadLetters != null) {
-      settings = settings.withDeadLetters(policy(deadLetters));
+      settings = settings.withDeadLetters(inVirtualHost(policy(deadLetters), virtualHost));
     }
     if (routingKey != null || noRoutingKey) {
       settings = settings.withDeadLetters(withRoutingKey(settings.deadLetters()));
@@ -153,6 +163,21 @@ final class QueueSettingOptions {
       settings = settings.withDiscardExpired(discardExpired);
     }
     return singleActive == null ? settings : settings.withSingleActiveConsumer(singleActive);
+  }
+
+  private static DeadLetterPolicy inVirtualHost(DeadLetterPolicy policy, String host) {
+    return switch (policy.action()) {
+      case TO_QUEUE -> DeadLetterPolicy.toQueue(stored(Action.TO_QUEUE, policy.target(), host));
+      case TO_EXCHANGE ->
+          DeadLetterPolicy.toExchange(stored(Action.TO_EXCHANGE, policy.target(), host));
+      case KEEP, DISCARD, UNKNOWN -> policy;
+    };
+  }
+
+  private static String stored(Action action, String target, String host) {
+    var given =
+        dev.funes.proto.v1.DeadLetterPolicy.newBuilder().setAction(action).setTarget(target);
+    return DeadLetterNames.stored(given.build(), host).getTarget();
   }
 
   private DeadLetterPolicy withRoutingKey(@Nullable DeadLetterPolicy policy) {

@@ -30,7 +30,7 @@ final class QueueTables {
     for (QueueSummary queue : queues) {
       QueueFigures figures = queue.figures();
       table.row(
-          queue.info().name() + (queue.incomplete() ? "*" : ""),
+          ClientQueueName.of(queue.info()).shown() + (queue.incomplete() ? "*" : ""),
           queue.info().topic(),
           SizeFormat.count(figures.ready()),
           SizeFormat.count(figures.leased()),
@@ -50,6 +50,10 @@ final class QueueTables {
     QueueInfo info = queue.summary().info();
     QueueFigures total = queue.summary().figures();
     out.println("queue:    " + info.name());
+    String known = ClientQueueName.of(info).shown();
+    if (!known.equals(info.name())) {
+      out.println("declared: " + known);
+    }
     out.println("topic:    " + info.topic() + (info.ownsTopic() ? " (created for the queue)" : ""));
     out.println("settings: " + Terminal.printable(QueueSettingOptions.describe(info.settings())));
     out.println(

@@ -1,5 +1,6 @@
 package dev.funes.cli.queue;
 
+import dev.funes.cli.common.ClientNames;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.ExitCode;
@@ -13,18 +14,17 @@ import dev.funes.cli.common.TopicFinder;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.ErrorCode;
-import dev.funes.client.ExchangeInfo;
 import dev.funes.client.FunesException;
 import dev.funes.client.MessageTrace;
-import dev.funes.client.QueueInfo;
 import dev.funes.client.QueueSummary;
 import dev.funes.client.TracePage;
 import dev.funes.client.TraceQuery;
 import java.io.PrintWriter;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -45,6 +45,7 @@ import picocli.CommandLine.Spec;
       "  funes trace orders --key order-2992",
       "  funes trace orders -p 2 --offset 1200",
       "  funes trace exchange.events --id 7f3a9c --since @-1h",
+      "  funes trace Shop:Orders --vhost shop --id 7f3a9c",
       "  funes trace jobs -H request-id=41 -f json"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -59,7 +60,7 @@ public final class TraceCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "TOPIC",
-      description = "The topic. That of an exchange or SNS topic is exchange.NAME.")
+      description = "A topic, a queue, or exchange.NAME for an exchange or SNS topic.")
   private String topic;
 
   @Option(
@@ -97,7 +98,8 @@ public final class TraceCommand implements Callable<Integer> {
       try {
         search(admin, query, progress);
       } catch (FunesException e) {
-        throw explain(admin, e);
+        topic = topicOfQueueOrExchange(admin, e);
+        search(admin, options.query(spec.commandLine(), topic), progress);
       } finally {
         progress.clear();
       }
@@ -159,27 +161,35 @@ public final class TraceCommand implements Callable<Integer> {
   /**
    * Users of AMQP, SQS and SNS know the name of a queue or an exchange, but not that of its topic.
    */
-  private RuntimeException explain(Admin admin, FunesException failure) {
+  private String topicOfQueueOrExchange(Admin admin, FunesException failure) {
     if (failure.code() != ErrorCode.UNKNOWN_TOPIC) {
-      return failure;
+      throw failure;
     }
-    return Stream.concat(
-            admin.exchanges().list().stream()
-                .filter(each -> each.name().equals(topic))
-                .map(ExchangeInfo::topic),
-            admin.queues().list().stream()
-                .map(QueueSummary::info)
-                .filter(
-                    each ->
-                        each.name().equals(topic)
-                            || topic.equals(each.attributes().get("gateway.name")))
-                .map(QueueInfo::topic))
-        .findFirst()
-        .<RuntimeException>map(
-            actual ->
-                new CommandFailure(
-                    ExitCode.NOT_FOUND,
-                    "'%s' is not a topic; its messages are in topic '%s'".formatted(topic, actual)))
-        .orElseGet(() -> TopicFinder.explain(admin, topic, failure));
+    ClientNames names = ClientNames.of(spec);
+    String typed = names.typed(topic);
+    Map<String, String> topicsByHost = new TreeMap<>();
+    admin.exchanges().list().stream()
+        .filter(each -> each.name().equals(typed))
+        .forEach(each -> topicsByHost.put(each.virtualHost(), each.topic()));
+    for (QueueSummary queue : admin.queues().list()) {
+      ClientQueueName known = ClientQueueName.of(queue.info());
+      if (queue.info().name().equals(topic)) {
+        return queue.info().topic();
+      }
+      if (known.name().equals(typed)) {
+        topicsByHost.put(known.virtualHost(), queue.info().topic());
+      }
+    }
+    String found = topicsByHost.get(names.virtualHost());
+    if (found != null) {
+      return found;
+    }
+    throw topicsByHost.isEmpty()
+        ? TopicFinder.explain(admin, topic, failure)
+        : new CommandFailure(
+            ExitCode.NOT_FOUND,
+            Terminal.printable(
+                "'%s' is in another virtual host; use --vhost with: %s"
+                    .formatted(typed, String.join(", ", topicsByHost.keySet()))));
   }
 }

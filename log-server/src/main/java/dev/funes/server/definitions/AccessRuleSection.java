@@ -1,6 +1,7 @@
 package dev.funes.server.definitions;
 
 import dev.funes.broker.SecurityApi;
+import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.broker.security.AclMessages;
 import dev.funes.proto.v1.AclEffect;
 import dev.funes.proto.v1.AclFilter;
@@ -169,8 +170,7 @@ record AccessRuleSection(ClusterAccess cluster, Plan plan) {
             .setResourceType(
                 FileValues.constant(
                     entry, resource, resource.replace(PREFIX, ""), AclResourceType.class))
-            .setResourceName(
-                resource.equals("cluster") ? Acl.ANY : FileValues.name(entry, resource))
+            .setResourceName(resourceName(entry, resource))
             .setPattern(
                 resource.endsWith(PREFIX)
                     ? AclPattern.ACL_PATTERN_PREFIX
@@ -184,6 +184,21 @@ record AccessRuleSection(ClusterAccess cluster, Plan plan) {
                     rule.setOperation(FileValues.constant(entry, effect, word, AclOperation.class))
                         .build()))
         .toList();
+  }
+
+  /** With a virtual host, a group is a queue, and a topic is that of a queue or an exchange. */
+  private static String resourceName(ConfigSection entry, String resource) {
+    String name = resource.equals("cluster") ? Acl.ANY : FileValues.name(entry, resource);
+    if (!entry.has("vhost")) {
+      return name;
+    }
+    if (name.endsWith(Acl.ANY) || !List.of("topic", "group").contains(resource)) {
+      throw entry.problem("vhost", "requires the name of one topic or group");
+    }
+    String host = FileValues.host(entry);
+    return resource.equals("topic")
+        ? ResourceNames.givenTopic(host, name)
+        : ResourceNames.givenQueue(host, name);
   }
 
   private static Map<String, Object> written(AclRule rule, List<String> operations) {

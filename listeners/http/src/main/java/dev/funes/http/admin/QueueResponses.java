@@ -67,11 +67,9 @@ final class QueueResponses {
     static Definition of(Queue queue) {
       QueueSettings settings = queue.getSettings();
       DeadLetterPolicy policy = settings.getDeadLetters();
-      // Any creator can set attributes, so they count only if they map to the queue's name.
       String host = queue.getAttributesOrDefault("gateway.virtual-host", "");
       String declared = queue.getAttributesOrDefault("gateway.name", "");
-      boolean isDeclared =
-          !declared.isEmpty() && ResourceNames.queue(host, declared).equals(queue.getName());
+      boolean isDeclared = ResourceNames.isDeclaredAs(queue.getName(), host, declared);
       return new Definition(
           queue.getName(),
           queue.getQueueId(),

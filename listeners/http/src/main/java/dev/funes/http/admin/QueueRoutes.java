@@ -1,6 +1,9 @@
 package dev.funes.http.admin;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.exchange.DeadLetterNames;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.gateway.DeclaredQueue;
 import dev.funes.http.admin.QueueResponses.Definition;
 import dev.funes.http.admin.QueueResponses.Row;
 import dev.funes.http.admin.QueueResponses.Summary;
@@ -11,6 +14,7 @@ import dev.funes.http.web.WebRequest;
 import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DeleteQueueRequest;
 import dev.funes.proto.v1.DeleteQueueResponse;
 import dev.funes.proto.v1.DescribeQueueRequest;
@@ -97,10 +101,28 @@ record QueueRoutes(Broker broker) {
 
   private WebResponse alter(WebRequest request) {
     request.allowQuery();
-    AlterQueueRequest alter = request.json(QueueBody.class).alter(request.path("queue"));
+    AlterQueueRequest alter =
+        withStoredTarget(request, request.json(QueueBody.class).alter(request.path("queue")));
     return WebResponse.json(
         Definition.of(
             request.call(() -> broker.queues().alter(request.context(), alter)).getQueue()));
+  }
+
+  /** A new dead-letter target is in the virtual host of its queue. */
+  private AlterQueueRequest withStoredTarget(WebRequest request, AlterQueueRequest alter) {
+    DeadLetterPolicy given = alter.getSettings().getDeadLetters();
+    if (given.getTarget().isEmpty()) {
+      return alter;
+    }
+    String host =
+        ResourceNames.isHashedName(alter.getName())
+            ? DeclaredQueue.of(
+                    request.call(() -> broker.queues().find(request.context(), alter.getName())))
+                .virtualHost()
+            : ResourceNames.DEFAULT_VIRTUAL_HOST;
+    AlterQueueRequest.Builder stored = alter.toBuilder();
+    stored.getSettingsBuilder().setDeadLetters(DeadLetterNames.stored(given, host));
+    return stored.build();
   }
 
   private WebResponse delete(WebRequest request) {
