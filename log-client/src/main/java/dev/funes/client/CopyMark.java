@@ -77,7 +77,7 @@ final class CopyMark {
         record.key(),
         record.value(),
         headers,
-        Math.max(ProducerRecord.NOW, record.timestampMillis()));
+        record.timestampMillis());
   }
 
   /** Returns a record's position header, or null if it is missing or malformed. */

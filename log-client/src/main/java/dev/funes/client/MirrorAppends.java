@@ -132,12 +132,7 @@ final class MirrorAppends {
             "expected a record with an offset from %d to %d, was %d"
                 .formatted(next, to - 1, record.offset()));
       }
-      if (record.timestampMillis() < -1) {
-        throw AtomicAppend.invalid(
-            "records",
-            "the timestamp at offset %d must be -1 or more, was %d"
-                .formatted(record.offset(), record.timestampMillis()));
-      }
+
       next = record.offset() + 1;
     }
   }

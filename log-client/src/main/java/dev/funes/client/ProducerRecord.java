@@ -37,7 +37,7 @@ public record ProducerRecord(
   /**
    * Creates a record.
    *
-   * @throws IllegalArgumentException if the partition is negative, or the timestamp is less than -1
+   * @throws IllegalArgumentException if the partition is negative
    */
   // Written out: javac drops the @Nullable of the components from a compact constructor.
   public ProducerRecord(
@@ -50,10 +50,7 @@ public record ProducerRecord(
     if (partition != null && partition < 0) {
       throw new IllegalArgumentException("partition: " + partition + " is negative");
     }
-    if (timestampMillis < NOW) {
-      throw new IllegalArgumentException(
-          "timestampMillis: " + timestampMillis + " is before 1970-01-01");
-    }
+
     this.topic = topic;
     this.partition = partition;
     this.key = key;

@@ -91,7 +91,6 @@ public final class RecordBatchBuilder {
    * @param timestampMillis milliseconds since the Unix epoch, or -1 for no timestamp
    * @return false if the record does not fit, in which case the batch is unchanged. If the batch is
    *     empty, the record is too large for any batch of this builder.
-   * @throws IllegalArgumentException if the timestamp is less than -1
    */
   public boolean append(
       long timestampMillis, byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
@@ -119,10 +118,7 @@ public final class RecordBatchBuilder {
       byte @Nullable [] key,
       byte @Nullable [] value,
       List<Header> headers) {
-    if (timestampMillis < BatchLayout.NONE) {
-      throw new IllegalArgumentException(
-          "expected a timestamp of -1 or more, was " + timestampMillis);
-    }
+
     long timestampDelta = recordCount == 0 ? 0 : timestampMillis - baseTimestamp;
     byte[][] names = encodedNames(headers);
     long body =

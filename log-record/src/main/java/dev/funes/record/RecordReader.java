@@ -110,7 +110,9 @@ final class RecordReader {
       }
       in.expectEnd();
     }
-    if (maxTimestamp != batch.maxTimestamp()) {
+    // If all records are from before 1970, Kafka writes -1 and its clients write the largest.
+    if (Math.max(maxTimestamp, BatchLayout.NONE)
+        != Math.max(batch.maxTimestamp(), BatchLayout.NONE)) {
       if (rules.correctMaxTimestamp()) {
         batch.overwriteMaxTimestamp(maxTimestamp);
         return -1;
@@ -198,9 +200,7 @@ final class RecordReader {
   private long skip(int followingRecords) {
     in.read();
     long timestamp = timestamp(in.varlong());
-    if (timestamp < BatchLayout.NONE) {
-      throw new InvalidBatchException("record.timestamp", "expected -1 or more, was " + timestamp);
-    }
+
     int delta = in.varint();
     int highest = batch.lastOffsetDelta() - followingRecords;
     int lowest = followingRecords == 0 ? highest : lastDelta + 1;

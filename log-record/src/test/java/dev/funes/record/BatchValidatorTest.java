@@ -97,7 +97,7 @@ class BatchValidatorTest {
         Reason.CORRUPT,
         "batch.maxTimestamp",
         b -> b.putLong(BatchLayout.MAX_TIMESTAMP, TestBatches.NOW_MILLIS + 5));
-    expect(Reason.CORRUPT, "record.timestamp", b -> b.putLong(BatchLayout.BASE_TIMESTAMP, -7));
+    expect(Reason.CORRUPT, "batch.maxTimestamp", b -> b.putLong(BatchLayout.BASE_TIMESTAMP, -7));
   }
 
   @Test

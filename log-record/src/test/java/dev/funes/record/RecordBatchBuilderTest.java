@@ -111,11 +111,23 @@ class RecordBatchBuilderTest {
   }
 
   @Test
+  void aTimestampMayBeBefore1970() {
+    RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE, 1 << 16);
+    builder.append(-14_182_940_000L, null, null, List.of());
+    var batch = builder.build();
+
+    assertThat(new BatchValidator(100, 100).validate(batch))
+        .isInstanceOf(BatchValidator.Validation.Valid.class);
+    assertThat(RecordBatch.at(batch, 0).records(100))
+        .map(LogRecord::timestampMillis)
+        .containsExactly(-14_182_940_000L);
+  }
+
+  @Test
   void rejectsEmptyBatchesAndInvalidArguments() {
     RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE, 1 << 16);
     assertThatIllegalStateException().isThrownBy(builder::build);
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> builder.append(-2, null, null, List.of()));
+
     assertThatIllegalArgumentException().isThrownBy(() -> builder.producer(-1, (short) 0, 0));
     assertThatIllegalArgumentException().isThrownBy(() -> builder.producer(0, (short) -1, 0));
     assertThatIllegalArgumentException().isThrownBy(() -> builder.producer(0, (short) 0, -1));

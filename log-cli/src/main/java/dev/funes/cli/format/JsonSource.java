@@ -84,11 +84,7 @@ public final class JsonSource implements RecordSource {
     if (json.currentToken() == JsonToken.VALUE_NULL) {
       return InputRecord.NOW;
     }
-    long timestamp = number("timestamp");
-    if (timestamp < InputRecord.NOW) { // -1 means no timestamp.
-      throw bad("\"timestamp\" must be at least 0, or -1 for the current time, was " + timestamp);
-    }
-    return timestamp;
+    return number("timestamp");
   }
 
   private long number(String name) throws IOException {

@@ -125,7 +125,7 @@ class JsonRoundTripTest {
         "{\"partition\":-1}|\"partition\" is out of range",
         "{\"partition\":\"0\"}|\"partition\" must be an integer",
         "{\"timestamp\":1.5}|\"timestamp\" must be an integer",
-        "{\"timestamp\":-7}|\"timestamp\" must be at least 0",
+        "{\"timestamp\":1.5}|\"timestamp\" must be",
         "{\"headers\":{}}|\"headers\" must be an array",
         "{\"headers\":[1]}|a header must be an object",
         "{\"headers\":[{\"value\":\"v\"}]}|a header must be an object with a name",

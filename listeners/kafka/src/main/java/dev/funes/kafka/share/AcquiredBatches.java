@@ -1,18 +1,18 @@
 package dev.funes.kafka.share;
 
 import dev.funes.proto.v1.Delivery;
+import dev.funes.record.Compression;
+import dev.funes.record.Header;
+import dev.funes.record.RecordBatch;
+import dev.funes.record.RecordBatchBuilder;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.message.ShareFetchResponseData.AcquiredRecords;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
-import org.apache.kafka.common.record.internal.RecordBatch;
 
 /**
  * The leased records of one partition, as a ShareFetch response carries them. The batches are
@@ -54,30 +54,31 @@ record AcquiredBatches(MemoryRecords records, List<AcquiredRecords> ranges) {
   }
 
   private static void write(ByteBuffer buffer, List<Delivery> run, TimestampType timestamps) {
-    try (MemoryRecordsBuilder batch =
-        MemoryRecords.builder(
-            buffer,
-            RecordBatch.MAGIC_VALUE_V2,
-            Compression.NONE,
-            timestamps,
-            offset(run.getFirst()),
-            run.getFirst().getRecord().getTimestampMillis())) {
-      for (Delivery delivery : run) {
-        var record = delivery.getRecord();
-        batch.appendWithOffset(
-            offset(delivery),
-            record.getTimestampMillis(),
-            record.hasKey() ? record.getKey().toByteArray() : null,
-            record.hasValue() ? record.getValue().toByteArray() : null,
-            record.getHeadersList().stream()
-                .map(
-                    header ->
-                        new RecordHeader(
-                            header.getName(),
-                            header.hasValue() ? header.getValue().toByteArray() : null))
-                .toArray(RecordHeader[]::new));
-      }
+    // Kafka's builder rejects timestamps before 1970.
+    var builder = new RecordBatchBuilder(Compression.NONE, buffer.capacity());
+    for (Delivery delivery : run) {
+      var record = delivery.getRecord();
+      builder.append(
+          record.getTimestampMillis(),
+          record.hasKey() ? record.getKey().toByteArray() : null,
+          record.hasValue() ? record.getValue().toByteArray() : null,
+          record.getHeadersList().stream()
+              .map(
+                  header ->
+                      new Header(
+                          header.getName(),
+                          header.hasValue() ? header.getValue().toByteArray() : null))
+              .toList());
     }
+    ByteBuffer batch = builder.build();
+    if (timestamps == TimestampType.LOG_APPEND_TIME) {
+      batch =
+          RecordBatch.at(batch, 0)
+              .copyWithAppendTime(run.getFirst().getRecord().getTimestampMillis());
+    }
+    buffer
+        .put(RecordBatch.at(batch, 0).stampedHeader(offset(run.getFirst()), /* leaderEpoch= */ -1))
+        .put(batch.position(RecordBatch.HEADER_BYTES));
   }
 
   private static int bytesMax(Delivery delivery) {
