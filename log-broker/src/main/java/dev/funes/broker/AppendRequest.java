@@ -1,5 +1,6 @@
 package dev.funes.broker;
 
+import dev.funes.proto.v1.BatchAges;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     rejecting the batch; has no effect on a request that is forwarded
  * @param transaction null unless the batch is transactional
  * @param mirrorTopicId the id of the mirror that a copier appends to; 0 for any other writer
+ * @param ages not null if a copier sends consecutive batches that keep their ages
  */
 public record AppendRequest(
     String topic,
@@ -28,7 +30,8 @@ public record AppendRequest(
     int sizeBytes,
     boolean correctMaxTimestamp,
     @Nullable TransactionClaim transaction,
-    long mirrorTopicId) {
+    long mirrorTopicId,
+    @Nullable BatchAges ages) {
   /** An unconditional append of a batch that this node has built, outside any transaction. */
   public static AppendRequest ofBuiltBatch(String topic, int partition, ByteBuffer batch) {
     return new AppendRequest(
@@ -40,7 +43,8 @@ public record AppendRequest(
         batch.remaining(),
         /* correctMaxTimestamp= */ false,
         /* transaction= */ null,
-        /* mirrorTopicId= */ 0);
+        /* mirrorTopicId= */ 0,
+        /* ages= */ null);
   }
 
   /** An unconditional append of a Kafka client's batch, whose maximum timestamp may be wrong. */
@@ -60,7 +64,8 @@ public record AppendRequest(
         sizeBytes,
         /* correctMaxTimestamp= */ true,
         transaction,
-        /* mirrorTopicId= */ 0);
+        /* mirrorTopicId= */ 0,
+        /* ages= */ null);
   }
 
   /** Returns a copy that builds its batch only once, however often it is read. */
@@ -89,7 +94,8 @@ public record AppendRequest(
         sizeBytes,
         correctMaxTimestamp,
         transaction,
-        mirrorTopicId);
+        mirrorTopicId,
+        ages);
   }
 
   public boolean isMirrored() {

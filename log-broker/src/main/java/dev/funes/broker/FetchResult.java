@@ -2,6 +2,7 @@ package dev.funes.broker;
 
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.LogRecord;
+import dev.funes.record.MirroredBatches;
 import dev.funes.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,6 +14,8 @@ import java.util.List;
  * @param topicId 0 if the topic was not resolved
  * @param aborted for a poll that reads committed: the aborted transactions that overlap the
  *     batches, sorted by first offset
+ * @param appendMillis with batches, the time of the last append to their segment; otherwise
+ *     negative
  */
 public record FetchResult(
     String topic,
@@ -20,9 +23,10 @@ public record FetchResult(
     long topicId,
     Source source,
     Content content,
-    List<Aborted> aborted) {
+    List<Aborted> aborted,
+    long appendMillis) {
   public FetchResult(String topic, int partition, long topicId, Source source, Content content) {
-    this(topic, partition, topicId, source, content, List.of());
+    this(topic, partition, topicId, source, content, List.of(), MirroredBatches.UNKNOWN_TIME);
   }
 
   /** The producer's transactional batches from this offset to its next marker were aborted. */

@@ -45,7 +45,11 @@ public final class Admin implements AutoCloseable {
     this.positions = new PositionCalls(calls, topics, config.isolation());
     this.groups = new GroupCalls(calls);
     this.cluster = new ClusterCalls(calls);
-    this.mirrors = new MirrorAdmin(calls, new MirrorAppends(config, connections));
+    this.mirrors =
+        new MirrorAdmin(
+            calls,
+            new MirrorAppends(config, connections),
+            new StoredBatchReads(config, connections));
     this.offsets = new OffsetCalls(calls);
     this.security = new SecurityAdmin(calls, config.usesTls());
     this.activity = new ActivityAdmin(calls, connections);

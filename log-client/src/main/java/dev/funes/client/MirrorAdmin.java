@@ -33,8 +33,10 @@ public final class MirrorAdmin {
 
   private final UnaryCalls calls;
   private final MirrorAppends appends;
+  private final StoredBatchReads reads;
 
-  MirrorAdmin(UnaryCalls calls, MirrorAppends appends) {
+  MirrorAdmin(UnaryCalls calls, MirrorAppends appends, StoredBatchReads reads) {
+    this.reads = reads;
     this.calls = calls;
     this.appends = appends;
   }
@@ -100,6 +102,35 @@ public final class MirrorAdmin {
   public void append(
       MirrorInfo mirror, int partition, long from, List<LogRecord> records, long to) {
     appends.append(mirror, partition, from, records, to);
+  }
+
+  /**
+   * Stores batches unchanged at the end offset {@code from}, all or none. Each begins where the
+   * previous one ends, whatever its base offset, and must have no producer id. Together they have
+   * the limits of one batch. Unless the mirror {@link MirrorInfo#keepsAges keeps ages}, it takes
+   * one batch at a time.
+   *
+   * @return the new end offset
+   * @throws FunesException as the other {@code append} does
+   * @see dev.funes.record.MirroredBatches
+   */
+  public long append(MirrorInfo mirror, int partition, long from, DatedBatches batches) {
+    return appends.append(mirror, partition, from, batches);
+  }
+
+  /**
+   * Reads the batches that overlap a range of offsets as they are stored, about 1 MiB at a time.
+   * Aborted records and markers are replaced by batches without records.
+   *
+   * @throws FunesException OFFSET_OUT_OF_RANGE; UNKNOWN_TOPIC, also if the topic was re-created
+   */
+  public void read(
+      TopicInfo topic,
+      int partition,
+      long from,
+      long to,
+      java.util.function.Consumer<DatedBatches> sink) {
+    reads.read(topic, partition, from, to, sink);
   }
 
   /**

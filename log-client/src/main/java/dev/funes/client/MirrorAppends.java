@@ -11,7 +11,7 @@ import io.grpc.StatusRuntimeException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Writes a range of offsets to a mirror, one batch at a time. Thread-safe; calls block. */
+/** Writes a range of offsets to a mirror, one request at a time. Thread-safe; calls block. */
 final class MirrorAppends {
   private static final int BATCH_BYTES_MAX = 1_000_000;
   private static final long PAUSE_MILLIS_MIN = 20;
@@ -41,15 +41,7 @@ final class MirrorAppends {
       int uncompressedBytes = builder.estimatedBytes();
       ByteBuffer batch = count == 0 ? Filler.of(0, next - end, -1) : builder.build();
       try {
-        send(
-            ProduceRequest.newBuilder()
-                .setTopic(mirror.topic())
-                .setPartition(partition)
-                .setMirrorTopicId(mirror.topicId())
-                .setExpectedOffset(end)
-                .setBatch(UnsafeByteOperations.unsafeWrap(batch))
-                .build(),
-            next);
+        send(request(mirror, partition, end, batch).build(), next);
         sent += count;
         end = next;
       } catch (FunesException e) {
@@ -59,6 +51,45 @@ final class MirrorAppends {
         batchBytes = uncompressedBytes / 2;
       }
     }
+  }
+
+  long append(MirrorInfo mirror, int partition, long from, DatedBatches dated) {
+    List<RecordBatch> batches = dated.batches();
+    long to = from + batches.stream().mapToLong(batch -> batch.lastOffsetDelta() + 1L).sum();
+    requireInOrder(from, List.of(), to);
+    if (batches.size() > 1 && !mirror.keepsAges()) {
+      throw NodeFeatures.unsupported("an append of several batches requires feature level 10");
+    }
+    var unused = router.routes().topic(mirror.topic());
+    ProduceRequest.Builder request = request(mirror, partition, from, join(batches));
+    if (mirror.keepsAges()) {
+      request
+          .getAgesBuilder()
+          .addAllAppendMillis(dated.appendMillis())
+          .setFullSegments(dated.fullSegments());
+    }
+    send(request.build(), to);
+    return to;
+  }
+
+  private static ByteBuffer join(List<RecordBatch> batches) {
+    if (batches.size() == 1) {
+      return batches.get(0).bytes();
+    }
+    ByteBuffer joined =
+        ByteBuffer.allocate(batches.stream().mapToInt(RecordBatch::sizeBytes).sum());
+    batches.forEach(batch -> joined.put(batch.bytes()));
+    return joined.flip();
+  }
+
+  private static ProduceRequest.Builder request(
+      MirrorInfo mirror, int partition, long from, ByteBuffer batches) {
+    return ProduceRequest.newBuilder()
+        .setTopic(mirror.topic())
+        .setPartition(partition)
+        .setMirrorTopicId(mirror.topicId())
+        .setExpectedOffset(from)
+        .setBatch(UnsafeByteOperations.unsafeWrap(batches));
   }
 
   /** Adds records below the limit until the batch is full, and returns their number. */

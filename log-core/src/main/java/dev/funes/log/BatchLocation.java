@@ -10,9 +10,16 @@ import org.jspecify.annotations.Nullable;
 public final class BatchLocation {
   private final @Nullable Segment segment;
   private final int position;
+  private final long lastAppendMillis;
   private final long logStartOffset; // When the batches were read.
 
-  BatchLocation(@Nullable Segment segment, int position, long logStartOffset) {
+  BatchLocation(Segment segment, int position, long logStartOffset) {
+    this(segment, position, logStartOffset, segment.lastAppendMillis());
+  }
+
+  private BatchLocation(
+      @Nullable Segment segment, int position, long logStartOffset, long lastAppendMillis) {
+    this.lastAppendMillis = lastAppendMillis;
     this.logStartOffset = logStartOffset;
     this.segment = segment;
     this.position = position;
@@ -21,8 +28,13 @@ public final class BatchLocation {
   /**
    * Returns the location of batches that were read from the object store at this log start offset.
    */
-  public static BatchLocation remote(long logStartOffset) {
-    return new BatchLocation(null, 0, logStartOffset);
+  public static BatchLocation remote(RemoteSegment segment, long logStartOffset) {
+    return new BatchLocation(null, 0, logStartOffset, segment.lastAppendMillis());
+  }
+
+  /** The time from which retention counts the age of their segment. */
+  public long lastAppendMillis() {
+    return lastAppendMillis;
   }
 
   /** False if the batches came from the object store, so that there is no file to open. */

@@ -38,6 +38,7 @@ public final class PartitionLog implements AutoCloseable {
   private volatile PartitionTier tier = PartitionTier.EMPTY;
   private volatile LogSettings settings;
   private volatile boolean closed;
+  private volatile long lastCopyMillis;
   private volatile long firstOpenOffset = NO_OPEN_TRANSACTION;
 
   private PartitionLog(
@@ -144,6 +145,24 @@ public final class PartitionLog implements AutoCloseable {
     LogView now = view;
     publish(appender.append(now, settings, batch, leaderEpoch, nowMillis));
     return now.endOffset();
+  }
+
+  /** Like {@link #append}, for batches that keep their ages. Apply thread only. */
+  public void appendCopies(
+      List<RecordBatch> batches, CopiedAges ages, int leaderEpoch, long nowMillis)
+      throws IOException {
+    lastCopyMillis = nowMillis;
+    for (int i = 0; i < batches.size(); i++) {
+      long millis = ages.appendMillis(i, nowMillis);
+      LogSettings rolling = ages.rolling(settings, nowMillis - millis);
+      view = appender.append(view, rolling, batches.get(i).bytes(), leaderEpoch, millis);
+    }
+    publish(view);
+  }
+
+  /** The time of the last {@link #appendCopies} since the log was opened, or 0. Thread-safe. */
+  public long lastCopyMillis() {
+    return lastCopyMillis;
   }
 
   /** Returns the end position in the last segment, or null if there is no segment. Thread-safe. */

@@ -1,6 +1,7 @@
 package dev.funes.record;
 
 import java.nio.ByteBuffer;
+import java.util.function.LongConsumer;
 
 /**
  * Validates a batch before a node proposes it to Raft, so that no malformed or oversized batch
@@ -112,7 +113,7 @@ public final class BatchValidator {
 
   /** Like {@link #validate(ByteBuffer)}, with the given rules. Control batches are never valid. */
   public Validation validate(ByteBuffer batch, Rules rules) {
-    return validate(batch, rules, false);
+    return validate(batch, rules, false, expanded -> {});
   }
 
   /**
@@ -120,16 +121,52 @@ public final class BatchValidator {
    * Filler}.
    */
   public Validation validateMirrored(ByteBuffer batch) {
-    return validate(batch, new Rules(false, false, false), true);
+    return validateMirrored(batch, 1);
   }
 
-  private Validation validate(ByteBuffer batch, Rules rules, boolean mirrored) {
+  /**
+   * Like {@link #validateMirrored(ByteBuffer)}, for consecutive batches. Together they have the
+   * limits of one batch. A valid result has the last one.
+   */
+  public Validation validateMirrored(ByteBuffer batches, int count) {
+    if (batches.remaining() > batchBytesMax) {
+      return tooLarge(batches);
+    }
+    Rules rules = new Rules(false, false, false);
+    ByteBuffer rest = batches.slice();
+    long[] expanded = {0};
+    long offsets = 0;
+    for (int left = count; ; left--) {
+      ByteBuffer batch;
+      try {
+        batch = left > 1 ? rest.slice(0, RecordBatch.at(rest, 0).sizeBytes()) : rest;
+      } catch (InvalidBatchException e) {
+        return corrupt(e.field(), String.valueOf(e.getMessage()));
+      }
+      Validation result = validate(batch, rules, true, bytes -> expanded[0] += bytes);
+      if (!(result instanceof Validation.Valid valid)) {
+        return result;
+      }
+      offsets += valid.batch().lastOffsetDelta() + 1L;
+      if (offsets > Filler.MIRRORED_OFFSETS_MAX) {
+        return corrupt(
+            "batch.lastOffsetDelta",
+            "the batches must cover at most " + Filler.MIRRORED_OFFSETS_MAX + " offsets");
+      }
+      if (expanded[0] > uncompressedBytesMax) {
+        return expandsBeyond("batch.records", uncompressedBytesMax);
+      }
+      if (left <= 1) {
+        return result;
+      }
+      rest = rest.position(batch.remaining()).slice();
+    }
+  }
+
+  private Validation validate(
+      ByteBuffer batch, Rules rules, boolean mirrored, LongConsumer expanded) {
     if (batch.remaining() > batchBytesMax) {
-      return new Validation.Invalid(
-          Reason.BATCH_TOO_LARGE,
-          "batch.length",
-          "the batch has " + batch.remaining() + " bytes; the limit is " + batchBytesMax,
-          batchBytesMax);
+      return tooLarge(batch);
     }
     try {
       RecordBatch view = RecordBatch.at(batch, batch.position());
@@ -139,16 +176,12 @@ public final class BatchValidator {
             "expected one batch of " + batch.remaining() + " bytes, was " + view.sizeBytes());
       }
       Validation header = header(view, rules.transactional(), mirrored);
-      return header instanceof Validation.Valid && !Filler.is(view) ? records(view, rules) : header;
+      return header instanceof Validation.Valid && !Filler.is(view)
+          ? records(view, rules, expanded)
+          : header;
     } catch (InvalidBatchException e) {
       if (e.expansionLimit() > 0) {
-        // After this reason, a Kafka producer splits the batch and sends the parts.
-        return new Validation.Invalid(
-            Reason.BATCH_TOO_LARGE,
-            e.field(),
-            "the records exceed the limit of %d bytes for an uncompressed batch"
-                .formatted(e.expansionLimit()),
-            e.expansionLimit());
+        return expandsBeyond(e.field(), e.expansionLimit());
       }
       return corrupt(e.field(), String.valueOf(e.getMessage()));
     }
@@ -175,7 +208,8 @@ public final class BatchValidator {
               ? "the request has a transactional id, but the batch is not transactional"
               : "the batch is transactional, but the request has no transactional id");
     }
-    if ((batch.attributes() & ~KNOWN_ATTRIBUTES) != 0) {
+    int allowed = KNOWN_ATTRIBUTES | (mirrored ? BatchLayout.APPEND_TIME_BIT : 0);
+    if ((batch.attributes() & ~allowed) != 0) {
       return unsupported(
           "batch.attributes",
           "only the codec and transactional bits may be set, was " + batch.attributes());
@@ -227,8 +261,8 @@ public final class BatchValidator {
     return new Validation.Valid(batch);
   }
 
-  private Validation records(RecordBatch batch, Rules rules) {
-    long found = RecordReader.walk(batch, recordBytesMax, uncompressedBytesMax, rules);
+  private Validation records(RecordBatch batch, Rules rules, LongConsumer expanded) {
+    long found = RecordReader.walk(batch, recordBytesMax, uncompressedBytesMax, rules, expanded);
     if (found >= 0) {
       return new Validation.Invalid(
           Reason.RECORD_TOO_LARGE,
@@ -244,6 +278,23 @@ public final class BatchValidator {
           0);
     }
     return new Validation.Valid(batch);
+  }
+
+  private Validation tooLarge(ByteBuffer batch) {
+    return new Validation.Invalid(
+        Reason.BATCH_TOO_LARGE,
+        "batch.length",
+        "the batch has " + batch.remaining() + " bytes; the limit is " + batchBytesMax,
+        batchBytesMax);
+  }
+
+  /** After this reason, a Kafka producer splits the batch and sends the parts. */
+  private static Validation expandsBeyond(String field, long limit) {
+    return new Validation.Invalid(
+        Reason.BATCH_TOO_LARGE,
+        field,
+        "the records exceed the limit of %d bytes for an uncompressed batch".formatted(limit),
+        limit);
   }
 
   private static Validation corrupt(String field, String message) {

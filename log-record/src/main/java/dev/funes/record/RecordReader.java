@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -89,11 +90,16 @@ final class RecordReader {
    * Checks every record without keeping anything of it. Offset deltas must rise to the batch's
    * last, and the greatest timestamp must be the one in the header.
    *
+   * @param expanded gets the uncompressed size, once all records are read
    * @return the size of the first record above the limit, {@link #MISSING_KEY} if a record lacks a
    *     required key, or else -1
    */
   static long walk(
-      RecordBatch batch, int recordBytesMax, int uncompressedBytesMax, BatchValidator.Rules rules) {
+      RecordBatch batch,
+      int recordBytesMax,
+      int uncompressedBytesMax,
+      BatchValidator.Rules rules,
+      LongConsumer expanded) {
     int count = checkedCount(batch, uncompressedBytesMax);
     long maxTimestamp = Long.MIN_VALUE;
     try (RecordInput in = RecordInput.open(batch, uncompressedBytesMax)) {
@@ -109,6 +115,7 @@ final class RecordReader {
         }
       }
       in.expectEnd();
+      expanded.accept(in.consumedBytes());
     }
     // If all records are from before 1970, Kafka writes -1 and its clients write the largest.
     if (Math.max(maxTimestamp, BatchLayout.NONE)

@@ -42,6 +42,32 @@ class MirroredBatchTest {
         Filler.of(0, 1, -1).putInt(BatchLayout.LAST_OFFSET_DELTA, -1), "batch.lastOffsetDelta");
   }
 
+  @Test
+  void consecutiveBatchesShareTheLimitsOfOne() {
+    ByteBuffer two = twice(sparse(Compression.ZSTD));
+
+    assertThat(validator.validateMirrored(two, 2)).isInstanceOf(Validation.Valid.class);
+    assertThat(
+            List.of(
+                validator.validateMirrored(two, 1),
+                validator.validateMirrored(two, 3),
+                validator.validateMirrored(two, 4),
+                new BatchValidator(1000, 4000, 1000).validateMirrored(two, 2),
+                validator.validateMirrored(
+                    twice(Filler.of(0, Filler.MIRRORED_OFFSETS_MAX, -1)), 2)))
+        .map(each -> ((Validation.Invalid) each).field())
+        .containsExactly(
+            "batch.length",
+            "batch.length",
+            "batch.length",
+            "batch.records",
+            "batch.lastOffsetDelta");
+  }
+
+  private static ByteBuffer twice(ByteBuffer batch) {
+    return ByteBuffer.allocate(2 * batch.remaining()).put(batch.duplicate()).put(batch).flip();
+  }
+
   private void assertRejected(ByteBuffer batch, String field) {
     batch.putInt(BatchLayout.CRC, RecordBatch.computeCrc(batch));
     assertThat(validator.validateMirrored(batch))

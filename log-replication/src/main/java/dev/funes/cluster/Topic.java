@@ -83,18 +83,21 @@ public record Topic(
   /** The settings that leaders give the partitions. */
   public LogSettings partitionSettings() {
     LogSettings reported = reportedSettings();
-    // Compaction leaves the last segment alone until it has reached its maximum age.
-    long segmentMillis =
-        isCompacted()
-            ? Math.clamp(
-                maxCompactionLagMillis(), LogSettings.SEGMENT_MILLIS_MIN, reported.segmentMillis())
-            : reported.segmentMillis();
     return new LogSettings(
             reported.segmentBytes(),
-            segmentMillis,
+            uncappedSegmentMillis(),
             hasRetention() ? reported.retentionMillis() : LogSettings.UNLIMITED,
             hasRetention() ? reported.retentionBytes() : LogSettings.UNLIMITED)
         .cappedByRetention();
+  }
+
+  /** The age at which a segment is rolled, unless retention needs shorter segments. */
+  public long uncappedSegmentMillis() {
+    // Compaction leaves the last segment alone until it has reached its maximum age.
+    return isCompacted()
+        ? Math.clamp(
+            maxCompactionLagMillis(), LogSettings.SEGMENT_MILLIS_MIN, settings.segmentMillis())
+        : settings.segmentMillis();
   }
 
   /** Like {@link #partitionSettings}, in a cluster where the local retention takes effect. */

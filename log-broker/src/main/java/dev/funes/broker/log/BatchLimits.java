@@ -118,6 +118,14 @@ final class BatchLimits {
     };
   }
 
+  /** Like {@link #validMirrored}, for consecutive batches that keep their codecs. */
+  ByteBuffer validCopies(ByteBuffer batches, int count) {
+    if (current.validateMirrored(batches, count) instanceof Validation.Invalid invalid) {
+      throw new BrokerException(OutcomeMapping.error(invalid));
+    }
+    return batches;
+  }
+
   private boolean allowsLargeBatches() {
     return level.getAsInt() >= FeatureLevel.LARGE_BATCHES;
   }

@@ -14,6 +14,8 @@ import dev.funes.broker.mirror.MirrorMarks;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
+import dev.funes.log.CopiedAges;
+import dev.funes.proto.v1.BatchAges;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Outcome;
@@ -79,12 +81,23 @@ final class LeaderAppender {
               "mirror_topic_id",
               "mirror_topic_id requires expected_offset, and no transactional_id"));
     }
-    return result(
-        request,
-        topic,
-        batch,
-        OptionalLong.empty(),
-        propose(request, topic, batch, READY, () -> expectedOffset(request)));
+    long expected = expectedOffset(request);
+    CompletableFuture<Outcome> proposed =
+        request.ages() == null
+            ? propose(request, topic, batch, READY, () -> expected)
+            : log.replica()
+                .appendCopies(
+                    new Command.AppendCopies(
+                        topic.partition(request.partition()),
+                        batch.slice(),
+                        expected,
+                        ages(topic, request.ages())));
+    return result(request, topic, batch, OptionalLong.empty(), proposed);
+  }
+
+  private static CopiedAges ages(Topic topic, BatchAges ages) {
+    return new CopiedAges(
+        ages.getAppendMillisList(), ages.getFullSegments() ? topic.uncappedSegmentMillis() : 0);
   }
 
   private CompletableFuture<AppendResult> result(

@@ -18,6 +18,7 @@ import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.UnmappedRead;
 import dev.funes.record.InvalidBatchException;
+import dev.funes.record.MirroredBatches;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
 import dev.funes.replication.remote.DownloadWatch;
@@ -252,7 +253,11 @@ final class PartitionReader {
 
   private FetchResult batches(PartitionLog.Fetch.Batches found, HiddenBatches hidden) {
     // A copy, because the mapping may close before the listener has written the response.
-    FetchResult response = result(new FetchResult.Batches(hidden.copyWithout(found.bytes())));
+    FetchResult response =
+        result(
+            new FetchResult.Batches(hidden.copyWithout(found.bytes())),
+            List.of(),
+            found.location().lastAppendMillis());
     offset = found.nextOffset();
     return response;
   }
@@ -325,10 +330,11 @@ final class PartitionReader {
   }
 
   FetchResult result(FetchResult.Content content) {
-    return result(content, List.of());
+    return result(content, List.of(), MirroredBatches.UNKNOWN_TIME);
   }
 
-  FetchResult result(FetchResult.Content content, List<FetchResult.Aborted> aborted) {
+  FetchResult result(
+      FetchResult.Content content, List<FetchResult.Aborted> aborted, long appendMillis) {
     IsolatedLog reading = openLog();
     PartitionLog open = reading == null ? null : reading.log();
     FetchResult.Source source =
@@ -337,7 +343,7 @@ final class PartitionReader {
             : new FetchResult.Source(
                 open.logStartOffset(), open.stableOffset(), open.endOffset(), isLedElsewhere());
     return new FetchResult(
-        range.topic(), range.partition(), id.topicId(), source, content, aborted);
+        range.topic(), range.partition(), id.topicId(), source, content, aborted, appendMillis);
   }
 
   private boolean isLedElsewhere() {

@@ -142,7 +142,10 @@ final class PolledPartition {
               HiddenBatches hidden = fits ? open.hidden(batches) : null;
               return hidden == null
                   ? null
-                  : open.result(content(batches, hidden), hidden.aborted());
+                  : open.result(
+                      content(batches, hidden),
+                      hidden.aborted(),
+                      batches.location().lastAppendMillis());
             });
     if (result == null && endsInGap(open) && (atLeastOne || limit >= Marker.BYTES)) {
       return open.result(endMarker(open.offset()));

@@ -17,6 +17,7 @@ import dev.funes.cluster.Topic;
 import dev.funes.record.BatchValidator.Reason;
 import dev.funes.record.BatchValidator.Rules;
 import dev.funes.record.BatchValidator.Validation;
+import dev.funes.record.MirroredBatches;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
@@ -104,6 +105,12 @@ final class RoutingAppender implements Appender {
       CompletableFuture<Topic> topic =
           log.topics().find(request.topic(), request.mirrorTopicId(), request.partition());
       // Checked before forwarding, because an older leader would ignore these fields.
+      if (request.ages() != null) {
+        requireValidAges(request, request.ages().getAppendMillisCount());
+        return log.features()
+            .require(FeatureLevel.COPIED_AGES, "an append with ages")
+            .thenCompose(_ -> topic);
+      }
       if (request.isMirrored()) {
         return log.features().require(FeatureLevel.MIRRORS, "a mirror").thenCompose(_ -> topic);
       }
@@ -114,6 +121,16 @@ final class RoutingAppender implements Appender {
               .thenCompose(_ -> topic);
     } catch (BrokerException e) {
       return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private static void requireValidAges(AppendRequest request, int count) {
+    if (!request.isMirrored() || count < 1 || count > MirroredBatches.PER_APPEND_MAX) {
+      throw new BrokerException(
+          BrokerErrors.invalid(
+              "ages",
+              "ages requires mirror_topic_id, and 1 to %d times"
+                  .formatted(MirroredBatches.PER_APPEND_MAX)));
     }
   }
 
@@ -145,6 +162,9 @@ final class RoutingAppender implements Appender {
 
   private ByteBuffer validBatch(AppendRequest request, Topic topic) {
     ByteBuffer batch = request.batch().get();
+    if (request.ages() != null) {
+      return log.limits().validCopies(batch, request.ages().getAppendMillisCount());
+    }
     if (request.isMirrored()) {
       return log.limits().validMirrored(topic, batch);
     }

@@ -100,7 +100,13 @@ public final class MirrorOperations implements MirrorApi {
               ErrorCode.TOPIC_EXISTS,
               "topic " + topic + " exists, and is not a mirror of this source"));
     }
-    return MirrorMarks.describe(current, mark, clock.millis());
+    return withFeatures(MirrorMarks.describe(current, mark, clock.millis()));
+  }
+
+  private Mirror withFeatures(Mirror mirror) {
+    return mirror.toBuilder()
+        .setKeepsAges(broker.view().featureLevel() >= FeatureLevel.COPIED_AGES)
+        .build();
   }
 
   @Override
@@ -122,6 +128,7 @@ public final class MirrorOperations implements MirrorApi {
                                   .allows(
                                       context, Operation.DESCRIBE, Resource.topic(each.getTopic())))
                       .limit(PAGE_MAX + 1)
+                      .map(this::withFeatures)
                       .toList();
               return ListMirrorsResponse.newBuilder()
                   .addAllMirrors(found.subList(0, Math.min(found.size(), PAGE_MAX)))

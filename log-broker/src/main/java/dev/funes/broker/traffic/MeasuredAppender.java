@@ -4,6 +4,7 @@ import dev.funes.broker.AppendRequest;
 import dev.funes.broker.AppendResult;
 import dev.funes.broker.Appender;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.FetchResult;
 import dev.funes.broker.RequestContext;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.RecordBatch;
@@ -65,7 +66,10 @@ final class MeasuredAppender implements Appender {
       ByteBuffer batch = request.batch().get();
       bytes = batch.remaining();
       try {
-        records = RecordBatch.headerAt(batch, batch.position()).recordCount();
+        records =
+            request.isMirrored()
+                ? (int) new FetchResult.Batches(batch).recordCount()
+                : RecordBatch.headerAt(batch, batch.position()).recordCount();
       } catch (InvalidBatchException e) {
         // The leader rejects the batch.
       }

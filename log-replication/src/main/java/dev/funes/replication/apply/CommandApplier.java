@@ -7,6 +7,7 @@ import dev.funes.record.InvalidBatchException;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
+import dev.funes.replication.command.Command.AppendCopies;
 import dev.funes.replication.command.Command.AppendInTerm;
 import dev.funes.replication.command.Command.AppendParts;
 import dev.funes.replication.command.Command.BatchPart;
@@ -112,6 +113,7 @@ final class CommandApplier implements AutoCloseable {
       throws IOException {
     return switch (command) {
       case Append append -> append(append);
+      case AppendCopies copies -> append(copies);
       case AppendInTerm inTerm -> append(inTerm);
       case DirectAppend direct -> append(direct, data);
       case BatchPart part -> {
@@ -139,9 +141,35 @@ final class CommandApplier implements AutoCloseable {
   }
 
   private Applied append(AppendParts parts, ByteBuffer batch) throws IOException {
+    if (parts.ages() != null) {
+      return append(
+          new AppendCopies(parts.partition(), batch, parts.expectedOffset(), parts.ages()));
+    }
     return parts.term() == AppendParts.ANY_TERM
         ? append(new Append(parts.partition(), batch, parts.expectedOffset()))
         : append(new AppendInTerm(parts.partition(), batch, parts.term()));
+  }
+
+  private Applied append(AppendCopies copies) throws IOException {
+    PartitionLog log = partitions.log(copies.partition());
+    if (log == null) {
+      return new UnknownPartition();
+    }
+    if (copies.expectedOffset() != log.endOffset()) {
+      return new Conflict(log.endOffset());
+    }
+    List<RecordBatch> batches;
+    try {
+      batches = RecordBatch.split(copies.batches());
+    } catch (InvalidBatchException e) {
+      return new Invalid(String.valueOf(e.getMessage()));
+    }
+    if (batches.size() != copies.ages().appendMillis().size()
+        || batches.stream().anyMatch(batch -> batch.lastOffsetDelta() < 0)) {
+      return new Invalid("expected one well-formed batch for each append time");
+    }
+    log.appendCopies(batches, copies.ages(), leaderEpoch, timeMillis);
+    return new Appended(copies.expectedOffset(), false);
   }
 
   private Applied append(AppendInTerm append) throws IOException {

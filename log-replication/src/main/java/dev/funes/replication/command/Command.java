@@ -2,11 +2,13 @@ package dev.funes.replication.command;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.AppendPlace;
+import dev.funes.log.CopiedAges;
 import dev.funes.log.LogSettings;
 import dev.funes.record.RecordBatch;
 import dev.funes.transaction.TransactionEnd;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A command in the log of a data Raft group. */
 public sealed interface Command
@@ -25,6 +27,7 @@ public sealed interface Command
   sealed interface OfPartition extends Command
       permits AppendInTerm,
           Append,
+          AppendCopies,
           DirectAppend,
           AppendParts,
           PutPartition,
@@ -65,6 +68,14 @@ public sealed interface Command
   }
 
   /**
+   * Appends consecutive validated batches to a mirror, if it ends at the expected offset. Requires
+   * feature level 10.
+   */
+  record AppendCopies(
+      PartitionId partition, ByteBuffer batches, long expectedOffset, CopiedAges ages)
+      implements OfPartition {}
+
+  /**
    * Appends a batch that was already written to the partition's segment. The entry holds only its
    * header. It succeeds only if the header's base offset is the partition's end offset and its
    * leader epoch is the entry's term. If the log ends at another file position, the batch is copied
@@ -96,15 +107,26 @@ public sealed interface Command
    *
    * @param expectedOffset as in {@link Append}
    * @param term as in {@link AppendInTerm}, or {@link #ANY_TERM}
+   * @param ages as in {@link AppendCopies}; null for any other append
    */
   record AppendParts(
-      PartitionId partition, long batchId, int sizeBytes, long expectedOffset, long term)
+      PartitionId partition,
+      long batchId,
+      int sizeBytes,
+      long expectedOffset,
+      long term,
+      @Nullable CopiedAges ages)
       implements OfPartition {
     public static final long ANY_TERM = -1;
 
     /** The outcome if a part is missing. Nothing was written, and a retry can succeed. */
     public static final Outcome.Invalid INCOMPLETE =
         new Outcome.Invalid("a part of the batch is missing");
+
+    public AppendParts(
+        PartitionId partition, long batchId, int sizeBytes, long expectedOffset, long term) {
+      this(partition, batchId, sizeBytes, expectedOffset, term, null);
+    }
   }
 
   /**

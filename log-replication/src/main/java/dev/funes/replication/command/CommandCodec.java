@@ -3,8 +3,10 @@ package dev.funes.replication.command;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.TopicName;
 import dev.funes.log.AppendPlace;
+import dev.funes.log.CopiedAges;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command.Append;
+import dev.funes.replication.command.Command.AppendCopies;
 import dev.funes.replication.command.Command.AppendInTerm;
 import dev.funes.replication.command.Command.AppendParts;
 import dev.funes.replication.command.Command.BatchPart;
@@ -16,6 +18,9 @@ import dev.funes.replication.command.Command.PutPartition;
 import dev.funes.replication.command.Command.RowsAfterAppends;
 import dev.funes.replication.command.Command.TrimBefore;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes one command of an entry as {@code [type:u8][length:i32][body]}. Type numbers are never
@@ -36,6 +41,8 @@ public final class CommandCodec {
   private static final byte APPEND_IN_TERM = 70;
   private static final byte BATCH_PART = 71;
   private static final byte APPEND_PARTS = 72;
+  private static final byte APPEND_COPIES = 100;
+  private static final byte APPEND_COPIED_PARTS = 101;
   private static final int PLACE_BYTES = Long.BYTES + Integer.BYTES;
 
   private CommandCodec() {}
@@ -49,7 +56,10 @@ public final class CommandCodec {
           case AppendInTerm(_, ByteBuffer batch, _) ->
               WireFormat.PARTITION_BYTES + Long.BYTES + batch.remaining();
           case BatchPart(_, _, ByteBuffer bytes) -> Long.BYTES + Integer.BYTES + bytes.remaining();
-          case AppendParts _ -> WireFormat.PARTITION_BYTES + 3 * Long.BYTES + Integer.BYTES;
+          case AppendCopies(_, ByteBuffer batches, _, CopiedAges ages) ->
+              WireFormat.PARTITION_BYTES + Long.BYTES + agesBytes(ages) + batches.remaining();
+          case AppendParts parts ->
+              WireFormat.PARTITION_BYTES + 3 * Long.BYTES + Integer.BYTES + agesBytes(parts.ages());
           case DirectAppend(_, String name, _, _) ->
               WireFormat.PARTITION_BYTES
                   + WireFormat.stringBytes(name)
@@ -99,10 +109,21 @@ public final class CommandCodec {
             out.putLong(batchId).putInt(position).put(bytes.duplicate());
             yield BATCH_PART;
           }
-          case AppendParts(var partition, long batchId, int size, long expected, long term) -> {
+          case AppendCopies(var partition, ByteBuffer batches, long expected, CopiedAges ages) -> {
             WireFormat.putPartition(out, partition);
-            out.putLong(batchId).putInt(size).putLong(expected).putLong(term);
-            yield APPEND_PARTS;
+            putAges(out.putLong(expected), ages);
+            out.put(batches.duplicate());
+            yield APPEND_COPIES;
+          }
+          case AppendParts parts -> {
+            WireFormat.putPartition(out, parts.partition());
+            out.putLong(parts.batchId()).putInt(parts.sizeBytes());
+            out.putLong(parts.expectedOffset()).putLong(parts.term());
+            if (parts.ages() == null) {
+              yield APPEND_PARTS;
+            }
+            putAges(out, parts.ages());
+            yield APPEND_COPIED_PARTS;
           }
           case PutPartition put -> {
             WireFormat.putPartition(out, put.partition());
@@ -165,7 +186,13 @@ public final class CommandCodec {
           case BATCH_PART ->
               new BatchPart(
                   WireFormat.readLong(body), WireFormat.readInt(body), WireFormat.readRest(body));
-          case APPEND_PARTS -> decodeAppendParts(body);
+          case APPEND_COPIES -> {
+            PartitionId partition = WireFormat.readPartition(body);
+            long expected = WireFormat.readNonNegative(body);
+            CopiedAges ages = readAges(body);
+            yield new AppendCopies(partition, WireFormat.readRest(body), expected, ages);
+          }
+          case APPEND_PARTS, APPEND_COPIED_PARTS -> decodeAppendParts(type, body);
           case DIRECT_APPEND -> decodeDirect(body);
           case PUT_PARTITION ->
               new PutPartition(
@@ -200,14 +227,33 @@ public final class CommandCodec {
         : GroupCommandCodec.decode(type, body);
   }
 
-  private static AppendParts decodeAppendParts(ByteBuffer body) {
+  private static int agesBytes(@Nullable CopiedAges ages) {
+    return ages == null ? 0 : Integer.BYTES + Long.BYTES * (1 + ages.appendMillis().size());
+  }
+
+  private static void putAges(ByteBuffer out, CopiedAges ages) {
+    out.putInt(ages.appendMillis().size());
+    ages.appendMillis().forEach(out::putLong);
+    out.putLong(ages.segmentMillis());
+  }
+
+  private static CopiedAges readAges(ByteBuffer body) {
+    List<Long> appendMillis = new ArrayList<>();
+    for (int left = WireFormat.readInt(body); left > 0; left--) {
+      appendMillis.add(WireFormat.readLong(body));
+    }
+    return new CopiedAges(appendMillis, WireFormat.readLong(body));
+  }
+
+  private static AppendParts decodeAppendParts(byte type, ByteBuffer body) {
     AppendParts append =
         new AppendParts(
             WireFormat.readPartition(body),
             WireFormat.readLong(body),
             WireFormat.readInt(body),
             WireFormat.readLong(body),
-            WireFormat.readLong(body));
+            WireFormat.readLong(body),
+            type == APPEND_COPIED_PARTS ? readAges(body) : null);
     if (append.expectedOffset() < Append.ANY_OFFSET) {
       throw new MalformedEntryException("expected offset " + append.expectedOffset());
     }

@@ -193,6 +193,11 @@ public final class Replica implements AutoCloseable {
     return append(new Command.AppendInTerm(id, batch.slice(), term), batch.remaining(), false);
   }
 
+  /** Like {@link #append}, for the batches of a mirror's copier. */
+  public CompletableFuture<Outcome> appendCopies(Command.AppendCopies copies) {
+    return append(copies, copies.batches().remaining(), false);
+  }
+
   private CompletableFuture<Outcome> append(
       Command.OfPartition append, int bytes, boolean oneFollows) {
     RaftGroupId raftGroup = placement().raftGroupOf(append.partition());

@@ -3,6 +3,7 @@ package dev.funes.replication.propose;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
+import dev.funes.replication.command.Command.AppendCopies;
 import dev.funes.replication.command.Command.AppendInTerm;
 import dev.funes.replication.command.Command.AppendParts;
 import dev.funes.replication.command.Command.BatchPart;
@@ -25,6 +26,7 @@ public final class BatchSplitter {
     return switch (command) {
       case Append append -> append.batch().remaining() > RecordBatch.UNSPLIT_BYTES_MAX;
       case AppendInTerm append -> append.batch().remaining() > RecordBatch.UNSPLIT_BYTES_MAX;
+      case AppendCopies append -> append.batches().remaining() > RecordBatch.UNSPLIT_BYTES_MAX;
       default -> false;
     };
   }
@@ -39,6 +41,11 @@ public final class BatchSplitter {
               new AppendParts(partition, id, batch.remaining(), expected, AppendParts.ANY_TERM));
       case AppendInTerm(var partition, ByteBuffer batch, long term) ->
           split(batch, new AppendParts(partition, id, batch.remaining(), Append.ANY_OFFSET, term));
+      case AppendCopies(var partition, ByteBuffer batches, long expected, var ages) ->
+          split(
+              batches,
+              new AppendParts(
+                  partition, id, batches.remaining(), expected, AppendParts.ANY_TERM, ages));
       default -> throw new IllegalArgumentException("expected an append, was " + large);
     };
   }

@@ -124,6 +124,7 @@ final class CommandQueue {
           new Source(partition, RecordBatch.producerIdAt(batch, batch.position()));
       case Command.AppendInTerm(var partition, var batch, _) ->
           new Source(partition, RecordBatch.producerIdAt(batch, batch.position()));
+      case Command.AppendCopies copies -> new Source(copies.partition(), /* producerId= */ -1);
       case RewriteChunk chunk -> new Source(chunk.partition(), COMPACTOR);
       default -> null;
     };

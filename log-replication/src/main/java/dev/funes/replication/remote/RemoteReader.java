@@ -134,7 +134,11 @@ public final class RemoteReader {
     Manifest manifest = cache.get(manifest(key, segment));
     int chunk = manifest.index().chunkOf(offset);
     try {
-      return batches(cache.get(chunk(key, manifest, chunk)), offset, bytesMax, tier.startOffset());
+      return batches(
+          cache.get(chunk(key, manifest, chunk)),
+          offset,
+          bytesMax,
+          BatchLocation.remote(segment, tier.startOffset()));
     } finally {
       if (bytesMax >= SEQUENTIAL_BYTES_MIN) {
         // A reader that has only just arrived may want a single page of records.
@@ -152,7 +156,8 @@ public final class RemoteReader {
     }
   }
 
-  private static Fetch batches(ByteBuffer chunk, long offset, int bytesMax, long startOffset) {
+  private static Fetch batches(
+      ByteBuffer chunk, long offset, int bytesMax, BatchLocation location) {
     int from = 0;
     RecordBatch first = RecordBatch.at(chunk, from);
     while (first.nextOffset() <= offset) {
@@ -169,8 +174,7 @@ public final class RemoteReader {
       size += next.sizeBytes();
       nextOffset = next.nextOffset();
     }
-    return new Fetch.Batches(
-        first.baseOffset(), chunk.slice(from, size), nextOffset, BatchLocation.remote(startOffset));
+    return new Fetch.Batches(first.baseOffset(), chunk.slice(from, size), nextOffset, location);
   }
 
   /** Prefetches the chunks from one on, across the segments before {@code end}. */

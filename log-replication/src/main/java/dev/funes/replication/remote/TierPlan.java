@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 record TierPlan(@Nullable SegmentInfo upload, long offloadOffset, long backlogBytes) {
 
+  /** The last segment of a mirror is old from the start, but grows while its copier catches up. */
+  private static final long COPY_PAUSE_MILLIS = 10_000;
+
   boolean hasWork() {
     return upload != null || offloadOffset > 0;
   }
@@ -30,6 +33,10 @@ record TierPlan(@Nullable SegmentInfo upload, long offloadOffset, long backlogBy
     long offloadOffset = 0;
     long backlogBytes = 0;
     boolean olderAreDue = true;
+    boolean isBeingCopied =
+        log.lastCopyMillis() > 0
+            && nowMillis - log.lastCopyMillis()
+                < Math.min(COPY_PAUSE_MILLIS, log.settings().segmentMillis());
     for (SegmentInfo segment : segments) {
       long age = nowMillis - segment.lastAppendMillis();
       bytesLeft -= segment.sizeBytes();
@@ -43,6 +50,7 @@ record TierPlan(@Nullable SegmentInfo upload, long offloadOffset, long backlogBy
       boolean isClosed =
           bytesLeft > 0
               || (isDue
+                  && !isBeingCopied
                   && nowMillis - segment.firstAppendMillis() >= log.settings().segmentMillis());
       if (segment.nextOffset() <= uploaded) {
         offloadOffset = isDue ? segment.nextOffset() : offloadOffset;

@@ -77,6 +77,7 @@ final class ModelGroup {
           Command.OfSlots _,
           Command.BatchPart _,
           Command.AppendParts _,
+          Command.AppendCopies _,
           Command.RowsAfterAppends _,
           Command.AppendInTerm _ ->
           throw new AssertionError("not modelled");

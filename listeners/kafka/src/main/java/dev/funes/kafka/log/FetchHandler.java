@@ -14,6 +14,8 @@ import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.api.TopicUuids;
 import dev.funes.kafka.log.FetchSession.PartitionKey;
 import dev.funes.kafka.log.FetchSession.Wanted;
+import dev.funes.record.MirroredBatches;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
@@ -124,12 +127,18 @@ final class FetchHandler {
             latest.poll = null;
           }
         });
+    boolean wantsAppendTimes =
+        data.unknownTaggedFields().stream()
+            .anyMatch(field -> field.tag() == MirroredBatches.APPEND_TIME_TAG);
     return poll.results()
         .thenApply(
             results -> {
               FetchResponseData response = new FetchResponseData().setSessionId(session.id());
               for (int i = 0; i < keys.size(); i++) {
                 PartitionData result = partition(results.get(i), request.version());
+                if (wantsAppendTimes) {
+                  addAppendTime(result, results.get(i).appendMillis());
+                }
                 NodeId follower = moved.get(i);
                 if (follower != null && result.errorCode() == Errors.NONE.code()) {
                   result
@@ -145,6 +154,13 @@ final class FetchHandler {
               }
               return response;
             });
+  }
+
+  private static void addAppendTime(PartitionData result, long millis) {
+    if (millis >= 0) {
+      byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(millis).array();
+      result.unknownTaggedFields().add(new RawTaggedField(MirroredBatches.APPEND_TIME_TAG, value));
+    }
   }
 
   private static PollSpec.EndMarker endMarker(int version) {

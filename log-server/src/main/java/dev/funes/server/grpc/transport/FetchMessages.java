@@ -18,6 +18,7 @@ import dev.funes.proto.v1.FilterProgress;
 import dev.funes.proto.v1.OffsetOutOfRange;
 import dev.funes.proto.v1.TopicRecreated;
 import dev.funes.record.LogRecord;
+import dev.funes.record.MirroredBatches;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -53,7 +54,9 @@ public final class FetchMessages {
             response.hasStableOffset() ? response.getStableOffset() : response.getEndOffset(),
             response.getEndOffset(),
             response.getFromFollower()),
-        content(response));
+        content(response),
+        List.of(),
+        response.hasAppendMillis() ? response.getAppendMillis() : MirroredBatches.UNKNOWN_TIME);
   }
 
   public static FetchRequest forwarded(FetchSpec spec) {
@@ -94,6 +97,9 @@ public final class FetchMessages {
             .setFromFollower(result.source().follower());
     if (result.source().stableOffset() != result.source().endOffset()) {
       response.setStableOffset(result.source().stableOffset());
+    }
+    if (result.appendMillis() >= 0) {
+      response.setAppendMillis(result.appendMillis());
     }
     switch (result.content()) {
       case FetchResult.FileBatches _ ->

@@ -33,7 +33,8 @@ public final class ProduceMessages {
         request.getTransactionalId().isEmpty()
             ? null
             : new TransactionClaim(request.getTransactionalId(), /* adds= */ true),
-        request.getMirrorTopicId());
+        request.getMirrorTopicId(),
+        request.hasAges() ? request.getAges() : null);
   }
 
   public static AppendResult decode(ProduceResponse response) {
@@ -60,6 +61,9 @@ public final class ProduceMessages {
             .setMirrorTopicId(request.mirrorTopicId())
             .setForwarded(true);
     request.expectedOffset().ifPresent(message::setExpectedOffset);
+    if (request.ages() != null) {
+      message.setAges(request.ages());
+    }
     TransactionClaim claim = request.transaction();
     if (claim != null) {
       if (!claim.adds()) {

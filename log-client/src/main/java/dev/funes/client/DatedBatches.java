@@ -1,0 +1,47 @@
+package dev.funes.client;
+
+import dev.funes.record.MirroredBatches;
+import dev.funes.record.RecordBatch;
+import java.util.List;
+
+/**
+ * Batches of one partition in offset order, each with the time from which its age counts.
+ * Immutable.
+ */
+public final class DatedBatches {
+  private final List<RecordBatch> batches;
+  private final List<Long> appendMillis;
+  private final boolean fullSegments;
+
+  /**
+   * Creates a sequence. The bytes of the batches are not copied.
+   *
+   * @param appendMillis one for each batch, which may be {@link MirroredBatches#UNKNOWN_TIME}
+   * @param fullSegments true if the segments of their log span all of {@code segment.ms} whatever
+   *     the retention, as Kafka's do
+   * @throws IllegalArgumentException if the lists differ in size
+   */
+  public DatedBatches(List<RecordBatch> batches, List<Long> appendMillis, boolean fullSegments) {
+    if (batches.size() != appendMillis.size()) {
+      throw new IllegalArgumentException(
+          "appendMillis: expected %d times, was %d".formatted(batches.size(), appendMillis.size()));
+    }
+    this.batches = List.copyOf(batches);
+    this.appendMillis = List.copyOf(appendMillis);
+    this.fullSegments = fullSegments;
+  }
+
+  /** Returns the batches. */
+  public List<RecordBatch> batches() {
+    return batches;
+  }
+
+  /** Returns the time of each batch, in milliseconds since the Unix epoch. */
+  public List<Long> appendMillis() {
+    return appendMillis;
+  }
+
+  boolean fullSegments() {
+    return fullSegments;
+  }
+}
