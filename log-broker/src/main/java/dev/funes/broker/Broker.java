@@ -52,6 +52,8 @@ public interface Broker {
 
   TraceApi traces();
 
+  ImpactApi impact();
+
   QueueApi queues();
 
   QueuePeerApi queuePeers();

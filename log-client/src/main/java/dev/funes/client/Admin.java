@@ -29,6 +29,7 @@ public final class Admin implements AutoCloseable {
   private final SecurityAdmin security;
   private final ActivityAdmin activity;
   private final DiagnosticsAdmin diagnostics;
+  private final ImpactCalls impact;
   private final TransactionAdmin transactions;
   private final QueueAdmin queues;
   private final ExchangeAdmin exchanges;
@@ -53,6 +54,7 @@ public final class Admin implements AutoCloseable {
     this.offsets = new OffsetCalls(calls);
     this.security = new SecurityAdmin(calls, config.usesTls());
     this.activity = new ActivityAdmin(calls, connections);
+    this.impact = new ImpactCalls(calls);
     this.diagnostics = new DiagnosticsAdmin(calls);
     this.transactions = new TransactionAdmin(calls);
     this.queues = new QueueAdmin(calls);
@@ -695,6 +697,17 @@ public final class Admin implements AutoCloseable {
   /** Explains lag and unavailability, and checks the nodes. */
   public DiagnosticsAdmin diagnostics() {
     return diagnostics;
+  }
+
+  /**
+   * Computes what up to 50,000 changes would delete together, and makes none of them. It needs
+   * DESCRIBE on what they name. With an older node, the result is not {@link Impact#isAssessed
+   * assessed}.
+   *
+   * @throws FunesException if a change is invalid, or names something that does not exist
+   */
+  public Impact assess(List<ProposedChange> changes) {
+    return impact.assess(changes);
   }
 
   /** Lists, describes and aborts transactions. */

@@ -75,17 +75,17 @@ public final class QueueAdmin {
    */
   public QueueInfo alter(String name, QueueSettings settings) {
     calls.requireSupport(settings.message);
+    return applied(
+        settings.message,
+        calls.call(QueueServiceGrpc.getAlterQueueMethod(), alteration(name, settings)).getQueue());
+  }
+
+  static AlterQueueRequest alteration(String name, QueueSettings settings) {
     var changes = settings.message.toBuilder();
     if (changes.hasDeadLetters()) {
       changes.getDeadLettersBuilder().setKeepDiscardExpired(true);
     }
-    return applied(
-        settings.message,
-        calls
-            .call(
-                QueueServiceGrpc.getAlterQueueMethod(),
-                AlterQueueRequest.newBuilder().setName(name).setSettings(changes).build())
-            .getQueue());
+    return AlterQueueRequest.newBuilder().setName(name).setSettings(changes).build();
   }
 
   /** No feature level shows whether a node knows discard_expired, so this checks its response. */

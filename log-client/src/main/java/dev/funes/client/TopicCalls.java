@@ -152,11 +152,18 @@ final class TopicCalls {
   }
 
   TopicDetails alterConfigs(String name, Map<String, String> set, Collection<String> delete) {
+    return FromProto.topic(
+        calls
+            .call(TopicServiceGrpc.getAlterTopicConfigsMethod(), configChanges(name, set, delete))
+            .getTopic());
+  }
+
+  static AlterTopicConfigsRequest configChanges(
+      String name, Map<String, String> set, Collection<String> delete) {
     AlterTopicConfigsRequest.Builder request = AlterTopicConfigsRequest.newBuilder().setName(name);
     set.forEach((key, value) -> request.addChangesBuilder().setName(key).setSet(value));
     delete.forEach(key -> request.addChangesBuilder().setName(key));
-    return FromProto.topic(
-        calls.call(TopicServiceGrpc.getAlterTopicConfigsMethod(), request.build()).getTopic());
+    return request.build();
   }
 
   TopicDetails addPartitions(String name, int partitionCount) {
@@ -186,14 +193,15 @@ final class TopicCalls {
   }
 
   List<TrimmedPartition> trim(String name, Map<Integer, LogPosition> before, boolean dryRun) {
-    if (before.isEmpty()) {
-      return List.of();
-    }
+    return before.isEmpty() ? List.of() : trim(trims(before), name, dryRun);
+  }
+
+  static TrimTopicRequest.Builder trims(Map<Integer, LogPosition> before) {
     TrimTopicRequest.Builder request = TrimTopicRequest.newBuilder();
     before.forEach(
         (partition, position) ->
             request.addPartitionsBuilder().setPartition(partition).setBefore(position(position)));
-    return trim(request, name, dryRun);
+    return request;
   }
 
   private List<TrimmedPartition> trim(

@@ -410,7 +410,12 @@ public final class PartitionLog implements AutoCloseable {
    * retention size. Thread-safe.
    */
   public long retentionStart(long nowMillis) {
-    return Retention.startOffset(view, tier, settings, nowMillis);
+    return retentionStart(settings, nowMillis);
+  }
+
+  /** Like {@link #retentionStart(long)}, if the log had other settings. */
+  public long retentionStart(LogSettings assumed, long nowMillis) {
+    return Retention.startOffset(view, tier, assumed, nowMillis);
   }
 
   /**

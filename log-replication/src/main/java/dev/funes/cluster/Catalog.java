@@ -99,6 +99,18 @@ public final class Catalog {
         && (entry.ownsTopic() || get(claim(entry.topicId(), entry.name())) != null);
   }
 
+  /**
+   * The ids of the queues whose unsettled records retention keeps. Those of an exchange have a
+   * parent.
+   */
+  public List<Long> retentionHolders(long topicId) {
+    return ofTopic(topicId).stream()
+        .filter(entry -> entry.key().kind() == CatalogKind.QUEUE)
+        .filter(queue -> holdsRetention(queue.id()) || !queue.parents().isEmpty())
+        .map(CatalogEntry::id)
+        .toList();
+  }
+
   /** Returns the entries that have this one as a parent, oldest first. */
   public List<CatalogEntry> children(CatalogEntry parent) {
     return linkedTo(parent.id());

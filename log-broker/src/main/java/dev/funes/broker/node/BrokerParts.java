@@ -28,6 +28,8 @@ import dev.funes.broker.group.GroupOperations;
 import dev.funes.broker.group.OffsetOperations;
 import dev.funes.broker.group.classic.ClassicOperations;
 import dev.funes.broker.group.coordinator.GroupCoordinator;
+import dev.funes.broker.impact.ImpactOperations;
+import dev.funes.broker.impact.ImpactSources;
 import dev.funes.broker.log.FetchContext;
 import dev.funes.broker.log.LogOperations;
 import dev.funes.broker.metrics.MonitoredNode;
@@ -95,6 +97,7 @@ public final class BrokerParts {
   final ClassicOperations classicGroups;
   final OffsetApi offsets;
   final TraceOperations traces;
+  final ImpactOperations impact;
   final ClusterAdmin cluster;
   final NodeSockets sockets;
   final ConnectionApi connections;
@@ -195,14 +198,10 @@ public final class BrokerParts {
                 access.authorizer(),
                 threads.registry(),
                 threads.fetches()));
-    TopicAdmin topicAdmin =
-        new TopicAdmin(
-            routing,
-            new ChangeGuard(
-                catalog::current,
-                queueDefinitions.lookup(),
-                queues::describe,
-                access.authorizer()));
+    ChangeGuard guard =
+        new ChangeGuard(
+            catalog::current, queueDefinitions.lookup(), queues::describe, access.authorizer());
+    TopicAdmin topicAdmin = new TopicAdmin(routing, guard);
     this.topics = access.protect(topicAdmin);
     this.classicGroups = new ClassicOperations(routing, clock, initialRebalanceDelayMillis);
     GroupOperations groupOperations =
@@ -222,6 +221,21 @@ public final class BrokerParts {
                 catalog,
                 queueDefinitions.lookup(),
                 queues),
+            registry);
+    this.impact =
+        new ImpactOperations(
+            new ImpactSources(
+                routing,
+                access.authorizer(),
+                catalog,
+                topicAdmin,
+                guard,
+                groups,
+                access.protect(queues),
+                queueDefinitions.lookup(),
+                queues::describe),
+            queueEngine::retentionFloor,
+            clock,
             registry);
     this.securityAdmin =
         access.protect(

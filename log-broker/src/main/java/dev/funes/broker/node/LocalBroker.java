@@ -20,6 +20,7 @@ import dev.funes.broker.ExchangeApi;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.GroupRetention;
 import dev.funes.broker.HolderApi;
+import dev.funes.broker.ImpactApi;
 import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.LogApi;
@@ -195,6 +196,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public TraceApi traces() {
     return parts.traces;
+  }
+
+  @Override
+  public ImpactApi impact() {
+    return parts.impact;
   }
 
   @Override

@@ -123,10 +123,8 @@ final class LeaderExpiry {
         return RetentionFloor.UNKNOWN; // Its routing queue is about to be created.
       }
     }
-    return entries.stream()
-        .filter(entry -> entry.key().kind() == CatalogKind.QUEUE)
-        .filter(queue -> catalogs.get().holdsRetention(queue.id()) || !queue.parents().isEmpty())
-        .mapToLong(queue -> floor.offset(queue.id(), partition))
+    return catalogs.get().retentionHolders(partition.topicId()).stream()
+        .mapToLong(queue -> floor.offset(queue, partition))
         .min()
         .orElse(Long.MAX_VALUE);
   }

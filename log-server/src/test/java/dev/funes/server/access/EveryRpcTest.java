@@ -143,6 +143,7 @@ final class EveryRpcTest {
               rpc("Receive", QUEUE, READ_GROUP),
               rpc("Settle", QUEUE, READ_GROUP),
               rpc("PeekQueue", QUEUE, READ_GROUP),
+              rpc("AssessChanges", "changes {delete_topic: '$topic'}", "DESCRIBE topic $topic"),
               rpc("TraceMessages", "topic: '$topic' key: 'k'", READ_TOPIC),
               rpc("ListDeadLetters", QUEUE, READ_GROUP),
               rpc("Redrive", QUEUE, READ_GROUP),

@@ -28,6 +28,7 @@ import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.DiagnosticsServiceGrpc;
 import dev.funes.proto.v1.DiskServiceGrpc;
 import dev.funes.proto.v1.GroupServiceGrpc;
+import dev.funes.proto.v1.ImpactServiceGrpc;
 import dev.funes.proto.v1.ListOffsetsRequest;
 import dev.funes.proto.v1.ListOffsetsResponse;
 import dev.funes.proto.v1.LogServiceGrpc;
@@ -83,6 +84,7 @@ public final class GrpcPeerClient implements PeerClient {
               ConnectionServiceGrpc.getServiceDescriptor(),
               BackupPeerServiceGrpc.getServiceDescriptor(),
               DiskServiceGrpc.getServiceDescriptor(),
+              ImpactServiceGrpc.getServiceDescriptor(),
               CatalogPeerServiceGrpc.getServiceDescriptor(),
               RowPeerServiceGrpc.getServiceDescriptor(),
               NodeReportServiceGrpc.getServiceDescriptor(),

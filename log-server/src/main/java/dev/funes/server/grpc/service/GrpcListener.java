@@ -108,6 +108,7 @@ public final class GrpcListener implements Listener {
             new RowPeerService(broker.rowPeers(), broker.holders(), unary),
             new CatalogPeerService(broker.catalogPeers(), unary),
             new TraceService(broker.traces(), unary),
+            new ImpactService(broker.impact(), unary),
             new QueueService(broker.queues(), unary),
             new QueuePeerService(broker.queuePeers(), unary),
             new ExchangeService(context, unary),

@@ -13,6 +13,7 @@ import dev.funes.proto.v1.DiagnosticsServiceGrpc;
 import dev.funes.proto.v1.DiskServiceGrpc;
 import dev.funes.proto.v1.ExchangeServiceGrpc;
 import dev.funes.proto.v1.GroupServiceGrpc;
+import dev.funes.proto.v1.ImpactServiceGrpc;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.MirrorServiceGrpc;
 import dev.funes.proto.v1.NodeReportServiceGrpc;
@@ -154,6 +155,8 @@ public enum RpcAccess {
                   "ReportForwarding",
                   "RewindParts"),
               CLIENTS.to(TraceServiceGrpc.SERVICE_NAME, "TraceMessages"),
+              CLIENTS.to(ImpactServiceGrpc.SERVICE_NAME, "AssessChanges"),
+              NODES.to(ImpactServiceGrpc.SERVICE_NAME, "ForecastRetention"),
               CLIENTS.to(
                   SchemaServiceGrpc.SERVICE_NAME,
                   "RegisterSchema",

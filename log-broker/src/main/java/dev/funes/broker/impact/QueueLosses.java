@@ -1,0 +1,143 @@
+package dev.funes.broker.impact;
+
+import dev.funes.cluster.CatalogKind;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.DescribeQueueResponse;
+import dev.funes.proto.v1.OverflowPolicy;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueueFigures;
+import dev.funes.proto.v1.QueueSettings;
+import java.util.stream.Stream;
+
+/** Finds the messages that deleted, purged and altered queues would never deliver. */
+record QueueLosses(ChangeSet changes, ImpactReport report) {
+  void find(ImpactCall call) {
+    Stream<Queue> queues =
+        call.sources.queueLookup().all().values().stream()
+            .filter(
+                queue ->
+                    isDeleted(queue)
+                        || changes.purgedQueues.containsKey(queue.getName())
+                        || isRestricted(queue));
+    for (DescribeQueueResponse state : call.describe(queues)) {
+      if (state.getSummary().getIncomplete()) {
+        report.incomplete("a partition of a queue did not respond");
+      }
+      add(state);
+    }
+  }
+
+  /** The messages that the queue still needs, including its dead letters. */
+  static long held(QueueFigures figures) {
+    return waiting(figures) + figures.getLeased() + figures.getDead();
+  }
+
+  private static long waiting(QueueFigures figures) {
+    return figures.getReady() + figures.getDelayed() + figures.getBehindTransaction();
+  }
+
+  private void add(DescribeQueueResponse state) {
+    Queue queue = state.getSummary().getQueue();
+    QueueFigures figures = state.getSummary().getFigures();
+    Boolean withLeased = changes.purgedQueues.get(queue.getName());
+    if (isDeleted(queue)) {
+      report.consumersOf(state.getSummary());
+      lose(state, LossCause.DELETION, held(figures), false);
+    } else if (withLeased != null) {
+      lose(
+          state, LossCause.PURGE, waiting(figures) + (withLeased ? figures.getLeased() : 0), false);
+    } else {
+      addAltered(state, queue.getSettings(), settingsAfter(queue));
+    }
+  }
+
+  private void addAltered(DescribeQueueResponse state, QueueSettings before, QueueSettings after) {
+    QueueFigures figures = state.getSummary().getFigures();
+    boolean discards = after.getDeadLetters().getAction() == DeadLetterPolicy.Action.DISCARD;
+    if (hasNewFilter(before, after)) {
+      lose(state, LossCause.FILTER, waiting(figures), true);
+    }
+    if (OptionalLimits.isLower(after.getTtlMillis(), before.getTtlMillis())
+        && figures.getOldestAgeMillis() + Assessment.SOON_MILLIS > after.getTtlMillis()) {
+      drop(
+          state,
+          LossCause.TTL,
+          figures.getReady(),
+          true,
+          discards || after.getDeadLetters().getDiscardExpired());
+    }
+    if (dropsMore(before, after)) {
+      long excess =
+          state.getPartitionsList().stream()
+              .mapToLong(each -> excess(each.getFigures(), before, after))
+              .sum();
+      drop(state, LossCause.LENGTH_LIMIT, excess, after.getLengthBytesMax() >= 0, discards);
+    }
+  }
+
+  /** A queue knows the size of its values only while it has a limit on that. */
+  private static long excess(QueueFigures partition, QueueSettings before, QueueSettings after) {
+    if (after.getLengthBytesMax() >= 0
+        && (before.getLengthBytesMax() < 0
+            || partition.getReadyBytes() > after.getLengthBytesMax())) {
+      return partition.getReady();
+    }
+    return after.getLengthMax() < 0 ? 0 : Math.max(0, partition.getReady() - after.getLengthMax());
+  }
+
+  private void drop(
+      DescribeQueueResponse state,
+      LossCause cause,
+      long count,
+      boolean upperBound,
+      boolean discards) {
+    if (discards) {
+      lose(state, cause, count, upperBound);
+    } else if (count > 0) {
+      report.note(
+          report.names.queue(state.getSummary().getQueue()),
+          (upperBound ? "up to " : "")
+              + ImpactReport.count(count, "message")
+              + " would be dead-lettered");
+    }
+  }
+
+  private void lose(DescribeQueueResponse state, LossCause cause, long count, boolean upperBound) {
+    if (count > 0) {
+      Queue queue = state.getSummary().getQueue();
+      report.add(
+          cause.of(
+              report.names.queue(queue),
+              count,
+              upperBound || !queue.getSettings().getFilter().isBlank()));
+      report.consumersOf(state.getSummary());
+    }
+  }
+
+  private boolean isDeleted(Queue queue) {
+    return changes.deleted.contains(CatalogKind.QUEUE.key(queue.getName()));
+  }
+
+  private boolean isRestricted(Queue queue) {
+    QueueSettings before = queue.getSettings();
+    QueueSettings after = settingsAfter(queue);
+    return hasNewFilter(before, after)
+        || dropsMore(before, after)
+        || OptionalLimits.isLower(after.getTtlMillis(), before.getTtlMillis());
+  }
+
+  private QueueSettings settingsAfter(Queue queue) {
+    return changes.alteredQueues.getOrDefault(queue.getName(), queue).getSettings();
+  }
+
+  private static boolean hasNewFilter(QueueSettings before, QueueSettings after) {
+    return !after.getFilter().isBlank() && !after.getFilter().equals(before.getFilter());
+  }
+
+  private static boolean dropsMore(QueueSettings before, QueueSettings after) {
+    return after.getOverflow() == OverflowPolicy.OVERFLOW_POLICY_DROP_HEAD
+        && (before.getOverflow() != after.getOverflow()
+            || OptionalLimits.isLower(after.getLengthMax(), before.getLengthMax())
+            || OptionalLimits.isLower(after.getLengthBytesMax(), before.getLengthBytesMax()));
+  }
+}
