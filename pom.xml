@@ -52,7 +52,7 @@
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
     <!-- The modules that applications depend on: proto, log-record and log-client. -->
-    <funes.client.release>21</funes.client.release>
+    <funes.client.release>17</funes.client.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <funes.test.forks>1</funes.test.forks>
     <!-- With the slow tier. More in modules whose tests mostly wait for elections and timers. -->

@@ -14,6 +14,7 @@
 
   <properties>
     <maven.compiler.release>${funes.client.release}</maven.compiler.release>
+    <maven.compiler.testRelease>21</maven.compiler.testRelease>
   </properties>
 
   <dependencies>

@@ -84,7 +84,7 @@ final class AtomicAppend {
         partition,
         expectedOffset,
         records.size(),
-        timestampMillis(records.getFirst(), now),
+        timestampMillis(records.get(0), now),
         builder.build());
   }
 

@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Runs a producer's atomic appends, which bypass its batching. They have their own producer id and
  * sequence numbers, and each partition has at most one in flight.
  *
- * <p>Thread-safe. Each partition with pending appends has a virtual thread that sends and retries
- * them.
+ * <p>Thread-safe. Each partition with pending appends has a thread that sends and retries them.
  */
 final class AtomicAppends {
   private static final int PERMIT_BYTES = 1 << 10;
@@ -28,7 +27,7 @@ final class AtomicAppends {
   private final Semaphore capacity; // in units of PERMIT_BYTES
   private final int capacityPermits;
   private final ExecutorService threads =
-      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("funes-append-", 0).factory());
+      Executors.newCachedThreadPool(ClientThreads.lightweight("funes-append"));
   private final Set<AtomicAppend> open = ConcurrentHashMap.newKeySet();
   private final Map<TopicPartition, AppendLane> lanes = new HashMap<>(); // guarded by itself
   private volatile boolean closed;

@@ -228,7 +228,7 @@ public record ClientConfig(
      * @throws IllegalArgumentException if a file cannot be used; the message gives the cause
      */
     public Builder certificate(Path certificateFile, Path keyFile) {
-      var unused = PemFiles.privateKey(keyFile, PemFiles.certificates(certificateFile).getFirst());
+      var unused = PemFiles.privateKey(keyFile, PemFiles.certificates(certificateFile).get(0));
       security = security.with(new ClientSecurity.CertificateFiles(certificateFile, keyFile));
       return this;
     }

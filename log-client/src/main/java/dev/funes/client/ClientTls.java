@@ -98,8 +98,8 @@ final class ClientTls {
     }
     if (security.identity() != null) {
       List<X509Certificate> chain = PemFiles.certificates(security.identity().certificate());
-      builder.keyManager(PemFiles.privateKey(security.identity().key(), chain.getFirst()), chain);
-      usesNative &= isNativeKey(chain.getFirst().getPublicKey());
+      builder.keyManager(PemFiles.privateKey(security.identity().key(), chain.get(0)), chain);
+      usesNative &= isNativeKey(chain.get(0).getPublicKey());
     }
     try {
       return GrpcSslContexts.configure(builder, usesNative ? SslProvider.OPENSSL : SslProvider.JDK)

@@ -48,7 +48,7 @@ public final class ConnectionAdmin {
       if (page.getTotal() == page.getConnectionsCount()) {
         return new ConnectionList(found, missing);
       }
-      request.setAfter(found.getLast().id());
+      request.setAfter(found.get(found.size() - 1).id());
     }
   }
 

@@ -105,7 +105,7 @@ final class ConsumerMembership {
     try {
       return commits.deliver(records);
     } catch (FunesException e) {
-      fetcher.moved(records.getFirst().topicPartition()); // Fetch the records again.
+      fetcher.moved(records.get(0).topicPartition()); // Fetch the records again.
       throw e;
     }
   }

@@ -99,7 +99,8 @@ final class CopyMark {
 
   private static <K> @Nullable SortedMap<K, Long> parse(
       LogRecord record, String name, Function<String, K> key) {
-    for (Header header : record.headers().reversed()) {
+    for (int i = record.headers().size() - 1; i >= 0; i--) {
+      Header header = record.headers().get(i);
       byte[] value = header.value();
       if (header.name().equals(name) && value != null) {
         return parse(new String(value, UTF_8), key);

@@ -30,7 +30,7 @@ public final class ExchangeAdmin {
       if (!page.getMore() || page.getExchangesCount() == 0) {
         return List.copyOf(all);
       }
-      request.setAfterTopic(all.getLast().topic());
+      request.setAfterTopic(all.get(all.size() - 1).topic());
     }
   }
 

@@ -87,7 +87,9 @@ final class FetchDecoder {
       }
     }
     long next =
-        bytes[0] < BATCH_DECODED_BYTES_MAX ? batch.nextOffset() : decoded.getLast().offset() + 1;
+        bytes[0] < BATCH_DECODED_BYTES_MAX
+            ? batch.nextOffset()
+            : decoded.get(decoded.size() - 1).offset() + 1;
     position.readUpTo(next, batch.leaderEpoch());
     return bytes[0];
   }

@@ -199,31 +199,28 @@ final class Fetcher implements FetchStream.Events {
   }
 
   private List<ConsumedRecord> handle(Event event) {
-    return switch (event) {
-      case Event.Responded(FetchStream from, FetchResponse response) when streams.isOpen(from) -> {
-        connections.succeeded(from.address);
-        yield readAndRequestNext(from, response);
+    if (event instanceof Event.Responded responded && streams.isOpen(responded.stream())) {
+      connections.succeeded(responded.stream().address);
+      return readAndRequestNext(responded.stream(), responded.response());
+    }
+    if (event instanceof Event.Rest rest && streams.isOpen(rest.stream())) {
+      return readAndRequestNext(rest.stream(), rest.response());
+    }
+    if (event instanceof Event.Completed completed && streams.isOpen(completed.stream())) {
+      FetchStream from = completed.stream();
+      // Partitions remain unread if the replica was behind the stop offset, or if they failed.
+      List<TopicPartition> unread =
+          streams.remove(from).stream().filter(positions::isUnread).toList();
+      mayLackStreams = true;
+      if (!unread.isEmpty()) {
+        CallFailure failure = CallFailure.lost(from.address + " closed the stream");
+        backoff.failed(unread, from.address, failure, System.nanoTime());
       }
-      case Event.Rest(FetchStream from, FetchResponse response) when streams.isOpen(from) ->
-          readAndRequestNext(from, response);
-      case Event.Completed(FetchStream from) when streams.isOpen(from) -> {
-        // Partitions remain unread if the replica was behind the stop offset, or if they failed.
-        List<TopicPartition> unread =
-            streams.remove(from).stream().filter(positions::isUnread).toList();
-        mayLackStreams = true;
-        if (!unread.isEmpty()) {
-          CallFailure failure = CallFailure.lost(from.address + " closed the stream");
-          backoff.failed(unread, from.address, failure, System.nanoTime());
-        }
-        yield List.of();
-      }
-      case Event.Failed(FetchStream from, CallFailure failure) when streams.isOpen(from) -> {
-        lost(from, failure);
-        yield List.of();
-      }
-      // A wake-up, or an event of a stream that is already closed.
-      default -> List.of();
-    };
+    } else if (event instanceof Event.Failed failed && streams.isOpen(failed.stream())) {
+      lost(failed.stream(), failed.failure());
+    }
+    // Anything else is a wake-up, or an event of a stream that is already closed.
+    return List.of();
   }
 
   private List<ConsumedRecord> readAndRequestNext(FetchStream from, FetchResponse response) {

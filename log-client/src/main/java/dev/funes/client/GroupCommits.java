@@ -70,8 +70,8 @@ final class GroupCommits {
    * and returns none if the partition is lost.
    */
   List<ConsumedRecord> deliver(List<ConsumedRecord> records) {
-    ReadPosition position = positions.of(records.getFirst().topicPartition());
-    long first = records.getFirst().offset();
+    ReadPosition position = positions.of(records.get(0).topicPartition());
+    long first = records.get(0).offset();
     if (delivery == Delivery.AT_MOST_ONCE) {
       return commitBefore(position, first) ? records : List.of();
     }

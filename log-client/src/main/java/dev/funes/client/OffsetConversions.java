@@ -18,10 +18,14 @@ final class OffsetConversions {
 
   static FetchOffsetsRequest fetchAt(String group, OffsetsAt at, Collection<String> topics) {
     FetchOffsetsRequest.Builder request = fetch(group, topics);
-    switch (at) {
-      case OffsetsAt.Time(long millis) -> request.setTimestampMillis(millis);
-      case OffsetsAt.Entry(long id) -> request.setHistoryId(id);
-      case OffsetsAt.Bookmark(String name) -> request.setBookmark(name);
+    if (at instanceof OffsetsAt.Time time) {
+      request.setTimestampMillis(time.millis());
+    } else if (at instanceof OffsetsAt.Entry entry) {
+      request.setHistoryId(entry.id());
+    } else if (at instanceof OffsetsAt.Bookmark bookmark) {
+      request.setBookmark(bookmark.name());
+    } else {
+      throw new IllegalArgumentException("unknown position: " + at);
     }
     return request.build();
   }
@@ -33,16 +37,24 @@ final class OffsetConversions {
     for (ResetTopic topic : topics) {
       request.addTopicsBuilder().setTopic(topic.topic()).addAllPartitions(topic.partitions());
     }
-    switch (to) {
-      case ResetTo.Start() -> request.setStart(true);
-      case ResetTo.End() -> request.setEnd(true);
-      case ResetTo.Offset(long offset) -> request.setOffset(offset);
-      case ResetTo.Timestamp(long millis) -> request.setTimestampMillis(millis);
-      case ResetTo.ShiftBy(long records) -> request.setShiftBy(records);
-      case ResetTo.Bookmark(String name) -> request.setBookmark(name);
-      case ResetTo.Targets(List<OffsetTarget> targets, OffsetCause cause) ->
-          request.setTargets(targets(targets)).setCause(cause(cause));
-      case ResetTo.Undo() -> request.setUndo(true);
+    if (to instanceof ResetTo.Start) {
+      request.setStart(true);
+    } else if (to instanceof ResetTo.End) {
+      request.setEnd(true);
+    } else if (to instanceof ResetTo.Offset exact) {
+      request.setOffset(exact.offset());
+    } else if (to instanceof ResetTo.Timestamp time) {
+      request.setTimestampMillis(time.millis());
+    } else if (to instanceof ResetTo.ShiftBy shift) {
+      request.setShiftBy(shift.records());
+    } else if (to instanceof ResetTo.Bookmark bookmark) {
+      request.setBookmark(bookmark.name());
+    } else if (to instanceof ResetTo.Targets given) {
+      request.setTargets(targets(given.targets())).setCause(cause(given.cause()));
+    } else if (to instanceof ResetTo.Undo) {
+      request.setUndo(true);
+    } else {
+      throw new IllegalArgumentException("unknown position: " + to);
     }
     return request.build();
   }

@@ -91,7 +91,7 @@ final class PipelineLoop implements RebalanceListener {
     if (records.isEmpty()) {
       return;
     }
-    TopicPartition partition = records.getFirst().topicPartition();
+    TopicPartition partition = records.get(0).topicPartition();
     for (ConsumedRecord record : records) {
       if (isStopped()) {
         consumer.seek(partition, record.offset());

@@ -81,7 +81,7 @@ public record ProducerRecord(
    * @throws IllegalArgumentException if the time is not positive
    */
   public ProducerRecord withTimeToLive(Duration timeToLive) {
-    if (!timeToLive.isPositive()) {
+    if (timeToLive.isNegative() || timeToLive.isZero()) {
       throw new IllegalArgumentException("timeToLive: must be positive");
     }
     return withTime(MessageHeaders.EXPIRES_AT, Instant.now().plus(timeToLive));

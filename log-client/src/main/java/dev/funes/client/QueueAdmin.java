@@ -132,7 +132,7 @@ public final class QueueAdmin {
       if (!page.getMore() || page.getQueuesCount() == 0) {
         return List.copyOf(all);
       }
-      request.setAfter(all.getLast().info().name());
+      request.setAfter(all.get(all.size() - 1).info().name());
     }
   }
 

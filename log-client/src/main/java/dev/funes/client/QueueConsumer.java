@@ -118,7 +118,7 @@ public final class QueueConsumer implements AutoCloseable {
   private void maintain() {
     loop.schedule(
         this::maintain,
-        Math.clamp(leases.leaseMillis() / 10, MAINTAIN_MILLIS_MIN, MAINTAIN_MILLIS_MAX));
+        Math.max(MAINTAIN_MILLIS_MIN, Math.min(leases.leaseMillis() / 10, MAINTAIN_MILLIS_MAX)));
     leases.maintain();
     Channel channel = stream.channel();
     if (channel != null) {

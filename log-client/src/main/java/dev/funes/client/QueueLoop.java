@@ -12,7 +12,7 @@ final class QueueLoop {
   private volatile @Nullable Thread thread;
 
   private Thread newThread(Runnable task) {
-    Thread created = Thread.ofPlatform().name("funes-queue-consumer").daemon().unstarted(task);
+    Thread created = ClientThreads.platform("funes-queue-consumer").newThread(task);
     thread = created;
     return created;
   }

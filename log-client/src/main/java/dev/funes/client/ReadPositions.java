@@ -103,8 +103,8 @@ final class ReadPositions {
     resolveCommitted();
     Map<TopicPartition, LogPosition> places = new LinkedHashMap<>();
     for (ReadPosition position : positions.values()) {
-      if (position.unresolved() instanceof ReadPosition.Unresolved.At(LogPosition place)) {
-        places.put(position.partition, place);
+      if (position.unresolved() instanceof ReadPosition.Unresolved.At at) {
+        places.put(position.partition, at.place());
       }
     }
     admin.listOffsets(places).forEach((partition, listed) -> of(partition).moveTo(listed.offset()));

@@ -152,8 +152,11 @@ final class RecordBuffer {
    */
   private int sealedAtBytes(PendingBatches lane, long recordBytes) {
     long next = recordBytes + RecordSize.LENGTH_BYTES_MAX + RecordSize.DELTA_BYTES_MAX;
-    return Math.clamp(
-        grownBatchBytes - next, 0, lane.sealed.isEmpty() ? fullBytes() : grownBatchBytes);
+    return (int)
+        Math.max(
+            0,
+            Math.min(
+                grownBatchBytes - next, lane.sealed.isEmpty() ? fullBytes() : grownBatchBytes));
   }
 
   /**

@@ -89,7 +89,7 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
 
   private static ClientConfig shareOf(ClientConfig config, int partitionCount) {
     long share = BUFFER_BYTES_MAX / partitionCount;
-    int response = Math.clamp(share / 2, RESPONSE_BYTES_MIN, RESPONSE_BYTES_MAX);
+    int response = (int) Math.max(RESPONSE_BYTES_MIN, Math.min(share / 2, RESPONSE_BYTES_MAX));
     return config.toBuilder()
         .fetchResponseBytesMax(response)
         .prefetchBytes(Math.max(response, share))

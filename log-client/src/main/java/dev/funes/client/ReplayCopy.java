@@ -106,7 +106,7 @@ public final class ReplayCopy implements AutoCloseable {
         Long there = lane.next(source);
         next = Math.min(next, there == null ? first : there);
       }
-      from.put(source, Math.clamp(next, first, range.to().offset(source)));
+      from.put(source, Math.max(first, Math.min(next, range.to().offset(source))));
     }
     return new ReplayRange(new Cut(from), range.to(), range.order(), range.filter());
   }

@@ -23,7 +23,7 @@ final class ReplyReader implements AutoCloseable {
 
   private ReplyReader(Consumer consumer, String topic) {
     this.consumer = consumer;
-    this.thread = Thread.ofPlatform().daemon().name("funes-replies-" + topic).unstarted(this::read);
+    this.thread = ClientThreads.platform("funes-replies-" + topic).newThread(this::read);
   }
 
   /** Starts a reader. Blocks until it has the end offsets, so that it misses no later reply. */
@@ -128,7 +128,7 @@ final class ReplyReader implements AutoCloseable {
     closed = true;
     consumer.wakeup();
     try {
-      thread.join(Duration.ofSeconds(5));
+      thread.join(Duration.ofSeconds(5).toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

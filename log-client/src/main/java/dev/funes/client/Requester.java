@@ -34,8 +34,7 @@ public final class Requester implements AutoCloseable {
   private final ReplyTopics replyTopics;
   private final Map<String, ReplyReader> readers = new HashMap<>(); // guarded by itself
   private final ScheduledThreadPoolExecutor clock =
-      new ScheduledThreadPoolExecutor(
-          1, Thread.ofPlatform().daemon().name("funes-request-timeouts").factory());
+      new ScheduledThreadPoolExecutor(1, ClientThreads.platform("funes-request-timeouts"));
   private volatile boolean closed;
 
   private Requester(ClientConfig config, WaitListener waits) {
@@ -155,16 +154,16 @@ public final class Requester implements AutoCloseable {
     try {
       CompletableFuture<Reply> reply = reader(topic, replyTopic).await(correlationId);
       new OpenRequest(topic, correlationId, timeout, reply).timeOutAt(deadlineNanos);
-      Thread.ofVirtual()
-          .name("funes-reply-search")
-          .start(
+      ClientThreads.lightweight("funes-reply-search")
+          .newThread(
               () -> {
                 try {
                   find(topic, correlationId, reply).ifPresent(reply::complete);
                 } catch (FunesException e) {
                   reply.completeExceptionally(e);
                 }
-              });
+              })
+          .start();
       return reply;
     } catch (FunesException e) {
       return CompletableFuture.failedFuture(e);

@@ -58,6 +58,6 @@ public record ResetOffset(
   }
 
   private long inLog(long offset) {
-    return Math.clamp(offset, logStartOffset, Math.max(logStartOffset, logEndOffset));
+    return Math.max(logStartOffset, Math.min(offset, logEndOffset));
   }
 }

@@ -161,7 +161,7 @@ public final class SchemaAdmin {
       if (!page.getMore() || page.getSubjectsCount() == 0) {
         return List.copyOf(all);
       }
-      request.setAfter(all.getLast().name());
+      request.setAfter(all.get(all.size() - 1).name());
     }
   }
 

@@ -46,7 +46,7 @@ final class TlsFailures {
           .formatted(certificate, node.host());
     }
     if (has(causes, CertificateException.class, "")) {
-      return certificate + " was rejected: " + causes.getLast().getMessage();
+      return certificate + " was rejected: " + causes.get(causes.size() - 1).getMessage();
     }
     if (security.identity() != null && isCertificateAlert(causes)) {
       return "%s rejected the client certificate %s; it has expired or is from another authority"

@@ -38,11 +38,16 @@ final class ToProto {
                   .addPartitionsBuilder()
                   .setTopic(partition.topic())
                   .setPartition(partition.partition());
-          switch (position) {
-            case LogPosition.Start() -> one.setEarliest(true);
-            case LogPosition.End() -> one.setLatest(true);
-            case LogPosition.Timestamp(long millis) -> one.setTimestampMillis(millis);
-            case LogPosition.At(long offset) -> one.setOffset(offset);
+          if (position instanceof LogPosition.Start) {
+            one.setEarliest(true);
+          } else if (position instanceof LogPosition.End) {
+            one.setLatest(true);
+          } else if (position instanceof LogPosition.Timestamp time) {
+            one.setTimestampMillis(time.millis());
+          } else if (position instanceof LogPosition.At at) {
+            one.setOffset(at.offset());
+          } else {
+            throw new IllegalArgumentException("unknown position: " + position);
           }
         });
     return request.build();

@@ -223,12 +223,17 @@ final class TopicCalls {
 
   private static TrimPosition.Builder position(LogPosition position) {
     TrimPosition.Builder message = TrimPosition.newBuilder();
-    return switch (position) {
-      case LogPosition.Start() -> message.setOffset(0);
-      case LogPosition.End() -> message.setEnd(true);
-      case LogPosition.At(long offset) -> message.setOffset(offset);
-      case LogPosition.Timestamp(long millis) -> message.setTimestampMillis(millis);
-    };
+    if (position instanceof LogPosition.Start) {
+      return message.setOffset(0);
+    } else if (position instanceof LogPosition.End) {
+      return message.setEnd(true);
+    } else if (position instanceof LogPosition.At at) {
+      return message.setOffset(at.offset());
+    } else if (position instanceof LogPosition.Timestamp time) {
+      return message.setTimestampMillis(time.millis());
+    } else {
+      throw new IllegalArgumentException("unknown position: " + position);
+    }
   }
 
   void delete(String name, boolean force) {

@@ -165,9 +165,9 @@ final class TopicMetadataCache {
     route.sealed(partition.partition(), stickyBytesMax);
     if (System.nanoTime() - route.refreshedNanos >= REFRESH_NANOS
         && route.refreshing.compareAndSet(false, true)) {
-      Thread.ofVirtual()
-          .name("funes-topic-refresh")
-          .start(() -> refreshInBackground(partition.topic(), route));
+      ClientThreads.lightweight("funes-topic-refresh")
+          .newThread(() -> refreshInBackground(partition.topic(), route))
+          .start();
     }
   }
 

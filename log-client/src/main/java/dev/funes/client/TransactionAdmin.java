@@ -57,7 +57,7 @@ public final class TransactionAdmin {
       if (!page.getTruncated() || page.getTransactionsCount() == 0) {
         return List.copyOf(all);
       }
-      request.setAfter(all.getLast().transactionalId());
+      request.setAfter(all.get(all.size() - 1).transactionalId());
     }
   }
 

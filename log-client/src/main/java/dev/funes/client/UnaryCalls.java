@@ -87,7 +87,9 @@ final class UnaryCalls {
   /** Asks for the cluster's status, in attempts that outlast a node's wait for a silent peer. */
   DescribeClusterResponse describeCluster() {
     int attempts =
-        Math.clamp(timeout.toMillis() / STATUS_ATTEMPT_MILLIS_MIN, 1, ATTEMPTS_IN_TIMEOUT);
+        (int)
+            Math.max(
+                1, Math.min(timeout.toMillis() / STATUS_ATTEMPT_MILLIS_MIN, ATTEMPTS_IN_TIMEOUT));
     return value(
         execute(
             ClusterServiceGrpc.getDescribeClusterMethod(),

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 public record Header(String name, byte @Nullable [] value) {
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof Header(String otherName, byte @Nullable [] otherValue)
-        && name.equals(otherName)
-        && Arrays.equals(value, otherValue);
+    return other instanceof Header header
+        && name.equals(header.name)
+        && Arrays.equals(value, header.value);
   }
 
   @Override

@@ -52,7 +52,7 @@ public final class Marker {
    * as it can.
    */
   public static ByteBuffer placeholder(long offset, long nextOffset) {
-    int offsets = Math.clamp(nextOffset - offset, 1, Integer.MAX_VALUE);
+    int offsets = (int) Math.max(1, Math.min(nextOffset - offset, Integer.MAX_VALUE));
     ByteBuffer batch = placeholder(offset).putInt(BatchLayout.LAST_OFFSET_DELTA, offsets - 1);
     return batch.putInt(BatchLayout.CRC, RecordBatch.computeCrc(batch));
   }
@@ -64,7 +64,7 @@ public final class Marker {
    */
   public static boolean commits(RecordBatch marker) {
     List<LogRecord> records = marker.isControl() ? marker.records(BYTES) : List.of();
-    byte[] key = records.size() == 1 ? records.getFirst().key() : null;
+    byte[] key = records.size() == 1 ? records.get(0).key() : null;
     if (key == null || key.length != KEY_BYTES) {
       throw new InvalidBatchException("batch.attributes", "expected a transaction marker");
     }

@@ -263,7 +263,7 @@ public final class RecordBatch {
    *     complete header
    */
   public static boolean crcMatches(List<ByteBuffer> pieces) {
-    ByteBuffer first = pieces.getFirst().slice();
+    ByteBuffer first = pieces.get(0).slice();
     CRC32C crc = new CRC32C();
     crc.update(first.position(BatchLayout.CRC_START));
     pieces.subList(1, pieces.size()).forEach(piece -> crc.update(piece.duplicate()));

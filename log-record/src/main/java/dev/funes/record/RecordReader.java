@@ -53,7 +53,7 @@ final class RecordReader {
   /** Decodes every record. */
   static List<LogRecord> readAll(RecordBatch batch, int uncompressedBytesMax) {
     List<LogRecord> records =
-        new ArrayList<>(Math.clamp(batch.recordCount(), 0, FIRST_LIST_CAPACITY));
+        new ArrayList<>(Math.max(0, Math.min(batch.recordCount(), FIRST_LIST_CAPACITY)));
     readWhile(batch, uncompressedBytesMax, records::add);
     return Collections.unmodifiableList(records);
   }
