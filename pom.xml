@@ -106,6 +106,8 @@
     <!-- The version that Micrometer is built with. -->
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <!-- Generated code rejects a runtime older than its compiler, and applications choose the runtime. -->
+    <protoc.version>4.33.2</protoc.version>
     <!-- The version that gRPC is built with. -->
     <protobuf.common.version>2.64.1</protobuf.common.version>
     <ratis.version>3.3.0</ratis.version>
