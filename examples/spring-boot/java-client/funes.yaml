@@ -1,0 +1,2 @@
+topics:
+  - {name: events, partitions: 1}
