@@ -235,4 +235,11 @@ record CallFailure(
   FunesException exception() {
     return new FunesException(code, message, field, limit, cause);
   }
+
+  /** For the rejection of a retry, which the effect of an earlier attempt may have caused. */
+  CallFailure afterUnknownAttempt() {
+    String text = message + "; an earlier attempt of this request may have been applied";
+    return new CallFailure(
+        code, text, field, limit, fromNode, neverSent, retryAfterMillis, leader, cause);
+  }
 }

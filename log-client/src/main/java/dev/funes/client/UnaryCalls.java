@@ -170,18 +170,23 @@ final class UnaryCalls {
         connections.failed(address, failure.isConnectionRefused());
       }
       if (!failure.isTransient()) {
-        return new Result<>(null, failure, maybeApplied);
+        boolean mayHaveChanged = maybeApplied && ChangingCalls.contains(method, request);
+        return new Result<>(
+            null, mayHaveChanged ? failure.afterUnknownAttempt() : failure, maybeApplied);
       }
       wait.failed(address, failure);
       connections.deprioritize(address);
       maybeApplied |= failure.isAmbiguous();
       if (maybeApplied && !repeatable) {
-        throw new FunesException(
-            ErrorCode.UNKNOWN_OUTCOME,
-            "the request may or may not have been applied: " + failure.message(),
-            failure.cause());
+        throw unknownOutcome(failure);
       }
-      pause(started, failures, tried, reached, failure);
+      try {
+        pause(started, failures, tried, reached, failure);
+      } catch (FunesException gaveUp) {
+        throw maybeApplied && ChangingCalls.contains(method, request)
+            ? unknownOutcome(failure)
+            : gaveUp;
+      }
     }
   }
 
@@ -253,6 +258,13 @@ final class UnaryCalls {
       Thread.currentThread().interrupt();
       throw new FunesException(ErrorCode.TIMEOUT, "interrupted: " + last.message(), e);
     }
+  }
+
+  private static FunesException unknownOutcome(CallFailure last) {
+    return new FunesException(
+        ErrorCode.UNKNOWN_OUTCOME,
+        "the request may or may not have been applied: " + last.message(),
+        last.cause());
   }
 
   private FunesException timedOut(CallFailure last) {

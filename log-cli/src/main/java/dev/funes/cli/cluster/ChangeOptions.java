@@ -91,14 +91,20 @@ final class ChangeOptions {
   /** Requests a change, retrying transient errors and printing them to standard error. */
   void runWithRetries(CommandSpec spec, Runnable change) throws InterruptedException {
     long deadlineNanos = System.nanoTime() + connection.timeout(WAIT_DEFAULT).toNanos();
+    FunesException unknown = null;
     String shown = "";
     while (true) {
       try {
         change.run();
         return;
       } catch (FunesException e) {
+        if (e.code() == ErrorCode.UNKNOWN_OUTCOME) {
+          unknown = e;
+        }
         if (!isTransient(e.code()) || noWait || System.nanoTime() - deadlineNanos > 0) {
-          throw e;
+          throw unknown != null && CommandFailures.explain(e).exitCode() == ExitCode.UNREACHABLE
+              ? unknown
+              : e;
         }
         String why = String.valueOf(e.getMessage());
         if (!why.equals(shown)) {
@@ -123,7 +129,11 @@ final class ChangeOptions {
       return admin.describeCluster();
     } catch (FunesException e) {
       if (CommandFailures.explain(e).exitCode() != ExitCode.UNREACHABLE) {
-        throw e;
+        throw new CommandFailure(
+            CommandFailures.explain(e).exitCode(),
+            "the cluster accepted the change, but its progress is unknown: " + e.getMessage(),
+            "funes cluster describe",
+            e);
       }
       return null;
     }

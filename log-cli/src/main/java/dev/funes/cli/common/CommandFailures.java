@@ -107,6 +107,7 @@ public final class CommandFailures {
     String hint =
         switch (failure.code()) {
           case UNREACHABLE -> CHECK_NODES;
+          case UNKNOWN_OUTCOME -> "check whether the change was made before you repeat the command";
           case UNAUTHENTICATED ->
               "'funes profile show' prints the servers, CA and credentials in use; choose others with --profile, or see 'funes help profile'";
           case PERMISSION_DENIED ->
