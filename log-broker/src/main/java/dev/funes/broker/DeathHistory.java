@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param deaths one entry for each queue and reason, the most recent first
  * @param first the first death; null if there was none
+ * @param origin the record that died last; null if an earlier release or a client wrote the history
  */
-public record DeathHistory(List<Death> deaths, @Nullable Death first) {
+public record DeathHistory(List<Death> deaths, @Nullable Death first, @Nullable Origin origin) {
   public static final String DEATH = "funes-death";
   public static final String FIRST_DEATH = "funes-first-death";
 
@@ -53,19 +57,52 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first) {
       List<String> routingKeys,
       @Nullable String originalExpiration) {}
 
+  /**
+   * The record from which a dead letter was made. It is a field of the most recent entry. An
+   * earlier release drops it when it adds a death, so it is never stale.
+   *
+   * @param queue the stored name
+   * @param offset -1 if the queue was full and did not store the message
+   */
+  public record Origin(String queue, long queueId, int partition, long offset) {
+    private static final String FIELD = "&origin=";
+    private static final Pattern FORMAT =
+        Pattern.compile(
+            FIELD + "([\\w.-]{1,249}):([0-9]{1,18}):([0-9]{1,9}):(-1|[0-9]{1,18})(&|$)");
+
+    private static @Nullable Origin in(byte[] entry) {
+      Matcher parts = FORMAT.matcher(new String(entry, UTF_8));
+      return parts.find()
+          ? new Origin(
+              parts.group(1),
+              Long.parseLong(parts.group(2)),
+              Integer.parseInt(parts.group(3)),
+              Long.parseLong(parts.group(4)))
+          : null;
+    }
+
+    private String field() {
+      return FIELD + queue + ":" + queueId + ":" + partition + ":" + offset;
+    }
+  }
+
   /** Reads the history of a message, and ignores malformed entries. */
   public static DeathHistory of(List<Header> headers) {
     List<Death> deaths = new ArrayList<>();
     Death first = null;
+    Origin origin = null;
     for (Header header : headers) {
       Death death = isHeader(header.name()) ? parse(header.value()) : null;
       if (death != null && header.name().equals(FIRST_DEATH)) {
         first = death;
       } else if (death != null && deaths.size() < DEATHS_MAX) {
+        if (deaths.isEmpty()) {
+          origin = Origin.in(Objects.requireNonNull(header.value()));
+        }
         deaths.add(death);
       }
     }
-    return new DeathHistory(deaths, first);
+    return new DeathHistory(deaths, first, origin);
   }
 
   /** Returns a reason as {@link Death} has it. */
@@ -87,9 +124,10 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first) {
 
   public List<Header> headers() {
     List<Header> headers = new ArrayList<>();
-    deaths.forEach(death -> headers.add(new Header(DEATH, format(death))));
+    deaths.forEach(
+        death -> headers.add(new Header(DEATH, format(death, headers.isEmpty() ? origin : null))));
     if (first != null) {
-      headers.add(new Header(FIRST_DEATH, format(first)));
+      headers.add(new Header(FIRST_DEATH, format(first, null)));
     }
     return headers;
   }
@@ -124,7 +162,11 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first) {
         changed.add(earlier);
       }
     }
-    return new DeathHistory(changed, first == null ? death : first);
+    return new DeathHistory(changed, first == null ? death : first, null);
+  }
+
+  public DeathHistory withOrigin(Origin record) {
+    return new DeathHistory(deaths, first, record);
   }
 
   /**
@@ -149,7 +191,7 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first) {
         death.originalExpiration);
   }
 
-  private static byte[] format(Death death) {
+  private static byte[] format(Death death, @Nullable Origin origin) {
     StringJoiner text = new StringJoiner("&");
     text.add(field("queue", death.queue)).add(field("reason", death.reason));
     text.add("count=" + death.count).add("time=" + death.timeMillis);
@@ -158,7 +200,7 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first) {
     if (death.originalExpiration != null) {
       text.add(field("expiration", death.originalExpiration));
     }
-    return text.toString().getBytes(UTF_8);
+    return (text + (origin == null ? "" : origin.field())).getBytes(UTF_8);
   }
 
   private static String field(String name, String value) {

@@ -234,7 +234,7 @@ class TraceCommandTest {
     try {
       assertThat(survivor.run("trace", "source", "-k", "k", "--timeout", "1m").succeeded().text())
           .contains(
-              "queue source: done (acknowledged, dropped or forwarded",
+              "queue source: done (acknowledged or forwarded",
               "note: consumer groups may be missing",
               "not known whether topic " + target + " got a copy");
     } finally {

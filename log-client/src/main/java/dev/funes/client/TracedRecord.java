@@ -112,7 +112,7 @@ public final class TracedRecord {
     };
   }
 
-  /** Returns the groups that have a committed offset in the topic, sorted by name. */
+  /** Returns the groups that have a committed offset or a member in the topic, sorted by name. */
   public List<TracedGroup> groups() {
     return message.getGroupsList().stream().map(TracedGroup::new).toList();
   }

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
+import dev.funes.client.DeadLetterPolicy;
 import dev.funes.client.LogPosition;
 import dev.funes.client.MessageTrace;
+import dev.funes.client.QueueSettings;
 import dev.funes.client.TraceQuery;
 import dev.funes.client.TracedRecord;
 import dev.funes.model.Clients;
@@ -18,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,6 +99,128 @@ class TraceProtocolsTest {
               .orElseThrow()
               .topic();
       expect(TraceQuery.byOffset(topic, 0), "eu.short@0 FORWARDED EXPIRED", "eu.old@0 WAITING");
+    }
+  }
+
+  @Test
+  void anAcknowledgedMessageDoesNotGetTheDeadLetterOfItsDuplicate() throws Exception {
+    bind("twice-failed", "twice-parked", "#", Map.of());
+    bind("twice", "twice", "#", Map.of("x-dead-letter-exchange", "twice-failed"));
+    publish("", "twice", "m");
+    publish("", "twice", "m");
+    CLIENTS
+        .channel()
+        .basicAck(CLIENTS.channel().basicGet("twice", false).getEnvelope().getDeliveryTag(), false);
+    reject("twice");
+
+    assertThat(
+            expect(
+                    TraceQuery.byOffset("twice", 1),
+                    "twice@1 FORWARDED REJECTED",
+                    "twice-parked@0 WAITING")
+                .notes())
+        .isEmpty();
+    assertThat(explanation(expect(TraceQuery.byOffset("twice", 0), "twice@0 DONE")))
+        .isEqualTo("acknowledged");
+
+    CLIENTS.admin().queues().create("elsewhere", QueueSettings.DEFAULTS);
+    CLIENTS
+        .admin()
+        .queues()
+        .alter(
+            "twice", QueueSettings.DEFAULTS.withDeadLetters(DeadLetterPolicy.toQueue("elsewhere")));
+    assertThat(explanation(expect(TraceQuery.byOffset("twice", 1), "twice@1 DONE")))
+        .startsWith("probably");
+
+    try (var producer = CLIENTS.newKafkaProducer(Map.of())) {
+      var withoutOrigin = new ProducerRecord<byte[], byte[]>("elsewhere", "body".getBytes(UTF_8));
+      Map.of(
+              "n",
+              "1",
+              "funes-message-id",
+              "m",
+              "funes-death",
+              "queue=twice&reason=rejected&count=1&time=1")
+          .forEach((name, value) -> withoutOrigin.headers().add(name, value.getBytes(UTF_8)));
+      producer.send(withoutOrigin).get();
+    }
+    assertThat(
+            explanation(
+                expect(
+                    TraceQuery.byOffset("twice", 0),
+                    "twice@0 FORWARDED REJECTED",
+                    "elsewhere@0 WAITING")))
+        .startsWith("uncertain");
+  }
+
+  @Test
+  void theCopiesOfIdenticalRecordsAreUncertain() throws Exception {
+    bind("twins", "twins", "#", Map.of());
+    try (var producer = CLIENTS.newKafkaProducer(Map.of())) {
+      var record =
+          new ProducerRecord<>(
+              "exchange.twins", 0, System.currentTimeMillis(), new byte[] {'k'}, new byte[1]);
+      producer.send(record).get();
+      producer.send(record).get();
+    }
+
+    assertThat(
+            expect(TraceQuery.byOffset("exchange.twins", 1), "twins@0 WAITING").notes().toString())
+        .contains("may belong to the identical message at exchange.twins 0:0");
+  }
+
+  @Test
+  void aFullQueueThatRefusedItsCopyIsNamed() throws Exception {
+    bind("crowd", "roomy", "#", Map.of());
+    bind("crowd", "tight", "#", Map.of("x-max-length", 1, "x-overflow", "reject-publish"));
+    publish("crowd", "k", "fits");
+    publish("crowd", "k", "extra");
+    CLIENTS.channel().basicGet("tight", true);
+
+    Clients.eventually(
+        () ->
+            assertThat(
+                    expect(TraceQuery.byMessageId("exchange.crowd", "extra"), "roomy@1 WAITING")
+                        .notes()
+                        .toString())
+                .contains("queue tight may have refused", "1 queue-full"));
+    assertThat(
+            CLIENTS
+                .admin()
+                .diagnostics()
+                .trace(TraceQuery.byMessageId("tight", "extra"))
+                .notes()
+                .toString())
+        .contains("queue tight may have refused");
+    assertThat(
+            explanation(expect(TraceQuery.byOffset("tight", 0), "tight@0 DONE", "roomy@0 WAITING")))
+        .isEqualTo("acknowledged");
+  }
+
+  @Test
+  void aRunningGroupIsListedBeforeItsFirstCommit() throws Exception {
+    bind("fresh", "fresh", "#", Map.of());
+    publish("", "fresh", "m");
+    Map<String, Object> config =
+        Map.of(
+            "bootstrap.servers",
+            CLUSTER.addresses("kafka"),
+            "group.id",
+            "newcomers",
+            "enable.auto.commit",
+            false);
+    try (var consumer =
+        new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+      consumer.subscribe(List.of("fresh"));
+      Clients.eventually(
+          () -> {
+            consumer.poll(Duration.ofMillis(100));
+            assertThat(consumer.assignment()).isNotEmpty();
+          });
+
+      assertThat(expect(TraceQuery.byOffset("fresh", 0), "fresh@0 WAITING").record().groups())
+          .map(group -> group.name() + " " + group.committedOffset())
+          .containsExactly("newcomers null");
     }
   }
 
@@ -272,6 +398,10 @@ class TraceProtocolsTest {
               .containsExactlyInAnyOrder(states);
         });
     return matches.getFirst();
+  }
+
+  private static String explanation(MessageTrace trace) {
+    return trace.record().queues().getFirst().explanation();
   }
 
   private static Stream<String> states(TracedRecord record) {

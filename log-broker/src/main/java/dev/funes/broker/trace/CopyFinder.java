@@ -1,8 +1,10 @@
 package dev.funes.broker.trace;
 
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.DeathHistory;
 import dev.funes.broker.DerivedMessageIds;
 import dev.funes.broker.InternalNames;
+import dev.funes.broker.Isolation;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ResourceNames;
@@ -23,16 +25,27 @@ import dev.funes.security.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the copies that exchanges and dead-letter policies have made of a message. A copy does not
- * name its source, so it is recognized by its id, content and time. One thread uses it.
+ * Finds the copies that exchanges and dead-letter policies have made of a message. A dead letter
+ * names its origin. Any other copy is recognized by its id, content and time. One thread uses it.
  */
 final class CopyFinder {
   private static final int COPIES_MAX = 100;
+  private static final int TWIN_OFFSETS_MAX = 200;
+  private static final long TWIN_BYTES_MAX = 4 << 20;
+
+  /**
+   * The result of searching some topics.
+   *
+   * @param without the topics that were searched completely and have no copy
+   * @param isAbsent true if there are topics, and that holds for all of them
+   */
+  record Copies(List<FoundRecord> found, List<Topic> without, boolean isAbsent) {}
 
   private final TraceCall call;
   private final Set<String> notes;
@@ -66,7 +79,7 @@ final class CopyFinder {
                     .equals(source.routingKey())
                 && (idSuffices || source.hasContentOf(record))
                 && source.deathsUntil(DeathHistory.of(record.headers())) == 0;
-    List<FoundRecord> found =
+    Copies searched =
         search(
             destinations,
             topic ->
@@ -75,6 +88,8 @@ final class CopyFinder {
                     source,
                     routedLater ? Timing.LATER : timing(source, destinations, topic),
                     isCopy));
+    List<FoundRecord> found = searched.found();
+    notes.addAll(RefusedCopies.notes(call, searched.without()));
     if (id.isEmpty() && destinations.hasEnvelopes()) {
       notes.add("copies in SNS envelopes cannot be recognized, because the message has no id");
     }
@@ -85,15 +100,29 @@ final class CopyFinder {
       found.stream().filter(copy -> isEarlier(copy, source)).forEach(this::noteEarlier);
     }
     found.addAll(overflowed(source, destinations, found));
+    if (id.equals(source.shown().getMessageId())) {
+      noteTwin(source, found);
+    }
     return found;
   }
 
   /** Returns what the queue has forwarded to its dead-letter target. */
-  List<FoundRecord> deadLetters(FoundRecord source, Queue queue) {
+  Copies deadLetters(FoundRecord source, Queue queue) {
+    return deadLetters(
+        source,
+        queue,
+        new DeathHistory.Origin(
+            queue.getName(),
+            queue.getQueueId(),
+            source.shown().getPartition(),
+            source.shown().getOffset()));
+  }
+
+  private Copies deadLetters(FoundRecord source, Queue queue, DeathHistory.Origin origin) {
     DeadLetterPolicy.Action action = queue.getSettings().getDeadLetters().getAction();
     if (action != DeadLetterPolicy.Action.TO_QUEUE
         && action != DeadLetterPolicy.Action.TO_EXCHANGE) {
-      return List.of();
+      return new Copies(List.of(), List.of(), false);
     }
     Destinations destinations = Destinations.ofDeadLetters(call, source, queue);
     if (destinations.topics().isEmpty()) {
@@ -101,15 +130,71 @@ final class CopyFinder {
           "the dead-letter target of queue %s was not searched: it does not exist, or you may not read it"
               .formatted(queue.getName()));
     }
-    List<FoundRecord> found =
+    Copies searched =
         search(
             destinations,
             topic ->
                 new CopySearch(
-                    topic, source, Timing.LATER, record -> isDeadLetter(record, source, queue)));
-    found.stream().filter(copy -> isEarlier(copy, source)).forEach(this::noteEarlier);
-    found.removeIf(copy -> isEarlier(copy, source));
-    return found;
+                    topic,
+                    source,
+                    Timing.LATER,
+                    record -> isDeadLetter(record, source, queue, origin)));
+    Predicate<FoundRecord> isDoubtful = copy -> !copy.namesItsOrigin() && isEarlier(copy, source);
+    searched.found().stream().filter(isDoubtful).forEach(this::noteEarlier);
+    searched.found().removeIf(isDoubtful);
+    return searched;
+  }
+
+  /**
+   * Looks for an identical neighbour of the source, from which the copies could also have been
+   * made.
+   */
+  private void noteTwin(FoundRecord source, List<FoundRecord> found) {
+    if (found.isEmpty()) {
+      return;
+    }
+    TracedRecord shown = source.shown();
+    long millis = shown.getTimestampMillis();
+    boolean shareTimestamp =
+        source.isRouted()
+            && found.stream().allMatch(copy -> copy.shown().getTimestampMillis() == millis);
+    long windowMillis = shareTimestamp ? 0 : CopySearch.SKEW_MILLIS;
+    AtomicLong twin = new AtomicLong(-1);
+    Predicate<LogRecord> visitor =
+        record -> {
+          if (record.offset() != shown.getOffset()
+              && Math.abs(record.timestampMillis() - millis) <= windowMillis
+              && source.isIdenticalTo(record)) {
+            twin.set(record.offset());
+          }
+          return twin.get() < 0
+              && (record.offset() < shown.getOffset()
+                  || record.timestampMillis() - millis <= windowMillis);
+        };
+    try {
+      Span near =
+          SearchRange.since(
+                  call,
+                  source.topic(),
+                  List.of(shown.getPartition()),
+                  Math.max(0, millis - windowMillis))
+              .spans()
+              .getFirst()
+              .startingAt(shown.getOffset() - TWIN_OFFSETS_MAX)
+              .before(shown.getOffset() + TWIN_OFFSETS_MAX);
+      if (near.length() > 1) {
+        var _ =
+            call.read(source.topic(), near, Isolation.READ_UNCOMMITTED, TWIN_BYTES_MAX, visitor);
+      }
+    } catch (BrokerException e) {
+      notes.add(
+          "it is not known whether the copies belong to an identical message: " + e.getMessage());
+    }
+    if (twin.get() >= 0) {
+      notes.add(
+          "the copies are uncertain: they may belong to the identical message at %s %d:%d"
+              .formatted(source.topic().name(), shown.getPartition(), twin.get()));
+    }
   }
 
   /** A full queue can send a message to its dead-letter target without storing it. */
@@ -123,15 +208,23 @@ final class CopyFinder {
                 queue.getSettings().getOverflow()
                     == OverflowPolicy.OVERFLOW_POLICY_REJECT_AND_DEAD_LETTER)
         .filter(queue -> call.allows(Operation.DESCRIBE, Resource.group(queue.getName())))
-        .flatMap(queue -> deadLetters(source, queue).stream())
+        .flatMap(
+            queue ->
+                deadLetters(
+                    source,
+                    queue,
+                    new DeathHistory.Origin(queue.getName(), queue.getQueueId(), 0, -1))
+                    .found()
+                    .stream())
         .toList();
   }
 
-  private List<FoundRecord> search(Destinations destinations, Function<Topic, CopySearch> search) {
+  private Copies search(Destinations destinations, Function<Topic, CopySearch> search) {
     if (destinations.hasExclusiveQueues()) {
       notes.add("an exclusive queue is bound too; it exists only in memory and cannot be traced");
     }
     List<FoundRecord> found = new ArrayList<>();
+    List<Topic> without = new ArrayList<>();
     for (Topic topic : destinations.topics()) {
       if (copies == COPIES_MAX || call.isOver()) {
         notes.add(
@@ -139,13 +232,17 @@ final class CopyFinder {
                 + (call.isOver() ? "time limit" : "limit of " + COPIES_MAX));
         break;
       }
-      FoundRecord copy = search.apply(topic).find(call, notes);
+      CopySearch inTopic = search.apply(topic);
+      FoundRecord copy = inTopic.find(call, notes);
       if (copy != null) {
         found.add(copy);
         copies++;
+      } else if (inTopic.isAbsent()) {
+        without.add(topic);
       }
     }
-    return found;
+    return new Copies(
+        found, without, !without.isEmpty() && without.size() == destinations.topics().size());
   }
 
   private @Nullable CatalogEntry exchangeOf(FoundRecord source) {
@@ -195,12 +292,16 @@ final class CopyFinder {
         : Timing.EQUAL;
   }
 
-  private static boolean isDeadLetter(LogRecord record, FoundRecord source, Queue queue) {
+  private static boolean isDeadLetter(
+      LogRecord record, FoundRecord source, Queue queue, DeathHistory.Origin origin) {
     if (!FoundRecord.header(record, MessageHeaders.MESSAGE_ID).equals(source.shown().getMessageId())
         || !source.hasContentOf(record)) {
       return false;
     }
     DeathHistory history = DeathHistory.of(record.headers());
+    if (history.origin() != null) {
+      return origin.equals(history.origin());
+    }
     String name = queue.getAttributesOrDefault(QueueAttributes.DECLARED_NAME, queue.getName());
     return !history.deaths().isEmpty()
         && history.deaths().getFirst().queue().equals(name)

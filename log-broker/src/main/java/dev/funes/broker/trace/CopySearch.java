@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Searches one topic for the copy of a record that is closest to it in time. Use it once. */
 final class CopySearch {
   /** How far clocks may differ, and how far out of order gateways may write. */
-  private static final long SKEW_MILLIS = 5_000;
+  static final long SKEW_MILLIS = 5_000;
 
   private static final long PARTITION_BYTES_MAX = 16 << 20;
 
@@ -39,6 +39,7 @@ final class CopySearch {
   private @Nullable FoundRecord best;
   private long bestDistance = Long.MAX_VALUE;
   private boolean ambiguous;
+  private boolean absent;
   private boolean pastWindow;
 
   CopySearch(Topic topic, FoundRecord source, Timing timing, Predicate<LogRecord> isCopy) {
@@ -72,12 +73,19 @@ final class CopySearch {
                     .formatted(PARTITION_BYTES_MAX >> 20));
       } else if (best == null && (range.trimmed() || topic.isCompacted())) {
         notes.add(unknown + "its records of that time may have been removed");
+      } else {
+        absent = best == null;
       }
       return best;
     } catch (BrokerException e) {
       notes.add(unknown + e.getMessage());
       return null;
     }
+  }
+
+  /** True if the search was complete and found nothing. */
+  boolean isAbsent() {
+    return absent;
   }
 
   /** Returns false if it had to stop where a copy could still follow. */

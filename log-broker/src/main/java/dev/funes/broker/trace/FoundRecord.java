@@ -68,6 +68,19 @@ record FoundRecord(
         : shown.getKey().toStringUtf8();
   }
 
+  /** True for a dead letter that has the position of the record that died. */
+  boolean namesItsOrigin() {
+    DeathHistory.Origin origin = history.origin();
+    return origin != null && origin.offset() >= 0;
+  }
+
+  boolean isIdenticalTo(LogRecord other) {
+    return header(other, MessageHeaders.MESSAGE_ID).equals(shown.getMessageId())
+        && header(other, MessageHeaders.ROUTING_KEY).equals(shown.getRoutingKey())
+        && hasContentOf(other)
+        && deathsUntil(DeathHistory.of(other.headers())) == 0;
+  }
+
   boolean hasContentOf(LogRecord other) {
     return SpanReader.length(other.value()) == shown.getValueBytes()
         && digestOf(other).equals(digest);

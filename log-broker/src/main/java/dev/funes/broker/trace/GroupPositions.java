@@ -2,6 +2,8 @@ package dev.funes.broker.trace;
 
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Retry;
+import dev.funes.proto.v1.DescribeGroupRequest;
+import dev.funes.proto.v1.DescribeGroupResponse;
 import dev.funes.proto.v1.FetchOffsetsRequest;
 import dev.funes.proto.v1.FetchOffsetsResponse;
 import dev.funes.proto.v1.GroupSummary;
@@ -19,9 +21,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
-/** The committed offsets of the groups that the caller may describe, read once per request. */
+/**
+ * The topics and committed offsets of the groups that the caller may describe, read once per
+ * request.
+ */
 final class GroupPositions {
   private static final int GROUPS_MAX = 1_000;
   private static final int CONCURRENT_CALLS_MAX = 32;
@@ -77,26 +85,63 @@ final class GroupPositions {
                         .groups()
                         .list(call.context(), ListGroupsRequest.getDefaultInstance())),
             untilMillis);
-    List<String> names =
+    List<GroupSummary> visible =
         listed.getGroupsList().stream()
-            .filter(group -> group.getOffsetCount() > 0)
-            .map(GroupSummary::getGroup)
-            .filter(name -> call.allows(Operation.DESCRIBE, Resource.group(name)))
+            .filter(group -> group.getOffsetCount() > 0 || group.getMemberCount() > 0)
+            .filter(group -> call.allows(Operation.DESCRIBE, Resource.group(group.getGroup())))
             .toList();
-    if (names.size() > GROUPS_MAX) {
+    if (visible.size() > GROUPS_MAX) {
       notes.add(
           "only the first %d of %d consumer groups were checked"
-              .formatted(GROUPS_MAX, names.size()));
+              .formatted(GROUPS_MAX, visible.size()));
     }
+    List<GroupSummary> checked = visible.stream().limit(GROUPS_MAX).toList();
+    ask(
+        checked.stream().filter(group -> group.getOffsetCount() > 0),
+        name -> retry.idempotent(() -> fetch(name)),
+        this::add,
+        untilMillis);
+    ask(
+        checked.stream().filter(group -> group.getMemberCount() > 0),
+        name -> retry.idempotent(() -> describe(name)),
+        this::addSubscriptions,
+        untilMillis);
+  }
+
+  private <T> void ask(
+      Stream<GroupSummary> groups,
+      Function<String, CompletableFuture<T>> request,
+      BiConsumer<String, T> add,
+      long untilMillis) {
     for (List<String> some :
-        names.stream()
-            .limit(GROUPS_MAX)
+        groups
+            .map(GroupSummary::getGroup)
             .gather(Gatherers.windowFixed(CONCURRENT_CALLS_MAX))
             .toList()) {
-      Map<String, CompletableFuture<FetchOffsetsResponse>> calls = new HashMap<>();
-      some.forEach(name -> calls.put(name, retry.idempotent(() -> fetch(name))));
-      calls.forEach((name, fetched) -> add(name, call.await(fetched, untilMillis)));
+      Map<String, CompletableFuture<T>> calls = new HashMap<>();
+      some.forEach(name -> calls.put(name, request.apply(name)));
+      calls.forEach((name, response) -> add.accept(name, call.await(response, untilMillis)));
     }
+  }
+
+  private CompletableFuture<DescribeGroupResponse> describe(String group) {
+    return call.sources()
+        .groups()
+        .describe(call.context(), DescribeGroupRequest.newBuilder().setGroup(group).build());
+  }
+
+  /** A running group may not have committed yet. */
+  private void addSubscriptions(String group, DescribeGroupResponse described) {
+    described.getPartitionsList().forEach(each -> offsetsOf(each.getTopic(), group));
+    described
+        .getMembersList()
+        .forEach(member -> member.getTopicsList().forEach(topic -> offsetsOf(topic, group)));
+  }
+
+  private Map<Integer, Long> offsetsOf(String topic, String group) {
+    return offsets
+        .computeIfAbsent(topic, _ -> new TreeMap<>())
+        .computeIfAbsent(group, _ -> new HashMap<>());
   }
 
   private CompletableFuture<FetchOffsetsResponse> fetch(String group) {
@@ -107,10 +152,7 @@ final class GroupPositions {
 
   private void add(String group, FetchOffsetsResponse fetched) {
     for (var stored : fetched.getOffsetsList()) {
-      offsets
-          .computeIfAbsent(stored.getTopic(), _ -> new TreeMap<>())
-          .computeIfAbsent(group, _ -> new HashMap<>())
-          .put(stored.getPartition(), stored.getOffset());
+      offsetsOf(stored.getTopic(), group).put(stored.getPartition(), stored.getOffset());
     }
   }
 }

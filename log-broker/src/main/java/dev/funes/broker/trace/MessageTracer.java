@@ -35,13 +35,15 @@ final class MessageTracer {
 
   private final TraceCall call;
   private final GroupPositions groups;
+  private final ForwardedOffsets forwardedOffsets;
   private final Set<String> notes = new LinkedHashSet<>();
   private final CopyFinder copies;
   private final Deque<FoundRecord> pending = new ArrayDeque<>();
 
-  MessageTracer(TraceCall call, GroupPositions groups) {
+  MessageTracer(TraceCall call, GroupPositions groups, ForwardedOffsets forwardedOffsets) {
     this.call = call;
     this.groups = groups;
+    this.forwardedOffsets = forwardedOffsets;
     this.copies = new CopyFinder(call, notes);
   }
 
@@ -159,18 +161,37 @@ final class MessageTracer {
 
   private QueueRecordState followDeadLetter(
       FoundRecord record, Queue queue, QueueRecordState done) {
-    List<FoundRecord> forwarded = copies.deadLetters(record, queue);
+    CopyFinder.Copies searched = copies.deadLetters(record, queue);
+    List<FoundRecord> forwarded = searched.found();
     if (forwarded.isEmpty()) {
-      return done;
+      return searched.isAbsent() ? notForwarded(record, queue, done, searched.without()) : done;
     }
     forwarded.reversed().forEach(pending::addFirst);
     FoundRecord copy = forwarded.getLast();
     DeathHistory.Death death = copy.history().deaths().getFirst();
-    String evidence = copy.shown().getMessageId().isEmpty() ? "same content at " : "found at ";
+    if (!copy.namesItsOrigin()) {
+      notes.add(
+          "%s does not name its origin, so it may be the dead letter of an identical message, and %s may have been acknowledged"
+              .formatted(copy.label(), record.label()));
+    }
+    String evidence = copy.namesItsOrigin() ? "found at " : "uncertain: same content at ";
     return state(queue, State.FORWARDED, evidence + copy.label()).toBuilder()
         .setReason(DeathHistory.reasonOf(death.reason()))
         // The history has the time of only the first death for each queue and reason.
         .setDeadMillis(death.count() == 1 ? death.timeMillis() : copy.shown().getTimestampMillis())
+        .build();
+  }
+
+  private QueueRecordState notForwarded(
+      FoundRecord record, Queue queue, QueueRecordState done, List<Topic> targets) {
+    if (done.hasDepartedDeadLetters()
+        && forwardedOffsets.exclude(record, queue, done.getDepartedDeadLetters(), targets)) {
+      return done.toBuilder().setAcknowledged(true).setExplanation("acknowledged").build();
+    }
+    return done.toBuilder()
+        .setExplanation(
+            "probably acknowledged%s: it was not found in the current dead-letter target"
+                .formatted(done.hasDepartedDeadLetters() ? "" : " or dropped"))
         .build();
   }
 

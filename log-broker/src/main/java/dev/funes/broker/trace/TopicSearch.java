@@ -36,6 +36,7 @@ final class TopicSearch {
   private final TraceMessagesRequest request;
   private final int matchesMax;
   private final GroupPositions groups;
+  private final ForwardedOffsets forwarded;
   private final Deque<Span> spans = new ArrayDeque<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private final TraceMessagesResponse.Builder page = TraceMessagesResponse.newBuilder();
@@ -48,6 +49,7 @@ final class TopicSearch {
     this.request = request;
     this.matchesMax = request.getMatchesMax() == 0 ? MATCHES_DEFAULT : request.getMatchesMax();
     this.groups = new GroupPositions(call);
+    this.forwarded = new ForwardedOffsets(call);
   }
 
   TraceMessagesResponse page() {
@@ -66,6 +68,12 @@ final class TopicSearch {
       notes.add(
           "offset %d is a transaction marker, or compaction has removed its record"
               .formatted(request.getOffset()));
+    }
+    if (!request.hasOffset()
+        && request.getCursor().isEmpty()
+        && spans.isEmpty()
+        && page.getMatchesCount() == 0) {
+      notes.addAll(RefusedCopies.notes(call, List.of(topic)));
     }
     return page.setCursor(TraceCursors.encode(topic, spans))
         .setRemainingOffsets(spans.stream().mapToLong(Span::length).sum())
@@ -167,7 +175,7 @@ final class TopicSearch {
   }
 
   private void trace(int partition, long offset) {
-    MessageTrace trace = new MessageTracer(call, groups).trace(topic, partition, offset);
+    MessageTrace trace = new MessageTracer(call, groups, forwarded).trace(topic, partition, offset);
     if (trace == null) {
       notes.add("a match was removed from the topic during the search");
     } else {

@@ -40,7 +40,7 @@ final class TraceText {
       states(copy).forEach(line -> lines.add(INDENT + INDENT + line));
     }
     if (record.groups().isEmpty() && record.queues().isEmpty() && trace.copies().isEmpty()) {
-      lines.add(INDENT + "no queue, and no group with a committed offset, was found");
+      lines.add(INDENT + "no queue, and no group with a member or a committed offset, was found");
     }
     trace.notes().forEach(note -> lines.add(INDENT + "note: " + note));
     return lines.stream().map(Terminal::printable).toList();

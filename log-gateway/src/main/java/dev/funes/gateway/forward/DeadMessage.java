@@ -57,7 +57,13 @@ record DeadMessage(Message message, boolean isRouted, Set<String> cycles) {
             original.exchange(),
             RoutingKeys.visible(original).stream().map(DeadMessage::shortened).toList(),
             expiration);
-    DeathHistory history = DeathHistory.of(original.headers()).with(death);
+    var origin =
+        new DeathHistory.Origin(
+            source.queue().getName(),
+            source.queue().getQueueId(),
+            letter.getPosition().getPartition(),
+            letter.hasPosition() ? letter.getPosition().getOffset() : -1);
+    DeathHistory history = DeathHistory.of(original.headers()).with(death).withOrigin(origin);
     headers.addAll(history.headers());
 
     Set<String> cycles = new HashSet<>();

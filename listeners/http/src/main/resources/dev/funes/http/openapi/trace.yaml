@@ -98,7 +98,7 @@ components:
       properties:
         name: {type: string}
         passed: {type: boolean, description: "True if the committed offset is beyond the record."}
-        committedOffset: {type: [integer, "null"], format: int64, description: "Null if the group has offsets only in other partitions of the topic."}
+        committedOffset: {type: [integer, "null"], format: int64, description: "Null if the group has committed none in this partition."}
     QueueRecordState:
       type: object
       required: [name, state, deliveryCount, untilMillis, holder, reason, detail, deadMillis, explanation]

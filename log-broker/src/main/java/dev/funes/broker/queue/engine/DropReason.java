@@ -52,6 +52,14 @@ enum DropReason {
     };
   }
 
+  /** False for a message that the gateway did not store in the queue's topic. */
+  boolean isOfStoredRecord() {
+    return switch (this) {
+      case TOO_LARGE, MISSING_KEY, SCHEMA_MISMATCH, DENIED, QUEUE_FULL -> false;
+      default -> true;
+    };
+  }
+
   /** The name in the API and in metrics. */
   String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

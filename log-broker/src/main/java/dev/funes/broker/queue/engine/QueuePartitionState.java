@@ -194,9 +194,13 @@ final class QueuePartitionState {
     return scanned + records;
   }
 
-  /** True if no record has been dropped, and every dead letter is still here. */
-  boolean hasOnlyAcked() {
-    return dropped.isEmpty() && deadTotal == dead.count();
+  boolean hasDroppedStoredRecords() {
+    return dropped.keySet().stream().anyMatch(DropReason::isOfStoredRecord);
+  }
+
+  /** Returns the number of dead letters that are no longer here. */
+  long departedDeadLetters() {
+    return deadTotal - dead.count();
   }
 
   /** Returns the number of ready records before the next offset. */

@@ -105,9 +105,18 @@ record RecordInspector(QueueStep step, QueuePartitionState partition) {
     if (!QueueFilterCheck.wouldAdmit(step, partition, record)) {
       return filtered();
     }
-    return step.hasFeature(FeatureLevel.DROP_COUNTS) && partition.hasOnlyAcked()
-        ? state(State.DONE, "acknowledged").setAcknowledged(true)
-        : state(State.DONE, "acknowledged, dropped or forwarded; the queue does not store which");
+    if (!step.hasFeature(FeatureLevel.DROP_COUNTS) || partition.hasDroppedStoredRecords()) {
+      return state(
+          State.DONE, "acknowledged, dropped or forwarded; the queue does not store which");
+    }
+    long departed = partition.departedDeadLetters();
+    return state(
+            State.DONE,
+            departed == 0
+                ? "acknowledged"
+                : "acknowledged or forwarded; the queue does not store which")
+        .setAcknowledged(departed == 0)
+        .setDepartedDeadLetters(departed);
   }
 
   private QueueRecordState.Builder filtered() {
