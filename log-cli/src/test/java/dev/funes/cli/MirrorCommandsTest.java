@@ -1,5 +1,7 @@
 package dev.funes.cli;
 
+import static dev.funes.cli.MirrorCli.assertFailure;
+import static dev.funes.cli.MirrorCli.info;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -51,6 +53,7 @@ class MirrorCommandsTest {
   private static MirrorSide target;
   private static Admin admin;
   private final Cli cli = new Cli(TARGET.addresses());
+  private final MirrorCli mirror = new MirrorCli(cli, source);
 
   @BeforeAll
   static void connect() {
@@ -83,7 +86,7 @@ class MirrorCommandsTest {
     source.transact("orders", false, true, false);
     source.commit("billing", "orders", 2);
 
-    copy("orders").succeeded();
+    mirror.copy("orders").succeeded();
 
     assertThat(target.read("orders", 0))
         .hasSize(5)
@@ -100,18 +103,22 @@ class MirrorCommandsTest {
     source.produce("orders", 2, "new=1");
     source.produce("orders", 0, "c=1");
     source.trim("orders", 2);
-    assertFailure(mirror("promote", "orders"), "orders-2: the offsets 0 to 0 are not copied yet");
-    copy("orders").succeeded();
-    assertThat(mirror("verify", "orders").succeeded().text())
+    assertFailure(mirror.promote("orders"), "orders-2: the offsets 0 to 0 are not copied yet");
+    mirror.copy("orders").succeeded();
+    assertThat(mirror.verify("orders").succeeded().text())
         .containsPattern("orders +0 +2 +11 +4 +0 +same");
     source.commit("billing", "orders", 11);
-    mirror("promote", "orders").succeeded();
+    mirror.promote("orders").succeeded();
 
     assertThat(target.read("orders", 0)).isEqualTo(source.read("orders", 0));
     assertThat(target.committed("billing", "orders").offset()).isEqualTo(11);
     assertThat(target.produce("orders", 0, "own=1")).isEqualTo(11);
+    assertThat(mirror.copy("orders").succeeded().err()).contains("topic orders: already promoted");
+    mirror.promote("orders").succeeded();
     source.produce("orders", 0, "late=1", "late=2");
-    assertFailure(copy("orders"), "it exists here, and is not a mirror");
+    assertFailure(
+        mirror.copy("orders"),
+        "promoted without what the source has in partition 0 from offset 11");
     assertThat(target.read("orders", 0)).endsWith("end 12");
   }
 
@@ -125,10 +132,10 @@ class MirrorCommandsTest {
       producer.send(new ProducerRecord<>("open", "pending")).get();
       source.commit("eager", "open", 2);
 
-      copy("open").succeeded();
+      mirror.copy("open").succeeded();
 
       assertThat(target.committed("eager", "open").offset()).isOne();
-      assertFailure(mirror("promote", "open"), "open transaction at offset 1");
+      assertFailure(mirror.promote("open"), "open transaction at offset 1");
       producer.abortTransaction();
     }
     assertThat(cli.run("mirror", "promote", "--topics", "open", "--force").succeeded().err())
@@ -142,24 +149,27 @@ class MirrorCommandsTest {
     source.create("trimmed", 1, Map.of());
     source.produce("trimmed", 0, "a=1", "b=1");
     source.commit("retired", "trimmed", 2);
-    copy("trimmed").succeeded();
+    mirror.copy("trimmed").succeeded();
     target.trim("trimmed", 1);
     source.admin().deleteConsumerGroups(List.of("retired")).all().get();
 
-    assertFailure(mirror("verify", "trimmed"), "the offsets 0 to 0 were deleted only here");
-    assertFailure(mirror("promote", "trimmed"), "the offsets 0 to 0 were deleted only here");
+    assertFailure(mirror.verify("trimmed"), "the offsets 0 to 0 were deleted only here");
+    assertFailure(mirror.promote("trimmed"), "the offsets 0 to 0 were deleted only here");
     source.trim("trimmed", 1);
-    assertThat(mirror("promote", "trimmed").succeeded().err()).contains("check group retired");
+    mirror.assertRejected("trimmed", "group retired: it has an offset in trimmed-0 only here");
+    source.trim("trimmed", 2);
+    mirror.promote("trimmed", "--exclude-group=retired").succeeded();
+    assertThat(target.read("trimmed", 0)).containsExactly("end 2");
   }
 
   @Test
   void aTopicThatIsNotCopiedYetPreventsPromotion() throws Exception {
     source.create("shop-early", 1, Map.of());
-    copy("shop-.*").succeeded();
+    mirror.copy("shop-.*").succeeded();
     source.create("shop-late", 1, Map.of());
 
-    assertFailure(mirror("promote", "shop-.*"), "topic shop-late is not copied yet");
-    mirror("promote", "shop-early").succeeded();
+    mirror.assertRejected("shop-.*", "topic shop-late: it is not copied yet");
+    mirror.promote("shop-early").succeeded();
   }
 
   @Test
@@ -168,33 +178,40 @@ class MirrorCommandsTest {
     source.produce("grouped", 0, "a=1", "b=1", "c=1");
     source.commit("moved", "grouped", 2);
     source.commit("rewound", "grouped", 2);
-    copy("grouped").succeeded();
+    mirror.copy("grouped").succeeded();
     target.commit("moved", "grouped", 1);
     source.commit("moved", "grouped", 3);
     source.commit("rewound", "grouped", 0);
 
-    assertThat(copy("grouped").succeeded().err()).contains("group moved is in use here");
+    assertThat(mirror.copy("grouped").succeeded().err()).contains("group moved is in use here");
 
     assertThat(target.committed("moved", "grouped").offset()).isOne();
     assertThat(target.committed("rewound", "grouped").offset()).isZero();
+    mirror.assertRejected(
+        "grouped",
+        "group moved: it continues in grouped-0 at offset 1 here, but at 3 on the source");
+    admin.deleteGroup("moved");
+    mirror.promote("grouped").succeeded();
+    assertThat(target.committed("moved", "grouped").offset()).isEqualTo(3);
   }
 
   @Test
   void expiredRecordsStopOnlyTheirPartition() throws Exception {
     source.create("expiring", 2, Map.of());
-    copy("expiring").succeeded();
+    mirror.copy("expiring").succeeded();
     source.produce("expiring", 0, "a=1", "b=1", "c=1");
     source.produce("expiring", 1, "other=1");
     source.trim("expiring", 2);
 
-    assertFailure(copy("expiring"), "expiring-0 is stopped: the source deleted the offsets 0 to 1");
+    assertFailure(
+        mirror.copy("expiring"), "expiring-0 is stopped: the source deleted the offsets 0 to 1");
 
     assertThat(target.read("expiring", 0)).containsExactly("end 0");
     assertThat(target.read("expiring", 1)).hasSize(2);
     Cli.Result status = cli.run("mirror", "status", "-f", "json");
     assertThat(status.exitCode()).isEqualTo(ExitCode.UNHEALTHY);
     assertThat(status.text()).containsPattern("expiring.*stopped.*partition 0: the source deleted");
-    assertThat(copy("expiring", "--skip-expired").succeeded().err())
+    assertThat(mirror.copy("expiring", "--skip-expired").succeeded().err())
         .contains("skipped the offsets 0 to 1");
     assertThat(target.read("expiring", 0)).isEqualTo(source.read("expiring", 0));
   }
@@ -203,29 +220,31 @@ class MirrorCommandsTest {
   void aTruncatedSourceStaysStoppedAfterItHasGrownAgain() throws Exception {
     source.create("cut", 1, Map.of());
     source.produce("cut", 0, "a=1");
-    copy("cut").succeeded();
+    mirror.copy("cut").succeeded();
     // The copy has a record that the source has lost.
-    admin.mirrors().append(info("cut"), 0, 1, List.of(record(1, "lost")), 2);
+    admin.mirrors().append(info(admin, "cut"), 0, 1, List.of(record(1, "lost")), 2);
 
-    assertFailure(copy("cut"), "truncated: it ends at offset 1, but the copy at 2");
+    assertFailure(mirror.copy("cut"), "truncated: it ends at offset 1, but the copy at 2");
     source.produce("cut", 0, "b=1");
-    assertFailure(mirror("promote", "cut"), "differs from the copy at offset 1");
+    assertFailure(mirror.promote("cut"), "differs from the copy at offset 1");
     source.produce("cut", 0, "c=1");
-    assertFailure(copy("cut"), "differs from the copy at offset 1");
-    assertFailure(mirror("verify", "cut"), "offset 1 differ in their key");
+    assertFailure(mirror.copy("cut"), "differs from the copy at offset 1");
+    assertFailure(mirror.verify("cut"), "offset 1 differ in their key");
     assertThat(target.read("cut", 0)).endsWith("end 2");
   }
 
   @Test
   void verifyExcusesOnlyWhatCompactionExplains() throws Exception {
     source.create("keys", 1, Map.of("cleanup.policy", "compact"));
-    copy("keys").succeeded();
+    mirror.copy("keys").succeeded();
     source.produce("keys", 0, "a=1", "b=1", "a=2");
-    admin.mirrors().append(info("keys"), 0, 0, List.of(), 2);
+    admin.mirrors().append(info(admin, "keys"), 0, 0, List.of(), 2);
 
-    assertFailure(mirror("verify", "keys"), "only one side has the record at offset 1");
+    assertFailure(mirror.verify("keys"), "only one side has the record at offset 1");
     source.produce("keys", 0, "b");
-    mirror("verify", "keys").succeeded();
+    assertFailure(mirror.verify("keys"), "the offsets 2 to 3 are not copied yet");
+    mirror.copy("keys").succeeded();
+    mirror.verify("keys").succeeded();
   }
 
   @Test
@@ -246,7 +265,7 @@ class MirrorCommandsTest {
               return source.read("accounts", 0).get(1).startsWith("3 a=3");
             });
 
-    copy("accounts").succeeded();
+    mirror.copy("accounts").succeeded();
 
     assertThat(target.read("accounts", 0)).isEqualTo(source.read("accounts", 0));
   }
@@ -271,7 +290,10 @@ class MirrorCommandsTest {
             .start();
     try {
       source.produce("live-old", 0, "old=1");
-      await().atMost(MirrorSide.PATIENCE).ignoreExceptions().until(() -> info("live-old") != null);
+      await()
+          .atMost(MirrorSide.PATIENCE)
+          .ignoreExceptions()
+          .until(() -> info(admin, "live-old") != null);
       target.awaitEnd("live-old", 1);
       source.admin().deleteTopics(List.of("live-old")).all().get();
       source.create("live-old", 1, Map.of());
@@ -289,9 +311,10 @@ class MirrorCommandsTest {
       target.awaitEnd("live-new", 3);
       await()
           .atMost(MirrorSide.PATIENCE)
-          .until(() -> info("live-old").errors().toString().contains("re-created"));
+          .until(() -> info(admin, "live-old").errors().toString().contains("re-created"));
       assertThat(target.read("live-old", 0)).endsWith("end 1");
-      mirror("verify", "live-new").succeeded();
+      source.commit("live", "live-new", source.produce("live-new", 0, "small=3"));
+      mirror.run("verify", "live-new", "--wait=90s").succeeded();
     } finally {
       copier.destroyForcibly().waitFor();
     }
@@ -315,8 +338,8 @@ class MirrorCommandsTest {
       schemas.delete("prices", 2, false);
       schemas.setCompatibility("prices", Compatibility.NONE);
 
-      copy("typed", registry).succeeded();
-      copy("typed", registry).succeeded();
+      mirror.copy("typed", registry).succeeded();
+      mirror.copy("typed", registry).succeeded();
 
       assertThat(admin.schemas().describe("prices", true).versions())
           .map(each -> each.version() + " " + each.id() + " " + each.deleted())
@@ -326,7 +349,10 @@ class MirrorCommandsTest {
       admin.schemas().register("prices", Schema.of(SchemaType.AVRO, "\"long\""));
       schemas.register("prices", Schema.of(SchemaType.AVRO, "\"string\""));
       assertFailure(
-          copy("typed", registry), "subject prices is not copied: another schema has the id 91");
+          mirror.copy("typed", registry),
+          "subject prices is not copied: another schema has the id 91");
+      mirror.assertRejected("typed", "subject prices: ", registry);
+      mirror.promote("typed", registry[0], registry[1], "--exclude-subject=prices").succeeded();
     }
   }
 
@@ -374,7 +400,7 @@ class MirrorCommandsTest {
     source.produce("paced", 0, Stream.generate(() -> pair).limit(8).toArray(String[]::new));
 
     long startNanos = System.nanoTime();
-    copy("paced", "--rate", "100KiB").succeeded();
+    mirror.copy("paced", "--rate", "100KiB").succeeded();
 
     assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
         .isGreaterThan(Duration.ofSeconds(7));
@@ -386,39 +412,15 @@ class MirrorCommandsTest {
     cli.run("mirror", "run").failedWith(ExitCode.USAGE, "--from-kafka is required");
     cli.run("mirror", "run", "--from-kafka", "no-port").failedWith(ExitCode.USAGE, "no-port");
     cli.run("mirror", "promote").failedWith(ExitCode.USAGE, "--force");
-    copy("*").failedWith(ExitCode.USAGE, "--topics must be a regular expression");
-    copy("x", "--from-registry", "registry:8081").failedWith(ExitCode.USAGE, "http://HOST:PORT");
-    Cli.Result malformed = copy("x", "--from-registry", "http://user:top secret@127.0.0.1:1");
+    mirror.copy("*").failedWith(ExitCode.USAGE, "--topics must be a regular expression");
+    mirror
+        .copy("x", "--from-registry", "registry:8081")
+        .failedWith(ExitCode.USAGE, "http://HOST:PORT");
+    Cli.Result malformed =
+        mirror.copy("x", "--from-registry", "http://user:top secret@127.0.0.1:1");
     malformed.failedWith(ExitCode.USAGE, "--from-registry: the URL must");
     assertThat(malformed.err()).doesNotContain("secret");
-    mirror("verify", "absent").failedWith(ExitCode.NOT_FOUND, "no mirror matches");
-  }
-
-  private Cli.Result copy(String topics, String... options) {
-    return mirror(
-        "run",
-        topics,
-        Stream.concat(Stream.of("--once"), Stream.of(options)).toArray(String[]::new));
-  }
-
-  private Cli.Result mirror(String command, String topics, String... options) {
-    return cli.run(
-        Stream.concat(
-                Stream.of("mirror", command, "--from-kafka", source.address(), "--topics", topics),
-                Stream.of(options))
-            .toArray(String[]::new));
-  }
-
-  private static void assertFailure(Cli.Result result, String message) {
-    assertThat(result.err() + result.text()).contains(message);
-    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
-  }
-
-  private static MirrorInfo info(String topic) {
-    return admin.mirrors().list().stream()
-        .filter(each -> each.topic().equals(topic))
-        .findAny()
-        .orElseThrow();
+    mirror.verify("absent").failedWith(ExitCode.NOT_FOUND, "no mirror matches");
   }
 
   private static LogRecord record(long offset, String key) {

@@ -41,11 +41,6 @@ public final class AccessRuleCopier {
     this.topics = topics;
   }
 
-  /** Copies all ACLs. */
-  public static void copy(KafkaSource source, MirrorTarget target, Consumer<String> output) {
-    new AccessRuleCopier(source, target, new Selection(true, Set.of()), _ -> true).copy(output);
-  }
-
   /**
    * Returns an item for each ACL. Unless all are selected, it only warns, and returns none.
    *

@@ -87,14 +87,6 @@ public final class KafkaSource implements AutoCloseable {
     return mirror.sourceId().startsWith(idPrefix);
   }
 
-  void requireSourceOf(MirrorInfo mirror) {
-    if (!isSourceOf(mirror)) {
-      throw new MirrorException(
-          "topic %s mirrors %s, not the cluster at %s"
-              .formatted(mirror.topic(), mirror.source(), address));
-    }
-  }
-
   /** Returns a consumer that reads committed records, and cannot change the source. */
   KafkaConsumer<byte[], byte[]> newConsumer(int waitMillis) {
     Map<String, Object> config = new HashMap<>(login.settings());

@@ -14,6 +14,7 @@ public final class MirrorException extends RuntimeException {
   public enum Kind {
     UNREACHABLE,
     DENIED,
+    NOT_FOUND,
     OTHER
   }
 

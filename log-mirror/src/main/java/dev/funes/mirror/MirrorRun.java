@@ -4,12 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import dev.funes.client.FunesException;
 import dev.funes.client.TopicPartition;
+import dev.funes.mirror.CheckReport.Kind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ public final class MirrorRun implements AutoCloseable {
   private static final long TICK_MILLIS = 100;
   private static final int FAILED_PASSES_MAX = 5;
 
+  private final MirrorScope scope;
   private final Settings settings;
   private final Listener listener;
   private final Notices notices;
@@ -38,12 +40,12 @@ public final class MirrorRun implements AutoCloseable {
   private List<PartitionState> states = List.of();
 
   /**
-   * What to copy.
+   * How to copy.
    *
    * @param bytesPerSecond 0 for no limit
    * @param once true to end when the records that were committed at the start are copied
    */
-  public record Settings(Pattern topics, long bytesPerSecond, boolean skipExpired, boolean once) {}
+  public record Settings(long bytesPerSecond, boolean skipExpired, boolean once) {}
 
   /** Is called on the thread that runs the copier. */
   public interface Listener {
@@ -53,19 +55,18 @@ public final class MirrorRun implements AutoCloseable {
     void progress(long records, long bytes, long lag);
   }
 
-  public MirrorRun(
-      KafkaSource source,
-      @Nullable RegistrySource registry,
-      MirrorTarget target,
-      Settings settings,
-      Listener listener) {
+  public MirrorRun(MirrorScope scope, Settings settings, Listener listener) {
+    KafkaSource source = scope.source();
+    RegistrySource registry = scope.registry();
+    MirrorTarget target = scope.target();
+    this.scope = scope;
     this.settings = settings;
     this.listener = listener;
     this.notices = new Notices(listener::notice);
     this.schemas =
         registry == null ? null : new SchemaCopier(registry, target.admin().schemas(), notices);
     this.topics = new TopicCopier(source, target, notices);
-    this.groups = new GroupCopier(source, target.admin().mirrors(), notices);
+    this.groups = new GroupCopier(scope, notices, false);
     this.records = new RecordCopier(source, target.admin().mirrors(), settings.bytesPerSecond());
     this.partitions =
         new PartitionSupervisor(source, target, records, notices, settings.skipExpired());
@@ -73,6 +74,8 @@ public final class MirrorRun implements AutoCloseable {
 
   /** Copies until it is stopped or done, and returns what the last pass could not copy. */
   public List<String> run() throws InterruptedException {
+    CheckReport rules = new CheckReport();
+    rules.add(Kind.RULE, scope.ruleCopier(new TopicInventory(scope)).copy(listener::notice));
     int failures = 0;
     for (boolean first = true; stopped.getCount() > 0; first = false) {
       try {
@@ -94,7 +97,9 @@ public final class MirrorRun implements AutoCloseable {
       pause(mayEnd);
     }
     showProgress();
-    return notices.problems();
+    return Stream.concat(
+            notices.problems().stream(), rules.differences().stream().map(CheckReport.Entry::text))
+        .toList();
   }
 
   public void stop() {
@@ -108,12 +113,23 @@ public final class MirrorRun implements AutoCloseable {
     if (readFailure != null) {
       notices.note(readFailure + "; retrying");
     }
-    states = partitions.update(topics.copy(settings.topics()));
+    TopicInventory inventory = new TopicInventory(scope);
+    report(Kind.TOPIC, inventory.uncopied());
+    if (inventory.isEmpty()) {
+      notices.problem("the source has no selected topic");
+    }
+    states = partitions.update(topics.copy(inventory));
     try {
-      groups.copy(states, false);
+      report(Kind.GROUP, groups.copy(states));
     } catch (MirrorException e) {
       notices.problem("the offsets of groups are not copied: " + e.getMessage());
     }
+  }
+
+  private void report(Kind kind, List<CheckedItem> items) {
+    CheckReport report = new CheckReport();
+    report.add(kind, items);
+    report.reportTo(notices);
   }
 
   /** Only the first pass depends on the registry, so that its outage does not stop the records. */

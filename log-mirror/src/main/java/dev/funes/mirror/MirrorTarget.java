@@ -13,7 +13,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
@@ -23,13 +22,6 @@ public record MirrorTarget(ClientConfig config, Admin admin) {
   private static final long GAP_STEP = 1L << 36;
 
   private static final int LOOKUPS_MAX = 5_000;
-
-  /** Returns the mirrors whose whole name matches. */
-  public List<MirrorInfo> mirrors(Pattern topics) {
-    return admin.mirrors().list().stream()
-        .filter(each -> topics.matcher(each.topic()).matches())
-        .toList();
-  }
 
   Map<String, TopicDetails> topics() {
     return admin.listTopicsWithDetails().stream()

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,18 @@ final class PairedReader implements AutoCloseable {
   interface Check {
     /** Returns the difference, or null to continue. */
     @Nullable String test(long offset, @Nullable LogRecord original, @Nullable LogRecord copy);
+  }
+
+  /** One side no longer has the offset of a cursor. */
+  static final class OutOfRange extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final long offset;
+
+    private OutOfRange(long offset, Throwable cause) {
+      super(cause);
+      this.offset = offset;
+    }
   }
 
   PairedReader(KafkaSource source, MirrorTarget target) {
@@ -68,11 +81,32 @@ final class PairedReader implements AutoCloseable {
                     + offset);
   }
 
-  /** Returns the first difference in a range, or null. */
-  @Nullable String compare(TopicPartition partition, long from, long to, Check check) {
-    if (from >= to) {
-      return null;
+  KafkaSource.Extent extent(TopicPartition partition) {
+    KafkaSource.Extent extent = source.extents(List.of(partition)).get(partition);
+    if (extent == null) {
+      throw new MirrorException(
+          MirrorException.Kind.UNREACHABLE, partition + ": " + PartitionState.OFFLINE, null);
     }
+    return extent;
+  }
+
+  /** Returns the first difference in a range, or null. Skips what the source deletes meanwhile. */
+  @Nullable String compare(TopicPartition partition, long from, long to, Check check) {
+    for (long next = from; next < to; ) {
+      try {
+        return compareRetained(partition, next, to, check);
+      } catch (OutOfRange e) {
+        next = extent(partition).start();
+        if (next <= e.offset) {
+          return "one side lost offset " + e.offset + " during the comparison";
+        }
+      }
+    }
+    return null;
+  }
+
+  private @Nullable String compareRetained(
+      TopicPartition partition, long from, long to, Check check) {
     Cursor left = readSource(partition, from, to);
     copies.assign(List.of(partition));
     copies.seek(partition, from);
@@ -126,6 +160,8 @@ final class PairedReader implements AutoCloseable {
         while (buffered.isEmpty() && position.getAsLong() < to) {
           advance();
         }
+      } catch (OffsetOutOfRangeException | dev.funes.client.OffsetOutOfRangeException e) {
+        throw new OutOfRange(position.getAsLong(), e);
       } catch (KafkaException e) {
         throw MirrorException.ofSource(source.address(), e);
       }

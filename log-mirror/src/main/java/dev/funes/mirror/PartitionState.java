@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,5 +117,26 @@ record PartitionState(
           .formatted(next(), source.start() - 1);
     }
     return null;
+  }
+
+  static Map<TopicPartition, PartitionState> byPartition(List<PartitionState> states) {
+    return states.stream().collect(Collectors.toMap(PartitionState::partition, each -> each));
+  }
+
+  /** Says that the copy has not reached an offset, and why if the copier has reported that. */
+  String describeLag(long goal) {
+    String prefix = "partition " + partition.partition() + ": ";
+    return "the offsets %d to %d are not copied yet; %s"
+        .formatted(
+            end,
+            goal - 1,
+            mirror.errors().stream()
+                .filter(error -> error.startsWith(prefix))
+                .map(error -> "the partition is stopped: " + error.substring(prefix.length()))
+                .findAny()
+                .orElse(
+                    mirror.stoppedPartitions() > mirror.errors().size()
+                        ? "see the output of 'funes mirror run'"
+                        : "let 'funes mirror run' catch up"));
   }
 }

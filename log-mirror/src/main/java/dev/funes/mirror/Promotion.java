@@ -1,59 +1,63 @@
 package dev.funes.mirror;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.funes.client.FunesException;
-import dev.funes.client.GroupInfo;
+import dev.funes.client.LogPosition;
 import dev.funes.client.MirrorAdmin;
 import dev.funes.client.MirrorInfo;
+import dev.funes.client.TopicPartition;
+import dev.funes.mirror.CheckReport.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.regex.Pattern;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Makes mirrors writable after checking that they are complete. */
+/** Makes mirrors writable. Not thread-safe. */
 public final class Promotion {
-  private final KafkaSource source;
   private final MirrorTarget target;
+  private final MirrorAdmin admin;
+  private final Listener listener;
   private final Notices notices;
+  private final CheckReport report = new CheckReport();
 
-  public Promotion(KafkaSource source, MirrorTarget target, Consumer<String> output) {
-    this.source = source;
+  /** Is called on the thread that promotes. */
+  public interface Listener {
+    void notice(String text);
+
+    /** Gets the size of each record that is compared. */
+    void compared(long bytes);
+
+    void promoted(String topic);
+  }
+
+  public Promotion(MirrorTarget target, Listener listener) {
     this.target = target;
-    this.notices = new Notices(output);
+    this.admin = target.admin().mirrors();
+    this.listener = listener;
+    this.notices = new Notices(listener::notice);
   }
 
   /**
-   * Throws {@link MirrorException}, and promotes no topic, if anything is missing. Safe to repeat.
-   *
-   * @param names the source topics that must exist here
+   * Throws {@link MirrorException}, and promotes no topic, if anything selected is missing. A
+   * failed or interrupted promotion is safe to repeat.
    */
-  public void promote(List<MirrorInfo> mirrors, Pattern names, @Nullable RegistrySource registry) {
-    mirrors.forEach(source::requireSourceOf);
-    MirrorAdmin admin = target.admin().mirrors();
+  public void promote(MirrorScope scope) {
+    Set<String> known = new HashSet<>(target.topics().keySet());
+    known.addAll(scope.source().topicNames());
+    scope.topics().requireExclusionsAmong(known);
+    TopicInventory inventory = new TopicInventory(scope);
+    inventory.requireAnyTopic();
+    List<MirrorInfo> mirrors = inventory.mirrors();
+    Map<TopicPartition, Long> ends;
     try {
-      for (String name : missingTopics(names)) {
-        notices.problem(
-            "topic " + name + " is not copied yet; copy it, or leave it out with --topics");
-      }
-      if (registry != null) {
-        new SchemaCopier(registry, target.admin().schemas(), notices).copy();
-      }
-      new TopicCopier(source, target, notices)
-          .follow(mirrors, source.describe(mirrors.stream().map(MirrorInfo::topic).toList()));
-      List<PartitionState> states = requireComplete(mirrors);
-      try (PairedReader reader = new PairedReader(source, target)) {
-        states.forEach(state -> check(state, reader.divergence(state)));
-      }
-      requireNoProblem();
-      // A copier could otherwise replace the final group offsets with ones that it read earlier.
-      mirrors.forEach(admin::fence);
-      copyGroups(mirrors, states);
-      if (!ends(requireComplete(mirrors)).equals(ends(states))) {
-        throw new MirrorException(
-            "no topic was promoted, because the source is still being written to");
-      }
-    } catch (FunesException | MirrorException e) {
+      ends = prepare(scope, inventory);
+    } catch (RuntimeException e) {
       try {
         mirrors.forEach(admin::unfence);
       } catch (FunesException second) {
@@ -62,38 +66,58 @@ public final class Promotion {
       }
       throw e;
     }
-    mirrors.forEach(admin::release);
+    release(mirrors, ends);
+    report.summary(scope).forEach(notices::note);
   }
 
-  /** Returns the matching topics of the source that do not exist here, sorted by name. */
-  private List<String> missingTopics(Pattern names) {
-    Set<String> present = target.topics().keySet();
-    return source.topicNames().stream()
-        .filter(names.asMatchPredicate())
-        .filter(name -> !present.contains(name))
-        .sorted()
-        .toList();
-  }
-
-  /**
-   * Names the groups that will not continue where they would in the source, such as deleted ones.
-   */
-  private void copyGroups(List<MirrorInfo> mirrors, List<PartitionState> states) {
-    GroupCopier groups = new GroupCopier(source, target.admin().mirrors(), notices);
-    groups.copy(states, true);
-    Set<String> topics = mirrors.stream().map(MirrorInfo::topic).collect(Collectors.toSet());
-    for (GroupInfo group : target.admin().listGroups()) {
-      if (!groups.hasCopied(group.name())
-          && target.admin().committedOffsets(group.name()).stream()
-              .anyMatch(each -> topics.contains(each.partition().topic()))) {
-        notices.note(
-            "check group " + group.name() + ": its offsets here are not the source's current ones");
-      }
+  /** Promotes mirrors whose source is gone. */
+  public void force(List<MirrorInfo> mirrors, TopicSelection selection) {
+    selection.requireExclusionsAmong(target.topics().keySet());
+    Map<TopicPartition, Long> ends = Map.of();
+    try {
+      ends =
+          target
+              .admin()
+              .cut(mirrors.stream().map(MirrorInfo::topic).toList(), new LogPosition.End())
+              .offsets();
+    } catch (FunesException e) {
+      notices.note("the end offsets are not recorded: " + e.getMessage());
     }
+    release(mirrors, ends);
   }
 
-  private List<PartitionState> requireComplete(List<MirrorInfo> mirrors) {
-    List<PartitionState> states = PartitionState.readAll(source, target, mirrors);
+  /** Leaves the mirrors fenced, and returns their end offsets. */
+  private Map<TopicPartition, Long> prepare(MirrorScope scope, TopicInventory inventory) {
+    if (scope.registry() != null) {
+      report.add(
+          Kind.SUBJECT,
+          new SchemaCopier(scope.registry(), target.admin().schemas(), new Notices(_ -> {}))
+              .copy());
+    }
+    report.add(Kind.RULE, scope.ruleCopier(inventory).check());
+    new TopicCopier(scope.source(), target, notices)
+        .follow(inventory.mirrors(), inventory.originals());
+    List<PartitionState> states = requireComplete(scope, inventory);
+    requireSameRecords(scope.source(), states);
+    states.forEach(this::followStart);
+    // A copier could otherwise replace the final group offsets with ones that it read earlier.
+    inventory.mirrors().forEach(admin::fence);
+    report.add(Kind.GROUP, new GroupCopier(scope, notices, true).copy(states));
+    report.add(Kind.GROUP, new GroupComparison(scope, true).check(states));
+    TopicInventory latest = new TopicInventory(scope);
+    Map<TopicPartition, Long> ends = ends(states);
+    if (!ends(requireComplete(scope, latest)).equals(ends)
+        || !ends.keySet().containsAll(latest.partitions())) {
+      throw new MirrorException(
+          "no topic was promoted, because the source is still being written to");
+    }
+    return ends;
+  }
+
+  private List<PartitionState> requireComplete(MirrorScope scope, TopicInventory inventory) {
+    report.add(Kind.TOPIC, inventory.withoutMirror());
+    List<PartitionState> states =
+        PartitionState.readAll(scope.source(), target, inventory.mirrors());
     states.forEach(state -> check(state, missing(state)));
     requireNoProblem();
     return states;
@@ -107,12 +131,46 @@ public final class Promotion {
     }
     return extent.stable() <= state.end()
         ? "the source has an open transaction at offset " + extent.stable()
-        : "the offsets %d to %d are not copied yet; stop the producers, and let 'funes mirror run' catch up"
-            .formatted(state.end(), extent.end() - 1);
+        : state.describeLag(extent.end());
   }
 
-  private static List<Long> ends(List<PartitionState> states) {
-    return states.stream().map(PartitionState::end).toList();
+  /** Only a complete comparison finds a tombstone that expired before it was copied. */
+  private void requireSameRecords(KafkaSource source, List<PartitionState> states) {
+    try (PairedReader reader = new PairedReader(source, target)) {
+      states.forEach(
+          state ->
+              check(
+                  state,
+                  state.compacted()
+                      ? new RecordComparison(reader, state, listener::compared).run()
+                      : reader.divergence(state)));
+    }
+    requireNoProblem();
+  }
+
+  /** Deletes what the source has deleted since the copier's last pass. */
+  private void followStart(PartitionState state) {
+    long start = requireNonNull(state.source()).start();
+    if (start > state.start()) {
+      target.trim(state.partition(), start);
+    }
+  }
+
+  private void release(List<MirrorInfo> mirrors, Map<TopicPartition, Long> ends) {
+    Map<String, List<Long>> byTopic = new HashMap<>();
+    new TreeMap<>(ends)
+        .forEach(
+            (each, end) -> byTopic.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(end));
+    for (MirrorInfo mirror : mirrors) {
+      admin.release(mirror, byTopic.getOrDefault(mirror.topic(), List.of()));
+      report.add(Kind.TOPIC, List.of(CheckedItem.same(mirror.topic(), "")));
+      listener.promoted(mirror.topic());
+    }
+  }
+
+  private static Map<TopicPartition, Long> ends(List<PartitionState> states) {
+    return states.stream()
+        .collect(Collectors.toMap(PartitionState::partition, PartitionState::end));
   }
 
   private void check(PartitionState state, @Nullable String problem) {
@@ -122,6 +180,7 @@ public final class Promotion {
   }
 
   private void requireNoProblem() {
+    report.reportTo(notices);
     if (!notices.problems().isEmpty()) {
       throw new MirrorException("no topic was promoted, because the copy is not complete");
     }

@@ -107,10 +107,6 @@ public final class RegistrySource implements AutoCloseable {
     }
   }
 
-  public RegistrySource(URI url, Map<String, String> properties, Duration timeout) {
-    this(url, properties, timeout, SubjectSelection.ALL, REQUESTS_PER_SECOND_DEFAULT);
-  }
-
   SubjectSelection selection() {
     return selection;
   }

@@ -11,7 +11,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -58,30 +57,17 @@ final class TopicCopier {
     this.notices = notices;
   }
 
-  /** Returns the matching mirrors of the source that are ready for records. */
-  List<MirrorInfo> copy(Pattern names) {
-    var originals =
-        source.describe(source.topicNames().stream().filter(names.asMatchPredicate()).toList());
-    Set<String> taken = target.topics().keySet();
+  /** Creates the missing mirrors, and returns those that are ready for records. */
+  List<MirrorInfo> copy(TopicInventory inventory) {
+    var originals = inventory.originals();
     Map<String, MirrorInfo> mirrors = new TreeMap<>();
-    target.mirrors(names).stream()
-        .filter(source::isSourceOf)
-        .forEach(each -> mirrors.put(each.topic(), each));
-    if (originals.isEmpty() && mirrors.isEmpty()) {
-      notices.problem("the source has no topic that matches " + names);
-    }
-    for (KafkaSource.Topic original : originals.values()) {
-      String name = original.name();
-      if (mirrors.containsKey(name)) {
-        continue;
-      }
-      if (taken.contains(name)) {
-        notices.problem(
-            "topic " + name + " is not copied: it exists here, and is not a mirror of this source");
-      } else {
-        attempt(name, () -> mirrors.put(name, create(original)));
-      }
-    }
+    inventory.mirrors().forEach(each -> mirrors.put(each.topic(), each));
+    originals.forEach(
+        (name, original) -> {
+          if (inventory.isCopied(name) && !mirrors.containsKey(name)) {
+            attempt(name, () -> mirrors.put(name, create(original)));
+          }
+        });
     List<MirrorInfo> ready = new ArrayList<>();
     for (MirrorInfo mirror : mirrors.values()) {
       if (mirror.state() == MirrorInfo.State.FENCED) {

@@ -1,31 +1,42 @@
 package dev.funes.mirror;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.funes.client.LogPosition;
+import dev.funes.client.FunesException;
 import dev.funes.client.MirrorInfo;
 import dev.funes.client.TopicPartition;
-import dev.funes.record.LogRecord;
+import dev.funes.mirror.CheckReport.Kind;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Compares mirrors with their source, record by record. Not thread-safe. */
-public final class Verification implements AutoCloseable {
+/**
+ * Checks that the target has everything selected that the source had when the check began. It
+ * changes nothing. Not thread-safe.
+ */
+public final class Verification {
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private final MirrorScope scope;
   private final KafkaSource source;
   private final MirrorTarget target;
-  private final PairedReader reader;
+  private final Consumer<String> output;
   private final LongConsumer progress;
-  private long equal;
+  private final CheckReport report = new CheckReport();
+  private final List<Result> results = new ArrayList<>();
+
+  /** The stable offset of each source partition at the start. */
+  private final Map<TopicPartition, Long> goals = new TreeMap<>();
 
   /**
-   * The comparison of the offsets that both sides retain.
+   * The comparison of one partition.
    *
    * @param equal the number of equal records
    * @param lag the offsets that are not copied yet
-   * @param unchecked records that only one side of a compacted topic has, beyond the limit on keys
    * @param difference the first one; null if there is none
    */
   public record Result(
@@ -34,130 +45,127 @@ public final class Verification implements AutoCloseable {
       long to,
       long equal,
       long lag,
-      long unchecked,
       @Nullable String difference) {}
 
   /**
    * @param progress gets the size of each record
    */
-  public Verification(KafkaSource source, MirrorTarget target, LongConsumer progress) {
-    this.source = source;
-    this.target = target;
+  public Verification(MirrorScope scope, Consumer<String> output, LongConsumer progress) {
+    this.scope = scope;
+    this.source = scope.source();
+    this.target = scope.target();
+    this.output = output;
     this.progress = progress;
-    this.reader = new PairedReader(source, target);
   }
 
-  public List<Result> verify(MirrorInfo mirror) {
-    source.requireSourceOf(mirror);
-    List<Result> results = new ArrayList<>();
-    PartitionState.readAll(source, target, List.of(mirror))
-        .forEach(state -> results.add(verify(state)));
-    source
-        .describe(List.of(mirror.topic()))
-        .values()
-        .forEach(
-            original ->
-                original.partitions().stream()
-                    .skip(results.size())
-                    .forEach(
-                        each ->
-                            results.add(
-                                new Result(
-                                    each,
-                                    0,
-                                    0,
-                                    0,
-                                    0,
-                                    0,
-                                    "the mirror does not have this partition yet"))));
-    return results;
-  }
-
-  private Result verify(PartitionState state) {
-    TopicPartition partition = state.partition();
-    UnmatchedKeys unmatched = new UnmatchedKeys();
-    long from = state.start();
-    equal = 0;
-    String difference = state.defect();
-    if (difference == null) {
-      // Read again, because retention goes on while the earlier partitions are compared.
-      long start = target.offsets(List.of(partition), new LogPosition.Start()).offset(partition);
-      from = Math.min(state.end(), Math.max(start, extent(partition).start()));
-      difference =
-          reader.compare(
-              partition,
-              from,
-              state.end(),
-              (offset, original, copy) ->
-                  compare(offset, original, copy, state.compacted() ? unmatched : null));
+  /**
+   * Runs the check, once.
+   *
+   * @param wait how long a copier may take to catch up
+   */
+  public CheckReport run(Duration wait) throws InterruptedException {
+    TopicInventory inventory = awaitCopier(wait);
+    report.add(Kind.TOPIC, inventory.withoutMirror());
+    report.add(Kind.RULE, scope.ruleCopier(inventory).check());
+    if (scope.registry() != null) {
+      report.add(Kind.SUBJECT, SchemaCopier.check(scope.registry(), target.admin().schemas()));
     }
-    if (difference == null && !unmatched.isEmpty()) {
-      difference = findSuccessors(state, unmatched);
+    try (PairedReader reader = new PairedReader(source, target)) {
+      inventory.mirrors().forEach(mirror -> verify(reader, mirror));
+    }
+    return report;
+  }
+
+  /** The partitions of the mirrors that were compared. */
+  public List<Result> results() {
+    return List.copyOf(results);
+  }
+
+  /** Also checks the groups. One that has matched once is accepted. */
+  private TopicInventory awaitCopier(Duration wait) throws InterruptedException {
+    TopicInventory inventory = new TopicInventory(scope);
+    inventory.requireAnyTopic();
+    inventory.partitions().forEach(each -> goals.put(each, 0L));
+    source
+        .extents(inventory.partitions())
+        .forEach((each, extent) -> goals.put(each, extent.stable()));
+    GroupComparison comparison = new GroupComparison(scope, false);
+    Map<String, CheckedItem> groups = new HashMap<>();
+    Notices notices = new Notices(output);
+    long startNanos = System.nanoTime();
+    while (true) {
+      List<PartitionState> states = PartitionState.readAll(source, target, inventory.mirrors());
+      groups.values().removeIf(CheckedItem::differs);
+      comparison.check(states).forEach(each -> groups.putIfAbsent(each.name(), each));
+      boolean caughtUp =
+          PartitionState.byPartition(states).keySet().containsAll(goals.keySet())
+              && states.stream()
+                  .noneMatch(
+                      each ->
+                          each.mirror().state() == MirrorInfo.State.COPYING
+                              && shortfall(each) != null)
+              && groups.values().stream().noneMatch(CheckedItem::differs);
+      if (caughtUp
+          || System.nanoTime() - startNanos >= wait.toNanos()
+          || inventory.mirrors().stream()
+              .noneMatch(each -> each.state() == MirrorInfo.State.COPYING)) {
+        report.add(Kind.GROUP, groups.values());
+        return inventory;
+      }
+      notices.note("waiting up to " + wait.toSeconds() + " s for the copier to catch up");
+      Thread.sleep(PAUSE);
+      inventory = new TopicInventory(scope);
+    }
+  }
+
+  private void verify(PairedReader reader, MirrorInfo mirror) {
+    String topic = mirror.topic();
+    Map<TopicPartition, Result> partitions = new TreeMap<>();
+    goals.keySet().stream()
+        .filter(each -> each.topic().equals(topic))
+        .forEach(
+            each ->
+                partitions.put(
+                    each,
+                    new Result(each, 0, 0, 0, 0, "the mirror does not have this partition yet")));
+    PartitionState.readAll(source, target, List.of(mirror))
+        .forEach(state -> partitions.put(state.partition(), compare(reader, state)));
+    results.addAll(partitions.values());
+    long different = partitions.values().stream().filter(each -> each.difference() != null).count();
+    report.add(
+        Kind.TOPIC,
+        List.of(
+            different == 0
+                ? CheckedItem.same(topic, "")
+                : CheckedItem.different(
+                    topic,
+                    "it differs in %d of %d partitions".formatted(different, partitions.size()))));
+  }
+
+  /** A partition that cannot be read does not hide the results of the others. */
+  private Result compare(PairedReader reader, PartitionState state) {
+    RecordComparison records = new RecordComparison(reader, state, progress);
+    String difference;
+    try {
+      difference = records.run();
+    } catch (FunesException | MirrorException e) {
+      // This fails in an outage, during which every further partition would time out too.
+      var _ = PartitionState.readAll(source, target, List.of(state.mirror()));
+      difference = String.valueOf(e.getMessage());
     }
     return new Result(
-        partition, from, state.end(), equal, state.lag(), unmatched.unchecked(), difference);
+        state.partition(),
+        records.from(),
+        state.end(),
+        records.equal(),
+        state.lag(),
+        difference != null ? difference : shortfall(state));
   }
 
-  private @Nullable String compare(
-      long offset,
-      @Nullable LogRecord original,
-      @Nullable LogRecord copy,
-      @Nullable UnmatchedKeys unmatched) {
-    LogRecord record = requireNonNull(original == null ? copy : original);
-    progress.accept(RecordCopier.payloadBytes(record));
-    boolean onBothSides = original != null && copy != null;
-    if (unmatched != null && record.key() != null) {
-      unmatched.add(offset, record.key(), !onBothSides && record.value() != null);
-    } else if (!onBothSides
-        && (unmatched == null || copy == null)) { // Kafka's compaction drops records without a key.
-      return "only the %s has a record at offset %d"
-          .formatted(copy == null ? "source" : "mirror", offset);
-    }
-    if (original != null && copy != null && !original.equals(copy)) {
-      return "the records at offset %d differ in their %s"
-          .formatted(offset, differingField(original, copy));
-    }
-    equal += onBothSides ? 1 : 0;
-    return null;
-  }
-
-  /** The record that made another one obsolete may lie beyond the compared range. */
-  private @Nullable String findSuccessors(PartitionState state, UnmatchedKeys unmatched) {
-    long to = extent(state.partition()).stable();
-    PairedReader.Cursor later = reader.readSource(state.partition(), state.end(), to);
-    while (!unmatched.isEmpty() && later.offset() < to) {
-      LogRecord record = requireNonNull(later.take(later.offset()));
-      if (record.key() != null) {
-        unmatched.add(record.offset(), record.key(), false);
-      }
-    }
-    return unmatched.isEmpty()
+  private @Nullable String shortfall(PartitionState state) {
+    long goal = goals.getOrDefault(state.partition(), 0L);
+    return state.source() == null || Math.max(state.next(), state.source().start()) >= goal
         ? null
-        : "only one side has the record at offset %d, and no later record has its key; a tombstone may have expired before it was copied"
-            .formatted(unmatched.firstOffset());
-  }
-
-  private KafkaSource.Extent extent(TopicPartition partition) {
-    KafkaSource.Extent extent = source.extents(List.of(partition)).get(partition);
-    if (extent == null) {
-      throw new MirrorException(
-          MirrorException.Kind.UNREACHABLE, partition + ": " + PartitionState.OFFLINE, null);
-    }
-    return extent;
-  }
-
-  private static String differingField(LogRecord one, LogRecord other) {
-    if (!Arrays.equals(one.key(), other.key())) {
-      return "key";
-    }
-    if (!Arrays.equals(one.value(), other.value())) {
-      return "value";
-    }
-    return one.timestampMillis() == other.timestampMillis() ? "headers" : "timestamp";
-  }
-
-  @Override
-  public void close() {
-    reader.close();
+        : state.describeLag(goal);
   }
 }

@@ -3,10 +3,12 @@ package dev.funes.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class UnmatchedKeysTest {
-  private final UnmatchedKeys keys = new UnmatchedKeys();
+  private final UnmatchedKeys keys = new UnmatchedKeys(10);
 
   @Test
   void onlyALaterRecordWithTheSameKeyExplainsAMissingOne() {
@@ -31,16 +33,21 @@ class UnmatchedKeysTest {
   }
 
   @Test
-  void onlyNewKeysBeyondTheLimitAreUnchecked() {
-    int limit = UnmatchedKeys.KEYS_MAX;
-    for (int i = 0; i < limit; i++) {
-      keys.add(i, key(i), true);
+  void furtherPassesCheckEachKeyBeyondTheLimit() {
+    for (int lost = 0; lost < 100; lost++) {
+      List<Long> found = new ArrayList<>();
+      for (var pass = new UnmatchedKeys(10); pass != null; pass = pass.remainder()) {
+        for (int offset = 0; offset < 200; offset++) {
+          if (offset != 100 + lost) {
+            pass.add(offset, key(offset % 100), offset < 100);
+          }
+        }
+        if (!pass.isEmpty()) {
+          found.add(pass.firstOffset());
+        }
+      }
+      assertThat(found).containsExactly((long) lost);
     }
-    keys.add(limit, key(0), true);
-    assertThat(keys.unchecked()).isZero();
-
-    keys.add(limit + 1L, key(limit), true);
-    assertThat(keys.unchecked()).isOne();
   }
 
   private static byte[] key(int number) {

@@ -118,7 +118,7 @@ final class ShareGroupCopy {
                     BrokerErrors.unavailable("a partition's leader did not respond"));
               }
               if (summary.getConsumerCount() > 0 || summary.getFigures().getDeliveredTotal() > 0) {
-                throw inUse("has used its queue " + queue.getName());
+                throw inUse("is in use here, until 'funes queue delete " + queue.getName() + "'");
               }
               return described.getPartitionsList();
             });

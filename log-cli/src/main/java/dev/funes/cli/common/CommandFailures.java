@@ -30,6 +30,7 @@ public final class CommandFailures {
               switch (failure.kind()) {
                 case UNREACHABLE -> ExitCode.UNREACHABLE;
                 case DENIED -> ExitCode.DENIED;
+                case NOT_FOUND -> ExitCode.NOT_FOUND;
                 case OTHER -> ExitCode.FAILED;
               },
               Terminal.printable(oneLine(failure)),

@@ -7,11 +7,9 @@ import dev.funes.cli.common.InterruptHandler;
 import dev.funes.cli.common.SizeConverter;
 import dev.funes.cli.common.Terminal;
 import dev.funes.client.Admin;
-import dev.funes.mirror.AccessRuleCopier;
-import dev.funes.mirror.KafkaSource;
 import dev.funes.mirror.MirrorRun;
+import dev.funes.mirror.MirrorScope;
 import dev.funes.mirror.MirrorTarget;
-import dev.funes.mirror.RegistrySource;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -38,12 +36,6 @@ final class MirrorRunCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private MirrorSourceOptions from;
-  @Mixin private RegistryOption schemas;
-
-  @Option(
-      names = "--access-rules",
-      description = "First add all ACLs of the source to the access rules.")
-  private boolean accessRules;
 
   @Option(
       names = "--once",
@@ -64,17 +56,12 @@ final class MirrorRunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    var settings = new MirrorRun.Settings(from.topics(), rate, skipExpired, once);
+    var settings = new MirrorRun.Settings(rate, skipExpired, once);
     var progress = new CopyProgressPrinter(spec.commandLine().getErr());
-    try (RegistrySource registry = from.openRegistry(schemas.url(), connection);
-        KafkaSource source = from.open(connection);
-        Admin admin = connection.admin()) {
-      var _ = admin.mirrors().list(); // Fails for a wrong address, which the copier would retry.
+    try (Admin admin = connection.admin()) {
       var target = new MirrorTarget(connection.config().build(), admin);
-      if (accessRules) {
-        AccessRuleCopier.copy(source, target, progress::notice);
-      }
-      try (MirrorRun run = new MirrorRun(source, registry, target, settings, progress);
+      try (MirrorScope scope = from.open(connection, target);
+          MirrorRun run = new MirrorRun(scope, settings, progress);
           InterruptHandler interrupt = InterruptHandler.listen(run::stop)) {
         List<String> problems = run.run();
         progress.notice("copied " + progress.totals());

@@ -7,37 +7,35 @@ import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.InputFiles;
+import dev.funes.cli.common.Terminal;
 import dev.funes.cli.format.TextInput;
 import dev.funes.client.MirrorInfo;
 import dev.funes.mirror.KafkaSource;
+import dev.funes.mirror.MirrorScope;
 import dev.funes.mirror.MirrorTarget;
 import dev.funes.mirror.RegistrySource;
+import dev.funes.mirror.TopicSelection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options that select a source and its topics. */
+/** The options that select a source and its parts. */
 final class MirrorSourceOptions {
   static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private static final int FILE_BYTES_MAX = 1 << 20;
-
-  /** Leaves out the topics that brokers and nodes keep for themselves. */
-  private static final String USER_TOPICS =
-      "(?!__|funes\\.inbox\\.|exchange\\.([^.]*\\.)?amq\\.).*";
 
   @Option(
       names = "--from-kafka",
@@ -54,19 +52,33 @@ final class MirrorSourceOptions {
   @Option(
       names = "--topics",
       paramLabel = "PATTERN",
-      description = "A regular expression for whole topic names. Default: all but internal topics.")
+      description =
+          "Regular expressions for whole topic names, separated by commas. Default: all but internal topics.")
   private @Nullable String topics;
 
-  private @Nullable Map<String, String> properties;
+  @Option(
+      names = "--exclude-topic",
+      paramLabel = "TOPIC",
+      description = "Leave out this topic. Repeatable.")
+  private List<String> excludedTopics = new ArrayList<>();
+
+  @Option(
+      names = "--exclude-group",
+      paramLabel = "GROUP",
+      description = "Neither copy nor check this group, named as in the output. Repeatable.")
+  private List<String> excludedGroups = new ArrayList<>();
+
+  @Mixin private RegistryOption schemas = new RegistryOption();
+  @Mixin private AccessRuleOptions rules = new AccessRuleOptions();
 
   boolean hasAddress() {
     return address != null;
   }
 
-  Pattern topics() {
+  TopicSelection topics() {
     try {
-      return Pattern.compile(topics == null ? USER_TOPICS : topics);
-    } catch (PatternSyntaxException e) {
+      return new TopicSelection(topics, excludedTopics);
+    } catch (IllegalArgumentException e) {
       throw new CommandFailure(
           ExitCode.USAGE,
           "--topics must be a regular expression: brackets must be paired, and .* matches any text,"
@@ -79,7 +91,7 @@ final class MirrorSourceOptions {
   /** Returns the selected mirrors, of which there must be one. */
   List<MirrorInfo> mirrors(MirrorTarget target) {
     List<MirrorInfo> mirrors =
-        topics == null ? target.admin().mirrors().list() : target.mirrors(topics());
+        target.admin().mirrors().list().stream().filter(topics()::selects).toList();
     if (mirrors.isEmpty()) {
       throw new CommandFailure(
           ExitCode.NOT_FOUND,
@@ -88,23 +100,33 @@ final class MirrorSourceOptions {
     return mirrors;
   }
 
-  KafkaSource open(ConnectionOptions connection) throws IOException {
+  /** Connects to the source. */
+  MirrorScope open(ConnectionOptions connection, MirrorTarget target) throws IOException {
     if (address == null) {
       throw new CommandFailure(ExitCode.USAGE, "--from-kafka is required");
     }
-    return new KafkaSource(address, properties(), connection.timeout(TIMEOUT));
-  }
-
-  @Nullable RegistrySource openRegistry(@Nullable URI url, ConnectionOptions connection)
-      throws IOException {
-    return url == null ? null : new RegistrySource(url, properties(), connection.timeout(TIMEOUT));
-  }
-
-  private Map<String, String> properties() throws IOException {
-    if (properties == null) { // Only once, because the file may be a pipe.
-      properties = file == null ? Map.of() : read(file);
+    TopicSelection selection = topics();
+    Map<String, String> properties = file == null ? Map.of() : read(file);
+    Duration timeout = connection.timeout(TIMEOUT);
+    RegistrySource registry = schemas.open(properties, timeout);
+    try {
+      return new MirrorScope(
+          new KafkaSource(address, properties, timeout),
+          registry,
+          target,
+          selection,
+          this::excludesGroup,
+          rules.selection());
+    } catch (RuntimeException e) {
+      if (registry != null) {
+        registry.close();
+      }
+      throw e;
     }
-    return properties;
+  }
+
+  private boolean excludesGroup(String name) {
+    return excludedGroups.contains(name) || excludedGroups.contains(Terminal.printable(name));
   }
 
   static Map<String, String> read(Path file) throws IOException {

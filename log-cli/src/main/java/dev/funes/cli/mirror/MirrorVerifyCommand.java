@@ -2,30 +2,34 @@ package dev.funes.cli.mirror;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DurationConverter;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
 import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.Terminal;
 import dev.funes.cli.common.TextTable;
 import dev.funes.client.Admin;
-import dev.funes.mirror.KafkaSource;
+import dev.funes.mirror.CheckReport;
+import dev.funes.mirror.MirrorScope;
 import dev.funes.mirror.MirrorTarget;
 import dev.funes.mirror.Verification;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 @Command(
     name = "verify",
     description = {
-      "Compare mirrors with their source, record by record.",
-      "It compares the offsets that both sides retain, and may run beside the copier. The exit code is 1 if they differ."
+      "Compare the selected topics, groups, subjects and rules of the source with their copies.",
+      "It compares every record, and may run beside the copier. The exit code is 1 if anything that the source had at the start is missing or different."
     },
     footer = {
       "%nExamples:",
@@ -39,36 +43,50 @@ final class MirrorVerifyCommand implements Callable<Integer> {
   @Mixin private MirrorSourceOptions from;
   @Mixin private FormatOption format;
 
+  @Option(
+      names = "--wait",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      defaultValue = "20s",
+      description = "How long the copier may take to catch up. Default: ${DEFAULT-VALUE}.")
+  private Duration wait;
+
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws IOException, InterruptedException {
     var progress = new CopyProgressPrinter(spec.commandLine().getErr());
-    List<Verification.Result> results = new ArrayList<>();
-    try (KafkaSource source = from.open(connection);
-        Admin admin = connection.admin()) {
-      var target = new MirrorTarget(connection.config().build(), admin);
-      try (var verification = new Verification(source, target, progress::add)) {
-        from.mirrors(target).forEach(mirror -> results.addAll(verification.verify(mirror)));
-      }
+    try (Admin admin = connection.admin();
+        MirrorScope scope =
+            from.open(connection, new MirrorTarget(connection.config().build(), admin))) {
+      var verification = new Verification(scope, progress::notice, progress::add);
+      CheckReport report = verification.run(wait);
+      progress.clear();
+      show(verification.results(), report.differences());
+      report.remarks().forEach(progress::notice);
+      report.summary(scope).forEach(progress::notice);
+      return report.differences().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     } finally {
       progress.clear();
     }
+  }
+
+  private void show(List<Verification.Result> results, List<CheckReport.Entry> differences) {
     PrintWriter out = spec.commandLine().getOut();
     switch (format.value()) {
-      case JSON -> results.forEach(each -> JsonOut.print(out, json -> write(each, json)));
-      case TABLE -> print(results, out);
+      case JSON -> {
+        results.forEach(each -> JsonOut.print(out, json -> write(each, json)));
+        differences.forEach(each -> JsonOut.print(out, json -> write(each, json)));
+      }
+      case TABLE -> {
+        print(results, out);
+        differences.forEach(each -> out.println(Terminal.printable(each.text())));
+      }
     }
-    return results.stream().allMatch(each -> each.difference() == null)
-        ? ExitCode.OK
-        : ExitCode.FAILED;
+    out.flush();
   }
 
   private static void print(List<Verification.Result> results, PrintWriter out) {
     TextTable table = new TextTable("TOPIC", "PARTITION", "FROM", "TO", "EQUAL", "LAG", "RESULT");
     for (Verification.Result each : results) {
-      String same =
-          each.unchecked() == 0
-              ? "same"
-              : "same; compacted records not checked: " + each.unchecked();
       table.row(
           each.partition().topic(),
           each.partition().partition(),
@@ -76,7 +94,7 @@ final class MirrorVerifyCommand implements Callable<Integer> {
           each.to(),
           each.equal(),
           each.lag(),
-          Objects.requireNonNullElse(each.difference(), same));
+          Terminal.printable(Objects.requireNonNullElse(each.difference(), "same")));
     }
     table.print(out);
   }
@@ -88,7 +106,12 @@ final class MirrorVerifyCommand implements Callable<Integer> {
     json.writeNumberField("to", result.to());
     json.writeNumberField("equal", result.equal());
     json.writeNumberField("lag", result.lag());
-    json.writeNumberField("unchecked", result.unchecked());
+    json.writeNumberField("unchecked", 0); // Kept for existing scripts.
     json.writeStringField("difference", result.difference());
+  }
+
+  private static void write(CheckReport.Entry entry, JsonGenerator json) throws IOException {
+    json.writeStringField(entry.kind().label(), entry.item().name());
+    json.writeStringField("difference", entry.item().detail());
   }
 }

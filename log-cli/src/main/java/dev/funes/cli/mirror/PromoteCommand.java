@@ -4,10 +4,9 @@ import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.client.Admin;
 import dev.funes.client.MirrorInfo;
-import dev.funes.mirror.KafkaSource;
+import dev.funes.mirror.MirrorScope;
 import dev.funes.mirror.MirrorTarget;
 import dev.funes.mirror.Promotion;
-import dev.funes.mirror.RegistrySource;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -23,7 +22,7 @@ import picocli.CommandLine.Spec;
     name = "promote",
     description = {
       "Make mirrors writable. This cannot be undone.",
-      "Stop the source's producers and consumers first. The command checks that no record is missing, fences the copiers, and copies the final group offsets."
+      "Stop the source's producers and consumers first. The command fences the copiers and copies the final group offsets. It promotes nothing if a selected topic, group, subject or rule is missing or different."
     },
     footer = {
       "%nExamples:",
@@ -44,7 +43,6 @@ final class PromoteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private MirrorSourceOptions from;
-  @Mixin private RegistryOption schemas;
 
   @Option(names = "--force", description = "Promote without any check, because the source is gone.")
   private boolean force;
@@ -56,24 +54,49 @@ final class PromoteCommand implements Callable<Integer> {
           spec.commandLine(), "give --from-kafka, or --force if the source is gone");
     }
     PrintWriter err = spec.commandLine().getErr();
+    var progress = new CopyProgressPrinter(err);
     try (Admin admin = connection.admin()) {
       var target = new MirrorTarget(connection.config().build(), admin);
-      List<MirrorInfo> mirrors = from.mirrors(target);
+      var promotion = new Promotion(target, new Output(progress));
       if (force) {
+        List<MirrorInfo> mirrors = from.mirrors(target);
         MirrorStatusCommand.print(mirrors, err);
         err.println(RISKS);
         err.flush();
-        mirrors.forEach(admin.mirrors()::release);
+        promotion.force(mirrors, from.topics());
       } else {
-        try (RegistrySource registry = from.openRegistry(schemas.url(), connection);
-            KafkaSource source = from.open(connection)) {
-          new Promotion(source, target, new CopyProgressPrinter(err)::notice)
-              .promote(mirrors, from.topics(), registry);
+        try (MirrorScope scope = from.open(connection, target)) {
+          promotion.promote(scope);
         }
       }
-      mirrors.forEach(
-          each -> spec.commandLine().getOut().println("promoted topic " + each.topic()));
+    } finally {
+      progress.clear();
     }
     return ExitCode.OK;
+  }
+
+  private final class Output implements Promotion.Listener {
+    private final CopyProgressPrinter progress;
+
+    Output(CopyProgressPrinter progress) {
+      this.progress = progress;
+    }
+
+    @Override
+    public void notice(String text) {
+      progress.notice(text);
+    }
+
+    @Override
+    public void compared(long bytes) {
+      progress.add(bytes);
+    }
+
+    @Override
+    public void promoted(String topic) {
+      progress.clear();
+      spec.commandLine().getOut().println("promoted topic " + topic);
+      spec.commandLine().getOut().flush();
+    }
   }
 }

@@ -89,10 +89,6 @@ final class RegistryOption {
     }
   }
 
-  @Nullable URI url() {
-    return url;
-  }
-
   static final class UrlConverter implements ITypeConverter<URI> {
     @Override
     public URI convert(String text) {

@@ -6,12 +6,13 @@ import dev.funes.client.CommittedOffset;
 import dev.funes.client.TopicPartition;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.junit.jupiter.api.Test;
 
-class GroupCopierTest {
+class SourceGroupTest {
   private static final TopicPartition COPIED = new TopicPartition("orders", 0);
 
   @Test
@@ -33,7 +34,11 @@ class GroupCopierTest {
   }
 
   private static List<CommittedOffset> copy(TopicPartition partition, OffsetAndMetadata offset) {
-    return GroupCopier.within(
-        Map.of(COPIED, 100L), Collections.singletonMap(KafkaSource.toKafka(partition), offset));
+    var listing = new GroupListing("billing", Optional.empty(), "", Optional.empty());
+    return SourceGroup.ofCommitted(
+            listing,
+            Collections.singletonMap(KafkaSource.toKafka(partition), offset),
+            Set.of(COPIED))
+        .within(_ -> 100);
   }
 }
