@@ -20,6 +20,7 @@ import dev.funes.client.QueueRecord;
 import dev.funes.client.Reply;
 import dev.funes.client.Requester;
 import dev.funes.record.Header;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -131,6 +132,33 @@ class OtherProtocolsTest {
     assertThat(message.getEnvelope().getExchange()).isEqualTo(events);
     assertThat(message.getEnvelope().getRoutingKey()).isEqualTo("order.new");
     assertThat(text(message.getBody())).isEqualTo("v");
+  }
+
+  @Test
+  void anExchangeRoutesACopyOfARoutedMessageInAKafkaTransaction() throws Exception {
+    String events = exchange(channel, "fanout");
+    channel.queueBind(queue, events, "");
+    Map<String, Object> settings = new HashMap<>(kafka);
+    settings.putAll(Map.of("transactional.id", events, "compression.type", "gzip"));
+    try (var producer =
+        new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+      producer.initTransactions();
+      for (String value : List.of("aborted", "committed")) {
+        var record =
+            new org.apache.kafka.clients.producer.ProducerRecord<>(
+                "exchange." + events, "k", value);
+        record.headers().add("funes-exchange", events.getBytes(UTF_8));
+        producer.beginTransaction();
+        producer.send(record).get();
+        if (value.equals("aborted")) {
+          producer.abortTransaction();
+        } else {
+          producer.commitTransaction();
+        }
+      }
+    }
+
+    assertThat(text(get(channel, queue).getBody())).isEqualTo("committed");
   }
 
   @Test

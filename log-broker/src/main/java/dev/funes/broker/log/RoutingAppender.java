@@ -137,7 +137,12 @@ final class RoutingAppender implements Appender {
   private CompletableFuture<AppendResult> submit(
       RequestContext context, AppendRequest request, CompletableFuture<Topic> topic) {
     try {
-      return route(context, request, topic.join());
+      Topic found = topic.join();
+      if (ExchangeWrites.includes(context, request, log.replica())) {
+        ByteBuffer batch = ExchangeWrites.unrouted(validBatch(request, found));
+        return route(context, request.withBatch(batch::duplicate), found);
+      }
+      return route(context, request, found);
     } catch (RuntimeException | Error e) { // Otherwise the client would never get a response.
       return CompletableFuture.failedFuture(e);
     }

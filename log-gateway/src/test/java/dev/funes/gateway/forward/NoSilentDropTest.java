@@ -83,6 +83,15 @@ class NoSilentDropTest {
   }
 
   @Test
+  void anExchangeRoutesACopyOfAMessageThatItHasRouted() {
+    client.fanout("copied", "copied.q");
+
+    produce("exchange.copied", header(MessageHeaders.EXCHANGE, "copied"));
+
+    client.awaitReady("copied.q", 1);
+  }
+
+  @Test
   void theQueuesApplyTheDelayAndTheExpiryOfARecord() {
     client.fanout("timed", "timed.q");
     client.exclusiveQueue("timed.transient", QueueArguments.NONE);
