@@ -14,7 +14,7 @@ import java.util.List;
  * for Protobuf the indexes of the message type, and the payload.
  *
  * @param schema the schema of the payload; for Protobuf, with the message type of the frame
- * @param payload the bytes after the header, shared with the framed value
+ * @param payload the value after the header, which may share its bytes with the framed value
  */
 public record FramedValue(Schema schema, ByteBuffer payload) {
   private static final int HEADER_BYTES = 5;
@@ -42,7 +42,7 @@ public record FramedValue(Schema schema, ByteBuffer payload) {
     schemaId(framed);
     ByteBuffer rest = framed.slice().position(HEADER_BYTES);
     if (schema.type() != SchemaType.PROTOBUF) {
-      return new FramedValue(schema, rest.slice());
+      return new FramedValue(schema, schema.fromFrame(rest.slice()));
     }
     try {
       return readIndexes(schema, rest.slice());
@@ -92,7 +92,7 @@ public record FramedValue(Schema schema, ByteBuffer payload) {
         throw new UncheckedIOException(e);
       }
     }
-    bytes.writeBytes(payload);
+    bytes.writeBytes(schema.toFrame(payload));
     return bytes.toByteArray();
   }
 }

@@ -8,11 +8,13 @@ import dev.funes.schema.Schema;
 import dev.funes.schema.SchemaLimits;
 import dev.funes.schema.SchemaType;
 import dev.funes.schema.common.BreakingChanges;
+import dev.funes.schema.common.ByteOutput;
 import dev.funes.schema.common.DeepStack;
 import dev.funes.schema.common.JsonInput;
 import dev.funes.schema.common.ParsedSchema;
 import dev.funes.schema.common.WorkBudget;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -198,5 +200,31 @@ public final class AvroSchema extends ParsedSchema {
             root, JsonInput.value(ByteBuffer.wrap(json)), WorkBudget.forValue(json.length));
     validate(ByteBuffer.wrap(value));
     return value;
+  }
+
+  /** Confluent's serializers frame a value of the type {@code bytes} without its length. */
+  @Override
+  public ByteBuffer fromFrame(ByteBuffer payload) {
+    if (root.getType() != org.apache.avro.Schema.Type.BYTES) {
+      return payload;
+    }
+    var length = new ByteOutput();
+    length.zigzag(payload.remaining());
+    return ByteBuffer.allocate(length.size() + payload.remaining())
+        .put(length.toByteArray())
+        .put(payload.duplicate())
+        .flip();
+  }
+
+  @Override
+  public byte[] toFrame(byte[] value) {
+    if (root.getType() != org.apache.avro.Schema.Type.BYTES) {
+      return value;
+    }
+    int lastOfLength = 0;
+    while (value[lastOfLength] < 0) {
+      lastOfLength++;
+    }
+    return Arrays.copyOfRange(value, lastOfLength + 1, value.length);
   }
 }
