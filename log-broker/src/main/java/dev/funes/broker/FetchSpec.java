@@ -13,6 +13,7 @@ import java.util.List;
  * @param filter an expression that selects decoded records; empty for all records
  * @param prefersLeader true to read from the node that leads a partition when the fetch starts,
  *     even if this node has a replica. A follower learns of a commit up to 50 ms later
+ * @param forwardedHost the client's address in a fetch between nodes; otherwise empty
  */
 public record FetchSpec(
     List<FetchRange> ranges,
@@ -21,9 +22,22 @@ public record FetchSpec(
     boolean decoded,
     String filter,
     Isolation isolation,
-    boolean prefersLeader) {
+    boolean prefersLeader,
+    String forwardedHost) {
   public FetchSpec {
     ranges = List.copyOf(ranges);
+  }
+
+  /** A fetch that this node starts. */
+  public FetchSpec(
+      List<FetchRange> ranges,
+      boolean follow,
+      int responseBytesMax,
+      boolean decoded,
+      String filter,
+      Isolation isolation,
+      boolean prefersLeader) {
+    this(ranges, follow, responseBytesMax, decoded, filter, isolation, prefersLeader, "");
   }
 
   /** A fetch that reads this node's replicas, where it has them. */

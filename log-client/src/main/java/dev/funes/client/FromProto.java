@@ -46,7 +46,9 @@ final class FromProto {
         topic.getConfigsMap(),
         CleanupMessages.of(topic),
         SchemaMessages.of(topic),
-        LocalRetention.of(topic));
+        LocalRetention.of(topic),
+        topic.getKeySubject(),
+        topic.getValueSubject());
   }
 
   private static TopicSettings settings(dev.funes.proto.v1.TopicSettings settings) {

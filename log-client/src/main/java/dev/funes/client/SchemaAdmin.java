@@ -1,12 +1,9 @@
 package dev.funes.client;
 
-import com.google.protobuf.ByteString;
 import dev.funes.proto.v1.CheckSchemaRequest;
-import dev.funes.proto.v1.DecodeValuesRequest;
 import dev.funes.proto.v1.DeleteSchemasRequest;
 import dev.funes.proto.v1.DeleteSchemasResponse;
 import dev.funes.proto.v1.DescribeSubjectRequest;
-import dev.funes.proto.v1.EncodeValuesRequest;
 import dev.funes.proto.v1.GetCompatibilityRequest;
 import dev.funes.proto.v1.GetRegistryModeRequest;
 import dev.funes.proto.v1.GetSchemaRequest;
@@ -25,7 +22,6 @@ import dev.funes.proto.v1.SetRegistryModeRequest;
 import io.grpc.MethodDescriptor;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,9 +31,6 @@ import org.jspecify.annotations.Nullable;
 public final class SchemaAdmin {
   /** The version number that stands for a subject's latest version. */
   public static final int LATEST = 0;
-
-  private static final int REQUEST_VALUES_MAX = 1_000;
-  private static final int REQUEST_BYTES_MAX = 1024 * 1024;
 
   private final UnaryCalls calls;
 
@@ -267,26 +260,20 @@ public final class SchemaAdmin {
    * Returns one result for each document, in order.
    *
    * @param message the full name of a Protobuf message; empty means the subject's default one
-   * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT if the topic has no schema
+   * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT if the topic has no schema, and the
+   *     subject {@code TOPIC-value} does not exist
    */
   public List<ConvertedValue> encode(String topic, String message, List<byte[]> documents) {
-    return convert(
-        documents,
-        part ->
-            call(
-                    SchemaServiceGrpc.getEncodeValuesMethod(),
-                    EncodeValuesRequest.newBuilder()
-                        .setTopic(topic)
-                        .setMessage(message)
-                        .addAllValues(part)
-                        .build())
-                .getValuesList()
-                .stream()
-                .map(
-                    each ->
-                        new ConvertedValue(
-                            each.getValue(), each.hasProblem() ? each.getProblem() : null))
-                .toList());
+    return converter().encode(topic, /* keys= */ false, message, documents);
+  }
+
+  /**
+   * Like {@link #encode}, for keys, with the subject {@code TOPIC-key}. A string needs no quotes.
+   *
+   * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT if that subject does not exist
+   */
+  public List<ConvertedValue> encodeKeys(String topic, List<byte[]> keys) {
+    return converter().encode(topic, /* keys= */ true, "", keys);
   }
 
   /**
@@ -296,40 +283,18 @@ public final class SchemaAdmin {
    * @throws FunesException UNKNOWN_TOPIC
    */
   public List<ConvertedValue> decode(String topic, List<byte[]> values) {
-    return convert(
-        values,
-        part ->
-            call(
-                    SchemaServiceGrpc.getDecodeValuesMethod(),
-                    DecodeValuesRequest.newBuilder().setTopic(topic).addAllValues(part).build())
-                .getValuesList()
-                .stream()
-                .map(
-                    each ->
-                        new ConvertedValue(
-                            each.getJsonBytes(), each.hasProblem() ? each.getProblem() : null))
-                .toList());
+    return converter().decode(topic, /* keys= */ false, values);
   }
 
-  /** A response may cover only the first values of its request. */
-  private static List<ConvertedValue> convert(
-      List<byte[]> values, Function<List<ByteString>, List<ConvertedValue>> request) {
-    List<ConvertedValue> all = new ArrayList<>();
-    while (all.size() < values.size()) {
-      List<ByteString> part = new ArrayList<>();
-      long bytes = 0;
-      for (byte[] value : values.subList(all.size(), values.size())) {
-        bytes += value.length;
-        if (part.size() == REQUEST_VALUES_MAX || (bytes > REQUEST_BYTES_MAX && !part.isEmpty())) {
-          break;
-        }
-        part.add(ByteString.copyFrom(value));
-      }
-      if (!all.addAll(request.apply(part))) {
-        throw new FunesException(ErrorCode.INTERNAL, "the node converted none of the values");
-      }
-    }
-    return List.copyOf(all);
+  /** Like {@link #decode}, for framed keys. Returns the text that {@link #encodeKeys} takes. */
+  public List<ConvertedValue> decodeKeys(String topic, List<byte[]> keys) {
+    return converter().decode(topic, /* keys= */ true, keys);
+  }
+
+  private ValueConverter converter() {
+    return new ValueConverter(
+        request -> call(SchemaServiceGrpc.getEncodeValuesMethod(), request),
+        request -> call(SchemaServiceGrpc.getDecodeValuesMethod(), request));
   }
 
   private <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {

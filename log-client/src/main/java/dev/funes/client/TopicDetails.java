@@ -3,6 +3,7 @@ package dev.funes.client;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The metadata of a topic with its configs. Immutable. */
 public final class TopicDetails {
@@ -11,13 +12,19 @@ public final class TopicDetails {
   private final CleanupSettings cleanup;
   private final TopicSchema schema;
   private final LocalRetention localRetention;
+  private final String keySubject;
+  private final String valueSubject;
 
   TopicDetails(
       TopicInfo info,
       Map<String, String> configs,
       CleanupSettings cleanup,
       TopicSchema schema,
-      LocalRetention localRetention) {
+      LocalRetention localRetention,
+      String keySubject,
+      String valueSubject) {
+    this.keySubject = keySubject;
+    this.valueSubject = valueSubject;
     this.schema = schema;
     this.localRetention = localRetention;
     this.cleanup = cleanup;
@@ -42,6 +49,22 @@ public final class TopicDetails {
   /** Returns the topic's subject and mode, or {@link TopicSchema#NONE}. */
   public TopicSchema schema() {
     return schema;
+  }
+
+  /**
+   * Returns {@code TOPIC-key} if that subject exists. Only {@link Admin#topicWithDetails} reports
+   * it.
+   */
+  public @Nullable String keySubject() {
+    return keySubject.isEmpty() ? null : keySubject;
+  }
+
+  /**
+   * Returns the subject that encodes values: that of {@link #schema}, or else {@code TOPIC-value}
+   * if it exists. Only {@link Admin#topicWithDetails} reports the latter.
+   */
+  public @Nullable String valueSubject() {
+    return !valueSubject.isEmpty() ? valueSubject : schema.mode() == null ? null : schema.subject();
   }
 
   /** Returns the limits of tiered storage. Both are set. */

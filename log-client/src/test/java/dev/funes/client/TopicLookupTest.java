@@ -27,7 +27,9 @@ class TopicLookupTest {
             Map.of(),
             CleanupSettings.DEFAULTS,
             TopicSchema.NONE,
-            LocalRetention.OFF),
+            LocalRetention.OFF,
+            "",
+            ""),
         List.of(),
         Map.of());
   }

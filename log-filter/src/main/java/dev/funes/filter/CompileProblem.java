@@ -16,7 +16,7 @@ final class CompileProblem {
 
   private static final String ENDS_EARLY = "unexpected end of expression";
   private static final String VARIABLES =
-      "topic, partition, offset, timestamp, key, key_bytes, value, value_bytes, headers, json, search_text";
+      "topic, partition, offset, timestamp, key, key_bytes, key_json, value, value_bytes, headers, json, search_text";
 
   private record Rule(Pattern pattern, Function<MatchResult, String> problem) {
     Rule(String regex, Function<MatchResult, String> problem) {

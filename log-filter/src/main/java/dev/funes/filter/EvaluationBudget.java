@@ -11,7 +11,11 @@ final class EvaluationBudget {
   private long left;
 
   void refill() {
-    left = COST_MAX;
+    refill(COST_MAX);
+  }
+
+  void refill(long cost) {
+    left = cost;
   }
 
   /** Throws if the budget is exhausted. It stays exhausted even if CEL absorbs the exception. */

@@ -2,14 +2,17 @@ package dev.funes.filter;
 
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelErrorCode;
+import dev.cel.common.ast.CelReference;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.Program;
 import dev.funes.record.LogRecord;
+import dev.funes.record.SchemaFrame;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +40,7 @@ public final class Filter {
   private final ValueDecoder decoder;
   private final @Nullable Set<String> jsonFields;
   private final Map<String, Number> literals;
-  private final boolean readsSearchText;
+  private final Set<String> references;
 
   private Filter(
       String expression,
@@ -46,14 +49,14 @@ public final class Filter {
       ValueDecoder decoder,
       @Nullable Set<String> jsonFields,
       Map<String, Number> literals,
-      boolean readsSearchText) {
+      Set<String> references) {
     this.expression = expression;
     this.program = program;
     this.budget = budget;
     this.decoder = decoder;
     this.jsonFields = jsonFields;
     this.literals = literals;
-    this.readsSearchText = readsSearchText;
+    this.references = references;
   }
 
   /**
@@ -65,7 +68,7 @@ public final class Filter {
     return compile(expression, ValueDecoder.NONE);
   }
 
-  /** Like {@link #compile(String)}, with a decoder for the variable {@code json}. */
+  /** Like {@link #compile(String)}, with a decoder for keys and values. */
   public static Filter compile(String expression, ValueDecoder decoder) {
     if (expression.isBlank()) {
       throw new InvalidFilterException(1, 1, "the expression is empty");
@@ -81,14 +84,13 @@ public final class Filter {
     LargeLiterals source = LargeLiterals.of(expression);
     CelAbstractSyntaxTree ast = FilterCompilation.compile(source);
     Set<String> jsonFields = ExpressionRules.check(ast);
-    boolean searches =
-        ast.getReferenceMap().values().stream()
-            .anyMatch(reference -> reference.name().equals(SearchText.VARIABLE));
+    Set<String> references =
+        ast.getReferenceMap().values().stream().map(CelReference::name).collect(Collectors.toSet());
     EvaluationBudget budget = new EvaluationBudget();
     try {
       Program program = FilterLanguage.runtime(budget).createProgram(ast);
       return new Filter(
-          expression, program, budget, decoder, jsonFields, source.values(), searches);
+          expression, program, budget, decoder, jsonFields, source.values(), references);
     } catch (CelEvaluationException e) {
       throw new InvalidFilterException(1, 1, CompileProblem.UNSUPPORTED);
     }
@@ -99,7 +101,7 @@ public final class Filter {
     StringBuilder literal = new StringBuilder();
     try {
       String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(key)).toString();
-      if (!text.isEmpty()) {
+      if (!text.isEmpty() && !SchemaFrame.isIn(key)) {
         text.chars().forEach(each -> append(literal, (char) each));
         return "key == \"" + literal + '"';
       }
@@ -129,7 +131,12 @@ public final class Filter {
 
   /** True if the expression uses the variable {@code search_text}. */
   public boolean readsSearchText() {
-    return readsSearchText;
+    return references.contains(SearchText.VARIABLE);
+  }
+
+  /** True if the expression uses the variable {@code key_json}. */
+  public boolean readsKeyJson() {
+    return references.contains(FilterLanguage.KEY_JSON);
   }
 
   /** Returns the source text. */

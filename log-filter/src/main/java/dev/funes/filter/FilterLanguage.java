@@ -26,6 +26,8 @@ final class FilterLanguage {
   static final int NESTING_MAX = 64;
   static final int NODES_MAX = 2_048;
 
+  static final String KEY_JSON = "key_json";
+
   // Compilation substitutes these variables in comparisons with null. Users cannot type the names.
   static final String NULLABLE_KEY = "key?";
   static final String NULLABLE_VALUE = "value?";
@@ -60,6 +62,7 @@ final class FilterLanguage {
           .addVar("timestamp", SimpleType.TIMESTAMP)
           .addVar("key", SimpleType.STRING)
           .addVar("key_bytes", SimpleType.BYTES)
+          .addVar(KEY_JSON, SimpleType.DYN)
           .addVar("value", SimpleType.STRING)
           .addVar("value_bytes", SimpleType.BYTES)
           .addVar("headers", MapType.create(SimpleType.STRING, SimpleType.STRING))

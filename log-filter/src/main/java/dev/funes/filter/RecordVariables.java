@@ -5,6 +5,7 @@ import dev.cel.common.values.NullValue;
 import dev.cel.runtime.CelVariableResolver;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
+import dev.funes.record.SchemaFrame;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -38,6 +39,9 @@ final class RecordVariables implements CelVariableResolver {
   private @Nullable Object json;
   private @Nullable String searchText;
   private boolean parsed;
+  private @Nullable Object decodedKey;
+  private @Nullable Object keyJson;
+  private boolean keyParsed;
 
   RecordVariables(
       String topic,
@@ -65,6 +69,7 @@ final class RecordVariables implements CelVariableResolver {
       case "timestamp" -> timestamp();
       case "key" -> Optional.of(key());
       case "key_bytes" -> Optional.of(CelByteString.of(charged(record.key())));
+      case FilterLanguage.KEY_JSON -> keyJson();
       case "value" -> Optional.of(value());
       case "value_bytes" -> Optional.of(CelByteString.of(charged(record.value())));
       case "headers" -> Optional.of(headers());
@@ -77,10 +82,13 @@ final class RecordVariables implements CelVariableResolver {
     };
   }
 
-  /** True if the expression has asked for a value with a schema that could not be decoded. */
+  /**
+   * True if the expression has asked for a key or value with a schema that could not be decoded.
+   */
   boolean isUndecodable() {
     byte[] bytes = record.value();
-    return parsed && json == null && bytes != null && decoder.hasSchema(topic, bytes);
+    return (parsed && json == null && bytes != null && decoder.hasSchema(topic, bytes))
+        || (keyParsed && keyJson == null && SchemaFrame.isIn(record.key()));
   }
 
   /** The result is only ever compared with null, so the bytes themselves are not needed. */
@@ -108,10 +116,25 @@ final class RecordVariables implements CelVariableResolver {
     byte[] bytes = charged(record.key());
     String known = key;
     if (known == null) {
-      known = new String(bytes, StandardCharsets.UTF_8);
+      decodedKey = decoder.decodeKey(topic, bytes);
+      String text = decodedKey == null ? null : DecodedText.ofKey(decodedKey);
+      known = text == null ? new String(bytes, StandardCharsets.UTF_8) : text;
       key = known;
     }
+    budget.charge(Math.max(0, known.length() - bytes.length));
     return known;
+  }
+
+  private Optional<Object> keyJson() {
+    String text = key();
+    if (!keyParsed) {
+      keyJson =
+          decodedKey == null
+              ? JsonText.parse(text.getBytes(StandardCharsets.UTF_8), null, budget)
+              : DecodedTree.convert(decodedKey, budget);
+      keyParsed = true;
+    }
+    return Optional.ofNullable(keyJson);
   }
 
   private String value() {
@@ -158,7 +181,7 @@ final class RecordVariables implements CelVariableResolver {
       byte[] bytes = record.value();
       known =
           SearchText.of(
-              key(), value(), bytes == null ? null : decoder.decode(topic, bytes), budget);
+              key(), charged(bytes), bytes == null ? null : decoder.decode(topic, bytes), budget);
       searchText = known;
     }
     budget.charge(known.length());

@@ -1,77 +1,46 @@
 package dev.funes.filter;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.funes.record.SchemaFrame;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the variable {@code search_text}: a record's key and readable value, in lower case. */
 final class SearchText {
   static final String VARIABLE = "search_text";
 
-  private static final JsonFactory FACTORY = new JsonFactory();
-  private static final int NODE_COST = 16;
+  private static final Pattern DOCUMENT_START = Pattern.compile("[\\s\\uFEFF]*+[<{\\[]");
 
   private SearchText() {}
 
   /**
-   * A decoded value keeps its stored form only if that is text, such as XML, because the bytes of
-   * binary numbers would match by chance.
+   * A decoded value keeps its stored form only if that is text, such as XML or JSON, because the
+   * bytes of binary numbers would match by chance.
    *
    * @param decoded the result of a {@link ValueDecoder}
    */
-  static String of(String key, String value, @Nullable Object decoded, EvaluationBudget budget) {
+  static String of(String key, byte[] stored, @Nullable Object decoded, EvaluationBudget budget) {
+    int start = decoded != null && SchemaFrame.isIn(stored) ? SchemaFrame.BYTES : 0;
+    String value = new String(stored, start, stored.length - start, UTF_8);
     StringWriter text = new StringWriter().append(key).append('\n');
-    if (decoded == null || value.chars().noneMatch(SearchText::isBinary)) {
+    if (decoded == null || isDocument(value)) {
       text.append(value).append('\n');
     }
     if (decoded != null) {
-      try (JsonGenerator json = FACTORY.createGenerator(text)) {
-        write(decoded, json, budget);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      DecodedText.append(decoded, text, budget);
     }
     return text.toString().toLowerCase(Locale.ROOT);
   }
 
+  private static boolean isDocument(String value) {
+    return DOCUMENT_START.matcher(value).lookingAt()
+        && value.chars().noneMatch(SearchText::isBinary);
+  }
+
   private static boolean isBinary(int character) {
     return character == 0xFFFD || (character < ' ' && "\t\r\n".indexOf(character) < 0);
-  }
-
-  /** A few bytes can decode to many items with long names, so all of them are charged. */
-  private static void write(@Nullable Object node, JsonGenerator json, EvaluationBudget budget)
-      throws IOException {
-    budget.charge(NODE_COST);
-    switch (node) {
-      case Map<?, ?> fields -> {
-        json.writeStartObject();
-        for (Map.Entry<?, ?> field : fields.entrySet()) {
-          json.writeFieldName(charged(String.valueOf(field.getKey()), budget));
-          write(field.getValue(), json, budget);
-        }
-        json.writeEndObject();
-      }
-      case List<?> items -> {
-        json.writeStartArray();
-        for (Object item : items) {
-          write(item, json, budget);
-        }
-        json.writeEndArray();
-      }
-      case String string -> json.writeString(charged(string, budget));
-      case null, default -> json.writeObject(node);
-    }
-  }
-
-  /** The text is held in memory several times, so it costs more than a scan. */
-  private static String charged(String text, EvaluationBudget budget) {
-    budget.charge(4L * text.length());
-    return text;
   }
 }

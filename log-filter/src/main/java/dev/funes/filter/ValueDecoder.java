@@ -1,8 +1,9 @@
 package dev.funes.filter;
 
+import dev.funes.record.SchemaFrame;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a filter the fields of values that are not JSON text. */
+/** Gives a filter the fields of keys and values that are not JSON text. */
 @FunctionalInterface
 public interface ValueDecoder {
 
@@ -14,11 +15,13 @@ public interface ValueDecoder {
    */
   @Nullable Object decode(String topic, byte[] value);
 
-  /**
-   * True if the value was written with a schema. By default: if it starts with a zero byte and a
-   * schema id.
-   */
+  /** Like {@link #decode}, for a key. Returns null unless the key is framed. */
+  default @Nullable Object decodeKey(String topic, byte[] key) {
+    return null;
+  }
+
+  /** True if the value was written with a schema. */
   default boolean hasSchema(String topic, byte[] value) {
-    return value.length > Integer.BYTES && value[0] == 0;
+    return SchemaFrame.isIn(value);
   }
 }

@@ -23,7 +23,7 @@ class FilterLimitsTest {
         "key == 'a | 1:8: unexpected ''a'",
         "key == 'a' key | 1:12: unexpected key",
         "keyy == 'a' | 1:1: unknown name 'keyy'; the variables are topic, partition, offset,"
-            + " timestamp, key, key_bytes, value, value_bytes, headers, json, search_text",
+            + " timestamp, key, key_bytes, key_json, value, value_bytes, headers, json, search_text",
         "key == 3 | 1:5: '==' cannot be applied to (string, number)",
         "key + 'a' == 'ba' | 1:5: '+' cannot be applied to (string, string)",
         "[key] + [key] == [] | 1:7: '+' cannot be applied to (list(string), list(string))",

@@ -90,6 +90,9 @@ public final class FeatureLevel {
   /** Adds mirrors, their appends with gaps, and copied group offsets. */
   public static final int MIRRORS = 9;
 
+  /** Adds the variable {@code key_json} to the filters of queues. */
+  public static final int KEY_FILTERS = 10;
+
   /** Adds copies that keep the age of their records. */
   public static final int COPIED_AGES = 10;
 

@@ -2,7 +2,9 @@ package dev.funes.broker.log;
 
 import dev.funes.broker.quota.FetchBytes;
 import dev.funes.filter.ValueDecoder;
+import dev.funes.security.Principal;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 
 /**
  * The resources that all fetches of a node share.
@@ -10,8 +12,12 @@ import java.util.concurrent.Executor;
  * @param executor runs the fetches without a filter
  * @param filterExecutor runs those with a filter, so that an expensive filter delays only other
  *     filtered fetches
- * @param decoder gives filters the fields of records that have a schema
+ * @param decoders gives the filters of a principal and its host the fields of records that have a
+ *     schema
  * @param bytes counts the responses that are buffered for slow clients
  */
 public record FetchContext(
-    Executor executor, Executor filterExecutor, ValueDecoder decoder, FetchBytes bytes) {}
+    Executor executor,
+    Executor filterExecutor,
+    BiFunction<Principal, String, ValueDecoder> decoders,
+    FetchBytes bytes) {}

@@ -62,13 +62,14 @@ public final class LogOperations implements LogApi {
 
   @Override
   public FetchSession openFetch(RequestContext context, FetchSpec spec, FetchSink sink) {
+    String host = context.fromNode() ? spec.forwardedHost() : context.connection().host();
     FetchPump pump =
         new FetchPump(
             log.replica(),
             sink,
             fetches,
             context.fetchThrottle(),
-            FetchSpecs.validate(spec, fetches.decoder()));
+            FetchSpecs.validate(spec, fetches.decoders().apply(context.principal(), host)));
     return new RoutingFetch(log, context, spec, pump);
   }
 

@@ -124,7 +124,14 @@ final class RoutingFetch implements FetchSession {
         .fetch(
             node,
             new FetchSpec(
-                ranges, spec.follow(), bytes, spec.decoded(), spec.filter(), spec.isolation()),
+                ranges,
+                spec.follow(),
+                bytes,
+                spec.decoded(),
+                spec.filter(),
+                spec.isolation(),
+                /* prefersLeader= */ false,
+                context.connection().host()),
             new PeerClient.FetchEvents() {
               @Override
               public void changed() {

@@ -45,6 +45,7 @@ import dev.funes.broker.routing.MetadataPropagation;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.rows.HolderRecalls;
 import dev.funes.broker.rows.RowOperations;
+import dev.funes.broker.schema.RecordDecoders;
 import dev.funes.broker.schema.SchemaOperations;
 import dev.funes.broker.schema.TopicValues;
 import dev.funes.broker.security.SecurityOperations;
@@ -148,6 +149,9 @@ public final class BrokerParts {
     this.catalog = new CatalogOperations(routing, peers, threads.requests());
     this.values =
         new TopicValues(routing, registry, threads.schemas(), BrokerThreads.SCHEMA_THREADS);
+    this.authenticator = new NodeAuthenticator(security, routing, audit(), clock);
+    this.access = new AccessControl(routing, security, authenticator, audit());
+    var decoders = new RecordDecoders(routing, values, access.authorizer());
     this.rows = new RowOperations(routing, peers, threads.fetches());
     this.holders = new HolderRecalls(replica.self(), peers);
     this.queueDefinitions = new QueueDefinitions(routing, catalog, peers, clock);
@@ -157,7 +161,7 @@ public final class BrokerParts {
             queueDefinitions.lookup(),
             threads.fetches(),
             threads.filters(),
-            values,
+            decoders.ofQueues(),
             clock);
     this.queues =
         new NodeQueues(
@@ -168,8 +172,7 @@ public final class BrokerParts {
             load.fetches(),
             threads.requests(),
             clock);
-    this.authenticator = new NodeAuthenticator(security, routing, audit(), clock);
-    this.access = new AccessControl(routing, security, authenticator, audit());
+
     this.coordinator = GroupCoordinator.start(replica, clock, access.topicVisibility());
     this.traffic = new Traffic(registry, replica::view, load);
     this.transactions =
@@ -182,7 +185,8 @@ public final class BrokerParts {
                 transactions.enlister(),
                 values,
                 limits,
-                new FetchContext(threads.fetches(), threads.filters(), values, load.fetches()),
+                new FetchContext(
+                    threads.fetches(), threads.filters(), decoders::ofFilters, load.fetches()),
                 audit(),
                 clock,
                 threads.requests()));

@@ -125,6 +125,11 @@ record RegistrySnapshot(Catalog catalog) {
         .toList();
   }
 
+  /** True if a version of the subject has the schema, also a soft-deleted one. */
+  boolean isUsedBy(int id, String subject) {
+    return catalog.get(key("use", id + "/" + subject)) != null;
+  }
+
   List<String> subjectsOf(int id) {
     return names("use/" + id + "/", "");
   }

@@ -10,6 +10,7 @@ import dev.funes.broker.SchemaApi;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.CheckSchemaRequest;
 import dev.funes.proto.v1.CheckSchemaResponse;
 import dev.funes.proto.v1.DecodeValuesRequest;
@@ -44,6 +45,7 @@ import dev.funes.proto.v1.SetRegistryModeResponse;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -179,13 +181,22 @@ public final class SchemaOperations implements SchemaApi {
   @Override
   public CompletableFuture<DecodeValuesResponse> decode(
       RequestContext context, DecodeValuesRequest request) {
-    return convert(context, request.getTopic(), conversions -> conversions.decode(request));
+    return convert(
+        context,
+        request.getTopic(),
+        RecordPart.of(request.getKeys())::configuredSubject,
+        conversions -> conversions.decode(request));
   }
 
   @Override
   public CompletableFuture<EncodeValuesResponse> encode(
       RequestContext context, EncodeValuesRequest request) {
-    return convert(context, request.getTopic(), conversions -> conversions.encode(request));
+    RecordPart part = RecordPart.of(request.getKeys());
+    return convert(
+        context,
+        request.getTopic(),
+        topic -> Optional.of(ValueConversions.subjectToEncode(topic, part, catalog.current())),
+        conversions -> conversions.encode(request));
   }
 
   /** The mode that suits the latest version of a subject. Throws {@link BrokerException}. */
@@ -210,14 +221,17 @@ public final class SchemaOperations implements SchemaApi {
   }
 
   private <R> CompletableFuture<R> convert(
-      RequestContext context, String name, Function<ValueConversions, R> conversion) {
+      RequestContext context,
+      String name,
+      Function<Topic, Optional<String>> requiredSubject,
+      Function<ValueConversions, R> conversion) {
     return routing
         .barriers()
         .viewOrStale()
         .thenCompose(_ -> routing.topics().find(name))
         .thenCompose(
             topic -> {
-              String subject = topic.schemaSubject();
+              String subject = requiredSubject.apply(topic).orElse(null);
               CompletableFuture<Void> allowed =
                   subject == null
                       ? CompletableFuture.completedFuture(null)

@@ -16,13 +16,15 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates and decodes the values of one topic, with one state of the registry. The methods may
- * parse schemas, and throw {@link MismatchException}. Thread-safe.
+ * Validates the values of one topic, and decodes its keys and values, with one state of the
+ * registry. The methods may parse schemas, and throw {@link MismatchException}. Thread-safe.
  */
 final class TopicFormat {
 
   /** A plain value does not name its version, so this many are tried, newest first. */
   private static final int PLAIN_VERSIONS_MAX = 8;
+
+  private static final int KEY_BYTES_MAX = 64 << 10;
 
   record Decoded(int schemaId, @Nullable Object value) {}
 
@@ -69,6 +71,10 @@ final class TopicFormat {
     return ids.contains(id) || deletedIds.contains(id);
   }
 
+  boolean exists(int id) {
+    return registry.has(id);
+  }
+
   void validate(ByteBuffer value) {
     requireVersions();
     try {
@@ -96,15 +102,36 @@ final class TopicFormat {
       if (!framed) {
         return decodePlain(value, decoder);
       }
-      int id = FramedValue.schemaId(value);
-      if (!hasOrHad(id) && !readable.test(id)) {
-        throw new MismatchException("schema " + id + " does not exist");
-      }
-      FramedValue frame = FramedValue.read(schemas.get(registry, id), value);
-      return new Decoded(id, decoder.decode(frame.schema(), frame.payload()));
+      return decodeFrame(value, id -> hasOrHad(id) || readable.test(id), decoder);
     } catch (InvalidValueException e) {
       throw new MismatchException(e.getMessage());
     }
+  }
+
+  /** Decodes a framed key to a tree, if its schema id is readable. */
+  Decoded decodeKey(ByteBuffer key, IntPredicate readable) {
+    if (key.remaining() > KEY_BYTES_MAX) {
+      throw new MismatchException("the key has more than " + KEY_BYTES_MAX + " bytes");
+    }
+    // Kafka's LongSerializer writes numbers that could pass for the frames of unrelated schemas.
+    IntPredicate plausible =
+        id ->
+            key.remaining() != Long.BYTES
+                || registry.isUsedBy(id, RecordPart.KEY.subjectName(topic));
+    try {
+      return decodeFrame(key, plausible.and(readable), Schema::decode);
+    } catch (InvalidValueException e) {
+      throw new MismatchException(e.getMessage());
+    }
+  }
+
+  private Decoded decodeFrame(ByteBuffer bytes, IntPredicate readable, Decoder decoder) {
+    int id = FramedValue.schemaId(bytes);
+    if (!readable.test(id)) {
+      throw new MismatchException("schema " + id + " does not exist");
+    }
+    FramedValue frame = FramedValue.read(schemas.get(registry, id), bytes);
+    return new Decoded(id, decoder.decode(frame.schema(), frame.payload()));
   }
 
   private Decoded decodePlain(ByteBuffer value, Decoder decoder) {

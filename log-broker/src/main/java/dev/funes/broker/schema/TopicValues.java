@@ -8,10 +8,8 @@ import dev.funes.broker.SchemaCheck;
 import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.Topic;
-import dev.funes.filter.ValueDecoder;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.node.Replica;
-import dev.funes.schema.Schema;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -21,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -29,22 +26,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Validates and decodes the values of topics that have a schema. Thread-safe. */
-public final class TopicValues implements SchemaCheck, ValueDecoder {
+/** Validates the values of topics that have a schema. Thread-safe. */
+public final class TopicValues implements SchemaCheck {
 
   private static final int BATCH_SECONDS_MAX = 10;
   private static final int FORMATS_MAX = 10_000;
-  private static final int AWAITED_IDS_MAX = 100_000;
-
-  /** An id further ahead of this node's last one is taken for other data. */
-  private static final int IDS_AHEAD_MAX = 1_000;
 
   private final Replica replica;
   private final ReadBarriers barriers;
   private final SubjectQueues queues;
   private final ParsedSchemas schemas = new ParsedSchemas();
   private final Map<String, TopicFormat> formats = new ConcurrentHashMap<>();
-  private final Set<Integer> awaitedIds = ConcurrentHashMap.newKeySet();
+
   private final Counter accepted;
   private final Counter rejected;
 
@@ -65,14 +58,7 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
         .description("The highest schema id that was assigned or imported")
         .register(meters);
     // A format holds its catalog, which would otherwise stay in memory while its topic is idle.
-    replica
-        .metadata()
-        .groupState()
-        .addCatalogListener(
-            _ -> {
-              formats.clear();
-              awaitedIds.clear();
-            });
+    replica.metadata().groupState().addCatalogListener(_ -> formats.clear());
   }
 
   @Override
@@ -102,52 +88,8 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
             });
   }
 
-  /**
-   * Decodes only with the topic's own subject, because a filter would reveal the fields of any
-   * other schema that a frame names. Runs on the threads of filters, and may block them for a read
-   * barrier.
-   */
-  @Override
-  public @Nullable Object decode(String name, byte[] bytes) {
-    Topic topic = replica.view().topic(name);
-    if (topic == null || topic.schemaSubject() == null) {
-      return null;
-    }
-    ByteBuffer value = ByteBuffer.wrap(bytes);
-    if (topic.hasFramedValues()) {
-      awaitSchema(topic, TopicFormat.idOrZero(value));
-    }
-    TopicFormat format = format(topic);
-    try {
-      return format.decode(value, _ -> false, Schema::decode).value();
-    } catch (MismatchException _) {
-      return null;
-    }
-  }
-
-  @Override
-  public boolean hasSchema(String name, byte[] value) {
-    Topic topic = replica.view().topic(name);
-    return (topic != null && topic.schemaSubject() != null)
-        || ValueDecoder.super.hasSchema(name, value);
-  }
-
   ParsedSchemas schemas() {
     return schemas;
-  }
-
-  /** A replica can receive a record before its schema, and a filter would then skip it. */
-  private void awaitSchema(Topic topic, int id) {
-    if (id > 0
-        && !format(topic).hasOrHad(id)
-        && !awaitedIds.contains(id)
-        && id - registry().root().getLastId() <= IDS_AHEAD_MAX) {
-      barriers.viewOrStale().join();
-      if (awaitedIds.size() >= AWAITED_IDS_MAX) {
-        awaitedIds.clear();
-      }
-      awaitedIds.add(id);
-    }
   }
 
   /** This node may lack the newest version, or the removal of the topic's schema. */
@@ -223,7 +165,7 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
     }
   }
 
-  private TopicFormat format(Topic topic) {
+  TopicFormat format(Topic topic) {
     RegistrySnapshot registry = registry();
     TopicFormat format = formats.get(topic.name());
     if (format == null || !format.isFor(topic, registry.catalog())) {
@@ -236,7 +178,7 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
     return format;
   }
 
-  private RegistrySnapshot registry() {
+  RegistrySnapshot registry() {
     return new RegistrySnapshot(replica.metadata().catalog());
   }
 }

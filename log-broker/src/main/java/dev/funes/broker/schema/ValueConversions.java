@@ -5,7 +5,9 @@ import com.google.protobuf.Message;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
+import dev.funes.cluster.Catalog;
 import dev.funes.cluster.Topic;
+import dev.funes.filter.DecodedText;
 import dev.funes.proto.v1.DecodeValuesRequest;
 import dev.funes.proto.v1.DecodeValuesResponse;
 import dev.funes.proto.v1.DecodedValue;
@@ -15,13 +17,14 @@ import dev.funes.proto.v1.EncodedValue;
 import dev.funes.proto.v1.SubjectVersion;
 import dev.funes.schema.FramedValue;
 import dev.funes.schema.InvalidValueException;
+import dev.funes.schema.KeyEncoding;
 import dev.funes.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Converts the values of one request to and from JSON. */
+/** Converts the keys or values of one request to and from JSON. */
 record ValueConversions(
     RegistrySnapshot registry, ParsedSchemas schemas, RegistryVisibility reader, Topic topic) {
 
@@ -32,6 +35,7 @@ record ValueConversions(
   DecodeValuesResponse decode(DecodeValuesRequest request) {
     TopicFormat format = new TopicFormat(topic, registry, schemas);
     return DecodeValuesResponse.newBuilder()
+        .setKeys(request.getKeys())
         .addAllValues(
             convert(
                 request.getValuesList(),
@@ -39,10 +43,10 @@ record ValueConversions(
                   var decoded = DecodedValue.newBuilder();
                   try {
                     var json =
-                        format.decode(
-                            value.asReadOnlyByteBuffer(),
-                            id -> reader.sees(registry, id),
-                            Schema::toJson);
+                        request.getKeys()
+                            ? keyText(format, value)
+                            : format.decode(
+                                value.asReadOnlyByteBuffer(), this::isReadable, Schema::toJson);
                     return decoded
                         .setJson(String.valueOf(json.value()))
                         .setSchemaId(json.schemaId())
@@ -54,26 +58,55 @@ record ValueConversions(
         .build();
   }
 
-  EncodeValuesResponse encode(EncodeValuesRequest request) {
-    String subject = topic.schemaSubject();
-    if (subject == null) {
-      throw new BrokerException(
-          BrokerErrors.invalid("topic", "topic " + topic.name() + " has no schema"));
+  private TopicFormat.Decoded keyText(TopicFormat format, ByteString key) {
+    var tree = format.decodeKey(key.asReadOnlyByteBuffer(), this::isReadable);
+    String text = tree.value() == null ? null : DecodedText.ofKey(tree.value());
+    if (text == null) {
+      throw new MismatchException("the decoded key is null or too long");
     }
+    return new TopicFormat.Decoded(tree.schemaId(), text);
+  }
+
+  private boolean isReadable(int id) {
+    return reader.sees(registry, id);
+  }
+
+  /** Returns the subject that encodes a part, or throws {@link BrokerException}. */
+  static String subjectToEncode(Topic topic, RecordPart part, Catalog catalog) {
+    return part.configuredSubject(topic)
+        .or(() -> part.namedSubject(topic, catalog))
+        .orElseThrow(
+            () ->
+                new BrokerException(
+                    BrokerErrors.invalid(
+                        "topic",
+                        "topic %s has no schema%s; register the subject %s"
+                            .formatted(
+                                topic.name(),
+                                part == RecordPart.KEY ? " for keys" : "",
+                                part.subjectName(topic)))));
+  }
+
+  EncodeValuesResponse encode(EncodeValuesRequest request) {
+    RecordPart part = RecordPart.of(request.getKeys());
+    String subject = subjectToEncode(topic, part, registry.catalog());
+    boolean framed = part.isFramed(topic);
     SubjectVersion latest = registry.subject(subject).require(SubjectHistory.LATEST, false);
-    Schema schema = message(schemas.get(registry, latest), request.getMessage());
+    Schema schema = message(schemas.get(registry, latest), request.getMessage(), framed);
     return EncodeValuesResponse.newBuilder()
         .setVersion(latest)
+        .setKeys(request.getKeys())
         .addAllValues(
             convert(
                 request.getValuesList(),
                 json -> {
                   try {
-                    byte[] payload = schema.fromJson(json.toByteArray());
+                    byte[] payload =
+                        request.getKeys()
+                            ? KeyEncoding.encode(schema, json.toByteArray())
+                            : schema.fromJson(json.toByteArray());
                     byte[] value =
-                        topic.hasFramedValues()
-                            ? FramedValue.write(latest.getId(), schema, payload)
-                            : payload;
+                        framed ? FramedValue.write(latest.getId(), schema, payload) : payload;
                     return EncodedValue.newBuilder().setValue(ByteString.copyFrom(value)).build();
                   } catch (InvalidValueException e) {
                     return EncodedValue.newBuilder().setProblem(e.getMessage()).build();
@@ -82,10 +115,10 @@ record ValueConversions(
         .build();
   }
 
-  private Schema message(Schema schema, String name) {
+  private static Schema message(Schema schema, String name, boolean framed) {
     try {
       Schema message = name.isEmpty() ? schema : schema.message(name);
-      if (!topic.hasFramedValues() && !message.messageIndexes().equals(schema.messageIndexes())) {
+      if (!framed && !message.messageIndexes().equals(schema.messageIndexes())) {
         throw new BrokerException(
             BrokerErrors.invalid(
                 "message",

@@ -5,6 +5,7 @@ import dev.funes.broker.PeerClient;
 import dev.funes.broker.routing.LeaderTracker;
 import dev.funes.broker.routing.NodeAddresses;
 import dev.funes.broker.routing.RecordCounts;
+import dev.funes.broker.schema.RecordPart;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
@@ -35,6 +36,13 @@ final class TopicDescriptions {
   DescribeTopicResponse of(Topic topic) {
     DescribeTopicResponse.Builder response =
         DescribeTopicResponse.newBuilder().setTopic(TopicSettingsMapping.toProto(topic));
+    var catalog = replica.metadata().catalog();
+    RecordPart.KEY
+        .namedSubject(topic, catalog)
+        .ifPresent(response.getTopicBuilder()::setKeySubject);
+    RecordPart.VALUE
+        .namedSubject(topic, catalog)
+        .ifPresent(response.getTopicBuilder()::setValueSubject);
     topic.partitions().map(this::partition).forEach(response::addPartitions);
     return response.build();
   }

@@ -3,10 +3,14 @@ package dev.funes.server.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.client.Consumer;
+import dev.funes.client.Producer;
+import dev.funes.client.ProducerRecord;
 import dev.funes.proto.v1.SchemaServiceGrpc;
 import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.server.testing.FunesCluster;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -178,6 +182,52 @@ final class SchemaRegistryTest {
     assertThat(call("ann", "DecodeValues", value)).contains("does not exist");
     call("AlterTopic", "name: 'ann' schema {subject: 'secret'}");
     assertThat(call("ann", "DecodeValues", value)).contains("PERMISSION_DENIED");
+  }
+
+  @Test
+  void aFilterDecodesWithTheSubjectsOfItsTopicAndThoseThatItsReaderMayDescribe() {
+    call("CreateTopic", "name: 'mixed'");
+    try (Producer producer = Producer.open(clients.config("admin"))) {
+      for (String subject : List.of("mixed-value", "granted", "withheld")) {
+        byte[] framed = {
+          0, 0, 0, 0, (byte) id(register(subject, avro(subject.replace('-', '_'), ID))), 2
+        };
+        producer.send(ProducerRecord.of("mixed", framed, framed)).join();
+      }
+    }
+    register("mixed-key", avro("mixed_value", ID));
+    clients.grant("bea", "READ topic mixed", "DESCRIBE subject granted");
+
+    for (String filter :
+        List.of(
+            "json.id == 1",
+            "key_json.id == 1",
+            "key.contains('id')",
+            "search_text.contains('id')")) {
+      assertThat(matches("admin", filter)).as(filter).containsExactly(0L, 1L, 2L);
+      assertThat(matches("bea", filter)).as(filter).containsExactly(0L, 1L);
+    }
+    int own = id(call("GetSubjectVersion", "subject: 'mixed-key'"));
+    for (String part : List.of("topic: 'mixed' keys: true", "topic: 'mixed'")) {
+      String framed = part + " values: '\\0\\0\\0\\0\\%03oB'".formatted(own);
+      assertThat(call("DecodeValues", framed)).contains(":33}");
+      assertThat(call("bea", "DecodeValues", framed)).contains("does not exist");
+      assertThat(call("bea", "EncodeValues", part + " values: '{}'")).contains("PERMISSION_DENIED");
+    }
+  }
+
+  private static List<Long> matches(String user, String filter) {
+    List<Long> offsets = new ArrayList<>();
+    try (Consumer consumer = Consumer.open(clients.config(user), null)) {
+      consumer.filter(filter);
+      consumer.assign(consumer.partitions("mixed"));
+      consumer.seekToBeginning(consumer.assignment());
+      consumer.stopAtEnd();
+      while (!consumer.atEnd()) {
+        consumer.poll(SecureClients.WAIT_MAX).forEach(each -> offsets.add(each.offset()));
+      }
+    }
+    return offsets;
   }
 
   @Test

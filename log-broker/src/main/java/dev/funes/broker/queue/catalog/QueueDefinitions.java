@@ -22,6 +22,7 @@ import dev.funes.cluster.CatalogResult;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Topic;
+import dev.funes.filter.Filter;
 import dev.funes.log.LogSettings;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.Author;
@@ -200,6 +201,11 @@ public final class QueueDefinitions {
     QueueRules.beyondLevel(merged, routing.replica().view().featureLevel())
         .ifPresent(
             setting -> routing.features().requireApplied(FeatureLevel.QUEUE_POLICIES, setting));
+    if (!given.getFilter().isEmpty() && Filter.compile(given.getFilter()).readsKeyJson()) {
+      routing
+          .features()
+          .requireApplied(FeatureLevel.KEY_FILTERS, "key_json in the filter of a queue");
+    }
     return merged;
   }
 

@@ -41,7 +41,9 @@ public final class FetchMessages {
         request.getResponseBytesMax(),
         request.getFormat() == FetchFormat.FETCH_FORMAT_RECORDS,
         request.getFilter(),
-        IsolationMessages.decode(request.getIsolation()));
+        IsolationMessages.decode(request.getIsolation()),
+        /* prefersLeader= */ false,
+        request.getForwardedHost());
   }
 
   public static FetchResult decode(FetchResponse response) {
@@ -63,6 +65,7 @@ public final class FetchMessages {
     FetchRequest.Builder request =
         FetchRequest.newBuilder()
             .setForwarded(true)
+            .setForwardedHost(spec.forwardedHost())
             .setFollow(spec.follow())
             .setResponseBytesMax(spec.responseBytesMax())
             .setFormat(
