@@ -1,7 +1,15 @@
 package dev.funes.cli.common;
 
 import dev.funes.cli.format.TypedBytes;
+import dev.funes.client.Admin;
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
 import dev.funes.filter.Filter;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
@@ -25,7 +33,8 @@ public final class FilterOptions {
         names = "--key",
         paramLabel = "K",
         converter = ArgumentRules.AnyBytes.class,
-        description = "Read only records with this key.")
+        description =
+            "Read only records with this key. Give a key that has a schema as --decode prints it.")
     private @Nullable String key;
   }
 
@@ -37,5 +46,38 @@ public final class FilterOptions {
     return choice.key != null
         ? Filter.keyIs(TypedBytes.encode(choice.key))
         : choice.filter == null ? "" : choice.filter;
+  }
+
+  /** Like the other method, but a JSON key also matches however its fields are laid out. */
+  public String expression(Admin admin, Collection<String> topics) {
+    String key = choice == null ? null : choice.key;
+    if (key == null || !(key.startsWith("{") || key.startsWith("\""))) {
+      return expression();
+    }
+    Set<String> alternatives = new LinkedHashSet<>(List.of(expression()));
+    for (String topic : topics) {
+      normalized(admin, topic, TypedBytes.encode(key))
+          .map(Filter::keyIs)
+          .ifPresent(alternatives::add);
+    }
+    return String.join(" || ", alternatives);
+  }
+
+  private static Optional<byte[]> normalized(Admin admin, String topic, byte[] key) {
+    if (admin.topicWithDetails(topic).keySubject() == null) {
+      return Optional.empty();
+    }
+    try {
+      byte[] framed = admin.schemas().encodeKeys(topic, List.of(key)).getFirst().value();
+      return framed == null
+          ? Optional.empty()
+          : Optional.ofNullable(
+              admin.schemas().decodeKeys(topic, List.of(framed)).getFirst().value());
+    } catch (FunesException e) {
+      if (e.code() == ErrorCode.PERMISSION_DENIED) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 }

@@ -180,7 +180,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     try (Consumer consumer = open()) {
       ConsumerPositioner positioner =
           new ConsumerPositioner(consumer, admin, group != null, startPosition);
-      consumer.filter(filter.expression());
+      consumer.filter(filter.expression(admin, chosen.partitionCounts().keySet()));
       WrittenOffsets written =
           new WrittenOffsets(consumer, group != null, !filter.expression().isEmpty(), positioner);
       StopCondition until = null;

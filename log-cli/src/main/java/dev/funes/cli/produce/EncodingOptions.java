@@ -10,15 +10,26 @@ import dev.funes.client.SchemaMode;
 import dev.funes.client.TopicDetails;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that say how {@code produce} treats a topic with a schema. */
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before the command is called
 final class EncodingOptions {
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
   @Option(
       names = "--no-encode",
       description =
-          "Write values unchanged. By default, JSON input is encoded to the topic's schema.")
+          "Write keys and values unchanged. By default, JSON input is encoded to the topic's schema.")
   private boolean unchanged;
+
+  @Option(
+      names = "--no-encode-key",
+      description = "Write keys unchanged, although the subject TOPIC-key exists.")
+  private boolean keysUnchanged;
 
   @Option(
       names = "--message",
@@ -36,27 +47,50 @@ final class EncodingOptions {
       Admin admin) {
     String name = topic.info().name();
     SchemaMode mode = topic.schema().mode();
-    if (message != null && (unchanged || mode == null)) {
+    String valueSubject =
+        unchanged || (mode == null && input.isRaw()) ? null : topic.valueSubject();
+    String keySubject = unchanged || keysUnchanged || input.isRaw() ? null : topic.keySubject();
+    if (message != null && valueSubject == null) {
       throw new CommandFailure(
           ExitCode.USAGE,
           "--message requires a topic with a schema, and cannot be used with --no-encode");
     }
     String type = message == null ? "" : message;
-    if (unchanged || mode == null) {
-      return source;
+    PartEncoder valueEncoder =
+        valueSubject == null
+            ? null
+            : new PartEncoder(
+                valueSubject, documents -> admin.schemas().encode(name, type, documents));
+    if (valueEncoder != null && mode != null) {
+      input.readDocuments();
+      valueEncoder = isNeeded(valueEncoder, mode) ? valueEncoder : null;
     }
-    input.readDocuments();
-    EncodingSource.Encoder encoder = documents -> admin.schemas().encode(name, type, documents);
+    PartEncoder keyEncoder =
+        keySubject == null
+            ? null
+            : new PartEncoder(keySubject, keys -> admin.schemas().encodeKeys(name, keys));
+    return valueEncoder == null && keyEncoder == null
+        ? source
+        : new EncodingSource(
+            source,
+            record -> input.isBlankLine(record, values),
+            mode,
+            keyEncoder,
+            valueEncoder,
+            spec.commandLine().getErr());
+  }
+
+  /** Fails before any input is read if values cannot be encoded. */
+  private boolean isNeeded(PartEncoder encoder, SchemaMode mode) {
     try {
-      var _ = encoder.encode(List.of(new byte[0])); // Fails before any input is read.
+      encoder.check();
+      return true;
     } catch (FunesException e) {
       // Plain JSON or XML needs no conversion, so the permission to write is enough.
       if (e.code() == ErrorCode.PERMISSION_DENIED && mode == SchemaMode.PLAIN && message == null) {
-        return source;
+        return false;
       }
       throw e;
     }
-    return new EncodingSource(
-        source, record -> input.isBlankLine(record, values), mode == SchemaMode.FRAMED, encoder);
   }
 }

@@ -1,100 +1,151 @@
 package dev.funes.cli.produce;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
-import dev.funes.cli.common.Terminal;
 import dev.funes.cli.format.BadInputException;
 import dev.funes.cli.format.InputRecord;
 import dev.funes.cli.format.RecordSource;
 import dev.funes.cli.format.Utf8Detector;
-import dev.funes.client.ConvertedValue;
-import dev.funes.client.FunesException;
+import dev.funes.cli.produce.PartEncoder.Result;
+import dev.funes.client.SchemaMode;
+import dev.funes.record.SchemaFrame;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.io.PrintWriter;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has a node convert the values of a source to a topic's schema. It returns the records before the
- * first value that does not match, and then fails. One thread calls it.
+ * Converts the keys and values of a source to a topic's schemas. It returns the records before the
+ * first one that does not match, and then fails. One thread calls it.
+ *
+ * <p>A topic that does not validate may have scripts that write bytes. So a value that is framed or
+ * is not JSON stays unchanged there, together with its key.
  */
 final class EncodingSource implements RecordSource {
-  /** Converts documents, and returns one result for each. */
-  interface Encoder {
-    List<ConvertedValue> encode(List<byte[]> documents);
-  }
+  private static final Pattern JSON_START = Pattern.compile("[\\s\\uFEFF]*+(\\{|\\[\\s*+(\\{|$))");
 
   private final ReadAhead input;
-  private final Predicate<InputRecord> skipped;
-  private final boolean framed;
-  private final Encoder encoder;
+  private final Predicate<InputRecord> blank;
+  private final @Nullable SchemaMode mode;
+  private final @Nullable PartEncoder keys;
+  private final @Nullable PartEncoder values;
+  private final PrintWriter err;
+  private final Set<String> warnedParts = new HashSet<>();
   private Iterator<InputRecord> records = List.<InputRecord>of().iterator();
-  private Iterator<ConvertedValue> values = List.<ConvertedValue>of().iterator();
+  private boolean skipsBlankLines;
 
+  /**
+   * The mode is null if the topic does not validate, and an encoder if its part stays unchanged.
+   */
   EncodingSource(
-      RecordSource source, Predicate<InputRecord> skipped, boolean framed, Encoder encoder) {
+      RecordSource source,
+      Predicate<InputRecord> blank,
+      @Nullable SchemaMode mode,
+      @Nullable PartEncoder keys,
+      @Nullable PartEncoder values,
+      PrintWriter err) {
     this.input = ReadAhead.start(source);
-    this.skipped = skipped;
-    this.framed = framed;
-    this.encoder = encoder;
+    this.blank = blank;
+    this.mode = mode;
+    this.keys = keys;
+    this.values = values;
+    this.err = err;
+    this.skipsBlankLines = mode != null;
   }
 
   @Override
   public @Nullable InputRecord next() throws IOException {
-    while (!records.hasNext()) {
-      List<InputRecord> read = input.take();
-      if (read.isEmpty()) {
-        return null;
+    while (records.hasNext() || readBatch()) {
+      InputRecord record = records.next();
+      Result key = keys != null && isText(record.key()) ? keys.next() : null;
+      Result value = values != null && isDocument(record.value()) ? values.next() : null;
+      if (!skipsBlankLines || !blank.test(record)) {
+        return convert(record, key, value);
       }
-      encode(read.stream().filter(skipped.negate()).toList());
     }
-    InputRecord record = records.next();
-    byte[] document = document(record);
-    if (document == null) {
-      return record;
+    return null;
+  }
+
+  private boolean readBatch() throws IOException {
+    List<InputRecord> batch = input.take();
+    if (keys != null) {
+      keys.encode(
+          batch.stream()
+              .filter(each -> isText(each.key()))
+              .map(each -> requireNonNull(each.key()))
+              .toList());
     }
-    ConvertedValue encoded = values.next();
-    if (encoded.problem() != null) {
+    if (values != null) {
+      values.encode(
+          batch.stream()
+              .filter(each -> isDocument(each.value()))
+              .map(each -> requireNonNull(each.value()))
+              .toList());
+    }
+    records = batch.iterator();
+    return records.hasNext();
+  }
+
+  private InputRecord convert(InputRecord record, @Nullable Result key, @Nullable Result value)
+      throws BadInputException {
+    byte[] given = record.value();
+    byte[] encoded = value == null ? null : value.bytes();
+    if (given != null && encoded == null) {
+      if (value != null
+          && (mode != null || JSON_START.matcher(new String(given, UTF_8)).lookingAt())) {
+        throw new BadInputException(
+            record.lineNumber(), "the value " + value.problem() + advice(given));
+      }
+      if (values != null || SchemaFrame.isIn(given)) {
+        warn("value", SchemaFrame.isIn(given) ? null : values, record);
+        warn("key", key == null ? null : keys, record);
+        return record;
+      }
+    }
+    if (key != null && key.bytes() == null) {
       throw new BadInputException(
           record.lineNumber(),
-          "the value does not match the topic's schema: "
-              + Terminal.printable(encoded.problem())
-              + advice(document));
+          "the key " + key.problem() + " (to write it unchanged, use --no-encode-key)");
     }
+    skipsBlankLines |= encoded != null;
     return new InputRecord(
         record.lineNumber(),
         record.partition(),
         record.timestampMillis(),
-        record.key(),
-        encoded.value(),
+        key == null ? record.key() : key.bytes(),
+        encoded == null ? given : encoded,
         record.headers());
   }
 
-  private void encode(List<InputRecord> batch) throws IOException {
-    List<byte[]> documents = new ArrayList<>();
-    for (InputRecord record : batch) {
-      byte[] document = document(record);
-      if (document != null) {
-        documents.add(document);
-      }
+  private void warn(String part, @Nullable PartEncoder unused, InputRecord record) {
+    if (unused != null && warnedParts.add(part)) {
+      err.println(
+          "warning: the %s of record %d is written unchanged, not encoded with subject %s; use --no-encode to silence this warning"
+              .formatted(part, record.lineNumber(), unused.subject()));
+      err.flush();
     }
-    try {
-      values = encoder.encode(documents).iterator();
-    } catch (FunesException e) {
-      throw new IOException(e.getMessage(), e); // The delivery then finishes the earlier records.
-    }
-    records = batch.iterator();
   }
 
-  /** Returns null for a tombstone, and for a value that is already framed. */
-  private byte @Nullable [] document(InputRecord record) {
-    byte[] value = record.value();
-    return value == null || (framed && value.length > 0 && value[0] == 0) ? null : value;
+  private boolean isDocument(byte @Nullable [] value) {
+    return mode == null
+        ? isText(value)
+        : value != null && (mode == SchemaMode.PLAIN || value.length == 0 || value[0] != 0);
   }
 
-  private static String advice(byte[] document) {
+  private static boolean isText(byte @Nullable [] bytes) {
+    return bytes != null
+        && IntStream.range(0, bytes.length).noneMatch(i -> bytes[i] >= 0 && bytes[i] < '\t')
+        && Utf8Detector.isValid(bytes);
+  }
+
+  private String advice(byte[] document) {
     String text = new String(document, UTF_8).strip();
     if (text.equals("{") || (text.startsWith("<?xml") && text.endsWith("?>"))) {
       return " (for one document on several lines, use --whole)";
@@ -102,7 +153,10 @@ final class EncodingSource implements RecordSource {
     if (text.equals("[") || text.startsWith("[{")) {
       return " (to write each item of an array as a record, convert it with jq -c '.[]')";
     }
-    return Utf8Detector.isValid(document) && text.chars().noneMatch(c -> c < '\t')
+    if (mode == null) {
+      return " (to write it unchanged, use --no-encode)";
+    }
+    return isText(document)
         ? ""
         : " (the value is not UTF-8 text; if it is already encoded, use --no-encode)";
   }

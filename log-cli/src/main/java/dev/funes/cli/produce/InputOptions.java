@@ -152,6 +152,10 @@ final class InputOptions {
     return true;
   }
 
+  boolean isRaw() {
+    return text.isRaw();
+  }
+
   /** The value of {@code --file}, or null. */
   @Nullable String file() {
     return file;

@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Write records to a topic.",
       "Writes one record per VALUE argument, or one per line of standard input or a file.",
-      "If the topic has an Avro or Protobuf schema, each value is JSON and is encoded to it.",
+      "JSON values are encoded with the topic's schema or the subject TOPIC-value, and their keys with TOPIC-key.",
       "The command succeeds when a majority of replicas have fsynced every record. On"
           + " failure, it reports the first line that failed. On Ctrl-C, it sends the records"
           + " already read and prints how to resume."

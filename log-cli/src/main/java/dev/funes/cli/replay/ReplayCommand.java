@@ -24,8 +24,6 @@ import dev.funes.client.FunesException;
 import dev.funes.client.Replay;
 import dev.funes.client.ReplayCopy;
 import dev.funes.client.ReplayRange;
-import dev.funes.filter.Filter;
-import dev.funes.filter.InvalidFilterException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Clock;
@@ -186,10 +184,13 @@ public final class ReplayCommand implements Callable<Integer> {
     validateOptions(where, begin, end);
     ReplaySpeed pace = OptionValues.parse("--speed", speed, ReplaySpeed::parse);
     RecordFormat recordFormat = RecordFormat.parse(format);
-    Filter stop = until();
+    if (until != null) {
+      StopExpression.check(until);
+    }
     ClientConfig config = connection.config().isolation(isolation.value()).build();
     try (Admin admin = Admin.open(config, connection.waiting())) {
       ReplayRange range = range(admin, begin, end);
+      StopExpression stop = until == null ? null : new StopExpression(until, admin);
       if (where.group != null) {
         return new GroupReplay(spec, admin, where.group, range, connection.waiting())
                 .run(apply.isDryRun())
@@ -250,14 +251,6 @@ public final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  private @Nullable Filter until() {
-    try {
-      return until == null ? null : Filter.compile(until);
-    } catch (InvalidFilterException e) {
-      throw new CommandFailure(ExitCode.USAGE, "--until " + e.getMessage(), null, e);
-    }
-  }
-
   private ReplayRange range(Admin admin, RangeBound begin, RangeBound end) {
     List<String> distinct = topics.stream().distinct().toList();
     Cut first = begin.resolve(admin, distinct);
@@ -265,7 +258,8 @@ public final class ReplayCommand implements Callable<Integer> {
     if (cuts.getKey().offsets().isEmpty()) {
       throw new CommandFailure(ExitCode.USAGE, "--from and --to have no partition in common");
     }
-    return ReplayRange.between(cuts.getKey(), cuts.getValue()).withFilter(filter.expression());
+    return ReplayRange.between(cuts.getKey(), cuts.getValue())
+        .withFilter(filter.expression(admin, distinct));
   }
 
   private int run(
@@ -273,7 +267,7 @@ public final class ReplayCommand implements Callable<Integer> {
       ReplayRange range,
       RecordSink sink,
       ReplaySpeed pace,
-      @Nullable Filter stop)
+      @Nullable StopExpression stop)
       throws IOException {
     PrintWriter err = spec.commandLine().getErr();
     try (Replay replay = Replay.open(config, range, connection.waiting());
@@ -311,12 +305,12 @@ public final class ReplayCommand implements Callable<Integer> {
       String into,
       ReplayRange range,
       ReplaySpeed pace,
-      @Nullable Filter stop)
+      @Nullable StopExpression stop)
       throws IOException {
     var _ = TopicFinder.find(admin, into);
     String name =
         id == null
-            ? CopyId.of(into, topics, from, to, range.filter(), until, config.isolation())
+            ? CopyId.of(into, topics, from, to, filter.expression(), until, config.isolation())
             : id;
     PrintWriter err = spec.commandLine().getErr();
     try (ReplayCopy copy = ReplayCopy.open(config, into, name, connection.waiting())) {

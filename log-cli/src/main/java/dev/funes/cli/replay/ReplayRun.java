@@ -12,7 +12,6 @@ import dev.funes.client.ConsumedRecord;
 import dev.funes.client.Cut;
 import dev.funes.client.Replay;
 import dev.funes.client.TopicPartition;
-import dev.funes.filter.Filter;
 import dev.funes.record.LogRecord;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -34,7 +33,7 @@ final class ReplayRun {
   private final Replay replay;
   private final RecordSink sink;
   private final ReplaySpeed speed;
-  private final @Nullable Filter until;
+  private final @Nullable StopExpression until;
   private final @Nullable BufferedReader steps;
   private final PrintWriter err;
   private final ProgressLine progress;
@@ -53,7 +52,7 @@ final class ReplayRun {
       Replay replay,
       RecordSink sink,
       ReplaySpeed speed,
-      @Nullable Filter until,
+      @Nullable StopExpression until,
       @Nullable InputStream steps,
       PrintWriter err) {
     this.replay = replay;
@@ -92,7 +91,7 @@ final class ReplayRun {
       records++;
       bytes += length(record.record().key()) + length(record.record().value());
       if (until != null
-          && until.matches(record.topic(), record.partition(), sink.asDelivered(record).record())) {
+          && until.matches(record.topic(), record.partition(), withDeliveredValue(record))) {
         sink.flush();
         err.println(
             "stopped after offset %d of %s/%d: --until is true"
@@ -101,6 +100,16 @@ final class ReplayRun {
       }
     }
     sink.flush();
+  }
+
+  private LogRecord withDeliveredValue(ConsumedRecord accepted) throws IOException {
+    LogRecord stored = accepted.record();
+    return new LogRecord(
+        stored.offset(),
+        stored.timestampMillis(),
+        stored.key(),
+        sink.asDelivered(accepted).record().value(),
+        stored.headers());
   }
 
   /** Returns the position to resume from: the first records that the sink has not accepted. */
