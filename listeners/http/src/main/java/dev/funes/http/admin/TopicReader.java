@@ -44,7 +44,7 @@ record TopicReader(Broker broker, WebRequest request) {
             groups),
         partitions,
         allows(Operation.DESCRIBE_CONFIGS, name) ? Config.of(topic.getConfigsMap()) : List.of(),
-        topic.hasSchema() ? TopicResponses.Schema.of(topic.getSchema()) : null);
+        topic);
   }
 
   /** Describes a topic after a change, which must not appear to have failed if only this does. */
@@ -55,7 +55,13 @@ record TopicReader(Broker broker, WebRequest request) {
       BestEffort.read(
               request,
               () -> describe(name).exceptionally(_ -> DescribeTopicResponse.getDefaultInstance()))
-          .ifPresent(found -> described.addAllPartitions(found.getPartitionsList()));
+          .ifPresent(
+              found ->
+                  described
+                      .addAllPartitions(found.getPartitionsList())
+                      .getTopicBuilder()
+                      .setKeySubject(found.getTopic().getKeySubject())
+                      .setValueSubject(found.getTopic().getValueSubject()));
     }
     return details(described.build());
   }

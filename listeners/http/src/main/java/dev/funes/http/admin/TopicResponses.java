@@ -4,6 +4,7 @@ import dev.funes.cluster.TopicConfig;
 import dev.funes.proto.v1.GroupSummary;
 import dev.funes.proto.v1.NodeAddress;
 import dev.funes.proto.v1.Partition;
+import dev.funes.proto.v1.Topic;
 import dev.funes.proto.v1.TopicActivity;
 import dev.funes.proto.v1.TopicLag;
 import dev.funes.proto.v1.TopicSchema;
@@ -64,13 +65,12 @@ final class TopicResponses {
       List<Group> groups,
       long leaderlessPartitionCount,
       List<Config> configs,
-      @Nullable Schema schema) {
+      @Nullable Schema schema,
+      @Nullable String keySubject,
+      @Nullable String valueSubject) {
     /** Prefers the current totals to the sampled ones, if all partitions are known. */
     static Details of(
-        Summary topic,
-        List<PartitionRow> partitions,
-        List<Config> configs,
-        @Nullable Schema schema) {
+        Summary topic, List<PartitionRow> partitions, List<Config> configs, Topic described) {
       boolean isComplete =
           !partitions.isEmpty() && partitions.stream().allMatch(each -> each.endOffset() != null);
       return new Details(
@@ -85,7 +85,9 @@ final class TopicResponses {
           topic.groups(),
           partitions.stream().filter(each -> each.leader() == null).count(),
           configs,
-          schema);
+          described.hasSchema() ? Schema.of(described.getSchema()) : null,
+          ApiValues.when(!described.getKeySubject().isEmpty(), described.getKeySubject()),
+          ApiValues.when(!described.getValueSubject().isEmpty(), described.getValueSubject()));
     }
   }
 

@@ -32,7 +32,7 @@ record NewRecord(
 
   /** Reads what the query says about the records of a request. The result has no value. */
   static NewRecord ofQuery(WebRequest request, long nowMillis) {
-    request.allowQuery("key", "partition", "header", "timestamp", "encode", "message");
+    request.allowQuery("key", "partition", "header", "timestamp", "encode", "encodeKey", "message");
     return new NewRecord(
         request
             .query("partition")
@@ -56,6 +56,10 @@ record NewRecord(
           "body",
           COUNT_MAX);
     }
+  }
+
+  NewRecord withKey(byte[] bytes) {
+    return new NewRecord(partition, timestampMillis, bytes, value, headers);
   }
 
   NewRecord withValue(byte[] bytes) {

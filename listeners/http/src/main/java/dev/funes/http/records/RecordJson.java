@@ -101,6 +101,18 @@ record RecordJson(long offset, long timestampMillis, int sizeBytes, Map<String, 
     return new RecordJson(offset, timestampMillis, sizeBytes + size, fields);
   }
 
+  /** Adds the decoded key. It changes the fields. */
+  RecordJson withKey(DecodedValue decoded, int truncateBytes) {
+    byte[] text = decoded.getJsonBytes().toByteArray();
+    int bytesMax = truncateBytes == WHOLE ? text.length : truncateBytes;
+    int size = put(fields, "decodedKey", text, bytesMax);
+    fields.put("keySchemaId", decoded.getSchemaId());
+    if (text.length > bytesMax) {
+      fields.put("truncated", true);
+    }
+    return new RecordJson(offset, timestampMillis, sizeBytes + size, fields);
+  }
+
   /** Adds the bytes as text or as base64, and returns the size of that. */
   private static int put(Map<String, Object> json, String name, byte @Nullable [] bytes, int max) {
     if (bytes == null) {

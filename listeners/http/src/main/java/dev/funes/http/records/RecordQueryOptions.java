@@ -35,22 +35,33 @@ record RecordQueryOptions(String filter, int truncateBytes, @Nullable RecordValu
   /** For records of several partitions, which the function returns by the index of a record. */
   Iterator<RecordJson> json(
       TopicAccess topic, IntUnaryOperator partitions, List<LogRecord> records) {
-    Deque<DecodedValue> ahead = new ArrayDeque<>();
+    Deque<DecodedValue> keysAhead = new ArrayDeque<>();
+    Deque<DecodedValue> valuesAhead = new ArrayDeque<>();
     return IntStream.range(0, records.size())
         .mapToObj(
             i -> {
               LogRecord record = records.get(i);
               RecordJson json =
                   RecordJson.of(topic.name(), partitions.applyAsInt(i), record, truncateBytes);
-              if (decoder == null || !decoder.accepts(record)) {
-                return json;
-              }
-              if (ahead.isEmpty()) {
-                ahead.addAll(decoder.decodeFirst(records.subList(i, records.size())));
-              }
-              DecodedValue result = ahead.removeFirst();
-              return decoder.reports(result) ? json.with(result, truncateBytes) : json;
+              List<LogRecord> rest = records.subList(i, records.size());
+              DecodedValue key = decode(rest, /* isKey= */ true, keysAhead);
+              DecodedValue value = decode(rest, /* isKey= */ false, valuesAhead);
+              json = key != null && key.hasJson() ? json.withKey(key, truncateBytes) : json;
+              return value == null ? json : json.with(value, truncateBytes);
             })
         .iterator();
+  }
+
+  /** Decodes a part of the first record, and keeps the results for later ones in {@code ahead}. */
+  private @Nullable DecodedValue decode(
+      List<LogRecord> records, boolean isKey, Deque<DecodedValue> ahead) {
+    if (decoder == null || decoder.part(records.getFirst(), isKey) == null) {
+      return null;
+    }
+    if (ahead.isEmpty()) {
+      ahead.addAll(decoder.decodeFirst(records, isKey));
+    }
+    DecodedValue result = ahead.removeFirst();
+    return decoder.reports(result) ? result : null;
   }
 }

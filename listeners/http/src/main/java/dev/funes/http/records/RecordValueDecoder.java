@@ -6,11 +6,12 @@ import dev.funes.http.web.WebRequest;
 import dev.funes.proto.v1.DecodeValuesRequest;
 import dev.funes.proto.v1.DecodedValue;
 import dev.funes.record.LogRecord;
+import dev.funes.record.SchemaFrame;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the values of one request's records to JSON. One thread uses it. */
+/** Converts the keys and values of one request's records to JSON. One thread uses it. */
 final class RecordValueDecoder {
   /** Few enough that little is decoded beyond the end of a page. */
   private static final int VALUES_PER_CALL = 250;
@@ -45,7 +46,7 @@ final class RecordValueDecoder {
               : new RecordValueDecoder(topic, workMax, topic.topic().schemaSubject() == null);
       case "", "true" -> {
         RecordValueDecoder decoder = new RecordValueDecoder(topic, workMax, false);
-        var _ = decoder.call(List.of());
+        var _ = decoder.call(List.of(), /* keys= */ false);
         yield decoder;
       }
       default ->
@@ -54,34 +55,34 @@ final class RecordValueDecoder {
     };
   }
 
-  /** A framed value starts with a zero byte and a schema id. */
-  boolean accepts(LogRecord record) {
-    byte[] value = record.value();
-    return value != null && (!guesses || (value.length > Integer.BYTES && value[0] == 0));
+  /** Returns the key or the value of a record, or null if that is not to be decoded. */
+  byte @Nullable [] part(LogRecord record, boolean isKey) {
+    byte[] bytes = isKey ? record.key() : record.value();
+    return SchemaFrame.isIn(bytes) || (!isKey && !guesses) ? bytes : null;
   }
 
   boolean reports(DecodedValue result) {
     return result.hasJson() || !guesses;
   }
 
-  /** Decodes at least the first of the records that it accepts, and returns results in order. */
-  List<DecodedValue> decodeFirst(List<LogRecord> records) {
+  /** Decodes at least the first of the records that have the part, and returns results in order. */
+  List<DecodedValue> decodeFirst(List<LogRecord> records, boolean keys) {
     if (workMax != null && workNanos > workMax.toNanos()) {
       String problem =
           "decoding the page took more than %d s; use a lower limit".formatted(workMax.toSeconds());
       return List.of(DecodedValue.newBuilder().setProblem(problem).build());
     }
     long startNanos = System.nanoTime();
-    List<DecodedValue> values = call(records);
+    List<DecodedValue> values = call(records, keys);
     workNanos += System.nanoTime() - startNanos;
     return values;
   }
 
-  private List<DecodedValue> call(List<LogRecord> records) {
-    var decode = DecodeValuesRequest.newBuilder().setTopic(topic.name());
+  private List<DecodedValue> call(List<LogRecord> records, boolean keys) {
+    var decode = DecodeValuesRequest.newBuilder().setTopic(topic.name()).setKeys(keys);
     for (int i = 0; i < records.size() && decode.getValuesCount() < VALUES_PER_CALL; i++) {
-      byte[] value = records.get(i).value();
-      if (value != null && accepts(records.get(i))) {
+      byte[] value = part(records.get(i), keys);
+      if (value != null) {
         decode.addValues(UnsafeByteOperations.unsafeWrap(value));
       }
     }

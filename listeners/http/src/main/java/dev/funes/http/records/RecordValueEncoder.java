@@ -11,16 +11,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the values of a request from JSON to the topic's schema, if the request asks for that.
+ * Converts the keys and values of a request from JSON to the topic's schema, if the request asks
+ * for that.
  *
  * @param defaults the record that the query describes
  */
 record RecordValueEncoder(TopicAccess topic, NewRecord defaults) {
   private static final int VALUES_PER_CALL = 1_000;
 
-  List<NewRecord> apply(List<NewRecord> records) {
+  List<NewRecord> apply(List<NewRecord> given) {
+    List<NewRecord> records =
+        topic.request().queryFlag("encodeKey") ? encode(given, /* keys= */ true) : given;
     boolean hasMessage = topic.request().query("message").isPresent();
     if (!topic.request().queryFlag("encode")) {
       if (hasMessage) {
@@ -30,14 +34,14 @@ record RecordValueEncoder(TopicAccess topic, NewRecord defaults) {
     }
     // Plain JSON or XML needs no conversion, so the permission to write is enough.
     boolean isUnchanged = topic.hidesSchema() && !topic.topic().hasFramedValues() && !hasMessage;
-    return isUnchanged ? records : encode(records);
+    return isUnchanged ? records : encode(records, /* keys= */ false);
   }
 
-  private List<NewRecord> encode(List<NewRecord> records) {
+  private List<NewRecord> encode(List<NewRecord> records, boolean keys) {
     List<NewRecord> encoded = new ArrayList<>(records);
     List<Integer> valued =
         IntStream.range(0, records.size())
-            .filter(i -> records.get(i).value() != null)
+            .filter(i -> part(records.get(i), keys) != null)
             .boxed()
             .toList();
     long startNanos = System.nanoTime();
@@ -46,15 +50,20 @@ record RecordValueEncoder(TopicAccess topic, NewRecord defaults) {
     while (done < valued.size()) {
       SchemaErrors.requireTimeLeft(startNanos, "encoding");
       EncodeValuesResponse response =
-          call(valued.stream().skip(done).limit(VALUES_PER_CALL).map(records::get).toList());
+          call(valued.stream().skip(done).limit(VALUES_PER_CALL).map(records::get).toList(), keys);
       for (EncodedValue result : response.getValuesList()) {
         int index = valued.get(done++);
         if (result.hasProblem()) {
           throw SchemaErrors.mismatch(
-              topic.request(), index, response.getVersion().getSubject(), result.getProblem());
+              topic.request(),
+              index,
+              response.getVersion().getSubject(),
+              (keys ? "in the key: " : "") + result.getProblem());
         }
         bytes += result.getValue().size();
-        encoded.set(index, withValue(records.get(index), result.getValue().toByteArray()));
+        NewRecord record = records.get(index);
+        byte[] part = result.getValue().toByteArray();
+        encoded.set(index, keys ? record.withKey(part) : withValue(record, part));
       }
       requireSize(bytes);
     }
@@ -75,15 +84,20 @@ record RecordValueEncoder(TopicAccess topic, NewRecord defaults) {
     return (isBatch || Arrays.equals(value, record.value()) ? record : defaults).withValue(value);
   }
 
-  private EncodeValuesResponse call(List<NewRecord> records) {
+  private EncodeValuesResponse call(List<NewRecord> records, boolean keys) {
     WebRequest request = topic.request();
     var encode =
         EncodeValuesRequest.newBuilder()
             .setTopic(topic.name())
-            .setMessage(request.query("message").orElse(""));
+            .setKeys(keys)
+            .setMessage(keys ? "" : request.query("message").orElse(""));
     for (NewRecord record : records) {
-      encode.addValues(UnsafeByteOperations.unsafeWrap(Objects.requireNonNull(record.value())));
+      encode.addValues(UnsafeByteOperations.unsafeWrap(Objects.requireNonNull(part(record, keys))));
     }
     return request.call(() -> topic.broker().schemas().encode(request.context(), encode.build()));
+  }
+
+  private static byte @Nullable [] part(NewRecord record, boolean isKey) {
+    return isKey ? record.key() : record.value();
   }
 }

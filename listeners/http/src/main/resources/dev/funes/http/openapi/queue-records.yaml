@@ -170,6 +170,8 @@ components:
         decodedBytes: {type: integer}
         schemaId: {type: integer}
         decodeProblem: {type: string}
+        decodedKey: {type: string}
+        keySchemaId: {type: integer}
         queue: {$ref: "#/components/schemas/DeadLetterState"}
     DeadLetterState:
       type: object

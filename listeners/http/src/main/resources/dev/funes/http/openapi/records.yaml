@@ -35,7 +35,11 @@ paths:
           schema: {type: string}
         - name: encode
           in: query
-          description: Encodes each value from JSON, or from XML for an XSD subject, with the latest version of the topic's schema. Needs DESCRIBE on the subject, except for plain JSON and XML.
+          description: Encodes each value from JSON, or from XML for an XSD subject, with the latest version of the topic's schema, or else of the subject TOPIC-value. Needs DESCRIBE on the subject, except for plain JSON and XML.
+          schema: {type: boolean, default: false}
+        - name: encodeKey
+          in: query
+          description: Encodes each key from JSON with the latest version of the subject TOPIC-key. A string needs no quotes. Needs DESCRIBE on the subject.
           schema: {type: boolean, default: false}
         - name: message
           in: query
@@ -248,11 +252,13 @@ components:
         headers: {type: array, items: {$ref: '#/components/schemas/RecordHeader'}}
         keyBytes: {type: integer, description: Only with `truncate`. The size of the whole key.}
         valueBytes: {type: integer, description: Only with `truncate`. The size of the whole value.}
-        truncated: {type: boolean, description: 'Only with `truncate`. True if the key, the value, the decoded value or a header value was shortened.'}
+        truncated: {type: boolean, description: 'Only with `truncate`. True if the key, the value, their decoded forms or a header value was shortened.'}
         decoded: {type: string, description: Only with `decode`. The value as JSON text.}
         decodedBytes: {type: integer, description: Only with `decode` and `truncate`. The size of the whole JSON text.}
         schemaId: {type: integer, description: Only with `decode`. The schema that decoded the value.}
         decodeProblem: {type: string, description: Only with `decode`. Why the value could not be decoded.}
+        decodedKey: {type: string, description: 'Only with `decode`, for a key that starts with a known schema id. The key as JSON text, or a string without its quotes.'}
+        keySchemaId: {type: integer, description: Only with `decodedKey`. The schema that decoded the key.}
     RecordPage:
       type: object
       required: [records, more, cursor, scanned]

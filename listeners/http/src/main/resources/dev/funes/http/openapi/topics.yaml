@@ -130,6 +130,8 @@ components:
         leaderlessPartitionCount: {type: integer, description: The partitions for which this node knows no leader.}
         configs: {type: array, items: {$ref: "#/components/schemas/TopicConfig"}, description: "The configs that have an effect, and any others that are set. Ordered by name. Empty without DESCRIBE_CONFIGS on the topic."}
         schema: {oneOf: [{$ref: "#/components/schemas/TopicSchema"}, {type: "null"}]}
+        keySubject: {type: [string, "null"], description: "NAME-key, if that subject exists."}
+        valueSubject: {type: [string, "null"], description: "NAME-value, if that subject exists and the topic has no schema."}
     TopicSchema:
       type: object
       description: What the values of a topic must match. The configs schema.subject and schema.mode set it.

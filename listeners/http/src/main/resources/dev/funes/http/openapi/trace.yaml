@@ -139,4 +139,6 @@ components:
         decodedBytes: {type: integer}
         schemaId: {type: integer}
         decodeProblem: {type: string}
+        decodedKey: {type: string}
+        keySchemaId: {type: integer}
         queue: {$ref: "#/components/schemas/QueueRecordState"}
