@@ -6,10 +6,13 @@ import { eventually, pageTest } from "./harness/index.js";
 const MARKUP = "<img src=x onerror=alert(1)>/?#%";
 const SUBJECT = `ui-${MARKUP}`;
 
-async function register(cluster, fields) {
-  const body = JSON.stringify({ schema: JSON.stringify({ type: "record", name: "Note", fields }) });
+const register = (cluster, fields, subject = SUBJECT) =>
+  registerSchema(cluster, subject, { type: "record", name: "Note", fields });
+
+async function registerSchema(cluster, subject, schema) {
+  const body = JSON.stringify({ schema: JSON.stringify(schema) });
   return eventually(async () => {
-    const url = `${cluster.url()}/subjects/${encodeURIComponent(SUBJECT)}/versions`;
+    const url = `${cluster.url()}/subjects/${encodeURIComponent(subject)}/versions`;
     const response = await fetch(url, { method: "POST", body });
     assert.equal(response.status, 200);
     return (await response.json()).id;
@@ -91,3 +94,56 @@ pageTest("a subject shows its versions, and its topic decodes and encodes record
   await page.getByRole("button", { name: "Decode", exact: true }).click();
   await page.getByText("U+0000").first().waitFor();
 });
+
+pageTest(
+  "the subjects that are named after a topic decode, find and encode its records",
+  async ({ page, cluster, open }) => {
+    const keyId = await registerSchema(cluster, "ui-sales-key", "long");
+    const status = { type: "enum", name: "Status", symbols: ["PAID", "REFUNDED"] };
+    const valueId = await register(cluster, [{ name: "status", type: status }], "ui-sales-value");
+    await cluster.api("POST", "/topics", { name: "ui-sales" });
+    const dialog = page.getByRole("dialog");
+    const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
+    const key = dialog.getByLabel("Key", { exact: true });
+    const submit = () => press(dialog, "Produce").then(() => dialog.waitFor({ state: "detached" }));
+    const shownKeys = (expected) =>
+      eventually(async () => assert.deepEqual(await page.locator("td.record-key").allInnerTexts(), expected));
+
+    await open("/topics/ui-sales/records");
+    await press(page, "Produce");
+    await key.fill("seven");
+    await dialog.getByLabel("Value", { exact: true }).fill('{"status": "REFUNDED"}');
+    await press(dialog, "Produce");
+    await dialog.getByText("The key does not match subject ui-sales-key").waitFor();
+    await key.fill("42");
+    await submit();
+    await page.getByText('{"status":"REFUNDED"}').click();
+    await press(page, "Produce again");
+    assert.equal(await key.inputValue(), "42");
+    await press(dialog, "Tombstone");
+    await submit();
+    await cluster.api("POST", "/topics/ui-sales/records?encode&encodeKey&key=7", { status: "PAID" });
+    await cluster.api("POST", `/topics/ui-sales/records?key=${"%00".repeat(7)}%01`, { raw: 1 });
+
+    const framed = (id, byte) => Buffer.of(0, 0, 0, 0, id, byte).toString();
+    const { records } = await cluster.api("GET", "/topics/ui-sales/records");
+    assert.deepEqual(
+      records.map((record) => [record.key, record.value]),
+      [
+        [framed(keyId, 84), framed(valueId, 2)],
+        [framed(keyId, 84), null],
+        [framed(keyId, 14), framed(valueId, 0)],
+        ["\0\0\0\0\0\0\0\x01", '{"raw":1}'],
+      ],
+    );
+    for (const [query, keys] of [
+      ["search=refunded", ["42"]],
+      ["search=42", ["42", "42"]],
+      ["filter=key_json<10", ["7"]],
+      ["search=raw", ["hex 00 00 00 00 00 00 00 01"]],
+    ]) {
+      await open(`/topics/ui-sales/records?${query}`);
+      await shownKeys(keys);
+    }
+  },
+);

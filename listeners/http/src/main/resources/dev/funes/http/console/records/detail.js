@@ -97,12 +97,13 @@ export class RecordDetail {
   }
 
   #facts() {
-    const { partition, offset, timestamp, keyBytes = 0 } = this.#record;
+    const { partition, offset, timestamp, keyBytes = 0, keySchemaId } = this.#record;
     const key = keyOf(this.#record);
-    const copy =
-      key?.length && bytesOf(key).length >= keyBytes ? copyButton("Copy the key", () => asText(key)) : nothing;
+    const isComplete = keySchemaId ? !this.#record.truncated : bytesOf(key).length >= keyBytes;
+    const schema = keySchemaId ? html`<span class="muted">(schema id ${keySchemaId})</span>` : nothing;
+    const copy = key?.length && isComplete ? copyButton("Copy the key", () => asText(key)) : nothing;
     return facts([
-      ["Key", html`<span class="record-text">${inline(key, "null", 4096)}</span> ${copy}`],
+      ["Key", html`<span class="record-text">${inline(key, "null", 4096)}</span> ${schema} ${copy}`],
       ["Position", `Partition ${partition}, offset ${offset}`],
       ["Timestamp", timestamp < 0 ? "None" : dateTime(timestamp, true)],
     ]);

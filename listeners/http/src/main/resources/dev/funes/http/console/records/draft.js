@@ -2,6 +2,7 @@
 import { fromHex, toBase64, toHex } from "./format/bytes.js";
 import { formatJson } from "./format/json.js";
 import { formatXml } from "./format/xml.js";
+import { valueOf } from "./record.js";
 
 /** @import { Content } from "./record.js" */
 
@@ -35,6 +36,21 @@ export function valuePartOf(content) {
 }
 
 /**
+ * The headers for a new copy of a record. With the original's deduplication id or expiry, a queue would drop it.
+ * @param {Api.Record} record
+ * @returns {Draft["headers"]}
+ */
+export function copyHeaders({ headers, timestamp }) {
+  return headers
+    .filter(({ name }) => name !== "funes-dedup-id")
+    .map((header) => {
+      const expires = header.name === "funes-expires-at" && timestamp >= 0 && /^\d{1,15}$/.test(header.value ?? "");
+      const value = expires ? String(Number(header.value) + Date.now() - timestamp) : valueOf(header);
+      return { name: header.name, value: partOf(value) };
+    });
+}
+
+/**
  * Checks a draft, and throws an error that names the field at fault.
  * @param {Draft} draft
  * @returns {Promise<Api.RecordBatch>}
@@ -52,8 +68,11 @@ export async function toBatch({ key, value, headers, partition }) {
   return { records: [record] };
 }
 
-/** @param {Part} part */
-async function encodeValue({ format, text, file }) {
+/**
+ * @param {Part} part
+ * @returns {Promise<{value?: string | null, value_base64?: string}>}
+ */
+export async function encodeValue({ format, text, file }) {
   if (format === "tombstone") return { value: null };
   if (format === "file") {
     if (!file) throw new Error("choose a file for the value");

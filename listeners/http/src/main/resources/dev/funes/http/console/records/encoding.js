@@ -1,7 +1,6 @@
-// How the produce dialog treats a topic with a schema.
+// How the produce dialog treats a topic with a schema, or with the subjects TOPIC-key and TOPIC-value.
 import { get } from "../app/api.js";
 import { path } from "../app/location.js";
-import { redraw } from "../app/redraw.js";
 import { html, nothing } from "../lib.js";
 import { field } from "../ui/dialog.js";
 import { visible } from "./content.js";
@@ -11,22 +10,23 @@ import { visible } from "./content.js";
 export class Encoding {
   /** @type {Api.SchemaType | undefined} Unknown if the user may not describe the subject. */
   type;
+  keySubject = "";
   #subject = "";
   #message = "";
 
-  /** @param {string} topic */
-  constructor(topic) {
-    // The node validates the value in any case, so the dialog can do without the schema.
-    this.loaded = this.#load(topic).then(redraw, redraw);
-  }
-
-  /** @param {string} topic */
-  async #load(topic) {
+  /**
+   * Fails if the topic cannot be described, because it might accept a value that is not encoded.
+   * @param {string} topic
+   */
+  static async of(topic) {
     /** @type {Api.Topic} */
-    const { schema } = await get(path`/topics/${topic}`);
-    if (!schema) return;
-    this.#subject = schema.subject;
-    this.type = (await get(path`/subjects/${schema.subject}`)).type;
+    const { schema, keySubject, valueSubject } = await get(path`/topics/${topic}`);
+    const encoding = new Encoding();
+    const subject = schema?.subject ?? valueSubject ?? "";
+    encoding.#subject = subject;
+    encoding.keySubject = keySubject ?? "";
+    if (subject) encoding.type = (await get(path`/subjects/${subject}`).catch(() => ({}))).type;
+    return encoding;
   }
 
   /** @param {Part} value */
@@ -39,9 +39,19 @@ export class Encoding {
    * The parameters of the request that produces this value.
    * @param {Part} value
    */
-  async query(value) {
-    await this.loaded;
+  query(value) {
     return this.#appliesTo(value) ? { encode: true, message: this.#message.trim() } : {};
+  }
+
+  /** @param {Part} key */
+  keyView({ format }) {
+    if (!this.keySubject) return nothing;
+    const subject = html`<code>${visible(this.keySubject)}</code>`;
+    return format === "encoded"
+      ? html`<p class="muted">
+          The key is encoded with the latest version of ${subject}. Type JSON, or a string without quotes.
+        </p>`
+      : html`<p class="muted">The key is written unchanged, not encoded with ${subject}.</p>`;
   }
 
   /** @param {Part} value */

@@ -4,9 +4,10 @@ import { redraw } from "../app/redraw.js";
 import { html, nothing, repeat } from "../lib.js";
 import { field, openDialog } from "../ui/dialog.js";
 import { icon } from "../ui/icons.js";
-import { partOf, toBatch, valuePartOf } from "./draft.js";
+import { toastError } from "../ui/toast.js";
+import { copyHeaders, partOf, toBatch, valuePartOf } from "./draft.js";
 import { Encoding } from "./encoding.js";
-import { keyOf, recordsPath, valueOf } from "./record.js";
+import { recordsPath, storedKeyOf, valueOf } from "./record.js";
 
 /** @import { Draft, Part } from "./draft.js" */
 
@@ -24,14 +25,19 @@ const PLACEHOLDERS = { json: '{"id": 1}', xml: '<order id="1"/>', text: "", hex:
  * @returns {Promise<{partition: number, offset: number} | undefined>} the new record, unless the user cancels
  */
 export async function openProduceDialog(topic, original) {
-  const encoding = new Encoding(topic);
+  const { hash } = location;
+  const encoding = await Encoding.of(topic).catch(toastError);
+  if (!encoding || location.hash !== hash || document.querySelector("dialog")) return undefined;
   const stored = original ? valuePartOf(valueOf(original)) : { format: "json", text: "" };
-  const decoded = await editableJson(original, encoding);
+  // Only what the topic can encode again is edited in its decoded form.
+  const decoded = encoding.type && encoding.type !== "xsd" ? original?.decoded : undefined;
+  const storedKey = partOf(original ? storedKeyOf(original) : null);
+  const decodedKey = storedKey.text === null ? null : original?.decodedKey;
   /** @type {Draft} */
   const draft = {
-    key: partOf(original ? keyOf(original) : null),
+    key: encoding.keySubject && decodedKey !== undefined ? { format: "encoded", text: decodedKey } : storedKey,
     value: decoded === undefined ? stored : { format: "json", text: decoded },
-    headers: (original?.headers ?? []).map((header) => ({ name: header.name, value: partOf(valueOf(header)) })),
+    headers: original ? copyHeaders(original) : [],
     partition: "",
   };
   /** @type {Api.Produced | undefined} */
@@ -40,16 +46,27 @@ export async function openProduceDialog(topic, original) {
     title: `Produce to ${topic}`,
     submit: "Produce",
     wide: true,
-    body: () => [keyFields(draft), valueFields(draft.value), encoding.view(draft.value), headerFields(draft.headers)],
+    body: () => [
+      keyFields(draft, encoding),
+      encoding.keyView(draft.key),
+      valueFields(draft.value),
+      encoding.view(draft.value),
+      headerFields(draft.headers),
+    ],
     onSubmit: async () => {
       // An unedited copy keeps its bytes, and with them its schema version and message type.
       const isCopy = draft.value.format === "json" && draft.value.text === decoded;
+      const isKeyCopy = draft.key.format === "encoded" && draft.key.text === decodedKey;
+      const key = isKeyCopy ? storedKey : draft.key;
       produced = await request("POST", recordsPath(topic), {
-        json: await toBatch(isCopy ? { ...draft, value: stored } : draft),
-        query: isCopy ? {} : await encoding.query(draft.value),
+        json: await toBatch({ ...draft, key, value: isCopy ? stored : draft.value }),
+        query: { ...(isCopy ? {} : encoding.query(draft.value)), encodeKey: key.format === "encoded" || undefined },
         contentType: "application/vnd.funes.records+json",
       }).catch((error) => {
-        throw new Error(error.message.replace(/^records\[0\] /, "the value "), { cause: error });
+        const message = error.message
+          .replace(/^records\[0\] (.*?: )in the key: /, "the key $1")
+          .replace(/^records\[0\] /, "the value ");
+        throw new Error(message, { cause: error });
       });
     },
   });
@@ -57,46 +74,40 @@ export async function openProduceDialog(topic, original) {
 }
 
 /**
- * Returns the decoded value of a record if the topic can encode it again.
- * @param {Api.Record | undefined} record
+ * @param {Draft} draft
  * @param {Encoding} encoding
  */
-async function editableJson(record, encoding) {
-  if (record?.decoded === undefined) return undefined;
-  await encoding.loaded;
-  return encoding.type && encoding.type !== "xsd" ? record.decoded : undefined;
-}
-
-/** @param {Draft} draft */
-function keyFields(draft) {
+function keyFields(draft, { keySubject }) {
   const { key } = draft;
   const setKey = (/** @type {InputEvent} */ { target }) => (key.text = target.value || null);
   const setPartition = (/** @type {InputEvent} */ { target }) => (draft.partition = target.value);
   return html`<div class="produce-key">
     ${field("Key", html`<input class="mono" placeholder=${key.text === null ? "No key" : "Empty"} spellcheck="false" .defaultValue=${key.text ?? ""} @input=${setKey} />`)}
-    ${formatSelect("Key format", key)}
+    ${formatSelect("Key format", key, keySubject ? { encoded: "Schema", ...PART_FORMATS } : PART_FORMATS)}
     ${field("Partition", html`<input inputmode="numeric" placeholder="Automatic" @input=${setPartition} />`)}
   </div>`;
 }
 
 /** @param {Part} value */
-function valueFields(value) {
+export function valueFields(value, formats = Object.keys(VALUE_FORMATS)) {
   /** @param {string} format */
   const choose = (format) => {
     value.format = format;
     redraw();
   };
-  const choices = Object.entries(VALUE_FORMATS).map(
-    ([format, label]) =>
-      html`<button
-        type="button"
-        class="button small"
-        aria-pressed=${format === value.format}
-        @click=${() => choose(format)}
-      >
-        ${label}
-      </button>`,
-  );
+  const choices = Object.entries(VALUE_FORMATS)
+    .filter(([format]) => formats.includes(format))
+    .map(
+      ([format, label]) =>
+        html`<button
+          type="button"
+          class="button small"
+          aria-pressed=${format === value.format}
+          @click=${() => choose(format)}
+        >
+          ${label}
+        </button>`,
+    );
   const setText = (/** @type {InputEvent} */ { target }) => (value.text = target.value);
   const setFile = (/** @type {InputEvent} */ { target }) => (value.file = target.files?.[0]);
   return html`<div class="field">
@@ -171,12 +182,13 @@ function headerFields(headers) {
 /**
  * @param {string} label
  * @param {Part} part
+ * @param {Record<string, string>} formats
  */
-function formatSelect(label, part) {
+function formatSelect(label, part, formats = PART_FORMATS) {
   return html`<select
     aria-label=${label}
     @input=${(/** @type {InputEvent} */ { target }) => (part.format = target.value)}
   >
-    ${Object.entries(PART_FORMATS).map(([format, name]) => html`<option value=${format} ?selected=${format === part.format}>${name}</option>`)}
+    ${Object.entries(formats).map(([format, name]) => html`<option value=${format} ?selected=${format === part.format}>${name}</option>`)}
   </select>`;
 }

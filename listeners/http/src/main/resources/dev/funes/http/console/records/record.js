@@ -15,10 +15,20 @@ export const recordsPath = (topic) => path`/topics/${topic}/records`;
 export const idOf = (record) => `${record.partition}/${record.offset}`;
 
 /**
+ * A key that starts with a zero byte is binary, such as a number, even if it is valid UTF-8.
  * @param {Api.Record | Api.TracedRecord} record
  * @returns {Content}
  */
-export const keyOf = (record) => (record.key_base64 ? fromBase64(record.key_base64) : (record.key ?? null));
+export function storedKeyOf({ key = null, key_base64 }) {
+  if (key_base64) return fromBase64(key_base64);
+  return key?.startsWith("\0") ? bytesOf(key) : key;
+}
+
+/**
+ * @param {(Api.Record | Api.TracedRecord) & {decodedKey?: string}} record
+ * @returns {Content}
+ */
+export const keyOf = (record) => record.decodedKey ?? storedKeyOf(record);
 
 /**
  * @param {Api.Record | Api.TracedRecord | Api.RecordHeader} owner
@@ -30,7 +40,8 @@ export const valueOf = (owner) => (owner.value_base64 ? fromBase64(owner.value_b
  * The parameter `decode` of the request that returned a record.
  * @param {Api.Record} record
  */
-const decodeOf = (record) => "decoded" in record || "decodeProblem" in record || undefined;
+const decodeOf = (record) =>
+  ["decoded", "decodedKey", "decodeProblem"].some((field) => field in record) ? "auto" : undefined;
 
 /** @param {Content} content */
 export const bytesOf = (content) => (content instanceof Uint8Array ? content : new TextEncoder().encode(content ?? ""));

@@ -1,12 +1,12 @@
 // The search box takes plain text or a filter expression.
 
-const VARIABLE = "(?:topic|partition|offset|timestamp|(?:key|value)(?:_bytes)?|headers|json|search_text)";
+const VARIABLE = "(?:topic|partition|offset|timestamp|(?:key|value)(?:_bytes)?|headers|(?:key_)?json|search_text)";
 const START = String.raw`(?:^|[\s(!&|])`;
 
 /** Each pattern is a use of a variable that is unlikely in the text of a record. */
 const EXPRESSION = new RegExp(
   [
-    String.raw`${START}(?:json|headers)(?:\.[A-Za-z_]|\[)`,
+    String.raw`${START}(?:(?:key_)?json|headers)(?:\.[A-Za-z_]|\[)`,
     String.raw`${START}${VARIABLE}(?:\s*(?:[=!]=|[<>]|\.\w+\()|\s+(?:[-+*/%=]\s|in\s*\[))`,
     String.raw`\w\(${VARIABLE}[,)]`,
     String.raw`(?:[=!]=|\s[<>]=?|["']\sin)\s*${VARIABLE}\b`,
