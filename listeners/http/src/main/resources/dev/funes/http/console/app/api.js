@@ -13,7 +13,9 @@ export class ApiError extends Error {
    * @param {Record<string, unknown>} problem
    */
   constructor(status, problem) {
-    super(String(problem["detail"] ?? problem["title"] ?? `the node responded with status ${status}`));
+    super(
+      String(problem["detail"] ?? problem["reason"] ?? problem["title"] ?? `the node responded with status ${status}`),
+    );
     this.status = status;
     this.code = String(problem["code"] ?? "");
     this.problem = problem;
@@ -49,12 +51,13 @@ export function get(target, query = {}, signal) {
 
 /**
  * Sends `json` as JSON, or `body` as it is with `contentType`. Rejects with an ApiError unless it is aborted.
+ * With `management`, the target is a path of RabbitMQ's management API, which also reports a denial as 401.
  * @param {"GET" | "POST" | "PUT" | "PATCH" | "DELETE"} method
  * @param {string} target
- * @param {{query?: Query, json?: unknown, body?: BodyInit, contentType?: string, signal?: AbortSignal, readOnly?: boolean}} [options]
+ * @param {{query?: Query, json?: unknown, body?: BodyInit, contentType?: string, signal?: AbortSignal, readOnly?: boolean, management?: boolean}} [options]
  * @returns {Promise<any>} the JSON of the response, or null if it has none
  */
-export async function request(method, target, { query, json, body, contentType, signal, readOnly } = {}) {
+export async function request(method, target, { query, json, body, contentType, signal, readOnly, management } = {}) {
   // A browser would resolve these segments, and request another path.
   if (target.split("/").some((segment) => segment === "." || segment === "..")) {
     throw new ApiError(400, { detail: 'the console cannot use the names "." and ".."' });
@@ -64,7 +67,8 @@ export async function request(method, target, { query, json, body, contentType, 
   const content = json === undefined ? (body ?? null) : JSON.stringify(json);
   let response, text;
   try {
-    response = await fetch(apiUrl(target, query), { method, headers, body: content, signal: signal ?? null });
+    const url = management ? `/api${target}` : apiUrl(target, query);
+    response = await fetch(url, { method, headers, body: content, signal: signal ?? null });
     text = await response.text();
   } catch (error) {
     if (error instanceof DOMException && error.name === "AbortError") throw error;
@@ -75,7 +79,7 @@ export async function request(method, target, { query, json, body, contentType, 
   setLost(false);
   const result = text && response.headers.get("Content-Type")?.includes("json") ? JSON.parse(text) : null;
   if (response.ok) return result;
-  if (response.status === 401 && target !== "/session") connection.onUnauthenticated();
+  if (response.status === 401 && target !== "/session" && !management) connection.onUnauthenticated();
   throw new ApiError(response.status, result ?? {});
 }
 

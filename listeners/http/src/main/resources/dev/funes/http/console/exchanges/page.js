@@ -2,12 +2,14 @@ import { get } from "../app/api.js";
 import { path } from "../app/location.js";
 import { html, nothing } from "../lib.js";
 import { inline, visible } from "../records/content.js";
-import { count } from "../ui/format.js";
+import { count, UNKNOWN } from "../ui/format.js";
+import { icon } from "../ui/icons.js";
 import { badge, card, facts, pageHeader } from "../ui/layout.js";
 import { queueHref, topicLink } from "../ui/links.js";
 import { ListState } from "../ui/list.js";
 import { empty, failure, show } from "../ui/states.js";
 import { table } from "../ui/table.js";
+import { bind, publish, unbind } from "./actions.js";
 import { bindingArguments, exchangeLink, flags } from "./common.js";
 
 const KINDS = {
@@ -26,14 +28,21 @@ export default function exchangePage(page) {
   );
   return () => {
     const { data, error } = exchange;
-    return html`${pageHeader({ title: page.name, parent: { label: "Exchanges", href: "#/exchanges" }, badges: data ? badge(data.type) : nothing })}
-    ${error && !error.transient ? failure(error) : show(exchange, (found) => html`${declaration(found)} ${bindings(found, list)}`)}`;
+    const actions =
+      data && !data.internal
+        ? html`<button type="button" class="button primary" @click=${() => publish(data)}>
+            ${icon("send")} Publish
+          </button>`
+        : nothing;
+    return html`${pageHeader({ title: page.name, parent: { label: "Exchanges", href: "#/exchanges" }, badges: data ? badge(data.type) : nothing, actions })}
+    ${error && !error.transient ? failure(error) : show(exchange, (found) => html`${declaration(found)} ${bindings(page, found, list)}`)}`;
   };
 }
 
 /** @param {Api.Exchange} exchange */
 function declaration(exchange) {
-  const { vhost, topic, alternateExchange } = exchange;
+  const { vhost, topic, alternateExchange, droppedTotal } = exchange;
+  const dropped = Object.entries(droppedTotal).map(([reason, total]) => `${count(total)} ${reason}`);
   return card(
     { title: "Declaration" },
     html`<div class="padded">
@@ -42,20 +51,32 @@ function declaration(exchange) {
         ["Topic", topicLink(topic)],
         ["Options", flags(exchange)],
         ["Alternate exchange", alternateExchange ? exchangeLink(vhost, alternateExchange) : "none"],
+        ["Dropped messages", dropped.join(", ") || (exchange.incomplete ? UNKNOWN : "none")],
       ])}
     </div>`,
   );
 }
 
 /**
+ * @param {import("../app/page.js").Page} page
  * @param {Api.Exchange} exchange
  * @param {ListState} list
  */
-function bindings({ vhost, type, bindingCount, bindings: all }, list) {
-  if (all.length === 0) return card({ title: "Bindings" }, empty({ icon: "exchange", title: "No bindings" }));
+function bindings(page, exchange, list) {
+  const { vhost, type, bindingCount, bindings: all } = exchange;
+  const actions = html`<button type="button" class="button small" @click=${() => bind(page, exchange)}>
+    ${icon("plus")} Add a binding
+  </button>`;
+  /** @param {Api.Binding} row */
+  const removal = (row) =>
+    ["queue", "exchange"].includes(row.destinationType)
+      ? html`<button type="button" class="button small" @click=${() => unbind(page, exchange, row)}>Unbind</button>`
+      : nothing;
+  if (all.length === 0) return card({ title: "Bindings", actions }, empty({ icon: "exchange", title: "No bindings" }));
   return card(
     {
       title: "Bindings",
+      actions,
       note: bindingCount > all.length ? `The first ${count(all.length)} of ${count(bindingCount)}` : nothing,
     },
     html`${table({
@@ -72,6 +93,7 @@ function bindings({ vhost, type, bindingCount, bindings: all }, list) {
               >${inline(type === "headers" ? bindingArguments(row) : row.routingKey, "", 1024)}</span
             >`,
         },
+        { title: "Action", cell: removal },
       ],
     })}
     ${list.pager(all.length)}`,
