@@ -99,6 +99,9 @@ public final class FeatureLevel {
   /** Adds the stored origins of promoted topics. */
   public static final int PROMOTIONS = 10;
 
+  /** Adds running groups that change between Kafka's classic and consumer protocols. */
+  public static final int GROUP_MIGRATION = 10;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = COPIED_AGES;
 

@@ -1,5 +1,7 @@
 package dev.funes.group;
 
+import java.util.List;
+
 /** The strategy that assigns partitions to the members of a group. */
 public enum Assignor {
   /** Balances partitions evenly, and moves as few as possible. */
@@ -18,6 +20,17 @@ public enum Assignor {
   /** Returns the stored number, which is never reused. */
   public byte number() {
     return number;
+  }
+
+  /**
+   * The assignor of a group with members: that of the oldest one, counting classic members last.
+   */
+  public static Assignor chosenBy(List<Member> members) {
+    return members.stream()
+        .filter(member -> !member.isClassic())
+        .findFirst()
+        .orElse(members.getFirst())
+        .assignor();
   }
 
   /** Returns the assignor with this number, or throws IllegalArgumentException. */

@@ -47,12 +47,24 @@ final class ClassicRecordCodec {
     out.number(member.sessionTimeoutMillis());
     out.number(member.rebalanceTimeoutMillis());
     out.number(member.joinedMillis());
-    out.number(member.protocols().size());
-    for (Protocol protocol : member.protocols()) {
+    encodeProtocols(member.protocols(), out);
+    out.block(member.assignment().toArray());
+  }
+
+  static void encodeProtocols(List<Protocol> protocols, CompactOutput out) {
+    out.number(protocols.size());
+    for (Protocol protocol : protocols) {
       out.text(protocol.name());
       out.block(protocol.metadata().toArray());
     }
-    out.block(member.assignment().toArray());
+  }
+
+  static List<Protocol> decodeProtocols(CompactInput in) {
+    List<Protocol> protocols = new ArrayList<>();
+    for (int i = in.count(PROTOCOL_BYTES_MIN); i > 0; i--) {
+      protocols.add(new Protocol(in.text(), OpaqueBytes.copyOf(in.block())));
+    }
+    return protocols;
   }
 
   static ClassicRecord decode(byte[] bytes) {
@@ -82,10 +94,7 @@ final class ClassicRecordCodec {
     int sessionTimeoutMillis = in.range(Integer.MAX_VALUE);
     int rebalanceTimeoutMillis = in.range(Integer.MAX_VALUE);
     long joinedMillis = in.number();
-    List<Protocol> protocols = new ArrayList<>();
-    for (int i = in.count(PROTOCOL_BYTES_MIN); i > 0; i--) {
-      protocols.add(new Protocol(in.text(), OpaqueBytes.copyOf(in.block())));
-    }
+    List<Protocol> protocols = decodeProtocols(in);
     return new ClassicMember(
         id,
         instanceId,

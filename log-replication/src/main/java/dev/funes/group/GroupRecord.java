@@ -71,7 +71,7 @@ public record GroupRecord(
     return next(generation, paused, emptySinceMillis, members, reset);
   }
 
-  /** Encodes the record in the newest layout. */
+  /** Encodes the record in the oldest layout that can hold it. */
   @Override
   public byte[] encode() {
     return GroupRecordCodec.encode(this);
@@ -85,6 +85,10 @@ public record GroupRecord(
    */
   public static GroupRecord decode(byte[] bytes) {
     return GroupRecordCodec.decode(bytes);
+  }
+
+  public boolean hasClassicMembers() {
+    return members.stream().anyMatch(Member::isClassic);
   }
 
   /** True if the group has state that a change of kind would lose. */

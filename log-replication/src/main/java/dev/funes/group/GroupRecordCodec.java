@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupRecordCodec {
   private static final byte VERSION = 1;
+
+  /** Each member is followed by a flag and, if it is set, its {@link ClassicMembership}. */
+  private static final byte MIXED_VERSION = 2;
+
   private static final int PAUSED = 1;
   private static final int HAS_RESET = 2;
   private static final int MEMBER_BYTES_MIN = 11;
@@ -29,7 +33,8 @@ final class GroupRecordCodec {
 
   static byte[] encode(GroupRecord record) {
     CompactOutput out = new CompactOutput();
-    out.number(VERSION);
+    boolean mixed = record.hasClassicMembers();
+    out.number(mixed ? MIXED_VERSION : VERSION);
     out.number(record.version());
     out.number(record.generation());
     out.number((record.paused() ? PAUSED : 0) | (record.reset() == null ? 0 : HAS_RESET));
@@ -37,6 +42,9 @@ final class GroupRecordCodec {
     out.number(record.members().size());
     for (Member member : record.members()) {
       encode(member, record.generation(), out);
+      if (mixed) {
+        encodeClassic(member.classic(), out);
+      }
     }
     if (record.reset() != null) {
       encode(record.reset(), out);
@@ -83,11 +91,20 @@ final class GroupRecordCodec {
     }
   }
 
+  private static void encodeClassic(@Nullable ClassicMembership classic, CompactOutput out) {
+    out.number(classic == null ? 0 : 1);
+    if (classic != null) {
+      out.number(classic.generation());
+      out.number(classic.interrupted() ? 1 : 0);
+      ClassicRecordCodec.encodeProtocols(classic.protocols(), out);
+    }
+  }
+
   static GroupRecord decode(byte[] bytes) {
     CompactInput in = new CompactInput(bytes);
     long layout = in.number();
-    if (layout != VERSION) {
-      throw new UnknownLayoutException(layout, VERSION);
+    if (layout != VERSION && layout != MIXED_VERSION) {
+      throw new UnknownLayoutException(layout, MIXED_VERSION);
     }
     long version = in.number();
     long generation = in.number();
@@ -96,7 +113,9 @@ final class GroupRecordCodec {
     int count = in.count(MEMBER_BYTES_MIN);
     List<Member> members = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
-      members.add(decodeMember(generation, in));
+      Member member = decodeMember(generation, in);
+      boolean classic = layout == MIXED_VERSION && in.range(1) == 1;
+      members.add(classic ? member.withClassic(decodeClassic(in)) : member);
     }
     @Nullable PendingReset reset = (flags & HAS_RESET) == 0 ? null : decodeReset(in);
     in.end();
@@ -137,6 +156,11 @@ final class GroupRecordCodec {
         rebalanceTimeoutMillis,
         joinedMillis,
         held);
+  }
+
+  private static ClassicMembership decodeClassic(CompactInput in) {
+    return new ClassicMembership(
+        in.range(Integer.MAX_VALUE), in.range(1) == 1, ClassicRecordCodec.decodeProtocols(in));
   }
 
   private static PendingReset decodeReset(CompactInput in) {

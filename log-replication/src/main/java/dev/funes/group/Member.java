@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member of a consumer group.
@@ -21,6 +22,7 @@ import java.util.TreeSet;
  * @param rebalanceTimeoutMillis how long it may take to release revoked partitions
  * @param joinedMillis the coordinator's time when it first joined
  * @param held the partitions that it may consume and commit
+ * @param classic null unless it uses Kafka's classic protocol
  */
 public record Member(
     String id,
@@ -34,7 +36,8 @@ public record Member(
     int sessionTimeoutMillis,
     int rebalanceTimeoutMillis,
     long joinedMillis,
-    SortedMap<PartitionId, OwnedPartition> held) {
+    SortedMap<PartitionId, OwnedPartition> held,
+    @Nullable ClassicMembership classic) {
 
   public Member {
     if (id.isEmpty()) {
@@ -42,6 +45,36 @@ public record Member(
     }
     topics = Collections.unmodifiableSortedSet(new TreeSet<>(topics));
     held = Collections.unmodifiableSortedMap(new TreeMap<>(held));
+  }
+
+  /** A member that does not use the classic protocol. */
+  public Member(
+      String id,
+      String instanceId,
+      String clientId,
+      String host,
+      String zone,
+      SortedSet<String> topics,
+      String topicPattern,
+      Assignor assignor,
+      int sessionTimeoutMillis,
+      int rebalanceTimeoutMillis,
+      long joinedMillis,
+      SortedMap<PartitionId, OwnedPartition> held) {
+    this(
+        id,
+        instanceId,
+        clientId,
+        host,
+        zone,
+        topics,
+        topicPattern,
+        assignor,
+        sessionTimeoutMillis,
+        rebalanceTimeoutMillis,
+        joinedMillis,
+        held,
+        null);
   }
 
   public Member withHeld(SortedMap<PartitionId, OwnedPartition> held) {
@@ -57,6 +90,37 @@ public record Member(
         sessionTimeoutMillis,
         rebalanceTimeoutMillis,
         joinedMillis,
-        held);
+        held,
+        classic);
+  }
+
+  public Member withClassic(ClassicMembership classic) {
+    return new Member(
+        id,
+        instanceId,
+        clientId,
+        host,
+        zone,
+        topics,
+        topicPattern,
+        assignor,
+        sessionTimeoutMillis,
+        rebalanceTimeoutMillis,
+        joinedMillis,
+        held,
+        classic);
+  }
+
+  public boolean isClassic() {
+    return classic != null;
+  }
+
+  /** True while the member must release a partition or, if it is classic, rejoin. */
+  public boolean isReconciling() {
+    return held.values().stream().anyMatch(OwnedPartition::revoking)
+        || (classic != null
+            && (classic.interrupted()
+                || held.values().stream()
+                    .anyMatch(each -> each.grantedGeneration() > classic.generation())));
   }
 }

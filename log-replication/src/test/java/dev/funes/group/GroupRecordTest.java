@@ -101,11 +101,28 @@ class GroupRecordTest {
   @Test
   void aNewerLayoutIsReportedAsUnknown() {
     byte[] bytes = GroupRecord.empty(0).encode();
-    bytes[0] = 2;
+    bytes[0] = 3;
 
     assertThatThrownBy(() -> GroupRecord.decode(bytes))
         .isInstanceOf(UnknownLayoutException.class)
-        .hasMessageContaining("layout 2, but this version of Funes reads layout 1");
+        .hasMessageContaining("layout 3, but this version of Funes reads layout 2");
+  }
+
+  @Test
+  void onlyARecordWithClassicMembersHasTheSecondLayout() {
+    Member plain = member("one", new OwnedPartition(1, false)).withHeld(new TreeMap<>());
+    Member classic =
+        member("two", new OwnedPartition(1, true))
+            .withClassic(
+                new ClassicMembership(
+                    7,
+                    true,
+                    List.of(new ClassicMember.Protocol("p", OpaqueBytes.copyOf(new byte[] {9})))));
+    GroupRecord mixed = GroupRecord.empty(0).next(8, false, 0, List.of(plain, classic), null);
+
+    assertThat(mixed.encode()).startsWith(2).endsWith(1, 7, 1, 1, 0, 1, 'p', 1, 9);
+    assertThat(GroupRecord.decode(mixed.encode())).isEqualTo(mixed);
+    assertThat(mixed.next(9, false, 0, List.of(plain), null).encode()).startsWith(1);
   }
 
   @Test

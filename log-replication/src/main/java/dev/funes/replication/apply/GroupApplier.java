@@ -16,6 +16,7 @@ import dev.funes.replication.command.GroupCommand.DeleteUnreadOffsets;
 import dev.funes.replication.command.GroupCommand.ExpireGroup;
 import dev.funes.replication.command.GroupCommand.ExpireGroupSlots;
 import dev.funes.replication.command.GroupCommand.LegacyDeleteOffsets;
+import dev.funes.replication.command.GroupCommand.MigrateGroup;
 import dev.funes.replication.command.GroupCommand.PutBookmark;
 import dev.funes.replication.command.GroupCommand.StageOffsets;
 import dev.funes.replication.command.GroupCommand.StoreOffsets;
@@ -84,6 +85,7 @@ final class GroupApplier {
       case DeleteUnreadOffsets delete -> deleteUnread(delete);
       case UpdateGroup update -> update(update);
       case UpdateClassicGroup update -> updateClassic(update);
+      case MigrateGroup(String group, StoredGroup next) -> migrate(group, next);
       case DeleteGroup(String group, long expectedVersion) -> deleteGroup(group, expectedVersion);
       case ExpireGroup expire -> expire(expire);
       case TrimHistory(String group, long beforeId, long resetsBeforeId) -> {
@@ -232,6 +234,13 @@ final class GroupApplier {
       return ClassicRejection.NATIVE_IN_USE;
     }
     return replace(update.group(), update.next(), null);
+  }
+
+  private Applied migrate(String group, StoredGroup next) throws IOException {
+    long version = groups.get(group).version();
+    return version == next.version() - 1
+        ? replace(group, next, null)
+        : new VersionConflict(version);
   }
 
   private Applied replace(String group, StoredGroup next, @Nullable OffsetUpdate offsets)

@@ -3,6 +3,7 @@ package dev.funes.replication.command;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
+import dev.funes.group.StoredGroup;
 import dev.funes.state.GroupOffset;
 import dev.funes.transaction.TransactionEnd;
 import java.util.List;
@@ -121,6 +122,12 @@ public sealed interface GroupCommand extends Command {
    * Replaces the record that has the version before {@code next}. Needs {@code FeatureLevel.KAFKA}.
    */
   record UpdateClassicGroup(String group, ClassicRecord next) implements GroupCommand {}
+
+  /**
+   * Replaces the record that has the version before {@code next} with one of the other kind,
+   * although the group has members. Needs {@code FeatureLevel.GROUP_MIGRATION}.
+   */
+  record MigrateGroup(String group, StoredGroup next) implements GroupCommand {}
 
   /** Deletes the record, offsets, history and bookmarks if the record has the expected version. */
   record DeleteGroup(String group, long expectedVersion) implements GroupCommand {}

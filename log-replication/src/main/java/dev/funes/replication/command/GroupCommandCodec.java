@@ -16,6 +16,7 @@ import dev.funes.replication.command.GroupCommand.DeleteUnreadOffsets;
 import dev.funes.replication.command.GroupCommand.ExpireGroup;
 import dev.funes.replication.command.GroupCommand.ExpireGroupSlots;
 import dev.funes.replication.command.GroupCommand.LegacyDeleteOffsets;
+import dev.funes.replication.command.GroupCommand.MigrateGroup;
 import dev.funes.replication.command.GroupCommand.PutBookmark;
 import dev.funes.replication.command.GroupCommand.StageOffsets;
 import dev.funes.replication.command.GroupCommand.StoreOffsets;
@@ -52,6 +53,7 @@ final class GroupCommandCodec {
   private static final byte COMMIT_ANY_PARTITION = 73;
   private static final byte DELETE_UNREAD_OFFSETS = 74;
   private static final byte COPY_OFFSETS = 75;
+  private static final byte MIGRATE_GROUP = 79;
 
   /** A producer id, an epoch, a transaction's number and a flag. */
   private static final int SLOT_BYTES = 2 * Long.BYTES + Short.BYTES + 1;
@@ -86,6 +88,7 @@ final class GroupCommandCodec {
                   + update.next().encode().length
                   + updateBytes(update.offsets());
           case UpdateClassicGroup update -> Integer.BYTES + update.next().encode().length;
+          case MigrateGroup migrate -> Integer.BYTES + migrate.next().encode().length;
           case DeleteGroup _, ExpireGroupSlots _ -> Long.BYTES;
           case ExpireGroup _, TrimHistory _ -> 2 * Long.BYTES;
           case PutBookmark put -> WireFormat.stringBytes(put.name()) + 1 + Integer.BYTES;
@@ -156,15 +159,17 @@ final class GroupCommandCodec {
         yield DELETE_UNREAD_OFFSETS;
       }
       case UpdateGroup update -> {
-        byte[] next = update.next().encode();
-        out.putLong(update.expectedVersion()).putInt(next.length).put(next);
+        putRecord(out.putLong(update.expectedVersion()), update.next());
         putUpdate(out, update.offsets());
         yield UPDATE_GROUP;
       }
       case UpdateClassicGroup update -> {
-        byte[] next = update.next().encode();
-        out.putInt(next.length).put(next);
+        putRecord(out, update.next());
         yield UPDATE_CLASSIC_GROUP;
+      }
+      case MigrateGroup migrate -> {
+        putRecord(out, migrate.next());
+        yield MIGRATE_GROUP;
       }
       case DeleteGroup(_, long expectedVersion) -> {
         out.putLong(expectedVersion);
@@ -200,6 +205,11 @@ final class GroupCommandCodec {
         yield LEGACY_DELETE_OFFSETS;
       }
     };
+  }
+
+  private static void putRecord(ByteBuffer out, StoredGroup record) {
+    byte[] bytes = record.encode();
+    out.putInt(bytes.length).put(bytes);
   }
 
   private static void putCommit(ByteBuffer out, CommitOffsets commit) {
@@ -268,6 +278,8 @@ final class GroupCommandCodec {
           new ExpireGroupSlots(WireFormat.readString(in), WireFormat.readLong(in));
       case UPDATE_CLASSIC_GROUP ->
           new UpdateClassicGroup(WireFormat.readString(in), readRecord(in, ClassicRecord.class));
+      case MIGRATE_GROUP ->
+          new MigrateGroup(WireFormat.readString(in), readRecord(in, StoredGroup.class));
       case DELETE_OFFSETS -> new DeleteOffsets(WireFormat.readString(in), readPartitions(in));
       case UPDATE_GROUP -> readUpdateGroup(in);
       case DELETE_GROUP -> new DeleteGroup(WireFormat.readString(in), WireFormat.readLong(in));

@@ -159,6 +159,11 @@ public final class ConsumerGroups {
     return propose(new UpdateClassicGroup(group, next));
   }
 
+  /** See {@link GroupCommand.MigrateGroup}. The caller must have checked the feature level. */
+  public CompletableFuture<Outcome> migrateGroup(String group, StoredGroup next) {
+    return propose(new GroupCommand.MigrateGroup(group, next));
+  }
+
   private CompletableFuture<Outcome> propose(GroupCommand command) {
     RaftGroupId raftGroup = replica.placement().raftGroupOfConsumerGroup(command.group());
     DataGroup group = replica.dataGroup(raftGroup);

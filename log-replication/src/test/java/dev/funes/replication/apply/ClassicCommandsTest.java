@@ -16,6 +16,7 @@ import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.GroupCommand.CommitOffsets;
 import dev.funes.replication.command.GroupCommand.DeleteGroup;
 import dev.funes.replication.command.GroupCommand.DeleteOffsets;
+import dev.funes.replication.command.GroupCommand.MigrateGroup;
 import dev.funes.replication.command.GroupCommand.UpdateClassicGroup;
 import dev.funes.replication.command.GroupCommand.UpdateGroup;
 import dev.funes.replication.command.OffsetUpdate;
@@ -122,6 +123,19 @@ class ClassicCommandsTest {
 
     apply(new UpdateGroup(GROUP, 2, paused.next(0, false, 5, List.of(), null), null));
     store(running(4, Phase.STABLE));
+  }
+
+  @Test
+  void aMigrationChangesTheKindOfAGroupInUseOnlyFromItsCurrentVersion() throws IOException {
+    store(running(1, Phase.STABLE));
+    GroupRecord inUse = new GroupRecord(2, 0, true, 5, List.of(), null);
+    assertThat(apply(new MigrateGroup(GROUP, inUse))).isEqualTo(new GroupUpdated(2, 0));
+    assertThat(apply(new MigrateGroup(GROUP, running(2, Phase.PREPARING))))
+        .isEqualTo(new VersionConflict(2));
+    assertThat(stored()).isEqualTo(inUse);
+
+    apply(new MigrateGroup(GROUP, running(3, Phase.PREPARING)));
+    assertThat(stored()).isEqualTo(running(3, Phase.PREPARING));
   }
 
   @Test

@@ -81,7 +81,7 @@ final class ModelConsumerGroups {
           GroupCommand.CloseGroupSlot _,
           GroupCommand.ExpireGroupSlots _ ->
           throw new AssertionError("not modelled");
-      case GroupCommand.UpdateClassicGroup _ ->
+      case GroupCommand.UpdateClassicGroup _, GroupCommand.MigrateGroup _ ->
           throw new IllegalArgumentException("the model has native groups only");
       case GroupCommand.DeleteGroup(String name, long version) -> remove(name, version);
       case GroupCommand.ExpireGroup(String name, long version, long beforeMillis) ->
