@@ -6,11 +6,13 @@ import dev.funes.group.ClassicRecord;
 import dev.funes.group.OpaqueBytes;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * Membership in groups that use Kafka's classic protocol. All members join, the coordinator selects
- * a protocol and a leader, and the leader distributes its assignment with a sync.
+ * a protocol and a leader, and the leader distributes its assignment with a sync. While a group
+ * also has members of the consumer protocol, the coordinator assigns instead.
  *
  * <p>Requests are never forwarded. Results that belong to the protocol are a {@link Status}; all
  * other failures are a {@link BrokerException}. A future completes only after the state that its
@@ -47,7 +49,7 @@ public interface ClassicGroupApi {
     OTHER_GENERATION,
     /** The member must rejoin. */
     REBALANCING,
-    /** The member shares no protocol with the others, or the group is in use as a native group. */
+    /** The member shares no protocol with the others, or cannot be part of this native group. */
     INCONSISTENT_PROTOCOL,
     INVALID_SESSION_TIMEOUT,
     /** The group would exceed its limit of members or bytes. */
@@ -112,10 +114,20 @@ public interface ClassicGroupApi {
       String protocol,
       Map<String, OpaqueBytes> assignments) {}
 
-  /** The result of a sync. */
-  record Synced(Status status, String protocolType, String protocol, OpaqueBytes assignment) {
+  /**
+   * The result of a sync.
+   *
+   * @param resolvedTopics the subscribed topics if the coordinator computed the assignment, which
+   *     then reveals their partitions; otherwise empty
+   */
+  record Synced(
+      Status status,
+      String protocolType,
+      String protocol,
+      OpaqueBytes assignment,
+      Set<String> resolvedTopics) {
     public static Synced rejected(Status status) {
-      return new Synced(status, "", "", OpaqueBytes.EMPTY);
+      return new Synced(status, "", "", OpaqueBytes.EMPTY, Set.of());
     }
   }
 }

@@ -25,6 +25,9 @@ public record ClassicRecord(
     List<ClassicMember> members)
     implements StoredGroup {
 
+  /** Of all members with their metadata and assignments. The record must fit into one command. */
+  public static final int BYTES_MAX = 4 << 20;
+
   /** The progress of a rebalance. */
   public enum Phase {
     /** The group has no members. */

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * Authorizes {@link ClassicGroupApi}. Members need only READ on the group, because they compute
- * their assignment themselves. Their fetches and commits need READ on the topics.
+ * their assignment themselves. Their fetches and commits need READ on the topics. An assignment
+ * that the coordinator computed needs DESCRIBE on the subscribed topics.
  */
 final class AuthorizedClassicGroups implements ClassicGroupApi {
   /** For a member that joined on another coordinator. It is Kafka's default. */
@@ -46,7 +47,14 @@ final class AuthorizedClassicGroups implements ClassicGroupApi {
 
   @Override
   public CompletableFuture<Synced> sync(RequestContext context, String group, Sync sync) {
-    return guard.call(context, read(group), () -> groups.sync(context, group, sync));
+    return guard
+        .call(context, read(group), () -> groups.sync(context, group, sync))
+        .thenCompose(
+            synced -> {
+              List<RequiredPermission> needs =
+                  RequiredPermission.onTopics(Operation.DESCRIBE, synced.resolvedTopics().stream());
+              return guard.call(context, needs, () -> CompletableFuture.completedFuture(synced));
+            });
   }
 
   @Override

@@ -5,7 +5,6 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.Member;
-import dev.funes.group.OwnedPartition;
 import dev.funes.group.StoredGroup;
 import dev.funes.proto.v1.Assignor;
 import dev.funes.proto.v1.DescribeGroupResponse;
@@ -40,10 +39,9 @@ public final class GroupMessages {
     if (record.members().isEmpty()) {
       return GroupState.GROUP_STATE_EMPTY;
     }
-    boolean revoking =
-        record.members().stream()
-            .anyMatch(member -> member.held().values().stream().anyMatch(OwnedPartition::revoking));
-    return revoking ? GroupState.GROUP_STATE_REBALANCING : GroupState.GROUP_STATE_STABLE;
+    return record.members().stream().anyMatch(Member::isReconciling)
+        ? GroupState.GROUP_STATE_REBALANCING
+        : GroupState.GROUP_STATE_STABLE;
   }
 
   static GroupSummary summary(KeyedState state, String group, int offsets) {
@@ -73,7 +71,7 @@ public final class GroupMessages {
             .setPaused(record.paused());
     Map<PartitionId, MembershipDescription.Owner> owners = new HashMap<>();
     if (!record.members().isEmpty()) {
-      description.setAssignor(assignor(record.members().getFirst()));
+      description.setAssignor(assignor(record));
     }
     for (Member member : record.members()) {
       member
@@ -97,8 +95,8 @@ public final class GroupMessages {
     return new MembershipDescription(description.build(), snapshot.subscribed(), owners);
   }
 
-  private static Assignor assignor(Member member) {
-    return switch (member.assignor()) {
+  private static Assignor assignor(GroupRecord record) {
+    return switch (dev.funes.group.Assignor.chosenBy(record.members())) {
       case BALANCED -> Assignor.ASSIGNOR_BALANCED;
       case RANGE -> Assignor.ASSIGNOR_RANGE;
       case RACK -> Assignor.ASSIGNOR_RACK;

@@ -14,6 +14,7 @@ import dev.funes.broker.group.coordinator.GroupSnapshot;
 import dev.funes.broker.group.coordinator.HeartbeatResult;
 import dev.funes.broker.group.coordinator.PollingHeartbeat;
 import dev.funes.broker.routing.GroupRouting;
+import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.NodeId;
 import dev.funes.group.ClassicRecord;
@@ -40,6 +41,7 @@ public final class GroupOperations implements GroupApi {
   private final Replica replica;
   private final GroupCoordinator coordinator;
   private final GroupRouting routing;
+  private final ReadBarriers barriers;
   private final GroupNameRules names;
   private final OffsetCommits commits;
   private final GroupAdmin admin;
@@ -54,6 +56,7 @@ public final class GroupOperations implements GroupApi {
     this.replica = routes.replica();
     this.coordinator = coordinator;
     this.routing = routes.groups();
+    this.barriers = routes.barriers();
     this.names = new GroupNameRules(routes.features());
     this.commits = new OffsetCommits(replica, routes.topics(), routing, names, routes.offsets());
     GroupStates states = new GroupStates(replica, routes.barriers());
@@ -73,8 +76,18 @@ public final class GroupOperations implements GroupApi {
   public CompletableFuture<HeartbeatResult> heartbeat(
       RequestContext context, String group, PollingHeartbeat heartbeat) {
     names.requireCreatable(group);
+    PollingHeartbeat checked = JoinRequests.checked(heartbeat);
+    // A migration looks up the topics of classic members, who may know of newer ones than this
+    // node.
+    boolean migrates =
+        heartbeat.epoch() == PollingHeartbeat.JOIN
+            && replica.consumerGroups().storedGroup(group) instanceof ClassicRecord classic
+            && classic.memberCount() > 0;
     return GroupProblems.mapped(
-        replica.placement(), coordinator.heartbeat(group, JoinRequests.checked(heartbeat)));
+        replica.placement(),
+        migrates
+            ? barriers.view().thenCompose(_ -> coordinator.heartbeat(group, checked))
+            : coordinator.heartbeat(group, checked));
   }
 
   @Override

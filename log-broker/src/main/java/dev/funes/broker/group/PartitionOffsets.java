@@ -137,7 +137,9 @@ final class PartitionOffsets {
             accepted)
         .thenCompose(
             outcome -> {
-              if (member && outcome instanceof Outcome.NotOwner(PartitionId lost)) {
+              if (member
+                  && outcome instanceof Outcome.NotOwner(PartitionId lost)
+                  && !isClassic(group, committer)) {
                 return commitOwned(view, group, committer, offsets, rejected, lost);
               }
               if (!(outcome instanceof Outcome.Done)) {
@@ -283,6 +285,12 @@ final class PartitionOffsets {
               OutcomeMapping.requireDone(replica.placement(), group, outcome);
               return CompletableFuture.completedFuture(null);
             });
+  }
+
+  /** The classic protocol has no error for a single partition that the member has lost. */
+  private boolean isClassic(String group, OffsetCommitter committer) {
+    return members(group).stream()
+        .anyMatch(member -> member.isClassic() && member.id().equals(committer.memberId()));
   }
 
   private boolean hasInstance(String group, String instanceId) {

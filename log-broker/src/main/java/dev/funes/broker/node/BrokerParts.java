@@ -207,7 +207,8 @@ public final class BrokerParts {
             catalog::current, queueDefinitions.lookup(), queues::describe, access.authorizer());
     TopicAdmin topicAdmin = new TopicAdmin(routing, guard);
     this.topics = access.protect(topicAdmin);
-    this.classicGroups = new ClassicOperations(routing, clock, initialRebalanceDelayMillis);
+    this.classicGroups =
+        new ClassicOperations(routing, coordinator, clock, initialRebalanceDelayMillis);
     GroupOperations groupOperations =
         new GroupOperations(routing, coordinator, classicGroups, clock, threads.requests());
     this.groups = access.protect(groupOperations, coordinator);

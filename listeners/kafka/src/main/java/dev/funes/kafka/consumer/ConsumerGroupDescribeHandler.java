@@ -5,9 +5,10 @@ import dev.funes.broker.group.coordinator.GroupSnapshot;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
+import dev.funes.group.Assignor;
+import dev.funes.group.ClassicMembership;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.Member;
-import dev.funes.group.OwnedPartition;
 import dev.funes.kafka.api.AuthorizedOperations;
 import dev.funes.kafka.api.KafkaErrors;
 import dev.funes.kafka.api.KafkaRequest;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles ConsumerGroupDescribe. Native members are described like Kafka members. */
 final class ConsumerGroupDescribeHandler {
+  private static final byte CLASSIC_MEMBER = 0;
   private static final byte CONSUMER_MEMBER = 1;
 
   private final Broker broker;
@@ -86,18 +88,16 @@ final class ConsumerGroupDescribeHandler {
         .target()
         .forEach(
             (partition, id) -> targets.computeIfAbsent(id, _ -> new ArrayList<>()).add(partition));
-    boolean revoking =
-        record.members().stream()
-            .flatMap(member -> member.held().values().stream())
-            .anyMatch(OwnedPartition::revoking);
+    boolean reconciling = record.members().stream().anyMatch(Member::isReconciling);
     DescribedGroup described =
         new DescribedGroup()
             .setGroupId(group)
-            .setGroupState((revoking ? GroupState.RECONCILING : GroupState.STABLE).toString())
+            .setGroupState((reconciling ? GroupState.RECONCILING : GroupState.STABLE).toString())
             .setGroupEpoch(epoch)
             .setAssignmentEpoch(epoch)
-            .setAssignorName(AssignmentMapping.name(record.members().getFirst().assignor()));
+            .setAssignorName(AssignmentMapping.name(Assignor.chosenBy(record.members())));
     for (Member member : record.members()) {
+      ClassicMembership classic = member.classic();
       described
           .members()
           .add(
@@ -105,14 +105,14 @@ final class ConsumerGroupDescribeHandler {
                   .setMemberId(member.id())
                   .setInstanceId(emptyToNull(member.instanceId()))
                   .setRackId(emptyToNull(member.zone()))
-                  .setMemberEpoch(epoch)
+                  .setMemberEpoch(classic == null ? epoch : classic.generation())
                   .setClientId(member.clientId())
                   .setClientHost("/" + member.host())
                   .setSubscribedTopicNames(List.copyOf(member.topics()))
                   .setSubscribedTopicRegex(emptyToNull(member.topicPattern()))
                   .setAssignment(assignment(member.held().keySet()))
                   .setTargetAssignment(assignment(targets.getOrDefault(member.id(), List.of())))
-                  .setMemberType(CONSUMER_MEMBER));
+                  .setMemberType(classic == null ? CONSUMER_MEMBER : CLASSIC_MEMBER));
     }
     return described;
   }

@@ -190,7 +190,7 @@ final class ConsumerGroupHeartbeatHandler {
       // Only UNKNOWN_MEMBER_ID makes every client drop its partitions. The client then rejoins.
       case MEMBER_KICKED -> joins ? Errors.FENCED_INSTANCE_ID : Errors.UNKNOWN_MEMBER_ID;
       case LIMIT_EXCEEDED -> Errors.GROUP_MAX_SIZE_REACHED;
-      // The group has classic members.
+      // The group is classic and cannot migrate.
       case GROUP_NOT_EMPTY -> Errors.GROUP_ID_NOT_FOUND;
       default -> KafkaErrors.ofGroup(error);
     };

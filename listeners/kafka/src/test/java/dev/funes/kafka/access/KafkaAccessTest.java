@@ -17,10 +17,12 @@ import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.SubscriptionPattern;
+import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicCollection;
@@ -34,9 +36,15 @@ import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
+import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -193,6 +201,34 @@ final class KafkaAccessTest {
     assertThat(
             kafka.admin().listConsumerGroupOffsets("partial").partitionsToOffsetAndMetadata().get())
         .containsOnlyKeys(OPEN);
+  }
+
+  @Test
+  void theCoordinatorsAssignmentRevealsNoHiddenTopicToAClassicMember() throws Exception {
+    kafka.grant("mixed", "READ GROUP mixed");
+    byte[] subscription =
+        Utils.toArray(
+            ConsumerProtocol.serializeSubscription(new Subscription(List.of("app.secret"))));
+    var join =
+        new JoinGroupRequestData()
+            .setGroupId("mixed")
+            .setSessionTimeoutMs(60_000)
+            .setProtocolType("consumer");
+    join.protocols().add(new JoinGroupRequestProtocol().setName("range").setMetadata(subscription));
+    try (var upgraded = consumer("admin", "mixed", "consumer");
+        KafkaSocket socket = kafka.socket("mixed")) {
+      upgraded.subscribe(List.of("app.open"));
+      assertThat(upgraded.poll(PATIENCE)).isNotEmpty();
+      var joined = socket.call(join, 3, new JoinGroupResponseData());
+      var sync =
+          new SyncGroupRequestData()
+              .setGroupId("mixed")
+              .setMemberId(joined.memberId())
+              .setGenerationId(joined.generationId());
+
+      assertThat(socket.call(sync, 3, new SyncGroupResponseData()).errorCode())
+          .isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED.code());
+    }
   }
 
   @Test

@@ -116,11 +116,6 @@ final class ConsumerProtocolTest {
       group.produce(1);
       Member classic = group.join(Map.of("group.protocol", "classic"));
       group.pollUntil(() -> classic.read.size() >= 4);
-      if (TestBroker.isFunes()) { // Kafka migrates a running group.
-        Member early = group.join();
-        assertThatThrownBy(() -> group.pollUntil(() -> false)).hasMessageContaining("classic");
-        early.close();
-      }
       classic.close();
 
       group.produce(1);

@@ -9,6 +9,8 @@ import dev.funes.kafka.TestBroker;
 import dev.funes.kafka.consumer.GroupFixture.Member;
 import dev.funes.server.testing.FunesCluster;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
+import org.apache.kafka.common.GroupType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -19,9 +21,10 @@ final class CoordinatorFailoverTest {
   static final TestBroker BROKER = new TestBroker(FunesCluster.ofNodes(3).withListener("kafka"));
 
   @Test
-  void membersKeepTheirPartitionsWhenTheCoordinatorIsKilled() {
+  void membersOfBothProtocolsKeepTheirPartitionsWhenTheCoordinatorIsKilled() {
     try (GroupFixture group = new GroupFixture(BROKER, "failover")) {
-      Member first = group.join();
+      Member first = group.join(GroupFixture.classic(CooperativeStickyAssignor.class));
+      group.pollUntilStable(GroupType.CLASSIC);
       Member second = group.join();
       group.pollUntil(() -> first.owned.size() == 2 && second.owned.size() == 2);
       group.produce(1);
@@ -50,6 +53,15 @@ final class CoordinatorFailoverTest {
       group.pollUntil(() -> first.read.size() + second.read.size() + third.read.size() >= 12);
       assertThat(Stream.of(first, second, third).flatMap(member -> member.read.stream()))
           .containsExactlyInAnyOrderElementsOf(records(0, 3));
+
+      second.close();
+      third.close();
+      group.pollUntilStable(GroupType.CLASSIC);
+      group.produce(1);
+      group.pollUntil(() -> first.read.containsAll(records(3, 4)));
+      assertThat(Stream.of(first, second, third).flatMap(member -> member.read.stream()))
+          .containsExactlyInAnyOrderElementsOf(records(0, 4));
+      assertThat(first.lost).isEmpty();
     }
   }
 }

@@ -17,12 +17,17 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -45,6 +50,7 @@ final class GroupFixture implements AutoCloseable {
     final List<TopicPartition> revoked = new ArrayList<>();
     final List<TopicPartition> lost = new ArrayList<>();
     final Set<TopicPartition> owned = new HashSet<>();
+    boolean polls = true;
 
     private Member(Map<String, Object> config) {
       consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
@@ -117,6 +123,17 @@ final class GroupFixture implements AutoCloseable {
     return join(Map.of());
   }
 
+  /** The settings of a member that uses the classic protocol. */
+  static Map<String, Object> classic(Class<?> assignor) {
+    return Map.of(
+        "group.protocol",
+        "classic",
+        "partition.assignment.strategy",
+        assignor.getName(),
+        "heartbeat.interval.ms",
+        100);
+  }
+
   /** Appends this many records to each partition. */
   void produce(int count) {
     Map<String, Object> config = Map.of("bootstrap.servers", broker.address());
@@ -137,9 +154,46 @@ final class GroupFixture implements AutoCloseable {
         .pollInterval(Duration.ofMillis(1))
         .until(
             () -> {
-              members.forEach(Member::poll);
+              members.stream().filter(member -> member.polls).forEach(Member::poll);
               return condition.call();
             });
+  }
+
+  /** Polls until the members share all partitions in a stable group of this type. */
+  void pollUntilStable(GroupType type) {
+    pollUntil(
+        () -> {
+          if (members.stream().anyMatch(member -> member.owned.isEmpty())
+              || members.stream().mapToInt(member -> member.owned.size()).sum() < PARTITIONS) {
+            return false;
+          }
+          ConsumerGroupDescription described = describe();
+          return described.type() == type
+              && described.groupState() == GroupState.STABLE
+              && described.members().stream().noneMatch(this::isRejoining);
+        });
+  }
+
+  private boolean isRejoining(MemberDescription described) {
+    return !described.upgraded().orElse(true)
+        && members.stream()
+            .map(member -> member.consumer.groupMetadata())
+            .anyMatch(
+                own ->
+                    own.memberId().equals(described.consumerId())
+                        && own.generationId() != described.memberEpoch().orElseThrow());
+  }
+
+  /** The client asks for each type in turn, so it misses a group that migrates in between. */
+  ConsumerGroupDescription describe() {
+    return await()
+        .atMost(PATIENCE)
+        .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .ignoreExceptionsMatching(e -> e.getCause() instanceof GroupIdNotFoundException)
+        .until(
+            () -> broker.admin().describeConsumerGroups(List.of(name)).all().get().get(name),
+            _ -> true);
   }
 
   /** Runs an operation that needs the members to poll. */

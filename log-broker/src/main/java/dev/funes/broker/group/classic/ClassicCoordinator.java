@@ -5,10 +5,13 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.group.coordinator.CoordinatorThread;
 import dev.funes.broker.group.coordinator.ElapsedClock;
+import dev.funes.broker.group.coordinator.GroupProblem;
 import dev.funes.broker.routing.OutcomeMapping;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.group.ClassicRecord;
+import dev.funes.group.GroupRecord;
 import dev.funes.group.StoredGroup;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.command.Outcome;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,8 +67,22 @@ final class ClassicCoordinator implements AutoCloseable {
   /** Runs an operation on a group. The operation passes its future to the group to complete. */
   <T> CompletableFuture<T> call(
       String name, BiConsumer<StoringGroup, CompletableFuture<T>> operation) {
+    return call(name, operation, null);
+  }
+
+  /**
+   * Like {@link #call(String, BiConsumer)}. The kind of the group is checked where it is loaded, so
+   * that a group which has just migrated is never taken for an empty one.
+   *
+   * @param ifNative runs instead of the operation if the group is native and can have classic
+   *     members
+   */
+  <T> CompletableFuture<T> call(
+      String name,
+      BiConsumer<StoringGroup, CompletableFuture<T>> operation,
+      @Nullable Supplier<CompletableFuture<T>> ifNative) {
     CompletableFuture<T> request = new CompletableFuture<>();
-    if (!thread.execute(() -> run(name, operation, request))) {
+    if (!thread.execute(() -> run(name, operation, ifNative, request))) {
       request.completeExceptionally(shuttingDown());
     }
     return request;
@@ -73,6 +91,7 @@ final class ClassicCoordinator implements AutoCloseable {
   private <T> void run(
       String name,
       BiConsumer<StoringGroup, CompletableFuture<T>> operation,
+      @Nullable Supplier<CompletableFuture<T>> ifNative,
       CompletableFuture<T> request) {
     try {
       RaftGroupId raftGroup = replica.placement().raftGroupOfConsumerGroup(name);
@@ -82,13 +101,25 @@ final class ClassicCoordinator implements AutoCloseable {
       }
       StoringGroup group = leadership.groups.get(name);
       if (group == null || group.isClosed()) {
+        StoredGroup stored = replica.consumerGroups().storedGroup(name);
+        if (ifNative != null && stored instanceof GroupRecord record && admitsClassic(record)) {
+          var _ =
+              ifNative
+                  .get()
+                  .handle(
+                      (value, failure) ->
+                          failure == null
+                              ? request.complete(value)
+                              : request.completeExceptionally(failure));
+          return;
+        }
         if (group == null && leadership.groups.size() >= GROUPS_MAX) {
           throw new BrokerException(
               BrokerErrors.unavailable(
                   "Raft group %s has reached its limit of %d active classic groups"
                       .formatted(raftGroup, GROUPS_MAX)));
         }
-        group = load(name, replica.consumerGroups().storedGroup(name));
+        group = load(name, stored);
         leadership.groups.put(name, group);
       }
       StoringGroup loaded = group;
@@ -99,6 +130,35 @@ final class ClassicCoordinator implements AutoCloseable {
     } catch (RuntimeException e) {
       request.completeExceptionally(e);
     }
+  }
+
+  /** True if classic members can join this native group. Any thread may call. */
+  boolean admitsClassic(GroupRecord record) {
+    // This node's view of the level may lag behind the record.
+    return record.hasClassicMembers()
+        || (record.memberCount() > 0
+            && replica.view().featureLevel() >= FeatureLevel.GROUP_MIGRATION);
+  }
+
+  /** Drops a group that has become native, or loads one that has become classic. */
+  void followMigration(String name) {
+    thread.execute(
+        () -> {
+          Leadership leadership = leadership(replica.placement().raftGroupOfConsumerGroup(name));
+          if (leadership == null) {
+            return;
+          }
+          StoredGroup stored = replica.consumerGroups().storedGroup(name);
+          if (stored instanceof ClassicRecord) {
+            leadership.groups.computeIfAbsent(name, _ -> load(name, stored));
+            return;
+          }
+          StoringGroup former = leadership.groups.remove(name);
+          if (former != null) {
+            former.close(
+                new BrokerException(BrokerErrors.unavailable(GroupProblem.migrated(name).text())));
+          }
+        });
   }
 
   /** The groups in memory for the Raft group that has the most. */

@@ -61,7 +61,8 @@ final class ClassicJoins {
     boolean issued = identity.instanceId().isEmpty() && withdraw(identity.memberId());
     LiveMember known =
         hasId ? members.find(identity) : members.withInstanceId(identity.instanceId());
-    ClassicMember next = member(join, host, hasId ? identity.memberId() : newId(join), known);
+    ClassicMember next =
+        member(join, host, hasId ? identity.memberId() : newId(join), known, clock.nowMillis());
     Status status =
         hasId && !issued && known == null ? members.whyNot(identity) : validate(join, next, known);
     if (status != Status.OK) {
@@ -86,8 +87,7 @@ final class ClassicJoins {
   }
 
   private Status validate(Join join, ClassicMember next, @Nullable LiveMember known) {
-    if (join.sessionTimeoutMillis() < ClassicLimits.SESSION_MILLIS_MIN
-        || join.sessionTimeoutMillis() > ClassicLimits.SESSION_MILLIS_MAX) {
+    if (!ClassicLimits.allowsSessionTimeout(join.sessionTimeoutMillis())) {
       return Status.INVALID_SESSION_TIMEOUT;
     }
     boolean hasOthers = members.size() > (known == null ? 0 : 1);
@@ -172,7 +172,8 @@ final class ClassicJoins {
             .equals(ConsumerProtocol.topics(type, next.metadata(protocol)));
   }
 
-  private ClassicMember member(Join join, String host, String id, @Nullable LiveMember known) {
+  static ClassicMember member(
+      Join join, String host, String id, @Nullable LiveMember known, long nowMillis) {
     return new ClassicMember(
         id,
         known == null ? join.member().instanceId() : known.value().instanceId(),
@@ -182,16 +183,20 @@ final class ClassicJoins {
         join.rebalanceTimeoutMillis() > 0
             ? join.rebalanceTimeoutMillis()
             : join.sessionTimeoutMillis(),
-        known == null ? clock.nowMillis() : known.value().joinedMillis(),
+        known == null ? nowMillis : known.value().joinedMillis(),
         join.protocols(),
         known == null ? OpaqueBytes.EMPTY : known.value().assignment());
   }
 
+  static boolean isPrintable(String id) {
+    return id.chars().allMatch(c -> c > ' ' && c < 0x7f);
+  }
+
   /** Some assignors sort by member id, so a stable prefix gives a stable assignment. */
-  private static String newId(Join join) {
+  static String newId(Join join) {
     String name =
         join.member().instanceId().isEmpty() ? join.clientId() : join.member().instanceId();
-    boolean printable = !name.isEmpty() && name.chars().allMatch(c -> c > ' ' && c < 0x7f);
+    boolean printable = !name.isEmpty() && isPrintable(name);
     String prefix =
         printable ? name.substring(0, Math.min(name.length(), ID_PREFIX_LENGTH_MAX)) : "member";
     return prefix + "-" + UUID.randomUUID();

@@ -4,6 +4,7 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ClassicGroupApi.Join;
 import dev.funes.group.ClassicMember.Protocol;
+import dev.funes.group.ClassicRecord;
 
 /**
  * The limits of a classic group.
@@ -22,8 +23,11 @@ record ClassicLimits(int membersMax, long initialDelayMillis) {
   /** Of all protocols of one member. */
   static final int METADATA_BYTES_MAX = 1 << 20;
 
-  /** Of all members with their metadata and assignments. The record must fit into one command. */
-  static final int GROUP_BYTES_MAX = 4 << 20;
+  static final int GROUP_BYTES_MAX = ClassicRecord.BYTES_MAX;
+
+  static boolean allowsSessionTimeout(int millis) {
+    return millis >= SESSION_MILLIS_MIN && millis <= SESSION_MILLIS_MAX;
+  }
 
   /** Throws {@link BrokerException} if a join exceeds a limit that is independent of the group. */
   static void require(Join join) {

@@ -8,28 +8,39 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.GroupName;
 import dev.funes.broker.OffsetCommitter;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.group.coordinator.GroupCoordinator;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
+import dev.funes.group.StoredGroup;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /** Implements {@link ClassicGroupApi}: validates requests and passes them to the coordinator. */
 public final class ClassicOperations implements ClassicGroupApi, AutoCloseable {
   private final Routing routing;
   private final Replica replica;
   private final ClassicCoordinator coordinator;
+  private final MixedGroups mixed;
 
   /** Starts the coordinator. */
-  public ClassicOperations(Routing routing, InstantSource clock, long initialDelayMillis) {
+  public ClassicOperations(
+      Routing routing,
+      GroupCoordinator nativeCoordinator,
+      InstantSource clock,
+      long initialDelayMillis) {
     this.routing = routing;
     this.replica = routing.replica();
     this.coordinator = new ClassicCoordinator(replica, clock, initialDelayMillis);
+    this.mixed = new MixedGroups(nativeCoordinator, clock);
+    nativeCoordinator.onMigration(coordinator::followMigration);
   }
 
   @Override
@@ -42,12 +53,10 @@ public final class ClassicOperations implements ClassicGroupApi, AutoCloseable {
         .require(FeatureLevel.KAFKA, "joining a classic group")
         .thenCompose(
             _ ->
-                coordinator.call(
+                route(
                     name,
                     (group, request) -> {
-                      if (!group.state().hasMembers()
-                          && replica.consumerGroups().storedGroup(name) instanceof GroupRecord other
-                          && other.isInUse()) {
+                      if (!group.state().hasMembers() && excludesClassic(name)) {
                         group.respond(
                             request,
                             Joined.rejected(
@@ -55,30 +64,68 @@ public final class ClassicOperations implements ClassicGroupApi, AutoCloseable {
                       } else {
                         group.state().join(join, context.connection().host(), request);
                       }
-                    }));
+                    },
+                    () -> mixed.join(name, join, context.connection().host())));
+  }
+
+  /**
+   * A group that became native during a join does not: the join's write fails, and it is routed
+   * again.
+   */
+  private boolean excludesClassic(String name) {
+    return replica.consumerGroups().storedGroup(name) instanceof GroupRecord other
+        && other.isInUse()
+        && !coordinator.admitsClassic(other);
   }
 
   @Override
   public CompletableFuture<Synced> sync(RequestContext context, String name, Sync sync) {
     GroupName.require(name);
-    return coordinator.call(name, (group, request) -> group.state().sync(sync, request));
+    return route(
+        name, (group, request) -> group.state().sync(sync, request), () -> mixed.sync(name, sync));
   }
 
   @Override
   public CompletableFuture<Status> heartbeat(
       RequestContext context, String name, Identity member, int generation) {
     GroupName.require(name);
-    return coordinator.call(
+    return heartbeat(name, member, generation);
+  }
+
+  private CompletableFuture<Status> heartbeat(String name, Identity member, int generation) {
+    return route(
         name,
-        (group, request) -> group.respond(request, group.state().heartbeat(member, generation)));
+        (group, request) -> group.respond(request, group.state().heartbeat(member, generation)),
+        () -> mixed.heartbeat(name, member, generation));
   }
 
   @Override
   public CompletableFuture<List<Status>> leave(
       RequestContext context, String name, List<Identity> members) {
     GroupName.require(name);
-    return coordinator.call(
-        name, (group, request) -> group.respond(request, group.state().leave(members)));
+    return route(
+        name,
+        (group, request) -> group.respond(request, group.state().leave(members)),
+        () -> mixed.leave(name, members));
+  }
+
+  /**
+   * Runs a member's request on the coordinator of the group's kind. It is repeated once if a
+   * migration may have interrupted it, because clients do not repeat a leave.
+   */
+  private <T> CompletableFuture<T> route(
+      String name,
+      BiConsumer<StoringGroup, CompletableFuture<T>> ifClassic,
+      Supplier<CompletableFuture<T>> ifNative) {
+    return coordinator
+        .call(name, ifClassic, ifNative)
+        .exceptionallyCompose(
+            failure ->
+                BrokerErrors.unwrap(failure) instanceof BrokerException e
+                        && (e.error().code() == ErrorCode.UNAVAILABLE
+                            || e.error().code() == ErrorCode.RETRY)
+                    ? coordinator.call(name, ifClassic, ifNative)
+                    : CompletableFuture.failedFuture(failure));
   }
 
   @Override
@@ -108,17 +155,14 @@ public final class ClassicOperations implements ClassicGroupApi, AutoCloseable {
 
   /**
    * Counts a member's commit as a heartbeat. Some clients queue their heartbeats behind thousands
-   * of commits on the same connection. Has no effect on a group of another kind.
+   * of commits on the same connection. Has no effect on a member of another protocol.
    */
   public void renewSession(String name, OffsetCommitter committer) {
-    if (replica.consumerGroups().storedGroup(name) instanceof ClassicRecord) {
+    StoredGroup stored = replica.consumerGroups().storedGroup(name);
+    if (stored instanceof ClassicRecord
+        || (stored instanceof GroupRecord record && record.hasClassicMembers())) {
       Identity member = new Identity(committer.memberId(), committer.instanceId());
-      int generation = (int) committer.generation();
-      var _ =
-          coordinator.<Status>call(
-              name,
-              (group, request) ->
-                  group.respond(request, group.state().heartbeat(member, generation)));
+      var _ = heartbeat(name, member, (int) committer.generation());
     }
   }
 

@@ -9,6 +9,7 @@ import dev.funes.group.ClassicRecord.Phase;
 import dev.funes.group.OpaqueBytes;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The generations of a classic group: its phase, the phase's deadline and the transitions. */
 final class ClassicRebalance {
@@ -210,6 +211,6 @@ final class ClassicRebalance {
   }
 
   Synced synced(LiveMember member) {
-    return new Synced(Status.OK, protocolType, protocol, member.value().assignment());
+    return new Synced(Status.OK, protocolType, protocol, member.value().assignment(), Set.of());
   }
 }

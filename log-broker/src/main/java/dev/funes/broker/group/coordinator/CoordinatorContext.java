@@ -22,6 +22,9 @@ interface CoordinatorContext {
 
   void later(long millis, Runnable task);
 
+  /** Reports that the stored record may have changed its kind. */
+  void mayHaveMigrated(String group);
+
   /** Removes a group from memory because it is idle or must be reloaded. */
   void evict(LiveGroup group);
 }

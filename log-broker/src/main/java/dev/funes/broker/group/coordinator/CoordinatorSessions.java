@@ -108,13 +108,13 @@ final class CoordinatorSessions {
     return true;
   }
 
-  /** Renews the session of a polling member. */
+  /** Renews the session of a member without a stream. */
   void renew(String memberId) {
     session(memberId).keepAlive(now());
   }
 
-  /** Restarts the rebalance timeout of a polling member that has released a partition. */
-  void released(String memberId) {
+  /** Called when a member without a stream has made progress towards its assignment. */
+  void restartRebalanceTimeout(String memberId) {
     session(memberId).revoking(false, now());
   }
 
@@ -186,7 +186,7 @@ final class CoordinatorSessions {
     List<StagedOffset> staged = store.staged(group);
     for (Member member : record.members()) {
       CoordinatorSession session = session(member.id());
-      session.revoking(member.held().values().stream().anyMatch(OwnedPartition::revoking), now());
+      session.revoking(member.isReconciling(), now());
       Member was = former.get(member.id());
       if (was == null || !was.held().equals(member.held()) || before.paused() != record.paused()) {
         session.markAssignmentUnsent();

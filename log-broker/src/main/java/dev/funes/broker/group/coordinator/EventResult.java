@@ -23,6 +23,9 @@ sealed interface EventResult {
   /** The group has reached its maximum number of members. */
   record Full(int membersMax) implements EventResult {}
 
+  /** The event conflicts with the classic protocol, or with the protocols of classic members. */
+  record Incompatible() implements EventResult {}
+
   /** Another reset is in progress. */
   record Resetting() implements EventResult {}
 }

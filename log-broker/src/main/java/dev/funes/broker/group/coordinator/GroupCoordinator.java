@@ -47,6 +47,7 @@ public final class GroupCoordinator implements AutoCloseable {
   private final TopicVisibility visibility;
   private final CoordinatorThread thread = new CoordinatorThread("funes-coordinator");
   private final AtomicBoolean topicsChanged = new AtomicBoolean();
+  private volatile Consumer<String> migrationListener = _ -> {};
 
   // Only the coordinator's thread uses the following fields.
   private final Map<String, LiveGroup> groups = new HashMap<>();
@@ -112,6 +113,16 @@ public final class GroupCoordinator implements AutoCloseable {
   /** Handles the heartbeat of a polling member, with which it also joins and leaves. */
   public CompletableFuture<HeartbeatResult> heartbeat(String group, PollingHeartbeat heartbeat) {
     return withGroup(group, live -> live.polling().heartbeat(heartbeat), false);
+  }
+
+  /** Handles a request of the classic protocol to a native group that has members. */
+  public CompletableFuture<ClassicResult> classic(String group, ClassicRequest request) {
+    return withGroup(group, live -> live.classic().handle(request), false);
+  }
+
+  /** Sets the listener for the groups whose stored record may have changed its kind. */
+  public void onMigration(Consumer<String> listener) {
+    migrationListener = listener;
   }
 
   /** Renews the member's session without sending a response. */
@@ -258,6 +269,7 @@ public final class GroupCoordinator implements AutoCloseable {
     LiveGroup live = new LiveGroup(group, record, store, context);
     groups.put(group, live);
     if (!record.members().isEmpty()) {
+      migrationListener.accept(group); // The outcome of its migration may have been lost.
       live.refresh();
     }
     return live;
@@ -408,6 +420,11 @@ public final class GroupCoordinator implements AutoCloseable {
     @Override
     public void later(long millis, Runnable task) {
       thread.later(millis, task);
+    }
+
+    @Override
+    public void mayHaveMigrated(String group) {
+      migrationListener.accept(group);
     }
 
     @Override

@@ -2,12 +2,14 @@ package dev.funes.broker.group.coordinator;
 
 import dev.funes.broker.group.coordinator.EventResult.Done;
 import dev.funes.broker.group.coordinator.EventResult.Full;
+import dev.funes.broker.group.coordinator.EventResult.Incompatible;
 import dev.funes.broker.group.coordinator.EventResult.Joined;
 import dev.funes.broker.group.coordinator.EventResult.Kicked;
 import dev.funes.broker.group.coordinator.EventResult.Replaced;
 import dev.funes.broker.group.coordinator.EventResult.Resetting;
 import dev.funes.broker.group.coordinator.EventResult.UnknownMember;
 import dev.funes.cluster.PartitionId;
+import dev.funes.group.ClassicMembership;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.Member;
 import dev.funes.group.OwnedPartition;
@@ -15,9 +17,11 @@ import dev.funes.group.PendingReset;
 import dev.funes.replication.command.OffsetUpdate;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +32,7 @@ final class GroupDraft {
   private final int membersMax;
   private final long nowMillis;
   private final Map<PartitionId, String> sticky;
+  private final Set<String> classicJoiners = new HashSet<>();
 
   /** In the order in which they joined. */
   private List<Member> members;
@@ -54,14 +59,17 @@ final class GroupDraft {
       case GroupEvent.Join(Member member, boolean returning) ->
           returning ? rejoin(member) : join(member);
       case GroupEvent.Enter(Member member) -> enter(member);
+      case GroupEvent.ClassicJoin join -> joinClassic(join);
       case GroupEvent.Leave(String memberId, _) -> remove(index(memberId));
       case GroupEvent.Release release -> release(release);
       case GroupEvent.Kick(String id) -> kick(id);
+      case GroupEvent.Pause(boolean pause) when pause && hasClassicMembers() -> new Incompatible();
       case GroupEvent.Pause(boolean pause) -> {
         paused = pause;
         yield new Done();
       }
-      case GroupEvent.Reset(OffsetUpdate update) -> reset(update);
+      case GroupEvent.Reset(OffsetUpdate update) ->
+          hasClassicMembers() ? new Incompatible() : reset(update);
       case GroupEvent.Refresh() -> new Done();
     };
   }
@@ -87,6 +95,35 @@ final class GroupDraft {
     return result;
   }
 
+  private EventResult joinClassic(GroupEvent.ClassicJoin join) {
+    Member member = join.member();
+    int index = index(member.id());
+    int instance = indexOfInstance(member.instanceId());
+    if (index < 0 ? join.mustExist() : !members.get(index).isClassic()) {
+      return instance >= 0 ? new Replaced() : new UnknownMember();
+    }
+    int replaced = index >= 0 ? index : instance;
+    List<Member> after = new ArrayList<>(members);
+    Set<PartitionId> dropped =
+        new HashSet<>(replaced < 0 ? Set.of() : after.remove(replaced).held().keySet());
+    dropped.removeAll(join.owned());
+    after.add(member);
+    // Without a common protocol, the group could not become classic again.
+    if (paused || RecordConversion.commonProtocols(after).isEmpty()) {
+      return new Incompatible();
+    }
+    EventResult result = index < 0 ? enter(member) : rejoin(member);
+    if (result instanceof Joined) {
+      classicJoiners.add(member.id());
+      release(new GroupEvent.Release(member.id(), dropped));
+    }
+    return result;
+  }
+
+  private boolean hasClassicMembers() {
+    return members.stream().anyMatch(Member::isClassic);
+  }
+
   private EventResult rejoin(Member member) {
     int index = index(member.id());
     if (index < 0) {
@@ -106,7 +143,8 @@ final class GroupDraft {
             member.sessionTimeoutMillis(),
             member.rebalanceTimeoutMillis(),
             known.joinedMillis(),
-            known.held());
+            known.held(),
+            member.classic());
     if (!next.equals(known)) {
       members.set(index, next);
     }
@@ -211,15 +249,23 @@ final class GroupDraft {
     boolean moved = entered || paused != before.paused() || !held.equals(held(before.members()));
     long emptySince =
         !members.isEmpty() ? 0 : before.members().isEmpty() ? before.emptySinceMillis() : nowMillis;
-    GroupRecord next =
-        before.next(
-            moved ? nextGeneration() : before.generation(), paused, emptySince, members, reset);
+    long generation = moved ? nextGeneration() : before.generation();
+    List<Member> admitted = members.stream().map(member -> admit(member, generation)).toList();
+    GroupRecord next = before.next(generation, paused, emptySince, admitted, reset);
     boolean same =
         !storesOffsets
             && next.members().equals(before.members())
             && !moved
             && java.util.Objects.equals(next.reset(), before.reset());
     return same ? before : next;
+  }
+
+  private Member admit(Member member, long generation) {
+    ClassicMembership classic = member.classic();
+    return classic != null && classicJoiners.contains(member.id())
+        ? member.withClassic(
+            new ClassicMembership(Math.toIntExact(generation), false, classic.protocols()))
+        : member;
   }
 
   private static Map<String, SortedMap<PartitionId, OwnedPartition>> held(List<Member> members) {

@@ -9,7 +9,7 @@ import java.util.Set;
 sealed interface GroupEvent {
   /** True if the event can make the record larger by adding or changing a member. */
   default boolean isJoin() {
-    return this instanceof Join || this instanceof Enter;
+    return this instanceof Join || this instanceof Enter || this instanceof ClassicJoin;
   }
 
   /**
@@ -22,6 +22,14 @@ sealed interface GroupEvent {
 
   /** A polling member joins or rejoins under an id of its choice, which starts a generation. */
   record Enter(Member member) implements GroupEvent {}
+
+  /**
+   * A classic member joins or rejoins, and enters the generation that results from the step.
+   *
+   * @param owned the partitions that it still consumes. It releases all other revoked ones
+   */
+  record ClassicJoin(Member member, boolean mustExist, Set<PartitionId> owned)
+      implements GroupEvent {}
 
   /** A member leaves or is removed. */
   record Leave(String memberId, LeaveReason why) implements GroupEvent {}

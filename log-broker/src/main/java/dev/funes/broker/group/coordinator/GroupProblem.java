@@ -97,6 +97,18 @@ public final class GroupProblem extends RuntimeException {
         "group " + group + " has members that use Kafka's classic protocol; stop them first");
   }
 
+  static GroupProblem cannotMigrate(String group, String why) {
+    return new GroupProblem(
+        new Kind.NotEmpty(),
+        "classic group %s cannot change its protocol while it runs, because %s"
+            .formatted(group, why));
+  }
+
+  /** The problem with a request that reached the coordinator of the group's former kind. */
+  public static GroupProblem migrated(String group) {
+    return unavailable("group " + group + " has just changed its protocol");
+  }
+
   static GroupProblem resetting(String group) {
     return new GroupProblem(
         new Kind.Resetting(), "another reset of group " + group + " is in progress");

@@ -124,7 +124,7 @@ record GroupStep(
       subscribers.add(
           new AssignorMember(member.id(), member.zone(), subscriptions.topicIds(member)));
     }
-    Assignor assignor = members.getFirst().assignor();
+    Assignor assignor = Assignor.chosenBy(members);
     return new AssignorInput(
             subscribers, subscriptions.topics(members), sticky, subscriptions::zones)
         .assign(assignor);

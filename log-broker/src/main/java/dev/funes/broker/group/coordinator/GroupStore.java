@@ -4,7 +4,9 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
+import dev.funes.group.StoredGroup;
 import dev.funes.replication.command.OffsetUpdate;
 import dev.funes.replication.command.Outcome;
 import dev.funes.state.HistoryEntry;
@@ -33,6 +35,9 @@ interface GroupStore {
   /** Returns null if the group has no record. */
   @Nullable GroupRecord record(String group);
 
+  /** Returns null unless the group is classic and has members. */
+  @Nullable ClassicRecord runningClassic(String group);
+
   /** Returns true if any state is stored for the group. */
   boolean exists(String group);
 
@@ -45,6 +50,9 @@ interface GroupStore {
 
   CompletableFuture<Outcome> update(
       String group, long expectedVersion, GroupRecord next, @Nullable OffsetUpdate offsets);
+
+  /** Replaces the record of a running group with the next version, which is of the other kind. */
+  CompletableFuture<Outcome> migrate(String group, StoredGroup next);
 
   CompletableFuture<Outcome> delete(String group, long expectedVersion);
 

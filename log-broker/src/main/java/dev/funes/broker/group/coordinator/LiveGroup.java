@@ -3,8 +3,10 @@ package dev.funes.broker.group.coordinator;
 import dev.funes.broker.group.coordinator.GroupEvent.LeaveReason;
 import dev.funes.broker.group.coordinator.GroupProblem.Kind;
 import dev.funes.cluster.PartitionId;
+import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.Member;
+import dev.funes.group.StoredGroup;
 import dev.funes.replication.command.OffsetUpdate;
 import dev.funes.replication.command.Outcome;
 import dev.funes.state.HistoryEntry;
@@ -28,13 +30,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class LiveGroup {
   private record Queued(
-      GroupEvent event, Consumer<EventResult> then, Consumer<GroupProblem> failed) {}
+      GroupEvent event, Consumer<EventResult> then, Consumer<GroupProblem> failed) {
+    boolean enters() {
+      return event instanceof GroupEvent.Enter;
+    }
+  }
 
   private final String name;
   private final GroupStore store;
   private final CoordinatorContext coordinator;
   private final CoordinatorSessions sessions;
   private final PollingMembers polling;
+  private final ClassicBridge classic;
   private final ArrayDeque<Queued> queue = new ArrayDeque<>();
   private final List<CompletableFuture<Void>> deletions = new ArrayList<>();
   private final List<CompletableFuture<OffsetsUpdated>> resets = new ArrayList<>();
@@ -57,6 +64,7 @@ final class LiveGroup {
         new CoordinatorSessions(
             name, record, store, coordinator::elapsedMillis, () -> coordinator.subscriptions(name));
     this.polling = new PollingMembers(this, sessions, coordinator);
+    this.classic = new ClassicBridge(this, sessions, coordinator);
   }
 
   String name() {
@@ -75,6 +83,17 @@ final class LiveGroup {
     return polling;
   }
 
+  ClassicBridge classic() {
+    return classic;
+  }
+
+  @Nullable Member withInstanceId(String instanceId) {
+    return record.members().stream()
+        .filter(member -> !instanceId.isEmpty() && member.instanceId().equals(instanceId))
+        .findFirst()
+        .orElse(null);
+  }
+
   boolean wasKicked(String memberId) {
     return kickedUntil.containsKey(memberId);
   }
@@ -84,6 +103,7 @@ final class LiveGroup {
     record.members().forEach(member -> subscribed.addAll(member.held().keySet()));
     Set<String> connected = new HashSet<>(sessions.connected());
     connected.addAll(polling.connected());
+    record.members().stream().filter(Member::isClassic).map(Member::id).forEach(connected::add);
     return new GroupSnapshot(record, connected, subscribed, target);
   }
 
@@ -170,7 +190,16 @@ final class LiveGroup {
 
   CompletableFuture<Void> pause(boolean paused) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    submit(new GroupEvent.Pause(paused), _ -> done.complete(null), done::completeExceptionally);
+    submit(
+        new GroupEvent.Pause(paused),
+        result -> {
+          if (result instanceof EventResult.Incompatible) {
+            done.completeExceptionally(GroupProblem.classicMembers(name));
+          } else {
+            done.complete(null);
+          }
+        },
+        done::completeExceptionally);
     return done;
   }
 
@@ -181,6 +210,8 @@ final class LiveGroup {
         result -> {
           if (result instanceof EventResult.Resetting) {
             done.completeExceptionally(GroupProblem.resetting(name));
+          } else if (result instanceof EventResult.Incompatible) {
+            done.completeExceptionally(GroupProblem.classicMembers(name));
           } else {
             resets.add(done);
           }
@@ -238,6 +269,13 @@ final class LiveGroup {
         _ -> session.cancelLeave());
   }
 
+  /** Completes once the event is part of the stored record. */
+  CompletableFuture<EventResult> submit(GroupEvent event) {
+    CompletableFuture<EventResult> stored = new CompletableFuture<>();
+    submit(event, stored::complete, stored::completeExceptionally);
+    return stored;
+  }
+
   void submit(GroupEvent event, Consumer<EventResult> then, Consumer<GroupProblem> failed) {
     queue.add(new Queued(event, then, failed));
     advanceSoon();
@@ -270,25 +308,71 @@ final class LiveGroup {
     if (inFlight || closed) {
       return;
     }
-    if (!queue.isEmpty()) {
+    boolean starts = record.members().isEmpty() && queue.stream().anyMatch(Queued::enters);
+    ClassicRecord running = starts ? store.runningClassic(name) : null;
+    if (running != null) {
+      takeOver(running);
+    } else if (!queue.isEmpty()) {
       step(List.copyOf(queue));
     } else if (!deletions.isEmpty()) {
       deleteNow();
+    } else if (record.hasClassicMembers()) {
+      handBackIfReady();
     } else if (record.members().isEmpty() && resets.isEmpty() && kickedUntil.isEmpty()) {
       closed = true;
       coordinator.evict(this);
     }
   }
 
+  /**
+   * Converts a running classic group in the same write as the joins of its first polling members.
+   */
+  private void takeOver(ClassicRecord running) {
+    List<Queued> batch = queue.stream().filter(Queued::enters).toList();
+    GroupStep step;
+    try {
+      step = plan(RecordConversion.toNative(name, running, store.view()), batch);
+    } catch (GroupProblem e) {
+      close(e);
+      return;
+    }
+    if (step.results().stream().allMatch(EventResult.Full.class::isInstance)) {
+      close(GroupProblem.membersFull(name, store.membersMax()));
+      return;
+    }
+    queue.removeIf(Queued::enters);
+    migrate(step.next(), outcome -> guarded(batch, () -> onOutcome(batch, step, outcome)));
+  }
+
+  private void handBackIfReady() {
+    ClassicRecord next = classic.classicRecord();
+    if (next != null) {
+      migrate(next, _ -> close(GroupProblem.migrated(name)));
+    }
+  }
+
+  private void migrate(StoredGroup next, Consumer<@Nullable Outcome> then) {
+    inFlight = true;
+    coordinator.whenDone(
+        store.migrate(name, next),
+        outcome -> {
+          coordinator.mayHaveMigrated(name);
+          then.accept(outcome);
+        });
+  }
+
+  private GroupStep plan(GroupRecord from, List<Queued> batch) {
+    return GroupStep.of(
+        from,
+        batch.stream().map(Queued::event).toList(),
+        coordinator.subscriptions(name),
+        target,
+        store.membersMax(),
+        coordinator.nowMillis());
+  }
+
   private void step(List<Queued> batch) {
-    GroupStep step =
-        GroupStep.of(
-            record,
-            batch.stream().map(Queued::event).toList(),
-            coordinator.subscriptions(name),
-            target,
-            store.membersMax(),
-            coordinator.nowMillis());
+    GroupStep step = plan(record, batch);
     queue.clear();
     inFlight = true;
     if (step.next().version() == record.version()) {

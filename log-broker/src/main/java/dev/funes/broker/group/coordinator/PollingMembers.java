@@ -75,7 +75,7 @@ final class PollingMembers {
     if (group.wasKicked(id)) {
       throw GroupProblem.kicked();
     }
-    Member predecessor = withInstanceId(heartbeat.instanceId());
+    Member predecessor = group.withInstanceId(heartbeat.instanceId());
     if (predecessor != null
         && !predecessor.id().equals(id)
         && (isConnected(predecessor.id()) || sessions.connected().contains(predecessor.id()))) {
@@ -161,7 +161,7 @@ final class PollingMembers {
   private void release(Member member, PollingMember state) {
     Set<PartitionId> partitions = state.releasable(member);
     if (!partitions.isEmpty()) {
-      sessions.released(member.id());
+      sessions.restartRebalanceTimeout(member.id());
       group.submit(new GroupEvent.Release(member.id(), partitions), _ -> {}, _ -> {});
     }
   }
@@ -178,29 +178,20 @@ final class PollingMembers {
   /** Responds once the event is part of the stored record. */
   private CompletableFuture<HeartbeatResult> store(
       GroupEvent event, Function<EventResult, HeartbeatResult> respond) {
-    CompletableFuture<EventResult> stored = new CompletableFuture<>();
-    group.submit(event, stored::complete, stored::completeExceptionally);
-    return stored.thenApply(respond);
+    return group.submit(event).thenApply(respond);
   }
 
   private Member member(String memberId, String instanceId) {
     Member member = index().members.get(memberId);
-    if (member != null) {
+    if (member != null && !member.isClassic()) {
       return member;
     }
     if (group.wasKicked(memberId)) {
       throw GroupProblem.kicked();
     }
-    throw withInstanceId(instanceId) != null
+    throw group.withInstanceId(instanceId) != null
         ? GroupProblem.replaced()
         : GroupProblem.unknownMember(group.name(), memberId);
-  }
-
-  private @Nullable Member withInstanceId(String instanceId) {
-    return group.record().members().stream()
-        .filter(member -> !instanceId.isEmpty() && member.instanceId().equals(instanceId))
-        .findFirst()
-        .orElse(null);
   }
 
   private Index index() {

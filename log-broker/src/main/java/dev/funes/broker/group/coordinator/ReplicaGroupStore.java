@@ -4,6 +4,7 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.StoredGroup;
 import dev.funes.replication.command.OffsetUpdate;
@@ -67,6 +68,14 @@ final class ReplicaGroupStore implements GroupStore {
   }
 
   @Override
+  public @Nullable ClassicRecord runningClassic(String group) {
+    return replica.consumerGroups().storedGroup(group) instanceof ClassicRecord classic
+            && classic.memberCount() > 0
+        ? classic
+        : null;
+  }
+
+  @Override
   public boolean exists(String group) {
     return state(group).hasGroup(group);
   }
@@ -92,6 +101,11 @@ final class ReplicaGroupStore implements GroupStore {
   public CompletableFuture<Outcome> update(
       String group, long expectedVersion, GroupRecord next, @Nullable OffsetUpdate offsets) {
     return replica.consumerGroups().updateGroup(group, expectedVersion, next, offsets);
+  }
+
+  @Override
+  public CompletableFuture<Outcome> migrate(String group, StoredGroup next) {
+    return replica.consumerGroups().migrateGroup(group, next);
   }
 
   @Override

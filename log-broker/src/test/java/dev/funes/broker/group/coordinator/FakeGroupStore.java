@@ -7,7 +7,9 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
+import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
+import dev.funes.group.StoredGroup;
 import dev.funes.log.LogSettings;
 import dev.funes.replication.command.OffsetUpdate;
 import dev.funes.replication.command.Outcome;
@@ -33,6 +35,8 @@ final class FakeGroupStore implements GroupStore {
   final BlockingQueue<Update> updates = new LinkedBlockingQueue<>();
   volatile List<StagedOffset> staged = List.of();
   final Map<String, GroupRecord> records = new ConcurrentHashMap<>();
+  final Map<String, ClassicRecord> classicRecords = new ConcurrentHashMap<>();
+  volatile boolean appliesAtOnce;
   volatile int leadership = 1;
   volatile ClusterView view =
       ClusterView.empty(
@@ -93,6 +97,19 @@ final class FakeGroupStore implements GroupStore {
   }
 
   @Override
+  public @Nullable ClassicRecord runningClassic(String group) {
+    return classicRecords.get(group);
+  }
+
+  /** Succeeds at once. */
+  @Override
+  public CompletableFuture<Outcome> migrate(String group, StoredGroup next) {
+    classicRecords.compute(group, (_, _) -> next instanceof ClassicRecord classic ? classic : null);
+    records.put(group, next.asNative());
+    return CompletableFuture.completedFuture(new Outcome.GroupUpdated(next.version(), 0));
+  }
+
+  @Override
   public boolean exists(String group) {
     return records.containsKey(group);
   }
@@ -116,7 +133,11 @@ final class FakeGroupStore implements GroupStore {
   public CompletableFuture<Outcome> update(
       String group, long expectedVersion, GroupRecord next, @Nullable OffsetUpdate offsets) {
     Update update = new Update(group, expectedVersion, next, new CompletableFuture<>());
-    updates.add(update);
+    if (appliesAtOnce) {
+      apply(update);
+    } else {
+      updates.add(update);
+    }
     return update.outcome;
   }
 
