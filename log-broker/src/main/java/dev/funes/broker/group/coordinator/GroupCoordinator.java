@@ -194,12 +194,12 @@ public final class GroupCoordinator implements AutoCloseable {
 
   /** Pauses or resumes consumption for all members of the group. */
   public CompletableFuture<Void> pause(String group, boolean paused) {
-    return withGroup(group, live -> live.pause(paused), true);
+    return withGroup(group, live -> live.operator().pause(paused), true);
   }
 
   /** Removes a member, identified by its member id or instance id. */
   public CompletableFuture<Void> kick(String group, String memberOrInstanceId) {
-    return withGroup(group, live -> live.kick(memberOrInstanceId), true);
+    return withGroup(group, live -> live.operator().kick(memberOrInstanceId), true);
   }
 
   /** Deletes a consumer group. Fails with {@link Kind.NotEmpty} if it has members. */
@@ -215,7 +215,7 @@ public final class GroupCoordinator implements AutoCloseable {
    * update.
    */
   public CompletableFuture<OffsetsUpdated> updateOffsets(String group, OffsetUpdate update) {
-    return withGroup(group, live -> live.updateOffsets(update), false);
+    return withGroup(group, live -> live.operator().updateOffsets(update), false);
   }
 
   /**

@@ -7,12 +7,10 @@ import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.Member;
 import dev.funes.group.StoredGroup;
-import dev.funes.replication.command.OffsetUpdate;
 import dev.funes.replication.command.Outcome;
 import dev.funes.state.HistoryEntry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,12 +40,9 @@ final class LiveGroup {
   private final CoordinatorSessions sessions;
   private final PollingMembers polling;
   private final ClassicBridge classic;
+  private final OperatorRequests operator;
   private final ArrayDeque<Queued> queue = new ArrayDeque<>();
   private final List<CompletableFuture<Void>> deletions = new ArrayList<>();
-  private final List<CompletableFuture<OffsetsUpdated>> resets = new ArrayList<>();
-
-  /** For each kicked member, the time until which a rejoin is rejected as kicked. */
-  private final Map<String, Long> kickedUntil = new HashMap<>();
 
   private GroupRecord record;
   private Map<PartitionId, String> target = Map.of();
@@ -65,6 +60,7 @@ final class LiveGroup {
             name, record, store, coordinator::elapsedMillis, () -> coordinator.subscriptions(name));
     this.polling = new PollingMembers(this, sessions, coordinator);
     this.classic = new ClassicBridge(this, sessions, coordinator);
+    this.operator = new OperatorRequests(this, sessions, coordinator);
   }
 
   String name() {
@@ -83,6 +79,10 @@ final class LiveGroup {
     return polling;
   }
 
+  OperatorRequests operator() {
+    return operator;
+  }
+
   ClassicBridge classic() {
     return classic;
   }
@@ -92,10 +92,6 @@ final class LiveGroup {
         .filter(member -> !instanceId.isEmpty() && member.instanceId().equals(instanceId))
         .findFirst()
         .orElse(null);
-  }
-
-  boolean wasKicked(String memberId) {
-    return kickedUntil.containsKey(memberId);
   }
 
   GroupSnapshot snapshot() {
@@ -128,7 +124,7 @@ final class LiveGroup {
           sink.ended(GroupProblem.membersFull(name, membersMax));
       default ->
           sink.ended(
-              wasKicked(joining.memberId())
+              operator.wasKicked(joining.memberId())
                   ? GroupProblem.kicked()
                   : GroupProblem.unknownMember(name, joining.memberId()));
     }
@@ -170,56 +166,6 @@ final class LiveGroup {
     sessions.disconnected(sink);
   }
 
-  CompletableFuture<Void> kick(String memberOrInstanceId) {
-    CompletableFuture<Void> done = new CompletableFuture<>();
-    submit(
-        new GroupEvent.Kick(memberOrInstanceId),
-        result -> {
-          if (result instanceof EventResult.Kicked(String memberId, int sessionTimeoutMillis)) {
-            sessions.end(memberId, GroupProblem.kicked());
-            // A member that misses this notification will try to rejoin with its id.
-            kickedUntil.put(memberId, coordinator.elapsedMillis() + sessionTimeoutMillis);
-            done.complete(null);
-          } else {
-            done.completeExceptionally(GroupProblem.unknownMember(name, memberOrInstanceId));
-          }
-        },
-        done::completeExceptionally);
-    return done;
-  }
-
-  CompletableFuture<Void> pause(boolean paused) {
-    CompletableFuture<Void> done = new CompletableFuture<>();
-    submit(
-        new GroupEvent.Pause(paused),
-        result -> {
-          if (result instanceof EventResult.Incompatible) {
-            done.completeExceptionally(GroupProblem.classicMembers(name));
-          } else {
-            done.complete(null);
-          }
-        },
-        done::completeExceptionally);
-    return done;
-  }
-
-  CompletableFuture<OffsetsUpdated> updateOffsets(OffsetUpdate update) {
-    CompletableFuture<OffsetsUpdated> done = new CompletableFuture<>();
-    submit(
-        new GroupEvent.Reset(update),
-        result -> {
-          if (result instanceof EventResult.Resetting) {
-            done.completeExceptionally(GroupProblem.resetting(name));
-          } else if (result instanceof EventResult.Incompatible) {
-            done.completeExceptionally(GroupProblem.classicMembers(name));
-          } else {
-            resets.add(done);
-          }
-        },
-        done::completeExceptionally);
-    return done;
-  }
-
   CompletableFuture<Void> delete() {
     CompletableFuture<Void> done = new CompletableFuture<>();
     deletions.add(done);
@@ -254,10 +200,7 @@ final class LiveGroup {
     if (!inFlight) {
       sessions.sendWithheld(record);
     }
-    long now = coordinator.elapsedMillis();
-    if (kickedUntil.values().removeIf(until -> until <= now) && kickedUntil.isEmpty()) {
-      evictWhenIdle();
-    }
+    operator.expireKicks();
   }
 
   private void timedOut(
@@ -318,7 +261,7 @@ final class LiveGroup {
       deleteNow();
     } else if (record.hasClassicMembers()) {
       handBackIfReady();
-    } else if (record.members().isEmpty() && resets.isEmpty() && kickedUntil.isEmpty()) {
+    } else if (record.members().isEmpty() && operator.isIdle()) {
       closed = true;
       coordinator.evict(this);
     }
@@ -454,10 +397,7 @@ final class LiveGroup {
     polling.releaseUnused();
     if (step.offsets() != null) {
       HistoryEntry entry = historyId == 0 ? null : store.history(name, historyId);
-      OffsetsUpdated updated =
-          new OffsetsUpdated(historyId, entry == null ? List.of() : entry.changes());
-      resets.forEach(each -> each.complete(updated));
-      resets.clear();
+      operator.offsetsStored(historyId, entry);
     }
     inFlight = false;
     advance();
@@ -499,9 +439,6 @@ final class LiveGroup {
     queue.forEach(each -> each.failed.accept(problem));
     queue.clear();
     deletions.forEach(each -> each.completeExceptionally(problem));
-    // The reset is part of the record, so the next coordinator completes it.
-    GroupProblem unknown =
-        GroupProblem.unknownOutcome("the coordinator changed while the reset was in progress");
-    resets.forEach(each -> each.completeExceptionally(unknown));
+    operator.close();
   }
 }

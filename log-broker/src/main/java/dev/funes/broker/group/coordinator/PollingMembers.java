@@ -72,7 +72,7 @@ final class PollingMembers {
         heartbeat.memberId().isEmpty()
             ? coordinator.newMemberId(heartbeat.settings().clientId())
             : heartbeat.memberId();
-    if (group.wasKicked(id)) {
+    if (group.operator().wasKicked(id)) {
       throw GroupProblem.kicked();
     }
     Member predecessor = group.withInstanceId(heartbeat.instanceId());
@@ -186,7 +186,7 @@ final class PollingMembers {
     if (member != null && !member.isClassic()) {
       return member;
     }
-    if (group.wasKicked(memberId)) {
+    if (group.operator().wasKicked(memberId)) {
       throw GroupProblem.kicked();
     }
     throw group.withInstanceId(instanceId) != null
