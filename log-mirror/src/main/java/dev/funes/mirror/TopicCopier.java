@@ -7,14 +7,12 @@ import dev.funes.client.FunesException;
 import dev.funes.client.MirrorInfo;
 import dev.funes.client.TopicDetails;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 
 /** Creates mirrors, and keeps their partitions and configs like the source's. Not thread-safe. */
@@ -23,24 +21,6 @@ final class TopicCopier {
    * Tiering and schemas may be configured only here, so the source's lack of them removes nothing.
    */
   private static final Pattern MAY_BE_LOCAL = Pattern.compile("local\\.retention\\..*|schema\\..*");
-
-  /**
-   * The defaults of the source's brokers are copied for these, because they decide what is kept.
-   */
-  private static final Map<String, String> DEFAULTS =
-      Map.of(
-          "cleanup.policy",
-          "delete",
-          "retention.ms",
-          "604800000",
-          "retention.bytes",
-          "-1",
-          "delete.retention.ms",
-          "86400000",
-          "min.compaction.lag.ms",
-          "0",
-          "message.timestamp.type",
-          "CreateTime");
 
   private final KafkaSource source;
   private final MirrorTarget target;
@@ -106,7 +86,8 @@ final class TopicCopier {
               }
               configure(
                   copy,
-                  wanted(source.get(requireNonNull(configs.get(resource(mirror)))).entries()));
+                  CopiedConfigs.of(
+                      source.get(requireNonNull(configs.get(resource(mirror)))).entries()));
             }
             ready.add(mirror);
           });
@@ -127,17 +108,31 @@ final class TopicCopier {
     return mirror;
   }
 
-  static Map<String, String> wanted(Collection<ConfigEntry> entries) {
-    Map<String, String> wanted = new TreeMap<>();
-    for (ConfigEntry entry : entries) {
-      String value = entry.value();
-      if (value != null
-          && (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG
-              || !DEFAULTS.getOrDefault(entry.name(), value).equals(value))) {
-        wanted.put(entry.name(), value);
-      }
-    }
-    return wanted;
+  /**
+   * Returns, by topic, how a mirror's configs would keep other records than its source's. Leaves
+   * out the topics that either side lacks.
+   */
+  Map<String, String> differences(List<MirrorInfo> mirrors) {
+    Map<String, TopicDetails> copies = target.topics();
+    Set<String> originals = source.topicNames();
+    Map<String, String> differences = new TreeMap<>();
+    source
+        .admin()
+        .describeConfigs(mirrors.stream().map(TopicCopier::resource).toList())
+        .values()
+        .forEach(
+            (topic, configs) -> {
+              TopicDetails copy = copies.get(topic.name());
+              if (copy != null && originals.contains(topic.name())) {
+                String difference =
+                    CopiedConfigs.difference(
+                        CopiedConfigs.of(source.get(configs).entries()), copy.configs());
+                if (difference != null) {
+                  differences.put(topic.name(), difference);
+                }
+              }
+            });
+    return differences;
   }
 
   private void configure(TopicDetails copy, Map<String, String> wanted) {
@@ -165,7 +160,8 @@ final class TopicCopier {
         String message = String.valueOf(e.getMessage());
         List<String> rejected =
             set.keySet().stream()
-                .filter(key -> !DEFAULTS.containsKey(key) && isRejected(key, e.code(), message))
+                .filter(
+                    key -> !CopiedConfigs.isEssential(key) && isRejected(key, e.code(), message))
                 .toList();
         if (rejected.isEmpty()) {
           throw e;

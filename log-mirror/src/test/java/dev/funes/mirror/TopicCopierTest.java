@@ -9,6 +9,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicCopierTest {
@@ -23,6 +24,55 @@ class TopicCopierTest {
     assertThat(wanted("retention.ms", "-1", ConfigSource.STATIC_BROKER_CONFIG))
         .isEqualTo(Map.of("retention.ms", "-1"));
     assertThat(wanted("retention.ms", "604800000", ConfigSource.DEFAULT_CONFIG)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "max.compaction.lag.ms, 2000",
+    "min.cleanable.dirty.ratio, 0.01",
+    "segment.ms, 100",
+    "segment.bytes, 1073741824",
+    "compression.type, gzip"
+  })
+  void theBrokersDefaultsForWhatIsKeptAreCopied(String key, String value) {
+    Map<String, String> wanted = wanted(key, value, ConfigSource.STATIC_BROKER_CONFIG);
+
+    assertThat(wanted).isEqualTo(Map.of(key, value));
+    assertThat(CopiedConfigs.difference(wanted, wanted)).isNull();
+    assertThat(CopiedConfigs.difference(wanted, Map.of())).startsWith(key).contains(value);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "retention.bytes, -2, -1",
+    "segment.bytes, 14, 1048576",
+    "min.cleanable.dirty.ratio, 0, 0.0",
+    "cleanup.policy, 'compact, compact', compact",
+    "cleanup.policy, '', ''"
+  })
+  void aValueThatKafkaAcceptsBecomesOneThatNodesStore(String key, String value, String stored) {
+    assertThat(wanted(key, value, ConfigSource.DYNAMIC_TOPIC_CONFIG))
+        .isEqualTo(Map.of(key, stored));
+  }
+
+  @Test
+  void combinationsThatOnlyKafkaAcceptsKeepTheirEffect() {
+    assertThat(
+            CopiedConfigs.of(
+                List.of(
+                    entry("cleanup.policy", "compact", ConfigSource.DYNAMIC_TOPIC_CONFIG),
+                    entry("local.retention.ms", "5", ConfigSource.DYNAMIC_TOPIC_CONFIG),
+                    entry("min.compaction.lag.ms", "9", ConfigSource.DYNAMIC_TOPIC_CONFIG),
+                    entry("max.compaction.lag.ms", "2", ConfigSource.STATIC_BROKER_CONFIG),
+                    entry("segment.bytes", "1073741824", ConfigSource.DEFAULT_CONFIG))))
+        .isEqualTo(
+            Map.of(
+                "cleanup.policy",
+                "compact",
+                "min.compaction.lag.ms",
+                "9",
+                "max.compaction.lag.ms",
+                "9"));
   }
 
   @Test
@@ -40,9 +90,11 @@ class TopicCopierTest {
   }
 
   private static Map<String, String> wanted(String key, String value, ConfigSource source) {
-    return TopicCopier.wanted(
-        List.of(
-            new ConfigEntry(
-                key, value, source, false, false, List.of(), ConfigEntry.ConfigType.STRING, "")));
+    return CopiedConfigs.of(List.of(entry(key, value, source)));
+  }
+
+  private static ConfigEntry entry(String key, String value, ConfigSource source) {
+    return new ConfigEntry(
+        key, value, source, false, false, List.of(), ConfigEntry.ConfigType.STRING, "");
   }
 }

@@ -56,6 +56,12 @@ public record ConfigRule(Type type, String expected, UnaryOperator<String> canon
     return integer(Type.LONG, "an integer of at least " + min, min, Long.MAX_VALUE);
   }
 
+  /** Every negative value means that there is no limit, and is stored as -1. */
+  static ConfigRule limit() {
+    return new ConfigRule(
+        Type.LONG, "an integer", value -> Long.toString(Math.max(-1, Long.parseLong(value))));
+  }
+
   static ConfigRule ratio() {
     return new ConfigRule(
         Type.DOUBLE,

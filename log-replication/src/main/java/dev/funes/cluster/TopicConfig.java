@@ -85,7 +85,7 @@ public enum TopicConfig {
       "log.cleaner.min.compaction.lag.ms",
       "How long after its append a record is safe from compaction."),
   RETENTION_BYTES(
-      longFrom(LogSettings.UNLIMITED),
+      ConfigRule.limit(),
       LogSettings.UNLIMITED,
       "log.retention.bytes",
       "How many bytes of each partition are retained, or -1 for no limit."),
