@@ -21,6 +21,8 @@ final class PartitionErrors {
       case DISK_FULL -> storageError(version >= PRODUCE_STORAGE_ERROR_VERSION);
       case INVALID_ARGUMENT ->
           switch (error.field()) {
+            // librdkafka shows only the name of the code, not the message.
+            case "mirror" -> Errors.POLICY_VIOLATION;
             case "record.key" -> Errors.INVALID_RECORD;
             case "record.timestamp" -> Errors.INVALID_TIMESTAMP;
             default -> of(error);
