@@ -31,6 +31,7 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -97,7 +98,9 @@ class MirrorCommandsTest {
     assertThat(target.committed("billing", "orders")).isEqualTo(new OffsetAndMetadata(2, "note"));
     assertThat(admin.topicWithDetails("orders").configs())
         .containsEntry("retention.ms", "123456789");
-    assertThatThrownBy(() -> target.produce("orders", 0, "no=1")).hasMessageContaining("read-only");
+    assertThatThrownBy(() -> target.produce("orders", 0, "no=1"))
+        .hasCauseInstanceOf(PolicyViolationException.class)
+        .hasMessageContaining("read-only");
 
     source.admin().createPartitions(Map.of("orders", NewPartitions.increaseTo(3))).all().get();
     source.produce("orders", 2, "new=1");
@@ -198,22 +201,27 @@ class MirrorCommandsTest {
   @Test
   void expiredRecordsStopOnlyTheirPartition() throws Exception {
     source.create("expiring", 2, Map.of());
+    source.produce("expiring", 0, "a=1");
     mirror.copy("expiring").succeeded();
-    source.produce("expiring", 0, "a=1", "b=1", "c=1");
+    source.produce("expiring", 0, "b=1", "c=1");
     source.produce("expiring", 1, "other=1");
     source.trim("expiring", 2);
 
     assertFailure(
-        mirror.copy("expiring"), "expiring-0 is stopped: the source deleted the offsets 0 to 1");
-
-    assertThat(target.read("expiring", 0)).containsExactly("end 0");
+        mirror.copy("expiring", "--skip-expired-in", "another"),
+        "expiring-0 is stopped: the source deleted the offsets 1 to 1");
+    assertThat(target.read("expiring", 0)).endsWith("end 1");
     assertThat(target.read("expiring", 1)).hasSize(2);
     Cli.Result status = cli.run("mirror", "status", "-f", "json");
     assertThat(status.exitCode()).isEqualTo(ExitCode.UNHEALTHY);
     assertThat(status.text()).containsPattern("expiring.*stopped.*partition 0: the source deleted");
-    assertThat(mirror.copy("expiring", "--skip-expired").succeeded().err())
-        .contains("skipped the offsets 0 to 1");
+    assertThat(mirror.copy("expiring", "--skip-expired-in", "expiring").succeeded().err())
+        .contains("skipped the offsets 1 to 1");
     assertThat(target.read("expiring", 0)).isEqualTo(source.read("expiring", 0));
+
+    source.trim("expiring", source.produce("expiring", 0, "d=1", "e=1"));
+    assertThat(mirror.copy("expiring", "--skip-expired").succeeded().err())
+        .contains("skipped the offsets 3 to 3");
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +44,12 @@ public final class MirrorRun implements AutoCloseable {
    * How to copy.
    *
    * @param bytesPerSecond 0 for no limit
+   * @param skipExpired selects the topics that continue after their source has deleted records that
+   *     were not copied
    * @param once true to end when the records that were committed at the start are copied
    */
-  public record Settings(long bytesPerSecond, boolean skipExpired, boolean once) {}
+  public record Settings(
+      long bytesPerSecond, Predicate<String> skipExpired, boolean once) {}
 
   /** Is called on the thread that runs the copier. */
   public interface Listener {

@@ -90,6 +90,15 @@ record PartitionState(
     return source == null ? 0 : Math.max(0, source.end() - next());
   }
 
+  /**
+   * True if the copy may continue wherever the source starts. An empty one is then like a new
+   * mirror, and Kafka Streams deletes only the repartition records that it has processed.
+   */
+  private boolean followsStart() {
+    return end <= Math.max(start, mirror.startOffset(partition.partition()))
+        || partition.topic().endsWith("-repartition");
+  }
+
   boolean isTruncated() {
     return source != null && source.end() < next();
   }
@@ -112,9 +121,9 @@ record PartitionState(
       return "the source was truncated: it ends at offset %d, but the copy at %d"
           .formatted(source.end(), next());
     }
-    if (source.start() > next() && !skipExpired) {
-      return "the source deleted the offsets %d to %d before they were copied; 'funes mirror run --skip-expired' continues without them"
-          .formatted(next(), source.start() - 1);
+    if (source.start() > next() && !skipExpired && !followsStart()) {
+      return "the source deleted the offsets %d to %d before they were copied; 'funes mirror run --skip-expired-in %s' continues without them"
+          .formatted(next(), source.start() - 1, partition.topic());
     }
     return null;
   }

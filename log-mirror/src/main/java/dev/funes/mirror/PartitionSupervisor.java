@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ final class PartitionSupervisor {
   private final MirrorTarget target;
   private final RecordCopier records;
   private final Notices notices;
-  private final boolean skipExpired;
+  private final Predicate<String> skipExpired;
   private final Map<TopicPartition, PartitionCopy> copies = new HashMap<>();
   private @Nullable PairedReader reader;
 
@@ -33,7 +34,7 @@ final class PartitionSupervisor {
       MirrorTarget target,
       RecordCopier records,
       Notices notices,
-      boolean skipExpired) {
+      Predicate<String> skipExpired) {
     this.source = source;
     this.target = target;
     this.records = records;
@@ -97,7 +98,7 @@ final class PartitionSupervisor {
       return copy.error();
     }
     // A running copy may have read the deleted records already. Otherwise its next fetch fails.
-    String problem = state.problem(skipExpired || isRunning);
+    String problem = state.problem(skipExpired.test(state.partition().topic()) || isRunning);
     if (copy == null || !isRunning) {
       copy =
           new PartitionCopy(

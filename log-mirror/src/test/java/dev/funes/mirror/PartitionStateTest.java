@@ -55,10 +55,26 @@ class PartitionStateTest {
     assertThat(state(10, 20, null).problem(true)).isEqualTo(PartitionState.OFFLINE);
   }
 
+  @Test
+  void anEmptyCopyFollowsTheStartOfItsSource() {
+    assertThat(state(0, 0, new Extent(25, 30, 30)).problem(false)).isNull();
+    assertThat(state(20, 20, new Extent(25, 30, 30)).problem(false)).isNull();
+  }
+
+  @Test
+  void purgedRepartitionRecordsArePassedOver() {
+    assertThat(state("app-counts-repartition", 10, 20, new Extent(25, 30, 30)).problem(false))
+        .isNull();
+  }
+
   private static PartitionState state(long start, long end, Extent source) {
+    return state("orders", start, end, source);
+  }
+
+  private static PartitionState state(String topic, long start, long end, Extent source) {
     return new PartitionState(
         MirrorInfos.startingAt(MIRROR_START),
-        new TopicPartition("orders", 0),
+        new TopicPartition(topic, 0),
         /* compacted= */ false,
         start,
         end,

@@ -11,6 +11,7 @@ import dev.funes.mirror.MirrorRun;
 import dev.funes.mirror.MirrorScope;
 import dev.funes.mirror.MirrorTarget;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -54,9 +55,18 @@ final class MirrorRunCommand implements Callable<Integer> {
       description = "Continue a partition whose source has deleted records that were not copied.")
   private boolean skipExpired;
 
+  @Option(
+      names = "--skip-expired-in",
+      paramLabel = "TOPIC",
+      split = ",",
+      description = "Like --skip-expired, but only in these topics.")
+  private List<String> skipExpiredIn = new ArrayList<>();
+
   @Override
   public Integer call() throws IOException, InterruptedException {
-    var settings = new MirrorRun.Settings(rate, skipExpired, once);
+    var settings =
+        new MirrorRun.Settings(
+            rate, topic -> skipExpired || skipExpiredIn.contains(topic), once);
     var progress = new CopyProgressPrinter(spec.commandLine().getErr());
     try (Admin admin = connection.admin()) {
       var target = new MirrorTarget(connection.config().build(), admin);
