@@ -4,10 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.funes.client.MirrorInfo;
 import dev.funes.client.TopicPartition;
-import dev.funes.record.Header;
-import dev.funes.record.LogRecord;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -21,8 +18,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.AdminClient;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
@@ -34,6 +30,8 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  * MirrorException}. Thread-safe.
  */
 public final class KafkaSource implements AutoCloseable {
+  private static final int FETCH_BYTES_MAX = 4 << 20;
+
   private final String address;
   private final Duration timeout;
   private final SourceLogin login;
@@ -87,21 +85,17 @@ public final class KafkaSource implements AutoCloseable {
     return mirror.sourceId().startsWith(idPrefix);
   }
 
-  /** Returns a consumer that reads committed records, and cannot change the source. */
-  KafkaConsumer<byte[], byte[]> newConsumer(int waitMillis) {
+  /** Returns a fetcher whose responses have at most this size, unless one batch is larger. */
+  BatchFetcher newFetcher(int bytesMax) {
     Map<String, Object> config = new HashMap<>(login.settings());
-    config.putIfAbsent("fetch.max.bytes", 8 << 20);
+    config.putIfAbsent("fetch.max.bytes", Math.min(bytesMax, FETCH_BYTES_MAX));
     config.putIfAbsent("receive.buffer.bytes", -1);
-    // The fetch sizes count compressed bytes, so only this limits what one poll decompresses.
-    config.putIfAbsent("max.poll.records", 100);
-    config.keySet().removeIf(key -> key.startsWith("group.") || key.equals("interceptor.classes"));
-    config.put("fetch.max.wait.ms", waitMillis);
-    config.put("isolation.level", "read_committed");
-    config.put("auto.offset.reset", "none");
-    config.put("enable.auto.commit", false);
-    config.put("allow.auto.create.topics", false);
+    // The following are not used, but must be valid.
+    config.keySet().removeIf(key -> key.startsWith("group.") || key.equals("enable.auto.commit"));
+    config.put("key.deserializer", ByteArrayDeserializer.class);
+    config.put("value.deserializer", ByteArrayDeserializer.class);
     try {
-      return new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+      return new BatchFetcher(new ConsumerConfig(config));
     } catch (KafkaException e) {
       throw login.invalid(e);
     }
@@ -183,13 +177,6 @@ public final class KafkaSource implements AutoCloseable {
 
   static TopicPartition fromKafka(org.apache.kafka.common.TopicPartition partition) {
     return new TopicPartition(partition.topic(), partition.partition());
-  }
-
-  static LogRecord fromKafka(ConsumerRecord<byte[], byte[]> record) {
-    List<Header> headers = new ArrayList<>(0);
-    record.headers().forEach(each -> headers.add(new Header(each.key(), each.value())));
-    return new LogRecord(
-        record.offset(), record.timestamp(), record.key(), record.value(), headers);
   }
 
   @Override

@@ -48,8 +48,7 @@ public final class MirrorRun implements AutoCloseable {
    *     were not copied
    * @param once true to end when the records that were committed at the start are copied
    */
-  public record Settings(
-      long bytesPerSecond, Predicate<String> skipExpired, boolean once) {}
+  public record Settings(long bytesPerSecond, Predicate<String> skipExpired, boolean once) {}
 
   /** Is called on the thread that runs the copier. */
   public interface Listener {

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class PairedReader implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(100);
 
-  /** The next partition has to wait for a fetch at the end of the previous one. */
-  private static final int FETCH_WAIT_MILLIS = 5;
-
   private final KafkaSource source;
   private final MirrorTarget target;
-  private final KafkaConsumer<byte[], byte[]> originals;
+  private final SourceReader originals;
   private final Consumer copies;
 
   /** Gets the records at one offset, of which one may be missing. */
@@ -53,7 +49,7 @@ final class PairedReader implements AutoCloseable {
   PairedReader(KafkaSource source, MirrorTarget target) {
     this.source = source;
     this.target = target;
-    this.originals = source.newConsumer(FETCH_WAIT_MILLIS);
+    this.originals = new SourceReader(source);
     this.copies = Consumer.open(target.config(), null);
   }
 
@@ -128,14 +124,8 @@ final class PairedReader implements AutoCloseable {
   }
 
   Cursor readSource(TopicPartition partition, long from, long to) {
-    var original = KafkaSource.toKafka(partition);
-    originals.assign(List.of(original));
-    originals.seek(original, from);
-    return new Cursor(
-        partition,
-        to,
-        () -> originals.position(original),
-        () -> originals.poll(POLL).records(original).stream().map(KafkaSource::fromKafka).toList());
+    originals.seek(partition, from);
+    return new Cursor(partition, to, originals::position, () -> originals.poll(POLL));
   }
 
   /** The records of one side below an offset. */

@@ -1,11 +1,13 @@
 package dev.funes.mirror;
 
+import dev.funes.client.DatedBatches;
 import dev.funes.client.FunesException;
 import dev.funes.client.MirrorAdmin;
 import dev.funes.client.MirrorInfo;
 import dev.funes.client.TopicPartition;
-import dev.funes.record.LogRecord;
 import java.util.List;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /** The copying of one partition, from a checked position until the first failure. Thread-safe. */
@@ -35,18 +37,34 @@ final class PartitionCopy {
     return end;
   }
 
-  /** Returns false if the copy has ended. One thread at a time appends. */
-  boolean append(MirrorAdmin target, List<LogRecord> records, long to) {
-    if (ended) {
-      return false;
-    }
-    try {
-      target.append(mirror, partition.partition(), end, records, to);
-      end = to;
-      return true;
-    } catch (FunesException e) {
-      fail(e);
-      return false;
+  /**
+   * Copies the offsets of the batches below a limit, and throws as {@link BatchCopier#copy} does.
+   * One thread at a time appends.
+   */
+  void append(
+      MirrorAdmin target,
+      List<SourceBatch> batches,
+      long limit,
+      boolean fromKafka,
+      CopyCounter counter) {
+    BatchCopier.Destination destination =
+        (from, copies, appendMillis) -> {
+          end =
+              target.append(
+                  mirror,
+                  partition.partition(),
+                  from,
+                  new DatedBatches(copies, appendMillis, fromKafka));
+          copies.forEach(each -> counter.add(each.recordCount(), each.sizeBytes()));
+        };
+    new BatchCopier(destination, end, /* rebuildsAll= */ !mirror.keepsAges()).copy(batches, limit);
+  }
+
+  void fail(KafkaException failure) {
+    if (failure instanceof OffsetOutOfRangeException) {
+      abandon();
+    } else {
+      stop("cannot read the source: " + MirrorException.reason(failure));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.funes.mirror;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.funes.client.FunesException;
 import dev.funes.client.MirrorAdmin;
 import dev.funes.client.TopicPartition;
 import dev.funes.concurrent.Pacer;
@@ -10,9 +11,7 @@ import dev.funes.record.LogRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,30 +21,25 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.clients.consumer.InvalidOffsetException;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves records in rounds, on its own thread: it reads one round from the source while the previous
- * one is written. Two rounds bound its memory. Thread-safe.
+ * Moves compressed batches in rounds, on its own thread: it reads one round from the source while
+ * the previous one is written. Two rounds bound its memory. Thread-safe.
  */
 final class RecordCopier implements AutoCloseable {
   private static final long ROUND_BYTES_MAX = 16 << 20;
   private static final long ROUND_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
   private static final int OBJECT_BYTES = 100;
   private static final int WRITERS = 32;
-  private static final int FETCH_WAIT_MILLIS = 200;
+
   private static final Duration POLL = Duration.ofMillis(50);
 
   private final KafkaSource source;
   private final MirrorAdmin target;
-  private final KafkaConsumer<byte[], byte[]> consumer;
+  private final BatchFetcher fetcher;
+  private final boolean isPaced;
   private final Pacer pacer;
   private final long roundBytesMax;
   private final Queue<PartitionCopy> added = new ConcurrentLinkedQueue<>();
@@ -60,22 +54,21 @@ final class RecordCopier implements AutoCloseable {
   private volatile boolean closed;
   private volatile @Nullable String lastFailure;
 
-  /** What a round has read of one partition. */
-  private static final class Slice {
-    private final List<LogRecord> records = new ArrayList<>();
-    private long to;
-    private long bytes;
+  /** What a round has read. */
+  private static final class Round {
+    private final Map<PartitionCopy, BatchFetcher.Batches> slices = new HashMap<>();
+    private long heapBytes;
+    private long pacedBytes;
   }
 
   RecordCopier(KafkaSource source, MirrorAdmin target, long bytesPerSecond) {
     this.source = source;
     this.target = target;
-    this.consumer = source.newConsumer(FETCH_WAIT_MILLIS);
+    this.isPaced = bytesPerSecond != Pacer.NO_LIMIT;
     this.pacer = new Pacer(bytesPerSecond, Duration.ofMillis(250));
     this.roundBytesMax =
-        bytesPerSecond == Pacer.NO_LIMIT
-            ? ROUND_BYTES_MAX
-            : Math.clamp(bytesPerSecond / 4, 1, ROUND_BYTES_MAX);
+        isPaced ? Math.clamp(bytesPerSecond / 4, 1, ROUND_BYTES_MAX) : ROUND_BYTES_MAX;
+    this.fetcher = source.newFetcher((int) roundBytesMax);
     this.finished =
         CompletableFuture.runAsync(
             this::run, Thread.ofPlatform().daemon().name("funes-mirror-read")::start);
@@ -113,7 +106,7 @@ final class RecordCopier implements AutoCloseable {
   }
 
   private void run() {
-    try (consumer) {
+    try (fetcher) {
       while (!closed) {
         assign();
         if (assigned.isEmpty()) {
@@ -128,73 +121,50 @@ final class RecordCopier implements AutoCloseable {
   }
 
   private void assign() {
-    boolean removed = assigned.values().removeIf(copy -> !copy.isRunning());
-    List<PartitionCopy> fresh = Stream.generate(added::poll).takeWhile(Objects::nonNull).toList();
-    fresh.forEach(copy -> assigned.put(copy.partition(), copy));
-    if (removed || !fresh.isEmpty()) {
-      consumer.assign(assigned.keySet().stream().map(KafkaSource::toKafka).toList());
-      fresh.forEach(copy -> consumer.seek(KafkaSource.toKafka(copy.partition()), copy.end()));
+    if (assigned.values().removeIf(copy -> !copy.isRunning())) {
+      fetcher.retainOnly(assigned.keySet());
+    }
+    for (PartitionCopy copy = added.poll(); copy != null; copy = added.poll()) {
+      assigned.put(copy.partition(), copy);
+      fetcher.seek(copy.partition(), copy.end());
     }
   }
 
-  private Map<PartitionCopy, Slice> read() {
-    Map<PartitionCopy, Slice> round = new HashMap<>();
+  private Round read() {
+    Round round = new Round();
     long startNanos = System.nanoTime();
-    long heapBytes = 0;
     try {
       do {
-        heapBytes += collect(consumer.poll(POLL), round);
-      } while (heapBytes < roundBytesMax
+        fetcher.poll(POLL).forEach(result -> collect(result, round));
+      } while (Math.max(round.heapBytes, round.pacedBytes) < roundBytesMax
           && !closed
           && (!writing.isDone() || System.nanoTime() - startNanos < ROUND_NANOS_MIN));
     } catch (KafkaException e) {
-      endAffected(e);
+      lastFailure = "cannot read the source: " + MirrorException.reason(e);
+      assigned.values().forEach(PartitionCopy::abandon);
     }
     return round;
   }
 
-  /** Returns the approximate heap that the records take. */
-  private long collect(ConsumerRecords<byte[], byte[]> polled, Map<PartitionCopy, Slice> round) {
-    long heapBytes = 0;
-    // The next offset lies beyond the markers and aborted records that follow the last record.
-    for (var next : polled.nextOffsets().entrySet()) {
-      Slice slice = round.computeIfAbsent(copyOf(next.getKey()), _ -> new Slice());
-      slice.to = next.getValue().offset();
-      for (var original : polled.records(next.getKey())) {
-        LogRecord record = KafkaSource.fromKafka(original);
-        long size = payloadBytes(record);
-        slice.records.add(record);
-        slice.bytes += size;
-        heapBytes += size + OBJECT_BYTES * (1L + record.headers().size());
-      }
-    }
-    return heapBytes;
-  }
-
-  private void endAffected(KafkaException failure) {
-    String reason = MirrorException.reason(failure);
-    switch (failure) {
-      case LogTruncationException truncation ->
-          truncation
-              .partitions()
-              .forEach(each -> copyOf(each).stop("the source was truncated after a leader change"));
-      case InvalidOffsetException range ->
-          range.partitions().forEach(each -> copyOf(each).abandon());
-      default -> {
-        // Only the message says which partition has a corrupt record.
-        List<String> words = List.of(reason.split("[.,:]?(\\s+|$)", -1));
-        Set<String> denied =
-            failure instanceof TopicAuthorizationException denial
-                ? denial.unauthorizedTopics()
-                : Set.of();
-        for (PartitionCopy copy : assigned.values()) {
-          if (denied.contains(copy.partition().topic())
-              || words.contains(copy.partition().toString())) {
-            copy.stop("cannot read the source: " + reason);
+  private void collect(BatchFetcher.Result result, Round round) {
+    PartitionCopy copy = requireNonNull(assigned.get(result.partition()));
+    switch (result) {
+      case BatchFetcher.Failed failed -> copy.fail(failed.cause());
+      case BatchFetcher.Batches(var partition, var batches, boolean fromKafka) -> {
+        round
+            .slices
+            .computeIfAbsent(
+                copy, _ -> new BatchFetcher.Batches(partition, new ArrayList<>(), fromKafka))
+            .batches()
+            .addAll(batches);
+        try {
+          for (SourceBatch batch : batches) {
+            round.heapBytes += batch.bytes().remaining() + OBJECT_BYTES;
+            round.pacedBytes += isPaced ? batch.uncompressedBytes() : 0;
           }
-          copy.abandon();
+        } catch (KafkaException e) {
+          copy.fail(e);
         }
-        lastFailure = "cannot read the source: " + reason;
       }
     }
   }
@@ -206,34 +176,43 @@ final class RecordCopier implements AutoCloseable {
     return failure;
   }
 
-  private PartitionCopy copyOf(org.apache.kafka.common.TopicPartition partition) {
-    return requireNonNull(assigned.get(KafkaSource.fromKafka(partition)));
-  }
-
-  private void write(Map<PartitionCopy, Slice> round) throws InterruptedException {
-    if (!round.isEmpty()) {
-      abandonRecreated(round.keySet());
-      pacer.spent(round.values().stream().mapToLong(slice -> slice.bytes).sum());
+  private void write(Round round) throws InterruptedException {
+    if (!round.slices.isEmpty()) {
+      abandonRecreated(round.slices.keySet());
+      pacer.spent(round.pacedBytes);
     }
     writing.join();
     writing =
         CompletableFuture.allOf(
-            round.entrySet().stream()
+            round.slices.entrySet().stream()
                 .map(
                     each ->
                         CompletableFuture.runAsync(
                             () -> write(each.getKey(), each.getValue()), writers))
                 .toArray(CompletableFuture<?>[]::new));
-  }
-
-  private void write(PartitionCopy copy, Slice slice) {
-    if (!closed && copy.append(target, slice.records, slice.to)) {
-      records.addAndGet(slice.records.size());
-      bytes.addAndGet(slice.bytes);
+    if (round.heapBytes > 2 * ROUND_BYTES_MAX) {
+      writing.join(); // Its large batches take the memory of both rounds.
     }
   }
 
-  /** Kafka's consumer follows a name, so it would continue in a new topic at the old position. */
+  private void write(PartitionCopy copy, BatchFetcher.Batches slice) {
+    try {
+      if (!closed && copy.isRunning()) {
+        copy.append(target, slice.batches(), Long.MAX_VALUE, slice.fromKafka(), this::count);
+      }
+    } catch (FunesException e) {
+      copy.fail(e);
+    } catch (KafkaException e) {
+      copy.fail(e);
+    }
+  }
+
+  private void count(long copiedRecords, long copiedBytes) {
+    records.addAndGet(copiedRecords);
+    bytes.addAndGet(copiedBytes);
+  }
+
+  /** A fetch follows a name, so it would continue in a new topic at the old position. */
   private void abandonRecreated(Set<PartitionCopy> copies) {
     try {
       var topics =

@@ -2,38 +2,30 @@ package dev.funes.mirror;
 
 import dev.funes.client.Admin;
 import dev.funes.client.CommittedOffset;
-import dev.funes.client.ConsumedRecord;
-import dev.funes.client.Consumer;
 import dev.funes.client.Cut;
 import dev.funes.client.LogPosition;
+import dev.funes.client.MirrorAdmin;
 import dev.funes.client.MirrorInfo;
 import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicPartition;
-import dev.funes.record.LogRecord;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongConsumer;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * Copies the beginning of a topic within its cluster. The copy is a mirror until it is complete.
  */
 public final class TopicFork {
-  private static final Duration POLL = Duration.ofMillis(100);
-  private static final long BUFFER_BYTES_MAX = 8 << 20;
-  private static final int RECORD_OVERHEAD_BYTES = 100;
+  private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final MirrorTarget cluster;
   private final TopicDetails original;
   private final String name;
-  private final LongConsumer progress;
+  private final CopyCounter progress;
+  private long reportedNanos = System.nanoTime();
 
-  /**
-   * @param progress gets the size of each record
-   */
-  public TopicFork(
-      MirrorTarget cluster, TopicDetails original, String name, LongConsumer progress) {
+  public TopicFork(MirrorTarget cluster, TopicDetails original, String name, CopyCounter progress) {
     this.cluster = cluster;
     this.original = original;
     this.name = name;
@@ -63,22 +55,21 @@ public final class TopicFork {
       admin.addPartitions(name, before.offsets().size());
     }
     Cut ends = admin.cut(List.of(name), new LogPosition.End());
-    try (Consumer consumer = Consumer.open(cluster.config(), null)) {
-      before
-          .offsets()
-          .forEach(
-              (partition, to) -> {
-                long end = ends.offset(inCopy(partition));
-                long from = Math.max(end, Math.min(to, starts.offset(partition)));
-                if (end > to) {
-                  throw new MirrorException(
-                      "the unfinished fork %s is already beyond offset %d; delete it first"
-                          .formatted(inCopy(partition), to));
-                }
-                cluster.startAt(mirror, partition.partition(), end, from);
-                copy(consumer, mirror, partition, from, to);
-              });
-    }
+
+    before
+        .offsets()
+        .forEach(
+            (partition, to) -> {
+              long end = ends.offset(inCopy(partition));
+              long from = Math.max(end, Math.min(to, starts.offset(partition)));
+              if (end > to) {
+                throw new MirrorException(
+                    "the unfinished fork %s is already beyond offset %d; delete it first"
+                        .formatted(inCopy(partition), to));
+              }
+              cluster.startAt(mirror, partition.partition(), end, from);
+              copy(new PartitionCopy(mirror, inCopy(partition), from), to);
+            });
     if (admin.topic(original.info().name()).topicId() != original.info().topicId()) {
       throw new MirrorException(
           "topic %s was re-created meanwhile; delete the unfinished fork %s"
@@ -101,27 +92,24 @@ public final class TopicFork {
     admin.mirrors().release(mirror);
   }
 
-  private void copy(
-      Consumer consumer, MirrorInfo mirror, TopicPartition partition, long from, long to) {
-    consumer.assign(List.of(partition));
-    consumer.seek(partition, from);
-    for (long end = from; end < to; ) {
-      List<LogRecord> records = new ArrayList<>();
-      for (long bytes = 0; bytes < BUFFER_BYTES_MAX && consumer.position(partition) < to; ) {
-        for (ConsumedRecord each : consumer.poll(POLL)) {
-          if (each.offset() < to) {
-            long size = RecordCopier.payloadBytes(each.record());
-            records.add(each.record());
-            progress.accept(size);
-            bytes += size + RECORD_OVERHEAD_BYTES;
+  private void copy(PartitionCopy copy, long to) {
+    MirrorAdmin mirrors = cluster.admin().mirrors();
+    mirrors.read(
+        original.info(),
+        copy.partition().partition(),
+        copy.end(),
+        to,
+        read -> {
+          List<SourceBatch> batches =
+              IntStream.range(0, read.batches().size())
+                  .mapToObj(i -> SourceBatch.of(read.batches().get(i), read.appendMillis().get(i)))
+                  .toList();
+          copy.append(mirrors, batches, to, /* fromKafka= */ false, progress);
+          if (System.nanoTime() - reportedNanos > REPORT_NANOS) {
+            reportedNanos = System.nanoTime();
+            mirrors.report(List.of(copy.mirror().withProgress(to - copy.end(), List.of())));
           }
-        }
-      }
-      long next = Math.min(to, consumer.position(partition));
-      cluster.admin().mirrors().append(mirror, partition.partition(), end, records, next);
-      cluster.admin().mirrors().report(List.of(mirror.withProgress(to - next, List.of())));
-      end = next;
-    }
+        });
   }
 
   private TopicPartition inCopy(TopicPartition partition) {

@@ -50,7 +50,11 @@ final class CopyProgressPrinter implements MirrorRun.Listener {
 
   /** Counts one record. */
   void add(long size) {
-    records++;
+    add(1, size);
+  }
+
+  void add(long count, long size) {
+    records += count;
     bytes += size;
     if (line.isDue()) {
       line.show(records, bytes);

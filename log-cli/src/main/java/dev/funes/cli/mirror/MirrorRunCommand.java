@@ -65,8 +65,7 @@ final class MirrorRunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     var settings =
-        new MirrorRun.Settings(
-            rate, topic -> skipExpired || skipExpiredIn.contains(topic), once);
+        new MirrorRun.Settings(rate, topic -> skipExpired || skipExpiredIn.contains(topic), once);
     var progress = new CopyProgressPrinter(spec.commandLine().getErr());
     try (Admin admin = connection.admin()) {
       var target = new MirrorTarget(connection.config().build(), admin);
