@@ -92,9 +92,9 @@ class SchemaCopierTest {
 
   @Test
   void aSelectedSubjectBringsItsReferencesEvenIfTheyAreDeleted() {
-    add("a-list", 310, "{\"type\":\"array\",\"items\":\"db.Id\"}")
-        .putPOJO("references", List.of(Map.of("name", "db.Id", "subject", "id", "version", 1)));
-    add("id", 300, "{\"type\":\"fixed\",\"name\":\"db.Id\",\"size\":4}");
+    add("a-list", 310, "{\"type\":\"array\",\"items\":\"my-db.Id\"}")
+        .putPOJO("references", List.of(Map.of("name", "my-db.Id", "subject", "id", "version", 1)));
+    add("id", 300, "{\"type\":\"fixed\",\"name\":\"my-db.Id\",\"size\":4}");
     add(":.other:x", 1, INT);
     softDelete("a-list");
     softDelete("id");

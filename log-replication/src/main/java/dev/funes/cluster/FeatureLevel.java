@@ -102,6 +102,9 @@ public final class FeatureLevel {
   /** Adds running groups that change between Kafka's classic and consumer protocols. */
   public static final int GROUP_MIGRATION = 10;
 
+  /** Adds imported Avro schemas with invalid names, and Protobuf indexes that count map entries. */
+  public static final int CONFLUENT_SCHEMAS = 10;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = COPIED_AGES;
 

@@ -67,7 +67,7 @@ public record FramedValue(Schema schema, ByteBuffer payload) {
         indexes.add(in.readSInt32());
       }
       rest.position(in.getTotalBytesRead());
-      return new FramedValue(schema.message(count == 0 ? List.of(0) : indexes), rest.slice());
+      return new FramedValue(schema.message(count == 0 ? List.of(0) : indexes, rest), rest.slice());
     } catch (IOException e) {
       throw new InvalidValueException("the message indexes of the frame are malformed");
     }

@@ -48,6 +48,11 @@ public interface Schema {
     return null;
   }
 
+  /** Avro only: whether a name breaks Avro's rules. Older builds cannot parse it then. */
+  default boolean hasInvalidName() {
+    return false;
+  }
+
   /**
    * XSD only: whether it has a DOCTYPE, names one document in two ways, or exceeds {@link
    * SchemaLimits#TOTAL_BYTES_MAX} with its annotations. Older builds cannot parse it then.
@@ -107,6 +112,19 @@ public interface Schema {
   /** Like {@link #message(String)}, by the position of the type at each level of nesting. */
   default Schema message(List<Integer> indexes) {
     throw new InvalidValueException("only Protobuf schemas have message types");
+  }
+
+  /**
+   * Like {@link #message(List)}, for a frame. Writers disagree on whether map entries count, so it
+   * takes the other way of counting if only that one fits the payload.
+   */
+  default Schema message(List<Integer> indexes, ByteBuffer payload) {
+    return message(indexes);
+  }
+
+  /** This schema with indexes that count the map entries that its text declares as messages. */
+  default Schema countingMapEntries() {
+    return this;
   }
 
   /** The position of the Protobuf message type, or an empty list for other formats. */

@@ -81,8 +81,9 @@ final class ParsedSchemas {
     }
     SchemaType type = SchemaType.valueOf(source.getType().name().replace("SCHEMA_TYPE_", ""));
     try {
+      Schema schema = SchemaParser.parseWithDefects(type, source.getText(), references);
       return new Cached(
-          SchemaParser.parseWithDefects(type, source.getText(), references),
+          stored.getCountsMapEntries() ? schema.countingMapEntries() : schema,
           Math.max(source.getText().length(), Math.min(total, SchemaLimits.TOTAL_BYTES_MAX)));
     } catch (InvalidSchemaException e) {
       throw SchemaCandidate.invalid(String.valueOf(e.getMessage()));

@@ -7,7 +7,6 @@ import dev.funes.broker.RequestContext;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Compatibility;
 import dev.funes.proto.v1.DeleteSchemasRequest;
 import dev.funes.proto.v1.ImportSchemaRequest;
@@ -31,19 +30,18 @@ public final class RegistryDraft {
 
   /** The draft knows no topics, so the caller must keep the subjects that they use. */
   public RegistryDraft(Broker broker, RequestContext context, Catalog catalog) {
-    boolean reached = broker.view().featureLevel() >= FeatureLevel.SCHEMA_IMPORTS;
+    int current = broker.view().featureLevel();
     this.registry = new RegistrySnapshot(catalog);
     this.reader =
         new RegistryVisibility(broker.authorizer(), context, broker.view().withOnly(_ -> false));
     this.level =
         new RegistryLevel(
-            reached,
-            feature -> {
-              if (!reached) {
+            current,
+            (feature, needed) -> {
+              if (current < needed) {
                 throw new BrokerException(
                     BrokerErrors.invalid(
-                        "feature_level",
-                        feature + " requires feature level " + FeatureLevel.SCHEMA_IMPORTS));
+                        "feature_level", feature + " requires feature level " + needed));
               }
             });
   }

@@ -1,18 +1,26 @@
 package dev.funes.broker.schema;
 
-import dev.funes.broker.BrokerException;
 import dev.funes.cluster.FeatureLevel;
-import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 
 /**
- * Whether a change may store what {@link FeatureLevel#SCHEMA_IMPORTS} adds.
+ * What the feature level lets a change store.
  *
- * @param check throws {@link BrokerException}, which names the feature, if it may not
+ * @param check throws {@code BrokerException}, which names the feature, unless a level is reached
  */
-record RegistryLevel(boolean reached, Consumer<String> check) {
+record RegistryLevel(int current, ObjIntConsumer<String> check) {
+  /** Whether {@link FeatureLevel#SCHEMA_IMPORTS} is reached. */
+  boolean reached() {
+    return current >= FeatureLevel.SCHEMA_IMPORTS;
+  }
+
   void requireIf(boolean used, String feature) {
+    requireIf(used, feature, FeatureLevel.SCHEMA_IMPORTS);
+  }
+
+  void requireIf(boolean used, String feature, int level) {
     if (used) {
-      check.accept(feature);
+      check.accept(feature, level);
     }
   }
 }

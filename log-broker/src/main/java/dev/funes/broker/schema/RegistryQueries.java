@@ -59,7 +59,7 @@ record RegistryQueries(
     if (request.hasVersion()) {
       SubjectVersion version = subject.require(request.getVersion(), false);
       if (matcher.registered(List.of(version)).isEmpty()) {
-        candidate.requireNoDefect();
+        candidate.requireNoDefect(subject, registry, schemas);
         response.addAllProblems(candidate.problems(version, mode, registry, schemas));
       }
     } else if (matcher.registered(subject.list(false)).isEmpty()) {

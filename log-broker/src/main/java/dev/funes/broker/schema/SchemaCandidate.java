@@ -108,10 +108,19 @@ record SchemaCandidate(
     return new SchemaCandidate(result.build(), parsed, fingerprint, fromDescriptor);
   }
 
-  /** Only an import may add a schema that has a defect. */
-  void requireNoDefect() {
+  /**
+   * Only an import may bring a defect into a subject. A new version may keep an invalid name, which
+   * it could not change compatibly.
+   */
+  void requireNoDefect(SubjectHistory subject, RegistrySnapshot registry, ParsedSchemas schemas) {
     String defect = parsed.defect();
-    if (defect != null) {
+    if (defect == null) {
+      return;
+    }
+    List<SubjectVersion> versions = subject.list(false);
+    if (!parsed.hasInvalidName()
+        || versions.isEmpty()
+        || !defect.equals(schemas.get(registry, versions.getLast().getId()).defect())) {
       throw invalid(defect);
     }
   }
@@ -127,7 +136,7 @@ record SchemaCandidate(
       RegistrySnapshot registry,
       ParsedSchemas schemas,
       LongSupplier nanoClock) {
-    requireNoDefect();
+    requireNoDefect(subject, registry, schemas);
     long deadlineNanos = nanoClock.getAsLong() + TimeUnit.SECONDS.toNanos(COMPARE_SECONDS_MAX);
     Compatibility mode = registry.compatibility(subject);
     return subject.list(false).reversed().stream()

@@ -3,7 +3,9 @@ package dev.funes.broker.schema;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.StoredSchema;
+import dev.funes.schema.SchemaType;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,6 +34,13 @@ final class SchemaEntries {
     level.requireIf(
         !stored.getSchema().getMetadata().isEmpty() || !stored.getSchema().getRuleSet().isEmpty(),
         "a schema with metadata or a rule set");
+    level.requireIf(
+        candidate.parsed().hasInvalidName(),
+        "an Avro schema with an invalid name",
+        FeatureLevel.CONFLUENT_SCHEMAS);
+    stored.setCountsMapEntries(
+        candidate.parsed().type() == SchemaType.PROTOBUF
+            && level.current() >= FeatureLevel.CONFLUENT_SCHEMAS);
     stored.getSchemaBuilder().clearText();
     CatalogChange change =
         CatalogChange.NONE.put(

@@ -278,7 +278,7 @@ public final class SchemaOperations implements SchemaApi {
 
   private RegistryLevel level() {
     return new RegistryLevel(
-        routing.replica().view().featureLevel() >= FeatureLevel.SCHEMA_IMPORTS,
-        feature -> routing.features().requireApplied(FeatureLevel.SCHEMA_IMPORTS, feature));
+        routing.replica().view().featureLevel(),
+        (feature, needed) -> routing.features().requireApplied(needed, feature));
   }
 }

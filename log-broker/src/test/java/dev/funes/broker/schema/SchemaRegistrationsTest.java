@@ -8,27 +8,27 @@ import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
+import dev.funes.proto.v1.ImportSchemaRequest;
 import dev.funes.proto.v1.RegisterSchemaRequest;
+import dev.funes.proto.v1.RegisterSchemaResponse;
 import dev.funes.proto.v1.RegistryMode;
 import dev.funes.proto.v1.Schema;
 import dev.funes.proto.v1.SchemaType;
 import dev.funes.proto.v1.SetRegistryModeRequest;
 import dev.funes.proto.v1.SubjectVersion;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The registry at feature level 6, and with the entries that builds of that level wrote. */
+/** The registry at several feature levels, and with the entries that older builds wrote. */
 class SchemaRegistrationsTest {
   private static final String OUTLINE = "syntax = \"proto3\";\nmessage M {\n  bytes a = 1;\n}\n";
-  private static final RegistryLevel LEVEL_6 =
-      new RegistryLevel(
-          false,
-          feature -> {
-            throw new UnsupportedOperationException(feature);
-          });
 
+  private RegistryLevel level = level(6);
   private final ParsedSchemas schemas = new ParsedSchemas();
   private RegistrySnapshot registry = new RegistrySnapshot(Catalog.EMPTY);
 
@@ -76,8 +76,47 @@ class SchemaRegistrationsTest {
     assertThatThrownBy(() -> register("t", scale(2).toBuilder().setMetadata("{\"a\":1}").build()))
         .hasMessageStartingWith("a schema with metadata");
     assertThatThrownBy(() -> register("t", xsd)).hasMessageStartingWith("an XSD with a DOCTYPE");
-    assertThatThrownBy(() -> RegistrySettings.setMode(readOnly, registry, LEVEL_6))
+    assertThatThrownBy(() -> RegistrySettings.setMode(readOnly, registry, level))
         .hasMessage("the mode READONLY");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"next, my-db", "next-row, next-row"})
+  void anInvalidAvroNameCanBeImportedAndThenKept(String field, String reported) {
+    String text =
+        "{'type':'record','name':'Row','namespace':'my-db.public','fields':[{'name':'"
+            + field
+            + "','type':['null','Row']}%s]}";
+    Schema first = avro(text.formatted(""));
+    level = level(9);
+    assertThatThrownBy(() -> importAs("rows", 7, first)).hasMessageContaining("invalid name");
+    level = level(10);
+    assertThatThrownBy(() -> register("rows", first)).hasMessageContaining(reported);
+
+    assertThat(importAs("rows", 7, first)).isEqualTo(7);
+    assertThat(register("rows", first)).isEqualTo(7);
+    assertThat(schemas.get(registry, 7).decode(ByteBuffer.allocate(1)))
+        .hasToString("{" + field + "=null}");
+    assertThat(register("rows", avro(text.formatted(",{'name':'n','type':'int','default':0}"))))
+        .isEqualTo(8);
+    assertThatThrownBy(
+            () ->
+                register("rows", avro(text.formatted(",{'name':'n','type':'int','default':'x'}"))))
+        .hasMessageContaining("default");
+  }
+
+  @Test
+  void aSchemaKeepsTheProtobufIndexesOfTheLevelThatStoredIt() {
+    String text =
+        "syntax = 'proto3'; message M { repeated TagsEntry tags = 1; message TagsEntry { option map_entry = true; string key = 1; string value = 2; } message A {} }";
+    level = level(9);
+    int earlier = register("a", proto(text));
+    level = level(10);
+    int later = register("b", proto(text + " message N {}"));
+
+    assertThat(schemas.get(registry, earlier).message("M.A").messageIndexes())
+        .containsExactly(0, 0);
+    assertThat(schemas.get(registry, later).message("M.A").messageIndexes()).containsExactly(0, 1);
   }
 
   private void storeAsOlderBuild(Schema schema) throws Exception {
@@ -95,10 +134,49 @@ class SchemaRegistrationsTest {
   }
 
   private int register(String subject, Schema schema) {
-    var plan =
-        new SchemaRegistrations(registry, schemas, LEVEL_6)
+    return commit(
+        new SchemaRegistrations(registry, schemas, level)
             .register(
-                RegisterSchemaRequest.newBuilder().setSubject(subject).setSchema(schema).build());
+                RegisterSchemaRequest.newBuilder().setSubject(subject).setSchema(schema).build()));
+  }
+
+  private int importAs(String subject, int id, Schema schema) {
+    var root = registry.root().toBuilder();
+    put(
+        RegistrySnapshot.ROOT,
+        root.setMode(RegistryMode.REGISTRY_MODE_IMPORT).build().toByteArray());
+    try {
+      return commit(
+          new SchemaRegistrations(registry, schemas, level)
+              .importSchema(
+                  ImportSchemaRequest.newBuilder()
+                      .setSubject(subject)
+                      .setId(id)
+                      .setSchema(schema)
+                      .build()));
+    } finally {
+      put(RegistrySnapshot.ROOT, registry.root().toBuilder().clearMode().build().toByteArray());
+    }
+  }
+
+  private static RegistryLevel level(int current) {
+    return new RegistryLevel(
+        current,
+        (feature, needed) -> {
+          if (current < needed) {
+            throw new UnsupportedOperationException(feature);
+          }
+        });
+  }
+
+  private static Schema avro(String text) {
+    return Schema.newBuilder()
+        .setType(SchemaType.SCHEMA_TYPE_AVRO)
+        .setText(text.replace('\'', '"'))
+        .build();
+  }
+
+  private int commit(RegistryPlan<RegisterSchemaResponse> plan) {
     plan.change().steps().stream()
         .map(CatalogChange.Put.class::cast)
         .forEach(step -> put(step.key(), step.value()));

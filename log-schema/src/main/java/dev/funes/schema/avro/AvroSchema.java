@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.LogicalTypes;
+import org.apache.avro.NameValidator;
 import org.apache.avro.Schema.Field;
 import org.apache.avro.Schema.Parser;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ public final class AvroSchema extends ParsedSchema {
   private final Map<String, org.apache.avro.Schema> named;
   private final String outline;
   private final @Nullable String defect;
+  private final boolean hasInvalidName;
 
   /** What the check of all types finds. */
   private static final class Findings {
@@ -42,6 +44,7 @@ public final class AvroSchema extends ParsedSchema {
     final StringBuilder decimals = new StringBuilder();
 
     @Nullable String defect;
+    @Nullable String invalidName;
   }
 
   private AvroSchema(
@@ -53,7 +56,8 @@ public final class AvroSchema extends ParsedSchema {
       Map<String, org.apache.avro.Schema> named) {
     super(SchemaType.AVRO, text, outline + findings.decimals, references);
     this.outline = outline;
-    this.defect = findings.defect;
+    this.defect = findings.defect == null ? findings.invalidName : findings.defect;
+    this.hasInvalidName = findings.invalidName != null;
     this.root = root;
     this.named = named;
   }
@@ -62,22 +66,17 @@ public final class AvroSchema extends ParsedSchema {
     JsonNode json = JsonInput.schema(text);
     Map<String, org.apache.avro.Schema> known = new TreeMap<>();
     new TreeMap<>(references).values().forEach(other -> known.putAll(((AvroSchema) other).named));
-    Parser parser = new Parser().setValidateDefaults(false);
+    var findings = new Findings();
     org.apache.avro.Schema root;
     try {
-      root = parser.addTypes(known.values()).parse(AvroJson.forParser(json).toString());
-    } catch (AvroRuntimeException | IllegalArgumentException e) {
-      throw new InvalidSchemaException(
-          SafeText.of(e).replaceAll("org\\.apache\\.avro\\.\\w+Exception: ", ""));
-    } catch (RuntimeException e) {
-      // The library fails in other ways on an undefined name at the top, and on misplaced values.
-      throw new InvalidSchemaException(
-          json.isTextual()
-              ? "undefined schema: " + json.asText()
-              : "the schema is malformed: " + SafeText.of(e));
+      root = parseTypes(json, known, new Parser());
+    } catch (InvalidSchemaException e) {
+      // Avro before 1.12 did not check namespaces, so other registries hold names such as
+      // my-db.public.
+      root = parseTypes(json, known, new Parser(NameValidator.NO_VALIDATION));
+      findings.invalidName = e.getMessage();
     }
     Map<String, org.apache.avro.Schema> named = new TreeMap<>(known);
-    var findings = new Findings();
     check(
         root,
         findings,
@@ -91,6 +90,25 @@ public final class AvroSchema extends ParsedSchema {
         references,
         root,
         named);
+  }
+
+  private static org.apache.avro.Schema parseTypes(
+      JsonNode json, Map<String, org.apache.avro.Schema> known, Parser parser) {
+    try {
+      return parser
+          .setValidateDefaults(false)
+          .addTypes(known.values())
+          .parse(AvroJson.forParser(json).toString());
+    } catch (AvroRuntimeException | IllegalArgumentException e) {
+      throw new InvalidSchemaException(
+          SafeText.of(e).replaceAll("org\\.apache\\.avro\\.\\w+Exception: ", ""));
+    } catch (RuntimeException e) {
+      // The library fails in other ways on an undefined name at the top, and on misplaced values.
+      throw new InvalidSchemaException(
+          json.isTextual()
+              ? "undefined schema: " + json.asText()
+              : "the schema is malformed: " + SafeText.of(e));
+    }
   }
 
   private static void check(
@@ -161,6 +179,11 @@ public final class AvroSchema extends ParsedSchema {
   @Override
   public @Nullable String defect() {
     return defect;
+  }
+
+  @Override
+  public boolean hasInvalidName() {
+    return hasInvalidName;
   }
 
   @Override

@@ -17,7 +17,6 @@ import dev.funes.schema.common.SchemaText;
 import dev.funes.schema.common.WorkBudget;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +28,7 @@ public final class ProtobufSchema extends ParsedSchema {
   private final String outline;
   private final FileDescriptor file;
   private final @Nullable Descriptor message;
+  private final MessageIndexing indexing;
 
   private ProtobufSchema(
       String text,
@@ -36,11 +36,13 @@ public final class ProtobufSchema extends ParsedSchema {
       String outline,
       Map<String, Schema> references,
       FileDescriptor file,
-      @Nullable Descriptor message) {
+      @Nullable Descriptor message,
+      MessageIndexing indexing) {
     super(SchemaType.PROTOBUF, text, canonical, references);
     this.outline = outline;
     this.file = file;
     this.message = message;
+    this.indexing = indexing;
   }
 
   public static Schema parse(String input, Map<String, Schema> references) {
@@ -56,7 +58,8 @@ public final class ProtobufSchema extends ParsedSchema {
         ProtoPrinter.outline(file),
         references,
         file,
-        types.isEmpty() ? null : types.getFirst());
+        types.isEmpty() ? null : types.getFirst(),
+        MessageIndexing.WITHOUT_MAP_ENTRIES);
   }
 
   public static boolean isDescriptor(String input) {
@@ -124,15 +127,7 @@ public final class ProtobufSchema extends ParsedSchema {
 
   @Override
   public Schema message(List<Integer> indexes) {
-    Descriptor type = null;
-    for (int index : indexes) {
-      List<Descriptor> level = type == null ? file.getMessageTypes() : nested(type);
-      if (index < 0 || index >= level.size()) {
-        type = null;
-        break;
-      }
-      type = level.get(index);
-    }
+    Descriptor type = indexing.find(file, indexes);
     if (type == null) {
       throw new InvalidValueException("the schema has no message type at the indexes " + indexes);
     }
@@ -140,13 +135,34 @@ public final class ProtobufSchema extends ParsedSchema {
   }
 
   @Override
-  public List<Integer> messageIndexes() {
-    List<Integer> indexes = new ArrayList<>();
-    for (Descriptor type = message(); type != null; type = type.getContainingType()) {
-      Descriptor parent = type.getContainingType();
-      indexes.addFirst(parent == null ? type.getIndex() : nested(parent).indexOf(type));
+  public Schema message(List<Integer> indexes, ByteBuffer payload) {
+    Descriptor own = indexing.find(file, indexes);
+    Descriptor other = indexing.other().find(file, indexes);
+    if (other != null
+        && (own == null || (!own.equals(other) && !fits(own, payload) && fits(other, payload)))) {
+      return with(other);
     }
-    return indexes;
+    return own == null ? message(indexes) : with(own);
+  }
+
+  private static boolean fits(Descriptor type, ByteBuffer payload) {
+    try {
+      ProtoReader.validate(type, payload);
+      return true;
+    } catch (InvalidValueException _) {
+      return false;
+    }
+  }
+
+  @Override
+  public Schema countingMapEntries() {
+    return new ProtobufSchema(
+        text(), canonical(), outline, references(), file, message, MessageIndexing.AS_DECLARED);
+  }
+
+  @Override
+  public List<Integer> messageIndexes() {
+    return indexing.of(message());
   }
 
   @Override
@@ -170,7 +186,7 @@ public final class ProtobufSchema extends ParsedSchema {
   private Schema with(Descriptor type) {
     return type.equals(message)
         ? this
-        : new ProtobufSchema(text(), canonical(), outline, references(), file, type);
+        : new ProtobufSchema(text(), canonical(), outline, references(), file, type, indexing);
   }
 
   private Descriptor message() {

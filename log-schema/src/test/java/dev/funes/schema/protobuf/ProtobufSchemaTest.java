@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProtobufSchemaTest {
   private static final String ORDER =
@@ -118,6 +120,40 @@ class ProtobufSchemaTest {
         PROTOBUF, "syntax = 'proto3'; message A { reserved 1; int32 b = 1; }", "reserved");
     rejectsSchema(PROTOBUF, "message A {".repeat(20_000) + "}".repeat(20_000), "deeper than 64");
     rejectsSchema(PROTOBUF, "hello", "neither");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // The nested index, the payload, and the type for a new and for an earlier schema.
+    "00, 0801, a, a",
+    "02, 0801, a, a",
+    "02, 0a0178, b, b",
+    "04, 0a0178, b, c",
+    "06, 0a0178, c, c"
+  })
+  void indexesMayCountDeclaredMapEntries(String index, String payload, String now, String before) {
+    Schema earlier =
+        parse(
+            PROTOBUF,
+            """
+            syntax = 'proto3';
+            message M {
+              map<string, string> implied = 1;
+              repeated TagsEntry tags = 2;
+              message TagsEntry { option map_entry = true; string key = 1; string value = 2; }
+              message A { int32 a = 1; }
+              message B { string b = 1; }
+              message C { string c = 1; }
+            }
+            """);
+    ByteBuffer value = hex("00000000070400" + index + payload);
+
+    assertThat(FramedValue.read(earlier.countingMapEntries(), value).schema().decode(hex(payload)))
+        .asString()
+        .startsWith("{" + now + "=");
+    assertThat(FramedValue.read(earlier, value).schema().decode(hex(payload)))
+        .asString()
+        .startsWith("{" + before + "=");
   }
 
   @Test
