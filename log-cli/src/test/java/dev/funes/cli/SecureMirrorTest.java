@@ -59,6 +59,9 @@ class SecureMirrorTest {
           AccessRule.deny("eve", AccessRule.Operation.READ, AccessRule.ResourceType.TOPIC, "cou")
               .asPrefix();
       source.security().addRules(List.of(denial));
+      allow(source, "CN=joe,O=shop", "TOPIC ALL");
+      run(SOURCE, "admin", "acl add CN=joe,O=shop --deny --operation read --topic counts")
+          .succeeded();
       allow(
           target,
           "copier",
@@ -82,8 +85,33 @@ class SecureMirrorTest {
           .map(CommittedOffset::offset)
           .containsExactly(1L);
       assertThat(target.security().listRules(AccessRuleFilter.ALL)).contains(denial);
+      run(TARGET, "joe", "produce counts 8").succeeded();
+      run(TARGET, "joe", "consume counts -o start -e").failedWith(ExitCode.DENIED, "counts");
       run(TARGET, "admin", "produce counts true").failedWith(ExitCode.USAGE, "integer expected");
     }
+  }
+
+  @Test
+  void aCopyWithinAClusterKeepsDenials() {
+    try (Admin admin = Admin.open(config(TARGET, "admin"))) {
+      allow(admin, "bob", "TOPIC READ");
+      allow(admin, "owner", "TOPIC ALL", "CLUSTER DESCRIBE");
+      allow(admin, "confined", "TOPIC ALL");
+    }
+    run(TARGET, "admin", "topic create pay").succeeded();
+    run(TARGET, "admin", "produce pay 1").succeeded();
+    run(TARGET, "admin", "acl add bob --deny --operation read --topic pay").succeeded();
+
+    run(TARGET, "owner", "topic fork pay trial").failedWith(ExitCode.CONFLICT, "denied to bob");
+    run(TARGET, "admin", "topic describe trial").failedWith(ExitCode.NOT_FOUND, "trial");
+    run(TARGET, "admin", "topic fork pay trial").succeeded();
+    run(TARGET, "bob", "consume trial -o start -e").failedWith(ExitCode.DENIED, "trial");
+    run(TARGET, "owner", "replay pay --into trial").succeeded();
+
+    assertThat(run(TARGET, "confined", "topic fork pay open").succeeded().err())
+        .contains("warning: users who are denied topic pay");
+    run(TARGET, "admin", "replay pay --into open").failedWith(ExitCode.CONFLICT, "denied to bob");
+    run(TARGET, "admin", "replay pay --into open --ignore-denials").succeeded();
   }
 
   /** Saves the file as Windows PowerShell does, with spaces at the ends of its lines. */

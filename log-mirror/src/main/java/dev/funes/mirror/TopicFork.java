@@ -36,8 +36,9 @@ public final class TopicFork {
    * Copies the committed records before a cut of all partitions. It continues an interrupted fork.
    *
    * @param groups offsets in the original, by the group that gets them in the copy
+   * @param protect runs once the copy exists, before it gets records
    */
-  public void run(Cut before, Map<String, List<CommittedOffset>> groups) {
+  public void run(Cut before, Map<String, List<CommittedOffset>> groups, Runnable protect) {
     Admin admin = cluster.admin();
     Cut starts = cluster.offsets(before.offsets().keySet(), new LogPosition.Start());
     MirrorInfo mirror =
@@ -48,6 +49,7 @@ public final class TopicFork {
                 "topic " + original.info().name(),
                 "fork/" + original.info().topicId(),
                 List.copyOf(starts.offsets().values()));
+    protect.run();
     if (!original.configs().isEmpty()) {
       admin.alterTopicConfigs(name, original.configs(), List.of());
     }

@@ -2,6 +2,7 @@ package dev.funes.cli.mirror;
 
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DenialOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.Terminal;
 import dev.funes.cli.common.TopicFinder;
@@ -44,6 +45,7 @@ import picocli.CommandLine.Spec;
 public final class ForkCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
+  @Mixin private DenialOption denials;
 
   @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic to copy.")
   private String source;
@@ -82,7 +84,10 @@ public final class ForkCommand implements Callable<Integer> {
       TopicDetails original = TopicFinder.findDetails(admin, source);
       new TopicFork(
               new MirrorTarget(connection.config().build(), admin), original, target, progress::add)
-          .run(cut(admin, position), groups(admin));
+          .run(
+              cut(admin, position),
+              groups(admin),
+              denials.prepareTransfer(admin.security(), source, target));
     } finally {
       progress.clear();
     }

@@ -5,6 +5,7 @@ import dev.funes.cli.common.CheckedOutput;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DecodeOption;
+import dev.funes.cli.common.DenialOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FilterOptions;
 import dev.funes.cli.common.InterruptHandler;
@@ -114,6 +115,7 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Mixin private FilterOptions filter;
   @Mixin private IsolationOption isolation;
+  @Mixin private DenialOption denials;
   @Mixin private DecodeOption decode;
 
   @ArgGroup(multiplicity = "0..1")
@@ -218,6 +220,9 @@ public final class ReplayCommand implements Callable<Integer> {
     if (decode.isGiven() && (where.into != null || where.group != null)) {
       throw new CommandFailure(ExitCode.USAGE, "--decode cannot be used with --into or --group");
     }
+    if (denials.isGiven() && where.into == null) {
+      throw new CommandFailure(ExitCode.USAGE, "--ignore-denials requires --into");
+    }
     if (id != null && where.into == null) {
       throw new CommandFailure(ExitCode.USAGE, "--id requires --into");
     }
@@ -308,6 +313,7 @@ public final class ReplayCommand implements Callable<Integer> {
       @Nullable StopExpression stop)
       throws IOException {
     var _ = TopicFinder.find(admin, into);
+    topics.stream().distinct().forEach(each -> denials.requireKept(admin.security(), each, into));
     String name =
         id == null
             ? CopyId.of(into, topics, from, to, filter.expression(), until, config.isolation())

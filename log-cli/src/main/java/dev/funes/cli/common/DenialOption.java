@@ -1,0 +1,139 @@
+package dev.funes.cli.common;
+
+import dev.funes.client.AccessRule;
+import dev.funes.client.AccessRule.ResourceType;
+import dev.funes.client.AccessRuleFilter;
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
+import dev.funes.client.SecurityAdmin;
+import java.util.List;
+import java.util.stream.Gatherers;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Keeps a user who is denied a topic from reading its records in a copy. */
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before they are used
+public final class DenialOption {
+  private static final int RULES_PER_REQUEST = 500;
+  private static final int NAMES_SHOWN_MAX = 10;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  @Option(
+      names = "--ignore-denials",
+      description = "Copy the records although users who are denied the source may read the copy.")
+  private boolean ignore;
+
+  public boolean isGiven() {
+    return ignore;
+  }
+
+  /** Throws {@link CommandFailure} if a user who is denied the source may read the other topic. */
+  public void requireKept(SecurityAdmin security, String source, String copy) {
+    CopyReaders readers = compare(security, source, copy);
+    requireNoBypass(readers, source, copy);
+    warnOfNewReaders(readers, source, copy);
+  }
+
+  /**
+   * Returns the step that gives a new topic the denials of its source, which must run before the
+   * first record is copied. For a user who may not add rules, this acts like {@link #requireKept}.
+   */
+  public Runnable prepareTransfer(SecurityAdmin security, String source, String copy) {
+    CopyReaders readers = compare(security, source, copy);
+    List<AccessRule> denials =
+        readers.missingDenials().stream()
+            .map(
+                each ->
+                    AccessRule.deny(each.principal(), each.operation(), ResourceType.TOPIC, copy)
+                        .withHost(each.host()))
+            .distinct()
+            .toList();
+    boolean transfers = !denials.isEmpty() && mayChangeRules(security, source);
+    if (!transfers) {
+      requireNoBypass(readers, source, copy);
+    }
+    return () -> {
+      if (transfers) {
+        denials.stream()
+            .gather(Gatherers.windowFixed(RULES_PER_REQUEST))
+            .forEach(security::addRules);
+        print("denied topic %s to %s, like topic %s".formatted(copy, principals(denials), source));
+      }
+      warnOfNewReaders(readers, source, copy);
+    };
+  }
+
+  private CopyReaders compare(SecurityAdmin security, String source, String copy) {
+    try {
+      if (!ignore) {
+        return new CopyReaders(
+            security.listRules(rulesOf(source)), security.listRules(rulesOf(copy)));
+      }
+    } catch (FunesException e) {
+      requireDenied(e);
+      print(
+          "warning: users who are denied topic %s may be able to read %s; checking that needs DESCRIBE on the cluster"
+              .formatted(source, copy));
+    }
+    return new CopyReaders(List.of(), List.of());
+  }
+
+  /** A dry run needs the same permission as a change. */
+  private static boolean mayChangeRules(SecurityAdmin security, String topic) {
+    try {
+      security.removeRules(List.of(rulesOf(topic)), /* dryRun= */ true);
+      return true;
+    } catch (FunesException e) {
+      requireDenied(e);
+      return false;
+    }
+  }
+
+  private static void requireNoBypass(CopyReaders readers, String source, String copy) {
+    List<AccessRule> bypassed = readers.bypassedDenials();
+    if (!bypassed.isEmpty()) {
+      throw new CommandFailure(
+          ExitCode.CONFLICT,
+          Terminal.printable(
+              "topic %s is denied to %s, who could read its records in %s; deny that topic too with 'funes acl add --deny', or give --ignore-denials"
+                  .formatted(source, principals(bypassed), copy)));
+    }
+  }
+
+  private void warnOfNewReaders(CopyReaders readers, String source, String copy) {
+    List<String> names = readers.newReaders();
+    if (!names.isEmpty()) {
+      print(
+          "warning: %s may read topic %s, but not its source %s"
+              .formatted(list(names), copy, source));
+    }
+  }
+
+  private static void requireDenied(FunesException failure) {
+    if (failure.code() != ErrorCode.PERMISSION_DENIED) {
+      throw failure;
+    }
+  }
+
+  private static AccessRuleFilter rulesOf(String topic) {
+    return AccessRuleFilter.ALL.covering(ResourceType.TOPIC, topic);
+  }
+
+  private static String principals(List<AccessRule> rules) {
+    return list(rules.stream().map(AccessRule::principal).distinct().toList());
+  }
+
+  private static String list(List<String> names) {
+    int shown = Math.min(names.size(), NAMES_SHOWN_MAX);
+    return String.join(", ", names.subList(0, shown))
+        + (shown < names.size() ? " and " + (names.size() - shown) + " more" : "");
+  }
+
+  private void print(String text) {
+    spec.commandLine().getErr().println(Terminal.printable(text));
+    spec.commandLine().getErr().flush();
+  }
+}
