@@ -132,3 +132,29 @@ pageTest(
     await cluster.api("DELETE", "/queues/ui-draining");
   },
 );
+
+pageTest("forwarded dead letters are sent back", async ({ page, cluster, open }) => {
+  const expectReady = (queue, ready) =>
+    eventually(async () => assert.equal((await cluster.api("GET", `/queues/${queue}`)).ready, ready));
+  await cluster.api("POST", "/queues", { name: "back-parked" });
+  await cluster.api("POST", "/queues", { name: "back-work", lengthMax: 0, deadLetters: "queue:back-parked" });
+  await cluster.api("POST", "/topics/back-work/records", { job: 1 });
+  await expectReady("back-parked", 1);
+  await cluster.api("PATCH", "/queues/back-work", { lengthMax: -1 });
+  await cluster.api("POST", "/queues", { name: "back-audit", topic: "back-work" });
+
+  await open("/queues/back-parked");
+  await page.getByText("Other queues forward dead letters to it").waitFor();
+  await page.getByRole("link", { name: "Waiting" }).click();
+  await button(page, "Send dead letters back").click();
+  const dialog = page.getByRole("dialog");
+  await button(dialog, "Send back").click();
+  await dialog.getByText("shares its topic").waitFor();
+  await dialog.getByLabel("Source queue").fill("back-work");
+  await dialog.getByLabel("Allow a shared topic").check();
+  await confirm(page, "", "Send back");
+
+  await page.getByText("Sent back 1 dead letter.").waitFor();
+  await page.getByText("No records are waiting").waitFor();
+  await expectReady("back-work", 1);
+});

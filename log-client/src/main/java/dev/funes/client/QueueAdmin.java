@@ -16,6 +16,7 @@ import dev.funes.proto.v1.QueueServiceGrpc;
 import dev.funes.proto.v1.RedriveRequest;
 import dev.funes.proto.v1.RedriveResponse;
 import dev.funes.proto.v1.RewindQueueRequest;
+import dev.funes.proto.v1.SendBackResponse;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -217,6 +218,35 @@ public final class QueueAdmin {
       count += response.getCount();
     } while (response.getMore());
     return count;
+  }
+
+  /**
+   * Moves forwarded dead letters back to the queues in which they died. Those that arrive meanwhile
+   * stay. A failure can repeat a dead letter but loses none, so call it again to continue.
+   */
+  public SentBack sendBack(SendBack selection) {
+    var request = selection.request.toBuilder();
+    long count = 0;
+    while (true) {
+      SendBackResponse response;
+      try {
+        response =
+            calls.callOnce(
+                QueueServiceGrpc.getSendBackMethod(),
+                request.build(),
+                "the redrive of forwarded dead letters");
+      } catch (FunesException e) {
+        if (count == 0) {
+          throw e;
+        }
+        return new SentBack(count, String.valueOf(e.getMessage()));
+      }
+      count += response.getCount();
+      if (response.getEndOffsetsCount() == 0) {
+        return new SentBack(count, response.getProblem());
+      }
+      request.clearEndOffsets().addAllEndOffsets(response.getEndOffsetsList());
+    }
   }
 
   /**

@@ -33,6 +33,15 @@ final class QueueCalls {
     return value(calls.executeOnce(method, request));
   }
 
+  /** Like the other method, for a call that is newer than queues. */
+  <Q, A> A callOnce(MethodDescriptor<Q, A> method, Q request, String feature) {
+    UnaryCalls.Result<A> result = calls.executeOnce(method, request);
+    if (result.value() == null) {
+      throw UnaryCalls.explainUnimplemented(result.exception(), feature);
+    }
+    return result.value();
+  }
+
   /** Makes a call that can be repeated, and returns a permanent error instead of throwing it. */
   <Q, A> UnaryCalls.Result<A> execute(MethodDescriptor<Q, A> method, Q request) {
     return calls.execute(method, request, true);

@@ -105,6 +105,9 @@ public final class FeatureLevel {
   /** Adds imported Avro schemas with invalid names, and Protobuf indexes that count map entries. */
   public static final int CONFLUENT_SCHEMAS = 10;
 
+  /** Adds leases that do not count as deliveries when they expire. */
+  public static final int TRANSFER_LEASES = 10;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = COPIED_AGES;
 

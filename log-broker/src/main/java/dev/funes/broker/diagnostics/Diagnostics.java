@@ -6,6 +6,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.DiagnosticsApi;
 import dev.funes.broker.GroupName;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.exchange.DeadLetterRoutes;
 import dev.funes.broker.metrics.MonitoredNode;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
@@ -15,6 +16,7 @@ import dev.funes.proto.v1.CheckNodesRequest;
 import dev.funes.proto.v1.CheckNodesResponse;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeGroupResponse;
+import dev.funes.proto.v1.DescribeQueueResponse;
 import dev.funes.proto.v1.DescribeTopicResponse;
 import dev.funes.proto.v1.ExplainRequest;
 import dev.funes.proto.v1.ExplainResponse;
@@ -57,7 +59,7 @@ public final class Diagnostics implements DiagnosticsApi {
               .thenApply(
                   described ->
                       described
-                          .map(QueueFindings::explain)
+                          .map(this::explainQueue)
                           .orElseGet(QueueFindings::explainUndescribed));
       case NODE_ID -> explainNode(sources, request.getNodeId());
       case SUBJECT_NOT_SET ->
@@ -239,5 +241,12 @@ public final class Diagnostics implements DiagnosticsApi {
             failure ->
                 new ClusterChecks.Probed(
                     id.value(), null, null, HostReports.isUnsupported(failure)));
+  }
+
+  private ExplainResponse explainQueue(DescribeQueueResponse described) {
+    var routes =
+        new DeadLetterRoutes(
+            broker.catalog().current(), broker.queueLookup(), described.getSummary().getQueue());
+    return QueueFindings.explain(described, routes::hasSource);
   }
 }

@@ -8,6 +8,7 @@ import dev.funes.proto.v1.QueuePartition;
 import dev.funes.proto.v1.QueueSummary;
 import dev.funes.proto.v1.Severity;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -23,17 +24,19 @@ final class QueueFindings {
   private final QueueSummary summary;
   private final QueueFigures figures;
   private final String argument;
+  private final BooleanSupplier getsDeadLetters;
   private final FindingCollector findings = new FindingCollector();
 
-  private QueueFindings(DescribeQueueResponse described) {
+  private QueueFindings(DescribeQueueResponse described, BooleanSupplier getsDeadLetters) {
+    this.getsDeadLetters = getsDeadLetters;
     this.described = described;
     this.summary = described.getSummary();
     this.figures = summary.getFigures();
     this.argument = FindingPhrases.argument(summary.getQueue().getName(), "QUEUE");
   }
 
-  static ExplainResponse explain(DescribeQueueResponse described) {
-    return new QueueFindings(described).explain();
+  static ExplainResponse explain(DescribeQueueResponse described, BooleanSupplier getsDeadLetters) {
+    return new QueueFindings(described, getsDeadLetters).explain();
   }
 
   static ExplainResponse explainUndescribed() {
@@ -99,11 +102,18 @@ final class QueueFindings {
             "The queue has no consumers for its %s."
                 .formatted(FindingPhrases.count(figures.getReady(), "ready record")))
         .with(FindingFigures.millis("unused for", summary.getUnusedMillis()))
-        .advice(
-            unused
-                ? "Start a consumer. If the queue is no longer used, run 'funes queue delete %s'."
-                    .formatted(argument)
-                : "Start a consumer, unless clients poll the queue; they do not count as consumers.");
+        .advice(consumerAdvice(unused));
+  }
+
+  private String consumerAdvice(boolean unused) {
+    if (getsDeadLetters.getAsBoolean()) {
+      return "Other queues forward dead letters to it. Read them with 'funes queue peek %s'. Start a consumer, or send them back with 'funes queue redrive %s --to-source'."
+          .formatted(argument, argument);
+    }
+    return unused
+        ? "Start a consumer. If neither the queue nor its records are needed, run 'funes queue delete %s'."
+            .formatted(argument)
+        : "Start a consumer, unless clients poll the queue; they do not count as consumers.";
   }
 
   /**

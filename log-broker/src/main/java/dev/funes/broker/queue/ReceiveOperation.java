@@ -149,6 +149,7 @@ final class ReceiveOperation {
         .setLeaseMillis(request.getLeaseMillis())
         .setBatchKeys(request.getBatchKeys())
         .setSharedLease(request.getSharedLease())
+        .setTransferLease(request.getTransferLease())
         .addAllPartitions(layout.among(request.getPartitionsList(), to));
   }
 

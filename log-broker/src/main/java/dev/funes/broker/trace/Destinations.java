@@ -1,6 +1,7 @@
 package dev.funes.broker.trace;
 
 import dev.funes.broker.QueueAttributes;
+import dev.funes.broker.exchange.DeadLetterRoutes;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.broker.exchange.ShownBindings;
@@ -16,12 +17,9 @@ import dev.funes.proto.v1.StoredBinding;
 import dev.funes.proto.v1.Subscriber;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
-import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -100,26 +98,19 @@ final class Destinations {
   }
 
   private void addExchanges(String host, String firstTopic) {
-    Set<String> visited = new HashSet<>();
-    Deque<String> pending = new ArrayDeque<>(List.of(firstTopic));
-    while (!pending.isEmpty()) {
-      String topic = pending.remove();
+    for (String topic : DeadLetterRoutes.exchangesFrom(catalog, firstTopic)) {
       CatalogEntry entry = catalog.get(CatalogKind.EXCHANGE, topic);
       if (topic.equals(ResourceNames.exchangeTopic(host, ""))) {
         addQueue(ResourceNames.queue(host, routingKey));
-      } else if (entry != null && visited.add(topic)) {
+      } else if (entry != null) {
         addTopic(topic);
         ExchangeEntries.bindingsFrom(catalog, topic)
-            .forEach(binding -> addBinding(host, ExchangeEntries.binding(binding), pending));
-        Exchange exchange = ExchangeEntries.exchange(entry);
-        if (exchange.hasAlternateExchange()) {
-          pending.add(ResourceNames.exchangeTopic(host, exchange.getAlternateExchange()));
-        }
+            .forEach(binding -> addBinding(host, ExchangeEntries.binding(binding)));
       }
     }
   }
 
-  private void addBinding(String host, StoredBinding stored, Deque<String> exchanges) {
+  private void addBinding(String host, StoredBinding stored) {
     Binding binding = stored.getBinding();
     Subscriber subscriber = stored.getSubscriber();
     boolean visible = ShownBindings.isVisible(call.sources().authorizer(), call.context(), binding);
@@ -127,9 +118,8 @@ final class Destinations {
     hasEnvelopes |= visible && subscriber.hasQueue() && !subscriber.getRaw();
     switch (binding.getDestinationType()) {
       case QUEUE -> addQueue(binding.getResource());
-      case EXCHANGE -> exchanges.add(binding.getResource());
       case EXCLUSIVE_QUEUE -> hasExclusiveQueues |= visible;
-      case URL, DESTINATION_TYPE_UNSPECIFIED, UNRECOGNIZED -> {}
+      case EXCHANGE, URL, DESTINATION_TYPE_UNSPECIFIED, UNRECOGNIZED -> {}
     }
     if (!subscriber.getDeadLetterQueue().isEmpty()) {
       String queue = ResourceNames.queue(host, subscriber.getDeadLetterQueue());

@@ -28,7 +28,8 @@ final class QueueFindingsTest {
           """)
   void findsTheCause(String description, String severity, String codes) throws IOException {
     ExplainResponse explained =
-        QueueFindings.explain(TextFormat.parse(description, DescribeQueueResponse.class));
+        QueueFindings.explain(
+            TextFormat.parse(description, DescribeQueueResponse.class), () -> false);
 
     assertThat(explained.getSeverity().name()).isEqualTo("SEVERITY_" + severity);
     assertThat(explained.getFindingsList())

@@ -4,12 +4,17 @@ import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.Terminal;
 import dev.funes.client.QueueAdmin;
 import dev.funes.client.QueuePosition;
+import dev.funes.client.SendBack;
+import dev.funes.client.SentBack;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,12 +26,15 @@ import picocli.CommandLine.Spec;
     name = "redrive",
     description = {
       "Deliver dead letters again, or discard them.",
-      "A redriven record starts with a delivery count of 0. It is not appended again, so other readers of the topic do not see it twice."
+      "A redriven record starts with a delivery count of 0. It is not appended again, so other readers of the topic do not see it twice.",
+      "Dead letters that were forwarded to another queue need --from or --to-source. They are appended again; an interruption can repeat one, but loses none."
     },
     footer = {
       "%nExamples:",
       "  funes queue redrive jobs",
       "  funes queue redrive jobs 0:17 0:42",
+      "  funes queue redrive jobs --from failed",
+      "  funes queue redrive failed --to-source",
       "  funes queue redrive jobs --discard --yes"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -52,6 +60,24 @@ final class RedriveCommand implements Callable<Integer> {
   private boolean discard;
 
   @Option(
+      names = "--from",
+      paramLabel = "QUEUE",
+      description =
+          "Take back the dead letters that were forwarded to this queue. Positions refer to it.")
+  private @Nullable String from;
+
+  @Option(
+      names = "--to-source",
+      description =
+          "Send the dead letters that were forwarded to QUEUE back to the queues in which they died.")
+  private boolean toSource;
+
+  @Option(
+      names = "--allow-shared-topic",
+      description = "Send them back also to a topic whose other readers then get them again.")
+  private boolean allowSharedTopic;
+
+  @Option(
       names = {"-y", "--yes"},
       description = "Do not ask for confirmation. Required in scripts.")
   private boolean yes;
@@ -60,6 +86,15 @@ final class RedriveCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     List<QueuePosition> chosen =
         positions.stream().map(RedriveCommand::position).distinct().toList();
+    if (Stream.of(discard, toSource, from != null).filter(given -> given).count() > 1) {
+      throw new IllegalArgumentException("use only one of --discard, --from and --to-source");
+    }
+    if (toSource || from != null) {
+      return sendBack(chosen);
+    }
+    if (allowSharedTopic) {
+      throw new IllegalArgumentException("--allow-shared-topic requires --from or --to-source");
+    }
     if (discard && !yes) {
       QueueActions.confirm(
           spec,
@@ -80,6 +115,38 @@ final class RedriveCommand implements Callable<Integer> {
           "funes queue dead-letters " + name,
           null);
     }
+    print(count);
+    if (count == 0 && !discard) {
+      spec.commandLine()
+          .getErr()
+          .println(
+              "note: dead letters that were forwarded to another queue need --from or --to-source");
+    }
+    return ExitCode.OK;
+  }
+
+  private int sendBack(List<QueuePosition> chosen) {
+    SendBack all = from == null ? SendBack.from(name) : SendBack.from(from).withSource(name);
+    SendBack selection =
+        (chosen.isEmpty() ? all : all.withPositions(chosen))
+            .withSharedTopicAllowed(allowSharedTopic);
+    SentBack result = QueueActions.call(connection, name, queues -> queues.sendBack(selection));
+    print(result.count());
+    String problem = result.problem();
+    if (problem != null) {
+      throw new CommandFailure(
+          ExitCode.FAILED, "dead letters may remain: " + Terminal.printable(problem));
+    }
+    if (result.count() < chosen.size()) {
+      throw new CommandFailure(
+          ExitCode.NOT_FOUND,
+          "no such dead letter waits at %d of the positions"
+              .formatted(chosen.size() - result.count()));
+    }
+    return ExitCode.OK;
+  }
+
+  private void print(long count) {
     QueueActions.print(
         spec,
         format,
@@ -90,7 +157,6 @@ final class RedriveCommand implements Callable<Integer> {
           json.writeStringField("name", name);
           json.writeNumberField(discard ? "discarded" : "redriven", count);
         });
-    return ExitCode.OK;
   }
 
   private long redrive(QueueAdmin queues, List<QueuePosition> chosen) {

@@ -12,10 +12,7 @@ import dev.funes.proto.v1.MoveHistory.Task;
 import dev.funes.proto.v1.MoveHistory.Task.Status;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSummary;
-import dev.funes.proto.v1.ReceiveRequest;
-import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.Settlement;
-import dev.funes.record.Header;
 import io.micrometer.core.instrument.Counter;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,14 +26,12 @@ import org.jspecify.annotations.Nullable;
  * when that is committed, so a failure can repeat a message but loses none. Not thread-safe.
  */
 final class MoveTaskRunner implements ForwardingWorkers.Task {
-  private static final int BATCH_RECORDS_MAX = 500;
-  private static final int BATCH_BYTES_MAX = 256 << 10;
-  private static final long LEASE_MILLIS = 30_000;
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final ForwardContext node;
   private final MoveTasks tasks;
   private final Queue source;
+  private final QueueTransfers transfers;
   private final Counter counter;
   private final BooleanSupplier isLeader;
 
@@ -55,6 +50,7 @@ final class MoveTaskRunner implements ForwardingWorkers.Task {
     this.node = node;
     this.tasks = tasks;
     this.source = source;
+    this.transfers = new QueueTransfers(node, source);
     this.counter = counter;
     this.isLeader = isLeader;
   }
@@ -83,7 +79,8 @@ final class MoveTaskRunner implements ForwardingWorkers.Task {
       while (unsaved < allowed && failure.isEmpty() && System.nanoTime() - endNanos < 0) {
         BlockingCalls.await(node.routes().ready());
         node.dispatcher().authors().requireRead(task.getAuthor(), source);
-        List<Delivery> batch = lease((int) Math.min(allowed - unsaved, BATCH_RECORDS_MAX));
+        List<Delivery> batch =
+            transfers.lease((int) Math.min(allowed - unsaved, QueueTransfers.BATCH_RECORDS_MAX));
         if (batch.isEmpty()) {
           return isDrained() ? Status.COMPLETED : Status.RUNNING;
         }
@@ -113,24 +110,6 @@ final class MoveTaskRunner implements ForwardingWorkers.Task {
         .orElse(null);
   }
 
-  private List<Delivery> lease(int recordsMax) throws InterruptedException {
-    var request =
-        ReceiveRequest.newBuilder()
-            .setQueue(source.getName())
-            .setRecordsMax(recordsMax)
-            .setBytesMax(BATCH_BYTES_MAX)
-            .setLeaseMillis(LEASE_MILLIS)
-            .setBatchKeys(true);
-    List<Delivery> batch =
-        BlockingCalls.await(node.broker().queues().receive(node.own(), request.build()))
-            .getDeliveriesList();
-    if (!batch.isEmpty() && batch.getFirst().getReceipt().getQueueId() != source.getQueueId()) {
-      settle(batch.stream().map(each -> settlement(each, Settlement.Action.RETURN)).toList());
-      throw new GatewayException(GatewayException.Kind.NOT_FOUND, "the source was deleted");
-    }
-    return batch;
-  }
-
   /** Leased messages may be those of a mover whose node has died, and then return. */
   private boolean isDrained() throws InterruptedException {
     var request = DescribeQueueRequest.newBuilder().setName(source.getName()).build();
@@ -143,7 +122,8 @@ final class MoveTaskRunner implements ForwardingWorkers.Task {
         !summary.getIncomplete()
             && summary.getFigures().getLeased() + summary.getFigures().getReady() == 0;
     return isEmpty
-        || System.nanoTime() - movedNanos > TimeUnit.MILLISECONDS.toNanos(2 * LEASE_MILLIS);
+        || System.nanoTime() - movedNanos
+            > TimeUnit.MILLISECONDS.toNanos(2 * QueueTransfers.LEASE_MILLIS);
   }
 
   private void move(Task task, List<Delivery> batch) throws InterruptedException {
@@ -159,9 +139,10 @@ final class MoveTaskRunner implements ForwardingWorkers.Task {
     for (int i = 0; i < batch.size(); i++) {
       boolean isMoved = i < appends.size() && !appends.get(i).isCompletedExceptionally();
       settlements.add(
-          settlement(batch.get(i), isMoved ? Settlement.Action.ACK : Settlement.Action.RETURN));
+          QueueTransfers.settlement(
+              batch.get(i), isMoved ? Settlement.Action.ACK : Settlement.Action.RETURN));
     }
-    settle(settlements);
+    transfers.settle(settlements);
     long moved = appends.stream().filter(append -> !append.isCompletedExceptionally()).count();
     unsaved += moved;
     counter.increment((double) moved);
@@ -169,25 +150,9 @@ final class MoveTaskRunner implements ForwardingWorkers.Task {
     BlockingCalls.await(Futures.all(appends));
   }
 
-  /** A message starts a new life: with its history, it could not die in the same queues again. */
   private CompletableFuture<Void> append(Task task, Delivery delivery) {
-    Message message = Message.of(delivery.getRecord(), source.getName());
-    Queue destination = destination(task, message);
-    List<Header> headers =
-        new ArrayList<>(
-            DeadMessage.isRouted(delivery.getRecord())
-                ? message.recordHeaders()
-                : message.headers());
-    headers.removeIf(header -> DeadMessage.endsWithQueue(header.name()));
-    return node.dispatcher()
-        .append(
-            task.getAuthor(),
-            destination.getName(),
-            destination.getTopic(),
-            message.key(),
-            message.value(),
-            headers,
-            TransferIds.ofMove(destination, task.getId(), delivery.getReceipt()));
+    Queue destination = destination(task, Message.of(delivery.getRecord(), source.getName()));
+    return transfers.append(task.getAuthor(), task.getId(), delivery, destination);
   }
 
   /** Any writer can forge the history, so only the queues that were authorized count. */
@@ -206,18 +171,5 @@ final class MoveTaskRunner implements ForwardingWorkers.Task {
     throw new GatewayException(
         GatewayException.Kind.NOT_FOUND,
         isFixed ? "AWS.SimpleQueueService.NonExistentQueue" : "CouldNotDetermineMessageSource");
-  }
-
-  private void settle(List<Settlement> settlements) throws InterruptedException {
-    var request =
-        SettleRequest.newBuilder()
-            .setQueue(source.getName())
-            .addAllSettlements(settlements)
-            .build();
-    var _ = BlockingCalls.await(node.broker().queues().settle(node.own(), request));
-  }
-
-  private static Settlement settlement(Delivery delivery, Settlement.Action action) {
-    return Settlement.newBuilder().setReceipt(delivery.getReceipt()).setAction(action).build();
   }
 }

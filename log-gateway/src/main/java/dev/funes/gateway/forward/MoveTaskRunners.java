@@ -28,10 +28,13 @@ final class MoveTaskRunners implements ForwardingWorkers.Task {
     this.node = node;
     this.workers = workers;
     this.tasks = new MoveTasks(node.broker());
-    this.moved =
-        Counter.builder("gateway.moved.messages")
-            .description("Messages that move tasks on this node have moved")
-            .register(node.broker().metrics().registry());
+    this.moved = movedMessages(node);
+  }
+
+  static Counter movedMessages(ForwardContext node) {
+    return Counter.builder("gateway.moved.messages")
+        .description("Messages that move tasks and redrives on this node have moved")
+        .register(node.broker().metrics().registry());
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.NodeService;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.SendBackApi;
 import dev.funes.cluster.NodeId;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.AllowedUrls;
@@ -26,12 +27,15 @@ import dev.funes.gateway.declare.ExclusiveQueues;
 import dev.funes.gateway.declare.SubscriberDefinitions;
 import dev.funes.gateway.forward.ForwardContext;
 import dev.funes.gateway.forward.ForwardingService;
+import dev.funes.gateway.forward.SendBackOperations;
 import dev.funes.gateway.publish.MessageDispatcher;
 import dev.funes.gateway.pubsub.SubscriberSearch;
 import dev.funes.gateway.route.RoutingTable;
 import dev.funes.gateway.session.NodeTopicSessions;
 import dev.funes.gateway.transientqueue.TransientQueues;
 import dev.funes.gateway.webhook.Webhooks;
+import dev.funes.proto.v1.SendBackRequest;
+import dev.funes.proto.v1.SendBackResponse;
 import dev.funes.security.Principal;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -41,7 +45,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The parts of the gateway that all clients of a node share. Thread-safe. */
-final class NodeGateway implements Gateway, NodeService.Running {
+final class NodeGateway implements Gateway, SendBackApi, NodeService.Running {
   private static final Principal PRINCIPAL =
       new Principal("gateway", Principal.Kind.NODE, Principal.NEVER, 0);
 
@@ -58,6 +62,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
   private final MessageDispatcher dispatcher;
   private final TransientQueues transientQueues;
   private final ForwardingService forwarding;
+  private final SendBackApi deadLetters;
   private final NodeTopicSessions sessions;
   private final SubscriberDefinitions subscribers;
   private final Webhooks webhooks;
@@ -87,6 +92,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
             transientQueues,
             clients::contains);
     this.forwarding = new ForwardingService(background, node.clock());
+    this.deadLetters = new SendBackOperations(background);
     this.sessions = new NodeTopicSessions(background, node.clock());
     this.search = new SubscriberSearch(broker);
     AllowedUrls allowed = AllowedUrls.of(node);
@@ -116,6 +122,12 @@ final class NodeGateway implements Gateway, NodeService.Running {
           return BrokerCalls.retryIdempotent(broker.catalog()::requireFeatureLevel)
               .thenApply(_ -> client(new GatewayCaller(broker, context, virtualHost, clientId)));
         });
+  }
+
+  @Override
+  public CompletableFuture<SendBackResponse> sendBack(
+      RequestContext context, SendBackRequest request) {
+    return deadLetters.sendBack(context, request);
   }
 
   @Override

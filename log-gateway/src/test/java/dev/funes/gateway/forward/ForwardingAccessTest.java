@@ -9,6 +9,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.funes.broker.SendBackApi;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
@@ -33,6 +34,7 @@ import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.ExchangeType;
 import dev.funes.proto.v1.QueueSettings;
+import dev.funes.proto.v1.SendBackRequest;
 import dev.funes.security.Principal;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
@@ -113,6 +115,29 @@ class ForwardingAccessTest {
     user.publish(exchange, view, "forged");
 
     awaitDenial("WRITE");
+  }
+
+  @Test
+  void sendingBackNeedsReadOnTheQueueAndWriteOnTheSource() {
+    SendBackApi api = new SendBackOperations(root.parts());
+    user.queue(out, QueueArguments.NONE);
+    user.publish(
+        "", out, "forged", TestClient.header("funes-death", "count=1&time=1&queue=" + view));
+    var request =
+        SendBackRequest.newBuilder()
+            .setQueue(out)
+            .setSource(view)
+            .setAllowSharedTopic(true)
+            .build();
+
+    assertThat(api.sendBack(user.context, request).join().getProblem()).contains("no WRITE");
+    root.awaitReady(out, 1);
+    assertThatThrownBy(
+            () -> api.sendBack(user.context, request.toBuilder().setQueue(ledger).build()).join())
+        .hasMessageContaining("READ");
+    deny(ACL_OPERATION_READ, out);
+    assertThatThrownBy(() -> api.sendBack(user.context, request).join())
+        .hasMessageContaining("READ");
   }
 
   @Test

@@ -49,13 +49,14 @@ final class EveryRpcTest {
   private static final String READ_TOPIC = "READ topic $topic";
 
   /**
-   * These need the gateway, or have a permission for each resource. DefinitionsAccessTest covers
-   * them.
+   * These need the gateway, or have a permission for each resource. DefinitionsAccessTest and
+   * ForwardingAccessTest cover them.
    */
   private static final Set<String> DEFINITIONS =
       Set.of(
           "ExportDefinitions",
           "ApplyDefinitions",
+          "SendBack",
           "CreateExchange",
           "DeleteExchange",
           "CreateBinding",

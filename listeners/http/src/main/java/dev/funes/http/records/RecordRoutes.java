@@ -27,6 +27,7 @@ public final class RecordRoutes {
             "/api/v1/topics/{topic}/trace", ErrorFieldNames.renamed(new TraceRoute(node))),
         HttpRoute.get(QUEUE + "/dead-letters", redelivery::deadLetters),
         HttpRoute.post(QUEUE + "/redrive", redelivery::redrive),
+        HttpRoute.post(QUEUE + "/send-back", ErrorFieldNames.renamed(redelivery::sendBack)),
         HttpRoute.post(QUEUE + "/rewind", redelivery::rewind),
         HttpRoute.post(RECORDS, new ProduceRoute(node)),
         HttpRoute.get(RECORDS, read::page),

@@ -1,6 +1,7 @@
 package dev.funes.http.records;
 
 import dev.funes.broker.ListenerContext;
+import dev.funes.broker.SendBackApi;
 import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.InputChecks;
 import dev.funes.http.web.WebRequest;
@@ -14,10 +15,13 @@ import dev.funes.proto.v1.RedriveRequest;
 import dev.funes.proto.v1.RedriveResponse;
 import dev.funes.proto.v1.RewindQueueRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
+import dev.funes.proto.v1.SendBackRequest;
+import dev.funes.proto.v1.SendBackResponse;
 import dev.funes.security.Operation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +42,15 @@ record RedeliveryRoutes(ListenerContext node) {
       boolean removed) {}
 
   record RedriveBody(@Nullable List<@Nullable String> positions, @Nullable Boolean discard) {}
+
+  record SendBackBody(
+      @Nullable String source,
+      @Nullable List<@Nullable String> positions,
+      @Nullable Boolean allowSharedTopic,
+      @Nullable List<@Nullable Long> endOffsets) {}
+
+  private record SentBack(
+      String name, long redriven, @Nullable List<Long> endOffsets, @Nullable String problem) {}
 
   record RewindBody(@Nullable String to, @Nullable Integer partition) {}
 
@@ -97,12 +110,7 @@ record RedeliveryRoutes(ListenerContext node) {
         RedriveRequest.newBuilder()
             .setQueue(request.path("queue"))
             .setDiscard(Boolean.TRUE.equals(body.discard()));
-    List<@Nullable String> positions = body.positions();
-    if (positions != null) {
-      // To the broker, an empty list means all dead letters.
-      InputChecks.requireCount("positions", positions, LeaseRoutes.RECORDS_MAX);
-      positions.forEach(each -> redrive.addPositions(position("positions", String.valueOf(each))));
-    }
+    redrive.addAllPositions(positions(body.positions()));
     RedriveResponse done =
         request.call(() -> node.broker().queues().redrive(request.context(), redrive.build()));
     Map<String, Object> json = new LinkedHashMap<>();
@@ -110,6 +118,39 @@ record RedeliveryRoutes(ListenerContext node) {
     json.put(redrive.getDiscard() ? "discarded" : "redriven", done.getCount());
     json.put("more", done.getMore());
     return WebResponse.json(json);
+  }
+
+  WebResponse sendBack(WebRequest request) {
+    request.allowQuery();
+    SendBackBody body = request.json(SendBackBody.class);
+    SendBackRequest.Builder send =
+        SendBackRequest.newBuilder()
+            .setQueue(request.path("queue"))
+            .setSource(Objects.requireNonNullElse(body.source(), ""))
+            .addAllPositions(positions(body.positions()))
+            .setAllowSharedTopic(Boolean.TRUE.equals(body.allowSharedTopic()));
+    List<@Nullable Long> ends = body.endOffsets();
+    if (ends != null) {
+      ends.forEach(each -> send.addEndOffsets(each == null ? -1 : each));
+    }
+    SendBackResponse done =
+        request.call(
+            () -> node.component(SendBackApi.class).sendBack(request.context(), send.build()));
+    return WebResponse.json(
+        new SentBack(
+            send.getQueue(),
+            done.getCount(),
+            done.getEndOffsetsCount() == 0 ? null : done.getEndOffsetsList(),
+            done.getProblem().isEmpty() ? null : done.getProblem()));
+  }
+
+  private static List<QueuePosition> positions(@Nullable List<@Nullable String> given) {
+    if (given == null) {
+      return List.of();
+    }
+    // To the broker, an empty list means all dead letters.
+    InputChecks.requireCount("positions", given, LeaseRoutes.RECORDS_MAX);
+    return given.stream().map(each -> position("positions", String.valueOf(each))).toList();
   }
 
   WebResponse rewind(WebRequest request) {

@@ -73,6 +73,26 @@ paths:
           description: The number of dead letters.
           content: {application/json: {schema: {$ref: "#/components/schemas/Redriven"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /api/v1/queues/{queue}/send-back:
+    parameters:
+      - {$ref: "#/components/parameters/Queue"}
+    post:
+      operationId: sendDeadLettersBack
+      tags: [queues]
+      summary: Moves the forwarded dead letters in this queue back to the queues in which they died
+      description: >-
+        A failure can repeat a dead letter, but loses none. Other messages stay.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/SendBack"}
+            example: {source: jobs}
+      responses:
+        "200":
+          description: What this request has moved.
+          content: {application/json: {schema: {$ref: "#/components/schemas/SentBack"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /api/v1/queues/{queue}/rewind:
     parameters:
       - {$ref: "#/components/parameters/Queue"}
@@ -196,6 +216,21 @@ components:
         redriven: {type: integer, format: int64, description: "Absent with discard."}
         discarded: {type: integer, format: int64, description: "Only with discard."}
         more: {type: boolean, description: "True if the request ran out of time. Repeat it to continue."}
+    SendBack:
+      type: object
+      properties:
+        source: {type: string, description: "Selects the dead letters of this queue. Absent means all queues that forward here."}
+        positions: {type: array, minItems: 1, maxItems: 1000, items: {type: string, pattern: "^[0-9]+:[0-9]+$"}, description: "PARTITION:OFFSET in this queue. Absent means all."}
+        allowSharedTopic: {type: boolean, description: "Appends also to a topic that is not the source's alone. Its other readers get the message again."}
+        endOffsets: {type: array, items: {type: integer, format: int64}, description: "From the previous response."}
+    SentBack:
+      type: object
+      required: [name, redriven, endOffsets, problem]
+      properties:
+        name: {type: string}
+        redriven: {type: integer, format: int64}
+        endOffsets: {type: [array, "null"], items: {type: integer, format: int64}, description: "Unless null, repeat the request with these to continue."}
+        problem: {type: [string, "null"], description: "Why selected dead letters may remain."}
     Rewind:
       type: object
       required: [to]

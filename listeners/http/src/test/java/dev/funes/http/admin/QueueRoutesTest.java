@@ -214,6 +214,8 @@ class QueueRoutesTest {
     assertThat(row(api.post("/queues/failing/redrive", "{'discard':true}"), "discarded"))
         .isEqualTo("2");
     assertThat(rows(receive("failing", "limit=3"), "key")).containsExactly("second");
+    assertThat(row(api.post("/queues/failing/send-back", "{}"), "redriven", "problem"))
+        .isEqualTo("0 a consumer or another redrive holds some messages");
   }
 
   @Test

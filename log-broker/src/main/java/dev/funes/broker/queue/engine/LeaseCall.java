@@ -94,14 +94,21 @@ final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
         request.getBytesMax() > 0 ? Math.min(request.getBytesMax(), BYTES_MAX) : BYTES_MAX;
     return new LeaseGrant(
         step.rules().queue().getQueueId(),
-        request.getSharedLease() && step.hasFeature(FeatureLevel.SHARED_LEASES)
-            ? SettleCall.SHARED_HOLDER
-            : holder(),
+        storedHolder(step),
         step.nowMillis() + step.rules().leaseMillis(request.getLeaseMillis()),
         (int) Math.min(recordsMax, recordsMax()),
         bytesMax,
         request.getRecordBytesMax() > 0 ? request.getRecordBytesMax() : Integer.MAX_VALUE,
         request.getBatchKeys());
+  }
+
+  private String storedHolder(QueueStep step) {
+    if (request.getTransferLease() && step.hasFeature(FeatureLevel.TRANSFER_LEASES)) {
+      return SettleCall.TRANSFER_HOLDER;
+    }
+    return request.getSharedLease() && step.hasFeature(FeatureLevel.SHARED_LEASES)
+        ? SettleCall.SHARED_HOLDER
+        : holder();
   }
 
   void failAsReplaced() {

@@ -56,7 +56,7 @@ final class LeaseHolders {
 
   /** Gives a holder whose leases were loaded the time to announce itself. */
   void expect(String name, long elapsedMillis) {
-    if (!name.isEmpty() && !name.equals(SettleCall.SHARED_HOLDER)) {
+    if (SettleCall.isConsumer(name)) {
       see(name, elapsedMillis);
     }
   }

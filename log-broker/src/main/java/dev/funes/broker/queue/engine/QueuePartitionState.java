@@ -295,10 +295,12 @@ final class QueuePartitionState {
         range != null && range.millis() <= step.nowMillis() && step.hasBudget();
         range = window.firstTimed()) {
       UnsettledRange ended = window.extractFirst(range, QueueStep.SLICE_RECORDS);
-      if (range.state() == UnsettledRange.State.LEASED) {
-        retry(step, ended.expired(), 0);
-      } else {
+      if (range.state() != UnsettledRange.State.LEASED) {
         window.add(ended.released());
+      } else if (range.holder().equals(SettleCall.TRANSFER_HOLDER)) {
+        window.add(ended.returned());
+      } else {
+        retry(step, ended.expired(), 0);
       }
     }
     waiting.advance(step);

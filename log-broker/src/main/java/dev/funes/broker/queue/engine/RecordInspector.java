@@ -82,7 +82,7 @@ record RecordInspector(QueueStep step, QueuePartitionState partition) {
     return state(State.LEASED, "")
         .setDeliveryCount(range.deliveries())
         .setUntilMillis(range.millis())
-        .setHolder(range.holder().equals(SettleCall.SHARED_HOLDER) ? "" : range.holder());
+        .setHolder(SettleCall.isConsumer(range.holder()) ? range.holder() : "");
   }
 
   private QueueRecordState.Builder dead(DeadLetterRow dead) {

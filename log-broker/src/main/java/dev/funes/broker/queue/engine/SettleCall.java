@@ -12,12 +12,20 @@ final class SettleCall extends QueueCall<SettleResponse> {
   /** Stored as the holder of a shared lease, which has none. A real holder's name is printable. */
   static final String SHARED_HOLDER = "\0";
 
+  /** Like {@link #SHARED_HOLDER}, for a lease whose expiry does not count as a delivery. */
+  static final String TRANSFER_HOLDER = "\1";
+
   private final List<Settlement> settlements;
   private final SettleResponse.Builder response = SettleResponse.newBuilder();
 
   SettleCall(List<Settlement> settlements) {
     super(Phase.ORDERED);
     this.settlements = settlements;
+  }
+
+  /** False for the leases of Receive calls. */
+  static boolean isConsumer(String holder) {
+    return !holder.isEmpty() && !holder.equals(SHARED_HOLDER) && !holder.equals(TRANSFER_HOLDER);
   }
 
   @Override

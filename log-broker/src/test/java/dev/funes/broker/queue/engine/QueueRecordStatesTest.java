@@ -9,6 +9,7 @@ import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DeadLetterReason;
 import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.LeaseRecordsResponse;
 import dev.funes.proto.v1.RedrivePartsRequest;
 import dev.funes.proto.v1.SettleResponse;
@@ -69,6 +70,18 @@ final class QueueRecordStatesTest {
     assertThat(reasons()).containsExactly(DeadLetterReason.DEAD_LETTER_REASON_DELIVERY_LIMIT);
     assertThat(test.deadLetters().getFirst().getDeliveryCount()).isEqualTo(2);
     assertThat(test.settle(last, ACK, 0)).containsOnly(LOST);
+  }
+
+  @Test
+  void anInterruptedTransferDoesNotUseUpADelivery() {
+    test = new QueueFixture(1, settings -> settings.setDeliveriesMax(1));
+    test.featureLevel = FeatureLevel.TRANSFER_LEASES;
+    test.append(1, null);
+    var transfer = LeaseRecordsRequest.newBuilder().setRecordsMax(1).setTransferLease(true);
+    assertThat(test.call(new LeaseCall(transfer.build())).getDeliveriesList()).hasSize(1);
+    test.reload();
+    test.pass(QueueFixture.LEASE_MILLIS);
+    assertThat(test.lease("", 1)).map(Delivery::getDeliveryCount).containsExactly(1);
   }
 
   @Test

@@ -109,7 +109,7 @@ public final class GrpcListener implements Listener {
             new CatalogPeerService(broker.catalogPeers(), unary),
             new TraceService(broker.traces(), unary),
             new ImpactService(broker.impact(), unary),
-            new QueueService(broker.queues(), unary),
+            new QueueService(context, unary),
             new QueuePeerService(broker.queuePeers(), unary),
             new ExchangeService(context, unary),
             new DefinitionsService(context, unary),

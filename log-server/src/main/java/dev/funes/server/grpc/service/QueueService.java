@@ -2,7 +2,10 @@ package dev.funes.server.grpc.service;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.DeclarationApi;
+import dev.funes.broker.ListenerContext;
 import dev.funes.broker.QueueApi;
+import dev.funes.broker.SendBackApi;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.AlterQueueResponse;
 import dev.funes.proto.v1.ConsumeRequest;
@@ -28,20 +31,25 @@ import dev.funes.proto.v1.RedriveRequest;
 import dev.funes.proto.v1.RedriveResponse;
 import dev.funes.proto.v1.RewindQueueRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
+import dev.funes.proto.v1.SendBackRequest;
+import dev.funes.proto.v1.SendBackResponse;
 import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.server.grpc.transport.GrpcCaller;
 import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.Optional;
 
 /** Adapts the gRPC service to {@link QueueApi}. */
 final class QueueService extends QueueServiceGrpc.QueueServiceImplBase {
   private final QueueApi api;
+  private final Optional<SendBackApi> gateway;
   private final UnaryResponder unary;
 
-  QueueService(QueueApi api, UnaryResponder unary) {
-    this.api = api;
+  QueueService(ListenerContext node, UnaryResponder unary) {
+    this.api = node.broker().queues();
+    this.gateway = node.find(SendBackApi.class);
     this.unary = unary;
   }
 
@@ -111,6 +119,14 @@ final class QueueService extends QueueServiceGrpc.QueueServiceImplBase {
   @Override
   public void redrive(RedriveRequest request, StreamObserver<RedriveResponse> responses) {
     unary.call(responses, false, context -> api.redrive(context, request));
+  }
+
+  @Override
+  public void sendBack(SendBackRequest request, StreamObserver<SendBackResponse> responses) {
+    unary.call(
+        responses,
+        false,
+        context -> gateway.orElseThrow(DeclarationApi::missing).sendBack(context, request));
   }
 
   @Override

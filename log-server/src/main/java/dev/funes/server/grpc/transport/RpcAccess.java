@@ -139,6 +139,7 @@ public enum RpcAccess {
                   "PeekQueue",
                   "ListDeadLetters",
                   "Redrive",
+                  "SendBack",
                   "PurgeQueue",
                   "RewindQueue"),
               NODES.to(

@@ -48,7 +48,8 @@ function noLetters({ deadLetters: policy }, isLaterPage) {
       ? "A record appears here when it is rejected, expires or exceeds a limit of the queue."
       : policy === "discard"
         ? "This queue discards them."
-        : html`This queue sends them to <code>${visible(policy)}</code>.`;
+        : html`This queue sends them to <code>${visible(policy)}</code>. To get them back, open the Waiting tab of the
+            queue that received them.`;
   return empty({ icon: "ok", title: isLaterPage ? "No more dead letters" : "No dead letters", text });
 }
 

@@ -10,6 +10,7 @@ import { card, facts } from "../ui/layout.js";
 import { empty, show } from "../ui/states.js";
 import { table } from "../ui/table.js";
 import { PAGE_QUERY, contentColumns, detailOf, positionColumn, positionOf, positionPager } from "./records.js";
+import { sendBack } from "./send-back.js";
 import { recordState, stateDetails } from "./state.js";
 
 /** @type {import("../ui/table.js").Column<Api.PeekedRecord>[]} */
@@ -30,9 +31,10 @@ export function waitingTab(page) {
     (signal) => get(path`/queues/${page.name}/peek`, { from: from(), ...PAGE_QUERY }, signal),
     0,
   );
-  const actions = html`<button type="button" class="button small" @click=${() => page.refresh()}>
-    ${icon("refresh")} Refresh
-  </button>`;
+  const actions = html`<button type="button" class="button small" @click=${() => sendBack(page)}>
+      Send dead letters back
+    </button>
+    <button type="button" class="button small" @click=${() => page.refresh()}>${icon("refresh")} Refresh</button>`;
 
   /** @param {Api.PeekPage} data */
   function list({ records, next }) {
