@@ -152,3 +152,17 @@ pageTest("the size of a tiered topic includes what is only in the object store",
     await cluster.stop();
   }
 });
+
+pageTest("the list hides the storage of queues on request", async ({ page, cluster, open }) => {
+  await cluster.api("POST", "/topics", { name: "hiding-log", partitionCount: 1 });
+  await cluster.api("POST", "/queues", { name: "hiding-queue" });
+  const link = (name) => page.getByRole("link", { name, exact: true });
+  await open("/topics?search=hiding-");
+  await link("hiding-queue").waitFor();
+
+  await page.getByLabel("Hide the storage").check();
+  await link("hiding-queue").waitFor({ state: "detached" });
+  await page.reload();
+  await link("hiding-log").waitFor();
+  assert.equal(await link("hiding-queue").count(), 0);
+});

@@ -105,6 +105,19 @@ class ClientNamesTest {
   }
 
   @Test
+  void theTopicListCanHideStorage() {
+    text("topic create exchange.rates -p 1");
+    text("queue create reader --topic exchange.rates");
+    text("queue create stored-queue");
+    text("exchange create stored-exchange --type fanout");
+
+    assertThat(text("topic list")).contains("stored-queue", "stored-exchange");
+    assertThat(text("topic list --hide-storage"))
+        .contains("exchange.rates")
+        .doesNotContain("stored-");
+  }
+
+  @Test
   void aVirtualHostIsNeverIgnored() {
     run("offsets reset g --to start --vhost us").failedWith(ExitCode.USAGE, "--vhost requires");
     run("queue peek q --vhost " + "v".repeat(256)).failedWith(ExitCode.USAGE, "1 to 255 bytes");

@@ -1,5 +1,6 @@
 package dev.funes.cli.topic;
 
+import dev.funes.broker.InternalNames;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
@@ -9,11 +10,14 @@ import dev.funes.cli.common.TextTable;
 import dev.funes.client.Admin;
 import dev.funes.client.TopicDetails;
 import java.io.PrintWriter;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 @Command(
@@ -28,11 +32,20 @@ final class TopicListCommand implements Callable<Integer> {
 
   @Mixin private FormatOption format;
 
+  @Option(
+      names = "--hide-storage",
+      description =
+          "Leave out the topics of exchanges, those that were created for queues, and internal ones.")
+  private boolean hideStorage;
+
   @Override
   public Integer call() {
     List<TopicDetails> topics;
     try (Admin admin = connection.admin()) {
       topics = admin.listTopicsWithDetails();
+      if (hideStorage) {
+        topics = withoutStorage(admin, topics);
+      }
     }
     PrintWriter out = spec.commandLine().getOut();
     switch (format.value()) {
@@ -51,5 +64,19 @@ final class TopicListCommand implements Callable<Integer> {
       Hints.say(spec, "funes topic create greetings");
     }
     return ExitCode.OK;
+  }
+
+  private static List<TopicDetails> withoutStorage(Admin admin, List<TopicDetails> topics) {
+    Set<String> storage = new HashSet<>();
+    admin.exchanges().list().forEach(exchange -> storage.add(exchange.topic()));
+    admin.queues().list().stream()
+        .filter(queue -> queue.info().ownsTopic())
+        .forEach(queue -> storage.add(queue.info().topic()));
+    return topics.stream()
+        .filter(
+            topic ->
+                !storage.contains(topic.info().name())
+                    && !topic.info().name().startsWith(InternalNames.TOPIC_PREFIX))
+        .toList();
   }
 }

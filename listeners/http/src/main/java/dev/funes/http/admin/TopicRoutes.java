@@ -1,7 +1,10 @@
 package dev.funes.http.admin;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.InternalNames;
 import dev.funes.broker.Topology;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.Topic;
 import dev.funes.http.admin.TopicResponses.Group;
 import dev.funes.http.admin.TopicResponses.PartitionRow;
 import dev.funes.http.admin.TopicResponses.Summary;
@@ -9,6 +12,7 @@ import dev.funes.http.web.ErrorFieldNames;
 import dev.funes.http.web.HttpRoute;
 import dev.funes.http.web.WebRequest;
 import dev.funes.http.web.WebResponse;
+import dev.funes.proto.v1.Queue;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
@@ -47,7 +51,8 @@ record TopicRoutes(Broker broker) {
   }
 
   private WebResponse list(WebRequest request) {
-    request.allowQuery("search", "sort", "order", "offset", "limit");
+    request.allowQuery("search", "hideStorage", "sort", "order", "offset", "limit");
+    boolean hideStorage = request.queryFlag("hideStorage");
     ListQuery listing = ListQuery.of(request, TOPIC_KEYS.keySet(), "name");
     // Unlike TopicApi.list, this also responds without a quorum.
     Topology topology =
@@ -58,6 +63,7 @@ record TopicRoutes(Broker broker) {
     List<Summary> topics =
         topology.view().topics().stream()
             .filter(topic -> listing.matches(topic.name()))
+            .filter(topic -> !hideStorage || !isStorage(topic))
             .map(
                 topic ->
                     Summary.of(
@@ -74,6 +80,12 @@ record TopicRoutes(Broker broker) {
             sample.timeMillis(),
             !topology.isViewCurrent(),
             listing.sortedPage(topics, TOPIC_KEYS)));
+  }
+
+  private boolean isStorage(Topic topic) {
+    return topic.name().startsWith(InternalNames.TOPIC_PREFIX)
+        || broker.catalog().current().get(CatalogKind.EXCHANGE, topic.name()) != null
+        || broker.queueLookup().ofTopic(topic.topicId()).stream().anyMatch(Queue::getOwnsTopic);
   }
 
   private WebResponse get(WebRequest request) {

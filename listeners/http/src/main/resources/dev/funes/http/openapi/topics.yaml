@@ -9,6 +9,7 @@ paths:
         null until a new topic has been sampled. lagRecords sorts by the largest lag among the groups of a topic.
       parameters:
         - {$ref: "#/components/parameters/Search"}
+        - {name: hideStorage, in: query, schema: {type: boolean, default: false}, description: "Leaves out the topics of exchanges, those that were created for queues, and internal ones."}
         - {name: sort, in: query, schema: {type: string, enum: [name, partitionCount, sizeBytes, recordCount, producedRecords, producedBytes, fetchedRecords, fetchedBytes, lagRecords], default: name}, description: The field to sort by. Unknown values come last.}
         - {$ref: "#/components/parameters/Order"}
         - {$ref: "#/components/parameters/PageOffset"}

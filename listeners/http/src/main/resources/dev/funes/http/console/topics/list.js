@@ -37,11 +37,18 @@ const columnsOf = (rows) => [
 /** @type {import("../app/page.js").PageFunction} */
 export default function topicList(page) {
   const list = new ListState(page);
+  const hideStorage = () => page.query.get("hideStorage") === "true";
+  /** @param {{target: HTMLInputElement}} event */
+  const toggled = ({ target }) => page.setQuery({ hideStorage: target.checked || null, offset: null });
   /** @type {import("../app/poll.js").Poll<Api.TopicList>} */
-  const topics = page.poll((signal) => get("/topics", { search: list.search.trim(), ...list.query }, signal));
+  const topics = page.poll((signal) =>
+    get("/topics", { search: list.search.trim(), hideStorage: hideStorage() || null, ...list.query }, signal),
+  );
 
   /** @param {Api.TopicList} data */
   function content({ total, stale, topics: rows }) {
+    if (total === 0 && hideStorage())
+      return empty({ icon: "search", title: "No topic found", text: "The topics of queues and exchanges are hidden." });
     if (total === 0)
       return list.search ? empty({ icon: "search", title: `No topic matches “${list.search}”` }) : noTopics();
     return html`${stale ? notice("warning", "The metadata leader does not respond. This list is what the node last knew.") : nothing}
@@ -56,6 +63,10 @@ export default function topicList(page) {
       <div class="card">
         <div class="toolbar">
           ${list.searchBox("Search topics")}
+          <label class="check"
+            ><input type="checkbox" .checked=${hideStorage()} @change=${toggled} />Hide the storage of queues and
+            exchanges</label
+          >
           <span class="muted" role="status">${topics.data ? plural(topics.data.total, "topic") : nothing}</span>
         </div>
         ${show(topics, content)}
