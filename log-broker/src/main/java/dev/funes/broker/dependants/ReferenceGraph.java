@@ -97,8 +97,8 @@ public final class ReferenceGraph {
    * The queues and exchanges without which another one's dead letters or unroutable messages are
    * dropped.
    */
-  Map<CatalogKey, Relation> fallbacks() {
-    Map<CatalogKey, Relation> needed = new HashMap<>();
+  Map<CatalogKey, Reference> fallbacks() {
+    Map<CatalogKey, Reference> needed = new HashMap<>();
     Map<Route, Set<CatalogKey>> known = new HashMap<>();
     forEach(
         (reference, route) -> {
@@ -107,7 +107,7 @@ public final class ReferenceGraph {
             Stream.concat(
                     Stream.of(route.target()), ends.size() == 1 ? ends.stream() : Stream.empty())
                 .filter(target -> !target.equals(reference.source()))
-                .forEach(target -> needed.putIfAbsent(target, reference.relation()));
+                .forEach(target -> needed.putIfAbsent(target, reference));
           }
         });
     return needed;

@@ -17,16 +17,15 @@ import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.Topic;
 import dev.funes.filter.Filter;
-import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.Queue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +36,7 @@ public final class TopicConstraints {
   private static final String SUBSCRIBERS = "MQTT and STOMP subscribers";
   private static final String OVERWRITTEN =
       "would lose messages that share a key, and reject those without one";
+  private static final String DEAD_LETTERS = "receives the dead letters of another queue";
   private static final String SPLIT_KEYS =
       "is ordered by key, and keys would move to other partitions";
   private static final String DEDUPLICATES =
@@ -44,7 +44,7 @@ public final class TopicConstraints {
 
   private final Catalog catalog;
   private final QueueLookup queues;
-  private @Nullable Set<String> deadLetterTargets;
+  private @Nullable Map<CatalogKey, Reference> fallbacks;
 
   public TopicConstraints(Catalog catalog, QueueLookup queues) {
     this.catalog = catalog;
@@ -69,6 +69,12 @@ public final class TopicConstraints {
     if (exchange != null) {
       all.addAll(ofExchange(ExchangeEntries.exchange(exchange)));
       all.addAll(ofRouting(exchange));
+      String reason = fallbackReason(exchange.key());
+      if (reason != null) {
+        all.add(
+            new TopicConstraint(
+                DELETION, FIXED, name(ExchangeEntries.exchange(exchange)), null, reason));
+      }
     }
     for (Queue queue : queues.ofTopic(topic.topicId())) {
       // As in Kafka, a share group does not restrict its topic.
@@ -129,7 +135,10 @@ public final class TopicConstraints {
   }
 
   static List<TopicConstraint> ofDeadLetterTarget(Queue queue) {
-    String reason = "receives the dead letters of another queue";
+    return ofFallback(queue, DEAD_LETTERS);
+  }
+
+  private static List<TopicConstraint> ofFallback(Queue queue, String reason) {
     return List.of(on(queue, COMPACTION, DEFAULT_ONLY, reason), on(queue, DELETION, FIXED, reason));
   }
 
@@ -150,8 +159,9 @@ public final class TopicConstraints {
               FIXED_UNTIL_EMPTY,
               "has messages that its filter decodes with this schema"));
     }
-    if (deadLetterTargets().contains(queue.getName())) {
-      all.addAll(ofDeadLetterTarget(queue));
+    String reason = fallbackReason(CatalogKind.QUEUE.key(queue.getName()));
+    if (reason != null) {
+      all.addAll(ofFallback(queue, reason));
     }
     return all;
   }
@@ -193,16 +203,21 @@ public final class TopicConstraints {
             .anyMatch(topic.name()::equals);
   }
 
-  private Set<String> deadLetterTargets() {
-    if (deadLetterTargets == null) {
-      deadLetterTargets =
-          queues.all().values().stream()
-              .map(queue -> queue.getSettings().getDeadLetters())
-              .filter(policy -> policy.getAction() == DeadLetterPolicy.Action.TO_QUEUE)
-              .map(DeadLetterPolicy::getTarget)
-              .collect(Collectors.toSet());
+  /** Null unless another queue or exchange needs this one. */
+  private @Nullable String fallbackReason(CatalogKey key) {
+    if (fallbacks == null) {
+      fallbacks = ReferenceGraph.of(catalog, queues).fallbacks();
     }
-    return deadLetterTargets;
+    Reference reference = fallbacks.get(key);
+    if (reference == null) {
+      return null;
+    }
+    if (reference.relation() == Reference.Relation.ALTERNATE) {
+      return "receives the unroutable messages of an exchange";
+    }
+    return reference.source().kind() == CatalogKind.QUEUE
+        ? DEAD_LETTERS
+        : "receives the dead letters of a subscription";
   }
 
   private static TopicConstraint on(
