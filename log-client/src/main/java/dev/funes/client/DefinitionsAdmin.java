@@ -66,6 +66,19 @@ public final class DefinitionsAdmin {
     value(calls.executeOnce(DefinitionsServiceGrpc.getApplyDefinitionsMethod(), plan.request()));
   }
 
+  /**
+   * Like {@link #apply}, but the node first computes the {@link DefinitionsPlan#impact} again. An
+   * older node skips that.
+   *
+   * @throws FunesException INVALID_ARGUMENT if records are at risk; nothing is changed then
+   */
+  public void applyWithoutDataLoss(DefinitionsPlan plan) {
+    value(
+        calls.executeOnce(
+            DefinitionsServiceGrpc.getApplyDefinitionsMethod(),
+            plan.request().toBuilder().setRejectDataLoss(true).build()));
+  }
+
   private static <A> A value(UnaryCalls.Result<A> result) {
     if (result.value() == null) {
       throw UnaryCalls.explainUnimplemented(result.exception(), "definitions files");

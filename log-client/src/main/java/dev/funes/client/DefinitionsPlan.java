@@ -41,6 +41,11 @@ public final class DefinitionsPlan {
     return List.copyOf(response.getNotesList());
   }
 
+  /** Returns what the changes would delete, as of the time of planning. */
+  public Impact impact() {
+    return response.hasImpact() ? new Impact(response.getImpact(), true) : Impact.NOT_ASSESSED;
+  }
+
   ApplyDefinitionsRequest request() {
     return request;
   }

@@ -9,15 +9,18 @@ import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.CommittedOffset;
 import dev.funes.client.Consumer;
+import dev.funes.client.DefinitionsPlan;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import dev.funes.client.Impact;
 import dev.funes.client.LogPosition;
+import dev.funes.client.MirrorInfo;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.ProposedChange;
 import dev.funes.client.Subscription;
 import dev.funes.client.TopicPartition;
+import dev.funes.record.LogRecord;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -161,6 +164,36 @@ class ImpactTest {
                 e -> assertThat(e.code()).isEqualTo(ErrorCode.PERMISSION_DENIED));
       }
     }
+  }
+
+  @Test
+  void promotionCountsWhatRetentionWouldDeleteAtOnce() {
+    MirrorInfo mirror = admin.mirrors().create("copy", "test", "test", List.of(0L));
+    admin
+        .mirrors()
+        .append(
+            mirror,
+            0,
+            0,
+            List.of(new LogRecord(0, System.currentTimeMillis(), null, new byte[1], List.of())),
+            1);
+
+    assertThat(lines(ProposedChange.promoteMirror("copy"))).isEmpty();
+    assertThat(lines(set("copy", "retention.bytes", "0"))).isEmpty();
+    assertThat(lines(set("copy", "retention.bytes", "0"), ProposedChange.promoteMirror("copy")))
+        .containsExactly("topic copy: 1 record would be deleted by retention");
+  }
+
+  @Test
+  void aRecordThatArrivesAfterPlanningStopsAnApplyWithoutDataLoss() {
+    client.apply("topics: [{name: late, retention: forever}]", false);
+    DefinitionsPlan plan = client.plan("topics: [{name: late}]", false);
+    assertThat(plan.impact().risksDataLoss()).isFalse();
+    write("late", 0, 1, 1);
+
+    assertThatThrownBy(() -> admin.definitions().applyWithoutDataLoss(plan))
+        .hasMessageContaining("nothing was applied: topic late: 1 record");
+    admin.definitions().apply(plan);
   }
 
   private static ProposedChange set(String topic, String name, String value) {

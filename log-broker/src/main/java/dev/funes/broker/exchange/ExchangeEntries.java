@@ -48,12 +48,16 @@ public final class ExchangeEntries {
 
   /** Returns the key of the binding that a request names. */
   public static CatalogKey key(String virtualHost, BindingRequest request) {
+    return key(stored(virtualHost, request));
+  }
+
+  /** Returns the binding that a request names, without an author. */
+  public static StoredBinding stored(String virtualHost, BindingRequest request) {
     Binding binding = request.getBinding();
-    return key(
-        StoredBinding.newBuilder()
-            .setSourceTopic(ResourceNames.exchangeTopic(virtualHost, request.getExchange()))
-            .setBinding(binding.toBuilder().setResource(resource(virtualHost, binding)))
-            .build());
+    return StoredBinding.newBuilder()
+        .setSourceTopic(ResourceNames.exchangeTopic(virtualHost, request.getExchange()))
+        .setBinding(binding.toBuilder().setResource(resource(virtualHost, binding)))
+        .build();
   }
 
   /** Returns the name of the destination queue, or the topic of the destination exchange. */

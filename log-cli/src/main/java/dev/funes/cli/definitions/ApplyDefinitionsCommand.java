@@ -4,8 +4,10 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConfirmationPrompt;
 import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DataLossOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.ImpactPrinter;
 import dev.funes.cli.common.InputFiles;
 import dev.funes.cli.common.Invocation;
 import dev.funes.cli.common.JsonOut;
@@ -47,6 +49,7 @@ import picocli.CommandLine.Spec;
 public final class ApplyDefinitionsCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
+  @Mixin private DataLossOption dataLoss;
   @Mixin private FormatOption format;
 
   @Parameters(paramLabel = "FILE", description = "The file, or - for standard input.")
@@ -58,7 +61,7 @@ public final class ApplyDefinitionsCommand implements Callable<Integer> {
   @Option(
       names = "--prune",
       description =
-          "Also delete what the file does not list, in the sections that it has. Records are deleted with their topics.")
+          "Also delete what the file does not list, in the sections that it has. Deleting records needs --allow-data-loss.")
   private boolean prune;
 
   @Option(
@@ -72,15 +75,20 @@ public final class ApplyDefinitionsCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     boolean isJson = format.value() == OutputFormat.JSON;
     boolean applies = !dryRun && !plan.changes().isEmpty();
-    if (!isJson || (applies && !yes)) {
+    if (!isJson || (applies && (!yes || plan.impact().risksDataLoss()))) {
       print(plan, isJson ? spec.commandLine().getErr() : out);
     }
     if (applies) {
+      dataLoss.require(plan.impact());
       if (!yes) {
         confirm();
       }
       try (Admin admin = DefinitionsCalls.admin(connection, DefinitionsCalls.APPLY_TIMEOUT)) {
-        admin.definitions().apply(plan);
+        if (dataLoss.isAllowed()) {
+          admin.definitions().apply(plan);
+        } else {
+          admin.definitions().applyWithoutDataLoss(plan);
+        }
       } catch (FunesException e) {
         throw e.code() == ErrorCode.UNKNOWN_OUTCOME
             ? new CommandFailure(
@@ -133,6 +141,9 @@ public final class ApplyDefinitionsCommand implements Callable<Integer> {
       out.println(Terminal.printable(sign + " " + change.kind() + " " + change.name()));
       change.details().forEach(detail -> out.println("    " + Terminal.printable(detail)));
     }
+    if (plan.changes().stream().anyMatch(change -> !change.action().equals("create"))) {
+      ImpactPrinter.print(plan.impact(), out);
+    }
     out.flush();
     DefinitionsCalls.printNotes(spec, plan.notes());
   }
@@ -165,6 +176,7 @@ public final class ApplyDefinitionsCommand implements Callable<Integer> {
     }
     json.writeEndArray();
     writeTexts("notes", plan.notes(), json);
+    ImpactPrinter.write(plan.impact(), json);
   }
 
   private static void writeTexts(String name, List<String> texts, JsonGenerator json)

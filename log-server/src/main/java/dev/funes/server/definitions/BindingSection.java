@@ -126,6 +126,14 @@ final class BindingSection extends Section<BindingRequest> {
   }
 
   @Override
+  boolean isExcluded(BindingRequest value) {
+    String source = ResourceNames.exchangeTopic(value.getVirtualHost(), value.getExchange());
+    Section<?> targets = toExchange(value.getBinding()) ? exchanges : queues;
+    return (exchanges.isLeftAlone(source) && targets.remaining(destination(value)) != null)
+        || (targets.isLeftAlone(destination(value)) && exchanges.remaining(source) != null);
+  }
+
+  @Override
   void delete(BindingRequest value) {
     String topic = ResourceNames.exchangeTopic(value.getVirtualHost(), value.getExchange());
     Exchange source = Objects.requireNonNull(exchanges.current().get(topic)).exchange();

@@ -95,9 +95,13 @@ public final class Definitions {
             throw Plan.invalid(
                 "the cluster has changed since the changes were shown, so nothing was applied; try again");
           }
-          if (!request.getDryRun()) {
-            plan.run(cancelled, changes::increment);
+          if (request.getDryRun()) {
+            return response.toBuilder().setImpact(plan.impact(broker, context)).build();
           }
+          if (request.getRejectDataLoss()) {
+            plan.requireNoLoss(plan.impact(broker, context));
+          }
+          plan.run(cancelled, changes::increment);
           return response;
         });
   }
@@ -110,7 +114,8 @@ public final class Definitions {
     if (Files.isDirectory(file)) {
       throw new IllegalArgumentException(file + ": is a directory, not a file");
     }
-    var request = ApplyDefinitionsRequest.newBuilder().setFileName(file.toString());
+    var request =
+        ApplyDefinitionsRequest.newBuilder().setFileName(file.toString()).setRejectDataLoss(true);
     try (InputStream in = Files.newInputStream(file)) {
       request.setFile(ByteString.copyFrom(in.readNBytes(FILE_BYTES_MAX + 1)));
     }

@@ -7,6 +7,8 @@ import dev.funes.broker.dependants.TopicSuitability;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.CatalogKind;
+import dev.funes.proto.v1.AssessedChange;
+import dev.funes.proto.v1.DeleteExchangeRequest;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.ExchangeChangeResponse;
 import dev.funes.proto.v1.ExchangeType;
@@ -181,10 +183,21 @@ final class ExchangeSection extends Section<ExchangeSection.Definition> {
   }
 
   @Override
+  boolean isExcluded(Definition value) {
+    return excludes(value.exchange().getName());
+  }
+
+  @Override
   void delete(Definition value) {
     Exchange exchange = value.exchange();
     cluster.require(Operation.DELETE, Resource.topic(id(value)));
     topics.release(ExchangeEntries.key(exchange), id(value));
+    plan.assess(
+        AssessedChange.newBuilder()
+            .setDeleteExchange(
+                DeleteExchangeRequest.newBuilder()
+                    .setVirtualHost(exchange.getVirtualHost())
+                    .setName(exchange.getName())));
     // An auto-delete exchange has gone with its last binding.
     plan.step(
         Plan.Phase.EXCHANGE_DELETIONS,

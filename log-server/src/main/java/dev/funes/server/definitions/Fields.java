@@ -7,8 +7,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** An entry in its canonical form, from which both the export and the differences are derived. */
@@ -20,6 +22,7 @@ final class Fields {
 
   private final Set<String> explicit = new LinkedHashSet<>();
   private final Set<String> fixed = new HashSet<>();
+  private Function<String, Optional<?>> defaults = _ -> Optional.empty();
 
   /** Adds a value that is written but never compared, such as a name. */
   Fields label(String key, Object value) {
@@ -56,7 +59,21 @@ final class Fields {
     return nest(key, nested);
   }
 
+  /** Sets what applies to the settings that are absent, by dotted path. */
+  Fields defaults(Function<String, Optional<?>> byPath) {
+    defaults = byPath;
+    return this;
+  }
+
   Fields nest(String key, Fields nested) {
+    var outer = defaults;
+    defaults =
+        path -> {
+          Optional<?> known = outer.apply(path);
+          return known.isEmpty() && path.startsWith(key + ".")
+              ? nested.defaults.apply(path.substring(key.length() + 1))
+              : known;
+        };
     nested.values.forEach((name, value) -> values.put(key + "." + name, value));
     nested.explicit.forEach(name -> explicit.add(key + "." + name));
     return nested.written.isEmpty() ? this : label(key, nested.written);
@@ -92,7 +109,10 @@ final class Fields {
   }
 
   private String shown(String key) {
-    String value = values.getOrDefault(key, "(not set)");
+    String value = values.get(key);
+    if (value == null) {
+      return defaults.apply(key).map(each -> each + " (default)").orElse("(not set)");
+    }
     return value.isEmpty() ? "''" : value;
   }
 }

@@ -1,11 +1,18 @@
 package dev.funes.server.definitions;
 
+import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.PrintableText;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.dependants.Reference;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.proto.v1.AffectedReference;
 import dev.funes.proto.v1.ApplyDefinitionsResponse;
+import dev.funes.proto.v1.AssessChangesRequest;
+import dev.funes.proto.v1.AssessChangesResponse;
+import dev.funes.proto.v1.AssessedChange;
 import dev.funes.proto.v1.DefinitionChange;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,6 +56,7 @@ final class Plan {
   private final List<DefinitionChange> changes = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private final List<Step> steps = new ArrayList<>();
+  private final AssessChangesRequest.Builder assessed = AssessChangesRequest.newBuilder();
   private String place = "";
 
   Plan(String file) {
@@ -85,6 +93,38 @@ final class Plan {
 
   <T> void step(Phase phase, Supplier<CompletableFuture<T>> call) {
     steps.add(new Step(phase, place, () -> ClusterAccess.await(call)));
+  }
+
+  /** Adds a change to those whose impact is computed. */
+  void assess(AssessedChange.Builder change) {
+    assessed.addChanges(change);
+  }
+
+  /**
+   * Of the references, only bindings are kept: planning has checked the others against the whole
+   * file.
+   */
+  AssessChangesResponse impact(Broker broker, RequestContext context) {
+    var impact = AssessChangesResponse.newBuilder();
+    ClusterAccess.await(
+        () -> broker.impact().assess(context, assessed.build()).thenAccept(impact::mergeFrom));
+    List<AffectedReference> bindings =
+        impact.getReferencesList().stream()
+            .filter(each -> each.getRelation().equals(Reference.Relation.BINDING.label()))
+            .toList();
+    return impact.clearReferences().addAllReferences(bindings).build();
+  }
+
+  void requireNoLoss(AssessChangesResponse impact) {
+    if (impact.getLossesCount() > 0 || impact.getIncomplete()) {
+      String reason =
+          impact.getLossesCount() > 0
+              ? impact.getLosses(0).getDescription()
+              : String.join("; ", impact.getNotesList());
+      throw invalid(
+          "%s: nothing was applied: %s; 'funes apply --allow-data-loss' accepts that"
+              .formatted(file, reason));
+    }
   }
 
   void note(String note) {

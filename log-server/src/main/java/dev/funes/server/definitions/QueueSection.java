@@ -10,6 +10,7 @@ import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.TopicConfigs;
 import dev.funes.proto.v1.AlterQueueRequest;
+import dev.funes.proto.v1.AssessedChange;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DeleteQueueRequest;
@@ -185,6 +186,9 @@ final class QueueSection extends Section<QueueDefinition> {
               .setSettings(queue.getSettings())
               .build());
     }
+    if (cluster.view().topic(queue.getTopic()) != null) {
+      plan.assess(AssessedChange.newBuilder().setCreateQueue(request));
+    }
     plan.step(
         storage == null ? Plan.Phase.QUEUES : Plan.Phase.QUEUES_WITH_TOPICS,
         () -> cluster.broker().queues().create(cluster.context(), request.build()));
@@ -215,6 +219,7 @@ final class QueueSection extends Section<QueueDefinition> {
       } else {
         checkTarget(after);
       }
+      plan.assess(AssessedChange.newBuilder().setAlterQueue(request));
       addAlteration(request.build());
     }
     if (before.storage() != null && after.storage() != null) {
@@ -232,10 +237,16 @@ final class QueueSection extends Section<QueueDefinition> {
   }
 
   @Override
+  boolean isExcluded(QueueDefinition value) {
+    return excludes(value.name());
+  }
+
+  @Override
   void delete(QueueDefinition value) {
     Queue queue = value.queue();
     cluster.require(Operation.DELETE, Resource.group(id(value)));
     topics.release(key(queue), queue.getTopic());
+    plan.assess(AssessedChange.newBuilder().setDeleteQueue(id(value)));
     var request =
         DeleteQueueRequest.newBuilder().setName(id(value)).setQueueId(queue.getQueueId()).build();
     plan.step(

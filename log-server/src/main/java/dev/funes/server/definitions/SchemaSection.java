@@ -97,9 +97,10 @@ final class SchemaSection {
   }
 
   /** Soft-deletes subjects, so that their ids still decode records. */
-  void prune(Set<String> inUse) {
+  void prune(Set<String> inUse, Exclusions exclusions) {
     List<String> unlisted =
         visible()
+            .filter(name -> !exclusions.contains(name))
             .filter(name -> !listed.containsKey(name) && !draft.versions(name).isEmpty())
             .collect(Collectors.toCollection(ArrayList::new));
     int before;

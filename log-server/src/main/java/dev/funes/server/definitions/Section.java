@@ -22,6 +22,7 @@ abstract class Section<T> {
   private final Map<String, Listed<T>> listed = new LinkedHashMap<>();
   private @Nullable Map<String, T> current;
   private boolean prunes;
+  private Exclusions exclusions = Exclusions.NONE;
 
   Section(String kind, ClusterAccess cluster, Plan plan) {
     this.kind = kind;
@@ -63,6 +64,11 @@ abstract class Section<T> {
 
   /** Returns true to spare a resource that the file does not list. */
   boolean isKept(T value) {
+    return false;
+  }
+
+  /** True if the file excludes the resource from pruning. */
+  boolean isExcluded(T value) {
     return false;
   }
 
@@ -130,13 +136,33 @@ abstract class Section<T> {
     }
   }
 
+  final void exclude(Exclusions names) {
+    exclusions = names;
+  }
+
+  final boolean excludes(String name) {
+    return exclusions.contains(name);
+  }
+
+  /** True if the resource exists, and the file excludes it instead of listing it. */
+  final boolean isLeftAlone(String id) {
+    T existing = current().get(id);
+    return existing != null && !isListed(id) && isExcluded(existing);
+  }
+
   final void prune() {
-    for (T value : prunes ? current().values() : List.<T>of()) {
-      if (remaining(id(value)) == null) {
-        plan.change("delete", kind, name(value), losses(value));
-        plan.at(0, "pruning " + kind + " " + name(value), () -> delete(value));
-      }
-    }
+    pruned()
+        .forEach(
+            value -> {
+              plan.change("delete", kind, name(value), losses(value));
+              plan.at(0, "pruning " + kind + " " + name(value), () -> delete(value));
+            });
+  }
+
+  final Stream<T> pruned() {
+    return prunes
+        ? current().values().stream().filter(value -> remaining(id(value)) == null)
+        : Stream.empty();
   }
 
   final Stream<T> listed() {
@@ -154,7 +180,9 @@ abstract class Section<T> {
       return entry.value();
     }
     T existing = current().get(id);
-    return existing == null || (prunes && !isKept(existing)) ? null : existing;
+    return existing == null || (prunes && !isExcluded(existing) && !isKept(existing))
+        ? null
+        : existing;
   }
 
   /** Like {@link #remaining}, for a resource that an entry needs. */

@@ -61,15 +61,27 @@ final class Sections {
     // A misspelt section would otherwise be reported as the absence of its entries.
     Stream.concat(
             lists.stream().map(Section::key),
-            Stream.of(AccessRuleSection.KEY, SchemaSection.KEY, SchemaSection.REGISTRY))
+            Stream.of(
+                Exclusions.KEY, AccessRuleSection.KEY, SchemaSection.KEY, SchemaSection.REGISTRY))
         .forEach(file::has);
     file.rejectUnknownKeys();
+    ConfigSection exclude = file.section(Exclusions.KEY);
+    List.of(topics, queues, exchanges)
+        .forEach(section -> section.exclude(Exclusions.read(exclude, section.key())));
+    Exclusions subjects = Exclusions.read(exclude, SchemaSection.KEY);
+    exclude.rejectUnknownKeys();
     schemas.plan(file);
     lists.forEach(section -> section.read(file, prune));
     planLists();
     lists.reversed().forEach(Section::prune);
+    if (prune) {
+      plan.at(
+          0,
+          "pruning",
+          new PrunedReferences(cluster, exchanges, queues, bindings, subscriptions)::check);
+    }
     if (prune && file.has(SchemaSection.KEY)) {
-      schemas.prune(topics.subjectsInUse());
+      schemas.prune(topics.subjectsInUse(), subjects);
     }
     schemas.lock();
     rules.plan(file, prune);

@@ -127,6 +127,14 @@ final class SubscriptionSection extends Section<SubscriptionSection.Definition> 
   }
 
   @Override
+  boolean isExcluded(Definition value) {
+    String source = value.source().getTopic();
+    return exchanges.isLeftAlone(source)
+        || (queues.isLeftAlone(resource(value.subscriber().getQueue()))
+            && exchanges.remaining(source) != null);
+  }
+
+  @Override
   void delete(Definition value) {
     authorize(value);
     plan.step(

@@ -6,7 +6,9 @@ import dev.funes.cluster.TopicConfigs;
 import dev.funes.server.config.ConfigSection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,7 +102,27 @@ record TopicDefinition(
         fields.put(named.key(), named.write(others.remove(config)), named.write(base.get(config)));
       }
     }
-    return fields.putAll("configs", others);
+    return fields.putAll("configs", others).defaults(this::defaultOf);
+  }
+
+  private Optional<?> defaultOf(String path) {
+    for (Named named : NAMED) {
+      if (named.key().equals(path)) {
+        return Optional.ofNullable(
+                TopicConfigs.of(preview().reportedSettings()).get(named.config().key()))
+            .or(() -> defaultOf(named.config()))
+            .map(named::write);
+      }
+    }
+    return Stream.of(TopicConfig.values())
+        .filter(config -> path.equals("configs." + config.key()))
+        .findAny()
+        .flatMap(TopicDefinition::defaultOf);
+  }
+
+  private static Optional<String> defaultOf(TopicConfig config) {
+    return Optional.ofNullable(config.defaultValue())
+        .filter(value -> !value.isEmpty() && !value.equals("-2"));
   }
 
   private static String canonical(ConfigSection entry, String key, String config, String value) {

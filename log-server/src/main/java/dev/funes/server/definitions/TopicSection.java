@@ -7,6 +7,7 @@ import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.AssessedChange;
 import dev.funes.proto.v1.DeleteTopicRequest;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
@@ -137,9 +138,15 @@ final class TopicSection extends Section<TopicDefinition> {
   }
 
   @Override
+  boolean isExcluded(TopicDefinition value) {
+    return excludes(value.name());
+  }
+
+  @Override
   void delete(TopicDefinition topic) {
     cluster.require(Operation.DELETE, Resource.topic(topic.name()));
     deleted.add(topic.name());
+    plan.assess(AssessedChange.newBuilder().setDeleteTopic(topic.name()));
     var request =
         DeleteTopicRequest.newBuilder()
             .setName(topic.name())
@@ -213,7 +220,7 @@ final class TopicSection extends Section<TopicDefinition> {
     prunedUsers.add(user);
     Topic topic = cluster.view().topic(name);
     if (topic != null && isOwned(topic) && !isUsed(name)) {
-      if (isListed(name)) {
+      if (isListed(name) || excludes(name)) {
         throw Plan.invalid(
             "this would also delete topic %s, which is in the file but was created for a queue or exchange"
                 .formatted(name));

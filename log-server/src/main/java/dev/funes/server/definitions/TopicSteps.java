@@ -1,8 +1,10 @@
 package dev.funes.server.definitions;
 
 import dev.funes.broker.TopicApi;
+import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.AddPartitionsRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
+import dev.funes.proto.v1.AssessedChange;
 import dev.funes.proto.v1.ConfigChange;
 import dev.funes.proto.v1.CreateTopicRequest;
 import dev.funes.security.Operation;
@@ -59,6 +61,8 @@ record TopicSteps(ClusterAccess cluster, Plan plan) {
                 .setDryRun(true)
                 .build();
         ClusterAccess.await(() -> topics().alterConfigs(cluster.context(), trial));
+        plan.assess(AssessedChange.newBuilder().setAlterTopicConfigs(trial));
+        noteRetention(before.preview(), after.preview());
       }
       var request = changes(after.name(), before.configs(), after.configs()).build();
       plan.step(phase, () -> topics().alterConfigs(cluster.context(), request));
@@ -69,6 +73,18 @@ record TopicSteps(ClusterAccess cluster, Plan plan) {
   void requireCreate(String name) {
     if (!cluster.allows(Operation.CREATE, Resource.CLUSTER)) {
       cluster.require(Operation.CREATE, Resource.topic(name));
+    }
+  }
+
+  /** The limits themselves may be unchanged, and are then not among the differences. */
+  private void noteRetention(Topic before, Topic after) {
+    if (after.hasRetention() && !before.hasRetention()) {
+      plan.note(
+          "topic %s: the cleanup policy turns on retention: %s, retention-bytes: %s"
+              .formatted(
+                  after.name(),
+                  Amount.DURATION.write(after.settings().retentionMillis()),
+                  Amount.SIZE.write(after.settings().retentionBytes())));
     }
   }
 
