@@ -144,7 +144,7 @@ final class ReplicaRules {
               "The disk of node %d is full, so partitions with a replica on it reject new records."
                   .formatted(id))
           .advice(
-              "Enlarge the disk, shorten the retention with 'funes topic alter', or delete records with 'funes topic trim'.")
+              "Enlarge the disk, shorten the retention with 'funes topic alter --allow-data-loss', or delete records with 'funes topic trim'.")
           .with(FindingFigures.bytes("free", node.getDataBytesFree()))
           .with(FindingFigures.bytes("reserve", node.getDiskReserveBytes()));
     }

@@ -31,6 +31,7 @@ final class Assessment {
 
   AssessChangesResponse run() {
     addReferences();
+    addRejection();
     changes.deletedGroups.values().forEach(this::addGroup);
     try {
       new QueueLosses(changes, report).find(call);
@@ -63,6 +64,23 @@ final class Assessment {
                   .build());
         });
     graph.broken().forEach(reference -> report.add(report.names.of(reference)));
+  }
+
+  /** Together with other deletions, the topic may lose its dependants first. */
+  private void addRejection() {
+    if (changes.deletedTopics.size() == 1
+        && changes.topics.size() == 1
+        && changes.deleted.isEmpty()) {
+      try {
+        call.await(
+            () ->
+                call.sources
+                    .guard()
+                    .delete(call.caller, changes.topics.values().iterator().next()));
+      } catch (BrokerException e) {
+        report.note(e.error().message());
+      }
+    }
   }
 
   private void addGroup(DescribeGroupResponse group) {

@@ -27,9 +27,8 @@ public final class DataLossOption {
       boolean isCertain = impact.losses().stream().anyMatch(loss -> !loss.upperBound());
       throw new CommandFailure(
           ExitCode.USAGE,
-          "this %s delete records, so nothing was changed".formatted(isCertain ? "would" : "may"),
-          "add --allow-data-loss to accept that",
-          null);
+          "this %s delete records, so nothing was changed; add --allow-data-loss to accept that"
+              .formatted(isCertain ? "would" : "may"));
     }
   }
 }

@@ -1,7 +1,10 @@
 package dev.funes.cli.common;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.funes.client.Admin;
+import dev.funes.client.FunesException;
 import dev.funes.client.Impact;
+import dev.funes.client.ProposedChange;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -21,6 +24,18 @@ public final class ImpactPrinter {
     impact.references().forEach(each -> out.println("! " + Terminal.printable(each.description())));
     impact.notes().forEach(note -> out.println("note: " + Terminal.printable(note)));
     out.flush();
+  }
+
+  /** For a change that is made whether or not it can be assessed. */
+  public static void printIfAvailable(Admin admin, ProposedChange change, PrintWriter out) {
+    try {
+      print(admin.assess(List.of(change)), out);
+    } catch (FunesException e) {
+      out.println(
+          "note: cannot tell what this deletes: "
+              + Terminal.printable(String.valueOf(e.getMessage())));
+      out.flush();
+    }
   }
 
   /** Prints the whole output of a dry run. */

@@ -2,10 +2,13 @@ package dev.funes.cli.group;
 
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DeletionPrompt;
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.GroupFinder;
+import dev.funes.cli.common.OutputFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;
+import dev.funes.client.ProposedChange;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -32,6 +35,7 @@ import picocli.CommandLine.Spec;
 final class GroupDeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
+  @Mixin private DryRunOption dryRun;
 
   @Parameters(paramLabel = "GROUP", description = "The consumer group.")
   private String name;
@@ -43,6 +47,10 @@ final class GroupDeleteCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (!dryRun.allowsDeletion(
+        connection, ProposedChange.deleteGroup(name), OutputFormat.TABLE, yes)) {
+      return ExitCode.OK;
+    }
     if (!yes) {
       DeletionPrompt.confirm(
           spec,

@@ -2,10 +2,12 @@ package dev.funes.cli.queue;
 
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DeletionPrompt;
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
 import dev.funes.cli.common.Terminal;
 import dev.funes.client.Admin;
+import dev.funes.client.ProposedChange;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -25,6 +27,7 @@ import picocli.CommandLine.Spec;
 final class ExchangeDeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
+  @Mixin private DryRunOption dryRun;
   @Mixin private FormatOption format;
 
   @Mixin private ExchangeArgument exchange;
@@ -36,6 +39,13 @@ final class ExchangeDeleteCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (!dryRun.allowsDeletion(
+        connection,
+        ProposedChange.deleteExchange(exchange.virtualHost, exchange.name),
+        format.value(),
+        yes)) {
+      return ExitCode.OK;
+    }
     if (!yes) {
       DeletionPrompt.confirm(
           spec,

@@ -1,8 +1,10 @@
 package dev.funes.cli.queue;
 
 import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
+import dev.funes.client.ProposedChange;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -25,6 +27,7 @@ final class PurgeCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
+  @Mixin private DryRunOption dryRun;
   @Mixin private FormatOption format;
 
   @Parameters(index = "0", paramLabel = "QUEUE", description = "The queue.")
@@ -37,6 +40,9 @@ final class PurgeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (!dryRun.allowsDeletion(connection, ProposedChange.purgeQueue(name), format.value(), yes)) {
+      return ExitCode.OK;
+    }
     if (!yes) {
       QueueActions.confirm(
           spec,

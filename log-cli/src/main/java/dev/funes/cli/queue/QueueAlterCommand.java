@@ -2,8 +2,11 @@ package dev.funes.cli.queue;
 
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DataLossOption;
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
+import dev.funes.client.ProposedChange;
 import dev.funes.client.QueueInfo;
 import dev.funes.client.QueueSettings;
 import java.util.concurrent.Callable;
@@ -29,6 +32,8 @@ import picocli.CommandLine.Spec;
 final class QueueAlterCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
+  @Mixin private DryRunOption dryRun;
+  @Mixin private DataLossOption dataLoss;
   @Mixin private QueueSettingOptions settings;
   @Mixin private FormatOption format;
 
@@ -41,6 +46,13 @@ final class QueueAlterCommand implements Callable<Integer> {
     if (changes.equals(QueueSettings.DEFAULTS)) {
       throw new ParameterException(
           spec.commandLine(), "nothing to change: give a setting, such as --lease");
+    }
+    ProposedChange change = ProposedChange.alterQueue(name, changes);
+    if (!QueueActions.administer(
+        connection,
+        name,
+        admin -> dryRun.allowsAlteration(admin, change, format.value(), dataLoss))) {
+      return ExitCode.OK;
     }
     QueueInfo queue = QueueActions.call(connection, name, queues -> queues.alter(name, changes));
     QueueActions.print(

@@ -2,8 +2,10 @@ package dev.funes.cli.queue;
 
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DeletionPrompt;
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
+import dev.funes.client.ProposedChange;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -26,6 +28,7 @@ final class QueueDeleteCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
+  @Mixin private DryRunOption dryRun;
   @Mixin private FormatOption format;
 
   @Parameters(index = "0", paramLabel = "QUEUE", description = "The queue.")
@@ -38,6 +41,9 @@ final class QueueDeleteCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (!dryRun.allowsDeletion(connection, ProposedChange.deleteQueue(name), format.value(), yes)) {
+      return ExitCode.OK;
+    }
     if (!yes) {
       DeletionPrompt.confirm(
           spec,

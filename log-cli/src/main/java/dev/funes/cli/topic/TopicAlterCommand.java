@@ -1,6 +1,8 @@
 package dev.funes.cli.topic;
 
 import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DataLossOption;
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
 import dev.funes.cli.common.JsonOut;
@@ -10,6 +12,7 @@ import dev.funes.client.CleanupPolicy;
 import dev.funes.client.CleanupSettings;
 import dev.funes.client.FunesException;
 import dev.funes.client.LocalRetention;
+import dev.funes.client.ProposedChange;
 import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicSchema;
 import dev.funes.client.TopicSettings;
@@ -46,6 +49,8 @@ import picocli.CommandLine.Spec;
 final class TopicAlterCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
+  @Mixin private DryRunOption dryRun;
+  @Mixin private DataLossOption dataLoss;
   @Mixin private TopicSettingOptions settings;
   @Mixin private CleanupOptions compaction;
   @Mixin private LocalRetentionOptions localRetention;
@@ -110,8 +115,15 @@ final class TopicAlterCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "change settings, configs and --partitions in separate commands");
     }
+    if (partitions != null && dryRun.isSet()) {
+      throw new ParameterException(
+          spec.commandLine(), "--dry-run does not apply to --partitions, which deletes nothing");
+    }
     try (Admin admin = connection.admin()) {
       TopicDetails topic = alter(admin, changes, cleanup);
+      if (topic == null) {
+        return ExitCode.OK;
+      }
       PrintWriter out = spec.commandLine().getOut();
       switch (format.value()) {
         case JSON -> JsonOut.print(out, json -> TopicJson.write(topic, json));
@@ -162,27 +174,41 @@ final class TopicAlterCommand implements Callable<Integer> {
         : topic.info().partitionCount() + " partitions";
   }
 
-  private TopicDetails alter(Admin admin, TopicSettings changes, CleanupSettings cleanup) {
+  /** Returns null after a dry run. */
+  private @Nullable TopicDetails alter(
+      Admin admin, TopicSettings changes, CleanupSettings cleanup) {
     try {
       if (partitions != null) {
         return admin.addPartitions(name, partitions);
       }
+      if (hasConfigs()) {
+        return allows(admin, ProposedChange.alterTopicConfigs(name, configs, deletedConfigs))
+            ? admin.alterTopicConfigs(name, configs, deletedConfigs)
+            : null;
+      }
       if (noCompact) {
         // Otherwise the default retention would delete the latest records of old keys at once.
         boolean hadRetention = TopicSummary.hasRetention(admin.topicWithDetails(name));
-        return admin.alterTopic(
-            name,
+        return alterSettings(
+            admin,
             hadRetention ? changes : TopicSettingOptions.withoutOtherLimits(changes),
-            cleanup.withPolicy(CleanupPolicy.DELETE),
-            schema(),
-            localRetention.given());
+            cleanup.withPolicy(CleanupPolicy.DELETE));
       }
-      return hasConfigs()
-          ? admin.alterTopicConfigs(name, configs, deletedConfigs)
-          : admin.alterTopic(
-              name, compaction.settings(changes), cleanup, schema(), localRetention.given());
+      return alterSettings(admin, compaction.settings(changes), cleanup);
     } catch (FunesException e) {
       throw TopicFinder.explain(admin, name, e);
     }
+  }
+
+  private @Nullable TopicDetails alterSettings(
+      Admin admin, TopicSettings changes, CleanupSettings cleanup) {
+    LocalRetention local = localRetention.given();
+    return allows(admin, ProposedChange.alterTopic(name, changes, cleanup, local))
+        ? admin.alterTopic(name, changes, cleanup, schema(), local)
+        : null;
+  }
+
+  private boolean allows(Admin admin, ProposedChange change) {
+    return dryRun.allowsAlteration(admin, change, format.value(), dataLoss);
   }
 }

@@ -5,6 +5,7 @@ import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DeletionPrompt;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
+import dev.funes.cli.common.ImpactPrinter;
 import dev.funes.cli.common.JsonOut;
 import dev.funes.cli.common.Terminal;
 import dev.funes.cli.common.TextTable;
@@ -13,6 +14,7 @@ import dev.funes.cli.format.PositionArgument;
 import dev.funes.client.Admin;
 import dev.funes.client.Cut;
 import dev.funes.client.LogPosition;
+import dev.funes.client.ProposedChange;
 import dev.funes.client.TopicPartition;
 import dev.funes.client.TrimmedPartition;
 import java.io.IOException;
@@ -92,6 +94,12 @@ final class TrimCommand implements Callable<Integer> {
     List<TrimmedPartition> trimmed;
     try (Admin admin = connection.admin()) {
       trimmed = plan(admin, place);
+      if (dryRun || (!yes && Terminal.onStandardInput())) {
+        ImpactPrinter.printIfAvailable(
+            admin,
+            ProposedChange.trimTopic(name, offsets(trimmed, TrimmedPartition::logStartOffset)),
+            spec.commandLine().getErr());
+      }
       if (!dryRun) {
         confirm(trimmed);
         // The planned offsets, so that records written while the prompt was open are kept.
