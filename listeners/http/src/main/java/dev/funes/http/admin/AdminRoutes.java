@@ -28,6 +28,7 @@ public final class AdminRoutes {
             new TopicRoutes(broker).routes(),
             new TopicChangeRoutes(broker).routes(),
             new MirrorRoutes(broker).routes(),
+            new ImpactRoutes(broker).routes(),
             new GroupRoutes(broker).routes(),
             new OffsetRoutes(broker).routes(),
             new BookmarkRoutes(broker).routes(),

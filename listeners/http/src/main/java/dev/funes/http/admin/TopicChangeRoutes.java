@@ -101,8 +101,12 @@ record TopicChangeRoutes(Broker broker) {
   }
 
   private Topic alterConfigs(WebRequest request, Map<String, JsonNode> configs) {
-    AlterTopicConfigsRequest.Builder alter =
-        AlterTopicConfigsRequest.newBuilder().setName(request.path("topic"));
+    AlterTopicConfigsRequest alter = configChanges(request.path("topic"), configs);
+    return request.call(() -> broker.topics().alterConfigs(request.context(), alter)).getTopic();
+  }
+
+  static AlterTopicConfigsRequest configChanges(String topic, Map<String, JsonNode> configs) {
+    var alter = AlterTopicConfigsRequest.newBuilder().setName(topic);
     configs.forEach(
         (name, value) -> {
           ConfigChange.Builder change = alter.addChangesBuilder().setName(name);
@@ -110,9 +114,7 @@ record TopicChangeRoutes(Broker broker) {
             change.setSet(text(name, value));
           }
         });
-    return request
-        .call(() -> broker.topics().alterConfigs(request.context(), alter.build()))
-        .getTopic();
+    return alter.build();
   }
 
   private Topic addPartitions(WebRequest request, int count, boolean dryRun) {

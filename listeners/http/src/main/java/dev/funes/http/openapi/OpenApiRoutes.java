@@ -29,6 +29,7 @@ public final class OpenApiRoutes {
           "queues.yaml",
           "queue-records.yaml",
           "trace.yaml",
+          "impact.yaml",
           "exchanges.yaml",
           "subjects.yaml",
           "registry.yaml",

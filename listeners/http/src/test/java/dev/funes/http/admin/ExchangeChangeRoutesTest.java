@@ -14,6 +14,33 @@ class ExchangeChangeRoutesTest {
   static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("http");
 
   @Test
+  void assessesChangesWithoutMakingThem() {
+    Api api = new Api(TestHttp.of(CLUSTER, 1));
+    api.topic("t", 3);
+    api.commit("g", "t", 1);
+    api.post("/exchanges", "{'name':'dlx','type':'fanout'}");
+    api.post("/queues", "{'name':'work','deadLetters':'exchange:dlx'}");
+
+    var impact =
+        api.post(
+            "/impact",
+            "{'changes':[{'action':'delete-exchange','name':'dlx'},{'action':'trim-topic','name':'t','before':[{'partition':0,'offset':2}]}]}");
+
+    assertThat(Api.rows(impact.get("losses"), "cause", "records")).containsExactly("trim 2");
+    assertThat(Api.rows(impact.at("/losses/0/unread"), "records")).containsExactly("1");
+    assertThat(Api.rows(impact.get("references"), "relation")).containsExactly("dead-letters");
+    api.assertProblems(
+        """
+        DELETE /topics/exchange.dlx | 400 INVALID_ARGUMENT force
+        POST /impact {'changes':[]} | 400 INVALID_ARGUMENT changes
+        POST /impact {'changes':[{'action':'x','name':'t'}]} | 400 INVALID_ARGUMENT action
+        POST /impact {'changes':[{'action':'delete-topic','name':'t','configs':{}}]} | 400 INVALID_ARGUMENT configs
+        POST /impact {'changes':[{'action':'alter-topic','name':'t','configs':{'x':1}}]} | 400 INVALID_ARGUMENT configs
+        POST /impact {'changes':[{'action':'delete-exchange','name':'t'}]} | 404 UNKNOWN_EXCHANGE
+        """);
+  }
+
+  @Test
   void createsAndDeletesExchangesAndBindings() {
     Api api = new Api(TestHttp.of(CLUSTER, 1));
     String binding = "{'destinationType':'exchange','destination':'amq.fanout','routingKey':'2'}";
