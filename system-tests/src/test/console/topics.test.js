@@ -69,6 +69,28 @@ pageTest("a topic is created, altered and deleted", async ({ page, cluster, open
   await page.getByText("Not found").waitFor();
 });
 
+pageTest("dialogs show the records at risk, and a setting needs consent", async ({ page, cluster, open }) => {
+  const dialog = page.getByRole("dialog");
+  await cluster.api("POST", "/topics", { name: "ui-risk", configs: { "retention.ms": "-1" } });
+  await cluster.api("POST", "/topics/ui-risk/records", "1\n2\n3\n", { "content-type": "application/x-ndjson" });
+  const offsets = [{ topic: "ui-risk", partition: 0, offset: 1 }];
+  await cluster.api("POST", `/groups/${encodeURIComponent("<b>risk")}/offsets`, { offsets });
+
+  await open("/topics/ui-risk/settings");
+  await button(page, "Edit Retention time").click();
+  await dialog.getByLabel("Use the default").check();
+  await button(dialog, "Save").click();
+  await dialog.getByText("3 records would no longer be kept").waitFor();
+  assert.deepEqual(await explicitConfigs(cluster, "ui-risk"), { "retention.ms": "-1" });
+  await dialog.getByLabel("Allow data loss").check();
+  await button(dialog, "Save").click();
+  await dialog.waitFor({ state: "detached" });
+  assert.deepEqual(await explicitConfigs(cluster, "ui-risk"), {});
+
+  await button(page, "Delete topic").click();
+  await dialog.getByText("Group <b>risk has not consumed 2 of them").waitFor();
+});
+
 pageTest("the topic list searches, sorts and shows the lag of each group as text", async ({ page, cluster, open }) => {
   const group = `<img src=x onerror=alert(1)>/?#%`;
   await cluster.api("POST", "/topics", { name: "ui-list-a" });

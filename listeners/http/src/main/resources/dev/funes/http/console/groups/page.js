@@ -4,6 +4,7 @@ import { navigate } from "../app/location.js";
 import { html, nothing } from "../lib.js";
 import { GROUP_TONES, stateLabel } from "../ui/cells.js";
 import { confirmAction } from "../ui/dialog.js";
+import { impactOf } from "../ui/impact.js";
 import { icon } from "../ui/icons.js";
 import { badge, pageHeader, tabs } from "../ui/layout.js";
 import { groupHref } from "../ui/links.js";
@@ -88,6 +89,7 @@ async function deleteGroup(page, { name, members }) {
     title: "Delete the group",
     text: `This deletes the group's offsets, history and bookmarks, and cannot be undone.${stopFirst}`,
     submit: "Delete group",
+    details: impactOf({ action: "delete-group", name }),
     typed: name,
     action: () => request("DELETE", groupPath(name)),
   });

@@ -4,6 +4,7 @@ import { navigate, path } from "../app/location.js";
 import { html, nothing } from "../lib.js";
 import { TIME, configField, configValue } from "../topics/configs.js";
 import { field, formText, openDialog } from "../ui/dialog.js";
+import { dataLossCheck } from "../ui/impact.js";
 import { toast } from "../ui/toast.js";
 
 /** @typedef {Required<Omit<Api.QueueChange, "deadLetterRoutingKey">>} Settings */
@@ -69,16 +70,19 @@ export function createQueue(topic) {
  * @param {Api.Queue} queue
  */
 export function editQueue(page, queue) {
+  const dataLoss = dataLossCheck();
   void openDialog({
     title: `Settings of ${queue.name}`,
     submit: "Save",
-    body: (form) => settingFields(queue, form),
+    body: (form) => html`${settingFields(queue, form)}${dataLoss.view()}`,
     onSubmit: async (form) => {
       const json = changes(queue, form);
-      if (Object.keys(json).length === 0) return;
+      if (Object.keys(json).length === 0) return true;
+      if (!(await dataLoss.allows({ action: "alter-queue", name: queue.name, settings: json }))) return false;
       await request("PATCH", path`/queues/${queue.name}`, { json });
       toast("Saved the settings.");
       await page.refresh();
+      return true;
     },
   });
 }

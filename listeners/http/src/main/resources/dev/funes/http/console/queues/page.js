@@ -3,6 +3,7 @@ import { navigate, path } from "../app/location.js";
 import { html, nothing } from "../lib.js";
 import { visible } from "../records/content.js";
 import { confirmAction } from "../ui/dialog.js";
+import { impactOf } from "../ui/impact.js";
 import { plural } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
 import { badge, pageHeader, tabs } from "../ui/layout.js";
@@ -62,6 +63,7 @@ function actions(page, { name, id, topic, ownsTopic, ready, delayed }) {
       title: `Purge ${name}?`,
       text: `This skips every ready or delayed record, currently ${plural(ready + delayed, "record")}. Leased records and dead letters remain, and the topic keeps its records.`,
       submit: "Purge queue",
+      details: impactOf({ action: "purge-queue", name }),
       typed: name,
       action: async () => {
         /** @type {Api.QueuePurged} */
@@ -78,6 +80,7 @@ function actions(page, { name, id, topic, ownsTopic, ready, delayed }) {
       title: `Delete ${name}?`,
       text: `This deletes the queue with its leases and dead letters, and cannot be undone. ${topicText}`,
       submit: "Delete queue",
+      details: impactOf({ action: "delete-queue", name }),
       typed: name,
       action: async () => {
         /** @type {Api.QueueDeleted} */

@@ -7,6 +7,7 @@ import records from "../records/page.js";
 import { schemaTab } from "../schemas/topic.js";
 import { traceTab } from "../trace/page.js";
 import { confirmAction } from "../ui/dialog.js";
+import { impactOf } from "../ui/impact.js";
 import { bytes, plural } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
 import { pageHeader, tabs } from "../ui/layout.js";
@@ -104,6 +105,7 @@ function deleteButton(page, { name, id, recordCount, sizeBytes, remoteBytes, gro
       title: `Delete ${name}?`,
       text: `This deletes the topic, ${records} and all committed offsets for it, and cannot be undone.${queues}${readers}`,
       submit: "Delete topic",
+      details: impactOf({ action: "delete-topic", name }),
       typed: name,
       action: async () => {
         // The id protects a topic that was re-created under the same name while the dialog was open.

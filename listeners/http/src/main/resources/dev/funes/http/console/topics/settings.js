@@ -2,6 +2,7 @@ import { request } from "../app/api.js";
 import { path } from "../app/location.js";
 import { html, nothing } from "../lib.js";
 import { openDialog } from "../ui/dialog.js";
+import { dataLossCheck } from "../ui/impact.js";
 import { card } from "../ui/layout.js";
 import { empty, notice } from "../ui/states.js";
 import { table } from "../ui/table.js";
@@ -85,6 +86,7 @@ function editButton(page, config) {
 function edit(page, config) {
   const { name, defaultValue } = config;
   const chosen = (/** @type {FormData} */ form) => (form.has("default") ? null : configValue(name, form));
+  const dataLoss = dataLossCheck();
   void openDialog({
     title: `Change a config of ${page.name}`,
     submit: "Save",
@@ -110,11 +112,15 @@ function edit(page, config) {
                 "Only the latest record of each key will be kept, and records without a key will be rejected. Removed records cannot be restored.",
               )
             : nothing
-        }`,
+        }
+        ${dataLoss.view()}`,
     onSubmit: async (form) => {
-      await request("PATCH", path`/topics/${page.name}`, { json: { configs: { [name]: chosen(form) } } });
+      const configs = { [name]: chosen(form) };
+      if (!(await dataLoss.allows({ action: "alter-topic", name: page.name, configs }))) return false;
+      await request("PATCH", path`/topics/${page.name}`, { json: { configs } });
       await page.refresh();
       toast(`${configLabel(name)} is now ${configText(name, chosen(form) ?? defaultValue)}.`);
+      return true;
     },
   });
 }

@@ -107,9 +107,9 @@ export async function showModal(dialog, view) {
 
 /**
  * Asks before a destructive action. With `typed`, the user has to type that name.
- * @param {{title: string, text: unknown, submit: string, typed?: string, action: () => Promise<unknown>}} options
+ * @param {{title: string, text: unknown, submit: string, typed?: string, details?: () => unknown, action: () => Promise<unknown>}} options
  */
-export function confirmAction({ title, text, submit, typed, action }) {
+export function confirmAction({ title, text, submit, typed, details, action }) {
   const input = html`<input name="confirmation" spellcheck="false" autocapitalize="off" />`;
   return openDialog({
     title,
@@ -117,6 +117,7 @@ export function confirmAction({ title, text, submit, typed, action }) {
     danger: true,
     body: () =>
       html`<p>${text}</p>
+        ${details?.() ?? nothing}
         ${typed === undefined ? nothing : field(html`Type <code>${typed}</code> to confirm`, input)}`,
     canSubmit: (form) => typed === undefined || formText(form, "confirmation") === typed.trim(),
     onSubmit: action,
